@@ -81,7 +81,7 @@ export interface Peers {
   promptly<T>(answer: Promise<T>): Promise<T>
 }
 
-interface Entry {
+interface KnownPeer {
   readonly address: string
   name?: PeerName
   /** Whether the peer did not answer the last question. It is then asked after the others. */
@@ -106,7 +106,7 @@ export interface PeersOptions {
  * The outcome of asking one peer. `ahead` means that the peer's certified head has an unknown protocol
  * version. `again` means that the peer was already asked, at another address or before.
  */
-type Outcome<T> =
+type PeerResult<T> =
   | ({ readonly kind: 'answer' } & Answer<T>)
   | { readonly kind: 'lie' | 'silent' | 'ahead'; readonly fault: Fault }
   | { readonly kind: 'again' }
@@ -118,7 +118,7 @@ export function createPeers(
   warn: ((warning: string) => void) | undefined,
   { rotates = false, more, now = () => performance.now(), setTimer = systemTimer }: PeersOptions = {},
 ): Peers {
-  const entries: Entry[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
+  const entries: KnownPeer[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
   const left = new Map<PeerName, string>()
   const doubted = new Map<PeerName, Set<string>>()
   const inTurn = fewAtOnce()
@@ -130,20 +130,20 @@ export function createPeers(
    * connection.
    */
   let paceMs = 0
-  const wasLate = ({ lateAt }: Entry): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
+  const wasLate = ({ lateAt }: KnownPeer): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
 
   /**
    * Returns the peers in the order in which to ask them the next question. With `rotates`, silent peers get
    * another chance whenever the rotation starts over.
    */
-  const inOrder = (askedLast: ReadonlySet<PeerName> = new Set()): Entry[] => {
+  const inOrder = (askedLast: ReadonlySet<PeerName> = new Set()): KnownPeer[] => {
     const first = rotates && entries.length > 0 ? turn++ % entries.length : 0
     if (rotates && first === 0) {
       for (const entry of entries) entry.isSilent = false
       if (!isLearning) hasLearned = false
     }
     const order = [...entries.slice(first), ...entries.slice(0, first)]
-    const lateness = (entry: Entry): number =>
+    const lateness = (entry: KnownPeer): number =>
       (entry.isSilent ? 1 : 0) + (askedLast.has(entry.name ?? '') ? 2 : 0) + (wasLate(entry) ? 4 : 0)
     return order.sort((a, b) => lateness(a) - lateness(b))
   }
@@ -154,7 +154,7 @@ export function createPeers(
     warn?.(`peer ${peer} is left out: ${detail}`)
   }
 
-  const reach = async (entry: Entry, signal?: AbortSignal): Promise<PeerName> => {
+  const reach = async (entry: KnownPeer, signal?: AbortSignal): Promise<PeerName> => {
     const known = entry.name
     if (known !== undefined && transport.peers().some((peer) => peer.id === known)) return known
     entry.name = await transport.dial(entry.address, signal)
@@ -168,11 +168,11 @@ export function createPeers(
   }
 
   const askOne = async <T>(
-    entry: Entry,
+    entry: KnownPeer,
     question: Question<T> | LongQuestion<T>,
     asked: Set<PeerName>,
     onArrival: () => void,
-  ): Promise<Outcome<T>> => {
+  ): Promise<PeerResult<T>> => {
     let peer = entry.name ?? entry.address
     try {
       peer = await reach(entry, question.signal)
@@ -211,7 +211,7 @@ export function createPeers(
    * Finds and returns the addresses of further peers. The search itself asks only the peers that are already
    * known.
    */
-  const learn = async (): Promise<readonly Entry[]> => {
+  const learn = async (): Promise<readonly KnownPeer[]> => {
     if (more === undefined || hasLearned) return []
     hasLearned = true
     isLearning = true
@@ -226,13 +226,13 @@ export function createPeers(
 
   const ask = async <T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>> => {
     /** The outcome for each peer, in the order of asking; undefined until the peer has answered. */
-    const outcomes = new Map<Entry, Outcome<T> | undefined>()
+    const outcomes = new Map<KnownPeer, PeerResult<T> | undefined>()
     const asked = new Set(question.except)
     const waiting = inOrder(question.askedLast)
     const { settles = (values) => values.length > 0 } = question
     const found = (): Answers<T> => summary([...outcomes.values()], left, doubted)
     const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
-    const askedAt = new Map<Entry, number>()
+    const askedAt = new Map<KnownPeer, number>()
     /**
      * How long the first sufficient answer took. Another peer counts as late only if it takes longer than
      * that.
@@ -299,7 +299,7 @@ export function createPeers(
  * later found to be at fault.
  */
 function summary<T>(
-  outcomes: readonly (Outcome<T> | undefined)[],
+  outcomes: readonly (PeerResult<T> | undefined)[],
   left: ReadonlyMap<PeerName, string>,
   doubted: ReadonlyMap<PeerName, ReadonlySet<string>>,
 ): Answers<T> {

@@ -4,10 +4,10 @@
  */
 
 import { Turns } from '../../core/base/index.ts'
-import { leftText } from './format.ts'
-import { hasChanges, keepTyped } from './frame/typed.ts'
-import { connectPicker, sendChosenFiles } from './look/upload.ts'
-import { followForm } from './trial/follow.ts'
+import { connectPicker, sendChosenFiles } from './pages/appearance/upload.ts'
+import { leftText } from './pages/frame/format.ts'
+import { hasChanges, keepTyped } from './pages/frame/typed.ts'
+import { followForm } from './pages/trial/follow.ts'
 
 /** How often the countdown is updated. It shows whole minutes. */
 const COUNTDOWN_STEP_MS = 5_000

@@ -16,23 +16,23 @@ import { OfficeError } from '../office/error.ts'
 import { html } from '../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { isAsset, readAsset } from './assets.ts'
-import { DeskFolder } from './folder/folder.ts'
-import { releaseLock, takeLock } from './folder/instance-lock.ts'
-import { readForm } from './forms.ts'
-import { link, linkButton, paragraph } from './frame/components.ts'
-import { documentOf, type Surroundings } from './frame/document.ts'
-import { networkNotices } from './invitation/notices.ts'
-import { heldOffices } from './keys/offices.ts'
 import { languageOf, textsFor } from './languages.ts'
 import { FORM_BYTES_MAX } from './limits.ts'
-import { NetworkCache } from './network/network-cache.ts'
-import type { Answer, Page, Screen, Visit } from './page.ts'
-import { PAGES } from './pages.ts'
-import { PRACTICE_PAGES, practiceTexts } from './practice/pages.ts'
-import { PRACTICE, Practice } from './practice/practice.ts'
-import { problemHtml, problemText } from './problem.ts'
+import { NetworkCache } from './model/network-cache.ts'
+import { PRACTICE, Practice } from './model/practice/practice.ts'
+import { Work } from './model/work.ts'
+import { readForm } from './pages/forms.ts'
+import { link, linkButton, paragraph } from './pages/frame/components.ts'
+import { documentOf, type Layout } from './pages/frame/document.ts'
+import { problemHtml, problemText } from './pages/frame/problem.ts'
+import { PAGES } from './pages/index.ts'
+import { networkNotices } from './pages/invitation/notices.ts'
+import type { Page, PageRequest, PageResponse, Screen } from './pages/page.ts'
+import { PRACTICE_PAGES, practiceTexts } from './pages/practice/pages.ts'
 import { cookieOf, createSession, isAllowed, isForHost, isSecret, type Session } from './session.ts'
-import { Work } from './work.ts'
+import { DeskFolder } from './store/folder.ts'
+import { releaseLock, takeLock } from './store/instance-lock.ts'
+import { heldOffices } from './store/keys.ts'
 
 export interface DeskOptions {
   /** The desk's folder. Default: {@link defaultFolder}. */
@@ -76,21 +76,21 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     { parseAs: 'buffer', bodyLimit: VOTERS_BYTES_MAX + FORM_BYTES_MAX },
     whole,
   )
-  server.setErrorHandler<Error & { readonly statusCode?: number }>(async (error, request, reply) => {
+  server.setErrorHandler<Error & { readonly statusCode?: number }>(async (error, http, reply) => {
     const { statusCode = 500 } = error
-    const texts = await textsOf(folder, request)
+    const texts = await textsOf(folder, http)
     const story = statusCode === 413 ? texts.errors['file-too-large'] : problemText(texts, error)
     await notice(reply.code(statusCode), texts, texts.problem, story)
   })
   let host = ''
-  server.addHook('onRequest', async (request, reply) => {
+  server.addHook('onRequest', async (http, reply) => {
     reply.headers(HEADERS)
-    const isOpening = request.method === 'GET' && /^\/(?:\?|$)/.test(request.url)
-    const isFor = isForHost(request.headers, host)
+    const isOpening = http.method === 'GET' && /^\/(?:\?|$)/.test(http.url)
+    const isFor = isForHost(http.headers, host)
     // Refuse unauthorised requests before their body is read.
-    if (!isFor || !(isOpening || isAllowed(session, request, host))) await locked(request, reply)
+    if (!isFor || !(isOpening || isAllowed(session, http, host))) await locked(http, reply)
   })
-  server.get('/', async (request, reply) => open(session, await textsOf(folder, request), request, reply))
+  server.get('/', async (http, reply) => open(session, await textsOf(folder, http), http, reply))
   let close = (): void => {}
   const closed = new Promise<void>((resolve) => {
     close = resolve
@@ -169,11 +169,11 @@ const HEADERS = {
 async function open(
   session: Session,
   texts: Texts,
-  request: FastifyRequest,
+  http: FastifyRequest,
   reply: FastifyReply,
 ): Promise<void> {
-  const { key = '' } = request.query as { readonly key?: unknown }
-  if (!isSecret(session, String(key))) return locked(request, reply)
+  const { key = '' } = http.query as { readonly key?: unknown }
+  if (!isSecret(session, String(key))) return locked(http, reply)
   const place = `/${session.place}/elections`
   await reply
     .header('set-cookie', cookieOf(session))
@@ -243,10 +243,10 @@ interface Service {
 const SHARED_PAGES: readonly string[] = ['close', 'language']
 
 /** Returns the function that answers the requests for pages. */
-function handlerOf(service: Service): (request: FastifyRequest, reply: FastifyReply) => Promise<void> {
+function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply) => Promise<void> {
   const { folder, work, connection, practice, session, close } = service
-  return async (request, reply) => {
-    const [, place, ...parts] = request.url.replace(/[?#].*$/s, '').split('/')
+  return async (http, reply) => {
+    const [, place, ...parts] = http.url.replace(/[?#].*$/s, '').split('/')
     const isPractice = parts[0] === PRACTICE
     const base = isPractice ? `/${session.place}/${PRACTICE}/` : `/${session.place}/`
     const path = parts.slice(isPractice ? 1 : 0).join('/')
@@ -257,17 +257,17 @@ function handlerOf(service: Service): (request: FastifyRequest, reply: FastifyRe
     if (desk === undefined) return void (await reply.redirect(`/${session.place}/try`, 303))
     const pages = isReal ? PAGES : PRACTICE_PAGES
     const page = place === session.place ? pages.find((one) => one.path === path) : undefined
-    const texts = await textsOf(folder, request)
-    const visit: Visit = {
+    const texts = await textsOf(folder, http)
+    const request: PageRequest = {
       ...desk,
       texts: isReal ? texts : practiceTexts(texts),
       practice,
       now: Date.now(),
-      address: `http://${request.headers.host}${base}`,
-      query: request.query as Visit['query'],
+      address: `http://${http.headers.host}${base}`,
+      query: http.query as PageRequest['query'],
       close: () => void reply.raw.once('close', close),
     }
-    const answer = await answerOf(page, visit, request).catch((error: unknown) => failure(visit, error))
+    const answer = await answerOf(page, request, http).catch((error: unknown) => failure(request, error))
     if ('goTo' in answer) return void (await reply.redirect(`${base}${answer.goTo}`, 303))
     if ('content' in answer) {
       const { content, type, saveAs, policy } = answer
@@ -279,11 +279,10 @@ function handlerOf(service: Service): (request: FastifyRequest, reply: FastifyRe
     const status = page === undefined ? 404 : statusOf(answer)
     // `here` is the URL that is reloaded when the clerk changes the language. The response to a POST cannot
     // be reloaded, so use the page's back link in that case.
-    const here =
-      request.method === 'POST' ? (answer.back?.[0] ?? 'elections') : request.url.slice(base.length)
+    const here = http.method === 'POST' ? (answer.back?.[0] ?? 'elections') : http.url.slice(base.length)
     const around = {
-      ...(await surroundingsOf(visit, path, here)),
-      notices: isReal ? await networkNotices(visit, path) : undefined,
+      ...(await layoutOf(request, path, here)),
+      notices: isReal ? await networkNotices(request, path) : undefined,
     }
     await reply.code(status).type('text/html; charset=utf-8').send(documentOf(answer, around))
   }
@@ -293,46 +292,50 @@ function handlerOf(service: Service): (request: FastifyRequest, reply: FastifyRe
  * Loads the texts in the clerk's language. If the settings file is damaged, uses the browser's language, so
  * that the page can still report the damage.
  */
-async function textsOf({ settings }: DeskFolder, request?: FastifyRequest): Promise<Texts> {
+async function textsOf({ settings }: DeskFolder, http?: FastifyRequest): Promise<Texts> {
   const { language } = await settings.read().catch(() => ({ language: '' }))
-  return textsFor(language, request?.headers['accept-language'])
+  return textsFor(language, http?.headers['accept-language'])
 }
 
 /**
  * Returns the HTTP status of a page. Status 202 tells the browser script that background work is still
  * running.
  */
-function statusOf({ mistakes = {}, isWaiting = false }: Screen): number {
+function statusOf({ errors = {}, isWaiting = false }: Screen): number {
   if (isWaiting) return 202
-  return Object.keys(mistakes).length > 0 ? 422 : 200
+  return Object.keys(errors).length > 0 ? 422 : 200
 }
 
-async function answerOf(page: Page | undefined, visit: Visit, request: FastifyRequest): Promise<Answer> {
-  const { texts } = visit
+async function answerOf(
+  page: Page | undefined,
+  request: PageRequest,
+  http: FastifyRequest,
+): Promise<PageResponse> {
+  const { texts } = request
   if (page === undefined)
     return {
       title: texts.noPage,
       body: paragraph(link('elections', texts.noPageStory)),
     }
-  if (visit.network === undefined && page.needsNoNetwork !== true) return { goTo: 'network' }
-  if (request.method !== 'POST' || page.take === undefined) return page.show(visit)
-  const type = request.headers['content-type'] ?? ''
-  return page.take(visit, await readForm(new Uint8Array((request.body as Buffer | undefined) ?? []), type))
+  if (request.network === undefined && page.needsNoNetwork !== true) return { goTo: 'network' }
+  if (http.method !== 'POST' || page.submit === undefined) return page.show(request)
+  const type = http.headers['content-type'] ?? ''
+  return page.submit(request, await readForm(new Uint8Array((http.body as Buffer | undefined) ?? []), type))
 }
 
 /** Returns the page for an unexpected error. */
-function failure({ texts }: Visit, error: unknown): Screen {
+function failure({ texts }: PageRequest, error: unknown): Screen {
   return {
     title: texts.problem,
     body: [problemHtml(texts, error), paragraph(linkButton('elections', texts.rooms.elections))],
   }
 }
 
-async function surroundingsOf(
-  { texts, network, folder, now }: Visit,
+async function layoutOf(
+  { texts, network, folder, now }: PageRequest,
   path: string,
   place: string,
-): Promise<Surroundings> {
+): Promise<Layout> {
   return {
     texts,
     path,

@@ -33,7 +33,7 @@ export interface Finding {
   readonly text: string
 }
 
-type Outcome = Omit<Finding, 'about'>
+type TrialResult = Omit<Finding, 'about'>
 
 /** Runs all checks, and returns their results. */
 export async function trySettings(
@@ -42,7 +42,7 @@ export async function trySettings(
 ): Promise<readonly Finding[]> {
   const files = await tryServerFiles(settings)
   if ('faults' in files) return files.faults.map((fault) => ({ about: 'files', ...problem(fault) }))
-  const trials: readonly (readonly [Finding['about'], () => Promise<readonly Outcome[]>])[] = [
+  const trials: readonly (readonly [Finding['about'], () => Promise<readonly TrialResult[]>])[] = [
     ['voters', async () => votersOutcome(settings, files)],
     ['network', () => tryNetwork(settings, files, prompter)],
     ['provider', () => tryProvider(settings, files)],
@@ -58,22 +58,22 @@ export async function trySettings(
   return found.flat()
 }
 
-function fine(text: string): Outcome {
+function fine(text: string): TrialResult {
   return { result: 'ok', text }
 }
 
-function warning(text: string): Outcome {
+function warning(text: string): TrialResult {
   return { result: 'warning', text }
 }
 
-function problem(error: unknown): Outcome {
+function problem(error: unknown): TrialResult {
   return { result: 'problem', text: reasonOf(error) }
 }
 
 function votersOutcome(
   { voters: { file }, person, confirmation }: EnrolmentSettings,
   { voters }: ServerFiles,
-): readonly Outcome[] {
+): readonly TrialResult[] {
   const groups = new People(voters, person).unfindable()
   const dates = linesWithOtherDates(voters, person)
   return [
@@ -96,7 +96,7 @@ function votersOutcome(
 }
 
 /** Warns if voters have no valid e-mail address, because they then get no confirmation. */
-function addressWarning({ voters, lines }: VoterList): readonly Outcome[] {
+function addressWarning({ voters, lines }: VoterList): readonly TrialResult[] {
   const without = lines.filter((_, place) => addressIn(voters[place]!.email ?? '') === undefined)
   if (without.length === 0) return []
   return [
@@ -122,7 +122,7 @@ async function tryNetwork(
   settings: EnrolmentSettings,
   files: ServerFiles,
   prompter: Pick<Prompter, 'signal'>,
-): Promise<readonly Outcome[]> {
+): Promise<readonly TrialResult[]> {
   const { election, closesAt } = settings
   const facts = await askNetwork(settings, files, prompter, ({ client }) => readFacts(client, election))
   if (facts === undefined)
@@ -143,7 +143,7 @@ async function tryNetwork(
   ]
 }
 
-function weightProblem(exchanges: readonly string[], { voters }: VoterList): readonly Outcome[] {
+function weightProblem(exchanges: readonly string[], { voters }: VoterList): readonly TrialResult[] {
   const weights = weightsWithoutExchange([...exchangesOf({ exchanges }).values()], voters)
   if (weights.length === 0) return []
   const people = voters.filter(({ weight }) => weights.includes(weight)).length
@@ -163,7 +163,7 @@ function weightProblem(exchanges: readonly string[], { voters }: VoterList): rea
 async function tryProvider(
   { provider, person, address }: EnrolmentSettings,
   { clientSecret }: ServerFiles,
-): Promise<readonly Outcome[]> {
+): Promise<readonly TrialResult[]> {
   const claims = Object.keys(person)
   const { issuer, clientId } = provider
   const obstacle = obstacleOf(provider, claims)
@@ -213,7 +213,7 @@ async function tryCertificate({
   certificate,
   certificateKey: key,
   address,
-}: EnrolmentSettings): Promise<readonly Outcome[]> {
+}: EnrolmentSettings): Promise<readonly TrialResult[]> {
   const read = await readCertificate('.', { certificate, key, address })
   if (!read.ok) return [problem(new Error(read.error.detail))]
   if (read.value === undefined) return []
@@ -223,7 +223,7 @@ async function tryCertificate({
 async function tryMail(
   { confirmation }: EnrolmentSettings,
   { mailPassword: password }: ServerFiles,
-): Promise<readonly Outcome[]> {
+): Promise<readonly TrialResult[]> {
   const messages = messagesOf(confirmation, { electionName: '', registrar: '', password })
   if (confirmation === 'post' || messages === undefined) return []
   const connection = await MailConnection.open(messages.server, messages.password)
@@ -248,7 +248,7 @@ async function tryMail(
 async function tryOtherServers(
   { desks: servers, election }: EnrolmentSettings,
   { network }: ServerFiles,
-): Promise<readonly Outcome[]> {
+): Promise<readonly TrialResult[]> {
   return Promise.all(
     servers.map(async ({ address }) => {
       try {

@@ -64,12 +64,12 @@ export function typed(text: string): Html {
  * Escapes untrusted text, and wraps it in `<bdi>` so that its writing direction cannot affect the surrounding
  * text.
  */
-export function foreign(text: string): Html {
+export function userText(text: string): Html {
   return html`<bdi>${text}</bdi>`
 }
 
 export function listed(names: readonly string[]): Html {
-  return html`${names.map((name, i) => html`${i > 0 ? ', ' : ''}${foreign(name)}`)}`
+  return html`${names.map((name, i) => html`${i > 0 ? ', ' : ''}${userText(name)}`)}`
 }
 
 export interface Head {

@@ -27,7 +27,7 @@ import {
 import type { Peers, Question } from '../peers.ts'
 import { askCertified, askNewest, checkProof, credible, type Proved, type Reader } from '../reads.ts'
 
-interface Entry {
+interface ProvenElection {
   readonly place: number
   readonly election: ElectionSummary
   readonly administrator: Uint8Array
@@ -35,7 +35,7 @@ interface Entry {
 
 /** A piece of the election list, in the list's order, and the length of the whole list. */
 interface Piece {
-  readonly entries: readonly Entry[]
+  readonly entries: readonly ProvenElection[]
   readonly length: number
 }
 
@@ -72,7 +72,7 @@ export async function askForList(reader: Reader, from: number): Promise<Proved<P
 
 /** Reads consecutive pieces. Stops early if the rest of the list is too long. */
 async function readToEnd(reader: Reader, from: number): Promise<Proved<Piece>> {
-  const entries: Entry[] = []
+  const entries: ProvenElection[] = []
   for (;;) {
     const { head, value } = await askNewest(reader, pieceQuestion(reader, from + entries.length))
     entries.push(...value.entries)
@@ -85,8 +85,8 @@ async function readToEnd(reader: Reader, from: number): Promise<Proved<Piece>> {
  * Asks peers for the live (unfinished) elections. Undefined if too few peers answer, for example because
  * peers of earlier releases refuse the request.
  */
-async function askForLive(reader: Reader, long: LongList): Promise<readonly Entry[] | undefined> {
-  const found = new Map<number, Entry>()
+async function askForLive(reader: Reader, long: LongList): Promise<readonly ProvenElection[] | undefined> {
+  const found = new Map<number, ProvenElection>()
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
     let reached = 0
     const question = { ...pieceQuestion(reader, LIVE_FROM + from), onAsk: () => void reached++ }
@@ -107,8 +107,8 @@ async function askForLive(reader: Reader, long: LongList): Promise<readonly Entr
  * Finds the live (unfinished) elections by reading the list piece by piece. Skips the elections that are
  * known to have ended.
  */
-async function scanForLive(reader: Reader, long: LongList): Promise<readonly Entry[]> {
-  const live: Entry[] = []
+async function scanForLive(reader: Reader, long: LongList): Promise<readonly ProvenElection[]> {
+  const live: ProvenElection[] = []
   for (let next = 0; ; ) {
     const from = long.live.find((place) => place >= next) ?? Math.max(next, long.scanned - 1)
     const { value } = await askNewest(reader, pieceQuestion(reader, from))
@@ -146,7 +146,7 @@ function verifyPiece(
   from: number,
   proofs: readonly Uint8Array[],
 ): Result<Piece, Refusal> {
-  const entries: Entry[] = []
+  const entries: ProvenElection[] = []
   const isOfLive = from >= LIVE_FROM
   let [next, length] = [isOfLive ? from - LIVE_FROM : from, 0]
   for (const bytes of proofs) {
@@ -178,6 +178,6 @@ function isAtEnd(piece: Piece): boolean {
   return endOf(piece) >= piece.length
 }
 
-function isLive({ election }: Entry): boolean {
+function isLive({ election }: ProvenElection): boolean {
   return !hasEnded(election)
 }

@@ -11,7 +11,7 @@ import type { VerdictWords } from './words.ts'
 type Mark = Pick<VotesRow, 'mark' | 'isWinner'>
 
 /** A row whose numbers are not written yet. */
-interface Entry extends Omit<VotesRow, 'cells' | 'bar'> {
+interface UnformattedRow extends Omit<VotesRow, 'cells' | 'bar'> {
   readonly votes: Amounts
   /** Whether the row's votes are a part of the base, and so have a share. */
   readonly isInBase: boolean
@@ -21,7 +21,7 @@ interface Entry extends Omit<VotesRow, 'cells' | 'bar'> {
 
 interface Column {
   readonly heading: string
-  readonly cell: (entry: Entry) => string
+  readonly cell: (entry: UnformattedRow) => string
 }
 
 const UNMARKED: Mark = { isWinner: false }
@@ -67,14 +67,14 @@ function neededVotes({ rule, verdict }: DecidedVotes): readonly bigint[] {
   return minimum === undefined ? [] : [BigInt(minimum)]
 }
 
-function entriesOf(question: DecidedVotes, words: VerdictWords): readonly Entry[] {
+function entriesOf(question: DecidedVotes, words: VerdictWords): readonly UnformattedRow[] {
   const { verdict: t } = words
   const { rule, base, rows, invalid } = question
   const isOfAll = base?.name === 'ballots' || base?.name === 'eligible'
-  const entryOf = (row: ResultRow, mark: Mark, isInBase: boolean): Entry => {
+  const entryOf = (row: ResultRow, mark: Mark, isInBase: boolean): UnformattedRow => {
     return { kind: row.kind, name: rowName(row, t.blank), ...mark, votes: row, isInBase }
   }
-  const entries: Entry[] = []
+  const entries: UnformattedRow[] = []
   for (const [answer, row] of byVotes(answerRows(question))) {
     const isAbstention = rule.kind === 'motion' && answer !== rule.yes && answer !== rule.no
     entries.push({

@@ -14,7 +14,12 @@ import {
   type Withdrawal,
 } from '../../../core/ledger/index.ts'
 import { electionsOf } from '../../office/changes/elections.ts'
-import { electionName, planRequests, registrarIndex, type Wish } from '../../office/changes/requests.ts'
+import {
+  electionName,
+  type ProposedChange,
+  planRequests,
+  registrarIndex,
+} from '../../office/changes/requests.ts'
 import { outcomeOf } from '../../office/changes/standing.ts'
 import { consequenceLines } from '../../office/changes/text.ts'
 import { usageError } from '../../office/error.ts'
@@ -99,7 +104,7 @@ function ask(
   id: string,
   options: AskOptions,
   context: Context,
-  wishesOf: (all: Records) => readonly Wish[],
+  wishesOf: (all: Records) => readonly ProposedChange[],
 ): Promise<void> {
   return withOffice('registrar', options, context, async (connection, key, genesis) => {
     const wishes = wishesOf(await electionsOf(connection.client, id))
@@ -123,13 +128,13 @@ function ask(
   })
 }
 
-function obstacleTo({ record, change }: Wish, key: SigningKey): string | undefined {
+function obstacleTo({ record, change }: ProposedChange, key: SigningKey): string | undefined {
   if (registrarIndex(record, key) < 0) return 'its own registrars must sign'
   return faultOfChange(record, change, Date.now())
 }
 
 /** Returns the earlier change that fulfils a wish, so that a repeated command does not fail. */
-function fulfilmentOf({ record, change }: Wish): MadeChange | undefined {
+function fulfilmentOf({ record, change }: ProposedChange): MadeChange | undefined {
   if (faultOfChange(record, change, Date.now()) === undefined) return undefined
   if (isVoid(record) && change.kind !== 'cancel') return undefined
   const made = madeChanges(record)

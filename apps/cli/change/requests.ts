@@ -12,8 +12,8 @@ import {
 import { electionsOf } from '../../office/changes/elections.ts'
 import { electionName, registrarIndex, retractRequests } from '../../office/changes/requests.ts'
 import {
+  type ChangeStatus,
   dormantRequests,
-  type Outcome,
   outcomeOf,
   requestId,
   waitingRequests,
@@ -123,7 +123,11 @@ export function runRetract(
 }
 
 /** Finds a request by its whole id, in each election that has it. */
-function requestsCalled(named: string, records: readonly ElectionRecord[], id: string): readonly Outcome[] {
+function requestsCalled(
+  named: string,
+  records: readonly ElectionRecord[],
+  id: string,
+): readonly ChangeStatus[] {
   const found = records.flatMap((record) =>
     [...madeChanges(record), ...(record.changes?.pending ?? [])]
       .filter(({ request }) => requestId(request) === named.toLowerCase())

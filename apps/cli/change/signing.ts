@@ -3,10 +3,10 @@ import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isSameChange, isSameRequest } from '../../../core/ledger/index.ts'
 import { electionName, registrarIndex, signRequests } from '../../office/changes/requests.ts'
 import {
-  type Outcome,
+  type ChangeStatus,
   outcomeOf,
+  type RequestedChange,
   requestId,
-  type Signing,
   waitingRequests,
 } from '../../office/changes/standing.ts'
 import { outcomeJson, outcomeLines, requestLines } from '../../office/changes/text.ts'
@@ -34,7 +34,7 @@ export interface Reported {
 /** Shows requests and `notes`, signs them if the registrar agrees, and prints how they then stand. */
 export async function confirmAndSign(
   { connection, key, genesis }: Registrar,
-  signings: readonly Signing[],
+  signings: readonly RequestedChange[],
   notes: readonly string[],
   options: Pick<OfficeOptions, 'timeout'>,
   context: Context,
@@ -62,7 +62,11 @@ export async function requireAgreement(lines: readonly string[], context: Contex
 }
 
 /** Prints how requests stand. */
-export function report(outcomes: readonly Outcome[], genesis: CertifiedGenesis, context: Context): Reported {
+export function report(
+  outcomes: readonly ChangeStatus[],
+  genesis: CertifiedGenesis,
+  context: Context,
+): Reported {
   context.say(
     '',
     byElection(outcomes, (one) => outcomeLines(one, genesis)),
@@ -72,7 +76,10 @@ export function report(outcomes: readonly Outcome[], genesis: CertifiedGenesis, 
 }
 
 /** Writes lines below the name of their election. Elections with the same lines share them. */
-function byElection<T extends Signing>(all: readonly T[], linesOf: (one: T) => readonly string[]): string {
+function byElection<T extends RequestedChange>(
+  all: readonly T[],
+  linesOf: (one: T) => readonly string[],
+): string {
   const groups = new Map<string, readonly string[]>()
   for (const one of all) {
     const text = indent(linesOf(one).join('\n'))
@@ -81,7 +88,7 @@ function byElection<T extends Signing>(all: readonly T[], linesOf: (one: T) => r
   return [...groups].flatMap(([text, names]) => [...names, text]).join('\n')
 }
 
-function effectLine(signing: Signing, key: SigningKey): string {
+function effectLine(signing: RequestedChange, key: SigningKey): string {
   const { signers, missing } = outcomeOf(signing)
   if (signers.includes(registrarIndex(signing.record, key))) return 'You have signed this request already.'
   return missing === 1
@@ -89,7 +96,7 @@ function effectLine(signing: Signing, key: SigningKey): string {
     : `After yours, it needs ${count(missing - 1, 'more signature')}.`
 }
 
-function rivalLines({ record, request }: Signing): readonly string[] {
+function rivalLines({ record, request }: RequestedChange): readonly string[] {
   return waitingRequests([record])
     .filter((one) => isSameChange(one.request.change, request.change) && !isSameRequest(one.request, request))
     .map((one) => `Request ${requestId(one.request)} asks for the same, but its signatures count separately.`)

@@ -10,11 +10,11 @@ import { type PapersRegisters, withPapersRegisters } from '../../office/series/p
 import { notePerson } from '../../office/spares/added.ts'
 import {
   type Book,
-  type Entry,
   entriesIn,
   loadBook,
   unseenAdditions,
   unusedSpares,
+  type VoterChangeRow,
 } from '../../office/spares/book.ts'
 import { type Decision, missedPapers, planChange, planNotes } from '../../office/spares/plan.ts'
 import { entryText } from '../../office/spares/words.ts'
@@ -164,6 +164,6 @@ function warnOfUnseen(book: Book, context: Context): void {
   if (count > 0) warn(context, (t) => t.spares.unseen({ count }))
 }
 
-function say(entries: readonly Entry[], context: Context): void {
+function say(entries: readonly VoterChangeRow[], context: Context): void {
   context.say(...entries.map((entry) => oneLine(textOf(entryText(entry), 'en'))))
 }

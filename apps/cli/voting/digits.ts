@@ -68,16 +68,16 @@ export function keptOpenings(
   }
 }
 
-type Entry = readonly [tracker: string, opening: string]
+type KeptOpening = readonly [tracker: string, opening: string]
 
-function encrypt(key: Uint8Array, entry: Entry): Uint8Array {
+function encrypt(key: Uint8Array, entry: KeptOpening): Uint8Array {
   const iv = randomBytes(IV_BYTES)
   const cipher = createCipheriv('aes-256-gcm', key, iv)
   return Buffer.concat([iv, cipher.update(JSON.stringify(entry)), cipher.final(), cipher.getAuthTag()])
 }
 
 /** Returns the entry in a file, or none if the file is damaged. */
-function decrypt(key: Uint8Array, bytes: Uint8Array): readonly Entry[] {
+function decrypt(key: Uint8Array, bytes: Uint8Array): readonly KeptOpening[] {
   try {
     const cipher = createDecipheriv('aes-256-gcm', key, bytes.subarray(0, IV_BYTES))
     cipher.setAuthTag(bytes.subarray(-TAG_BYTES))

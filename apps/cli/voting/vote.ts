@@ -130,7 +130,7 @@ async function voteOnce(
 }
 
 /** The fields for `--json`. Only a ballot that was cast has a tracker. */
-type Outcome = Readonly<Record<string, unknown>> & { readonly tracker?: string }
+type VoteFields = Readonly<Record<string, unknown>> & { readonly tracker?: string }
 
 type CastingOptions = VoteOptions & { readonly openings: KeptOpenings }
 
@@ -139,7 +139,7 @@ async function castOrChallenge(
   { uuid, credential, given }: Vote,
   options: CastingOptions,
   context: Context,
-): Promise<Outcome> {
+): Promise<VoteFields> {
   // Tell the voter who can decrypt the ballots, and what has changed. With `--answers`, these lookups run in
   // parallel with the encryption, which saves a round trip.
   const telling = Promise.all([tellChanges(client, uuid, context), tellCustody(client, uuid, context)])
@@ -252,7 +252,7 @@ async function endChallenged(
   prepared: PreparedBallot,
   file: string,
   context: Context,
-): Promise<Outcome> {
+): Promise<VoteFields> {
   await writeNewFile(file, prepared.challenge(), 0o600)
   const { commitment } = prepared
   context.say(
@@ -270,7 +270,12 @@ interface Ending extends Pick<VoteOptions, 'receipt' | 'qr'> {
   readonly hasDigits: boolean
 }
 
-async function endCast(uuid: string, cast: CastBallot, options: Ending, context: Context): Promise<Outcome> {
+async function endCast(
+  uuid: string,
+  cast: CastBallot,
+  options: Ending,
+  context: Context,
+): Promise<VoteFields> {
   const { tracker, height } = cast
   context.say(`Your ballot is final (height ${height}). Its tracker:\n\n  ${tracker}\n`)
   const receipt = await writeReceipt(cast.receipt, options, context)

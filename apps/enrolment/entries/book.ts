@@ -55,7 +55,7 @@ export type Entered = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'log-in-e
  * A summary of one person's stored entries. If there are two, they come from the same log-in and cancel each
  * other.
  */
-interface Standing {
+interface CurrentEntry {
   readonly at: number
   readonly arrivedAt: number
   readonly hasReplaced: boolean
@@ -84,7 +84,7 @@ const NONCE_DIGITS = 64
 
 export class Book {
   readonly #database: Database
-  readonly #people = new Map<number, Standing>()
+  readonly #people = new Map<number, CurrentEntry>()
   /** Maps each ticket's public credential to the ticket's owner. */
   readonly #owners = new Map<string, Owner>()
   #waiting: Waiting[] = []

@@ -80,7 +80,7 @@ const KEY_SHARED =
   'have copied it, so ask both before you sign, or strike off one of them. Its owner needs another key or ' +
   'a letter, unless it is on the roll in that name'
 
-interface Standing {
+interface PersonStatus {
   /** The entries that count: at most one for each person, in the order of the list of voters. */
   readonly standing: readonly Found[]
   /** The entries that most enrolment servers hold, including entries that do not count. */
@@ -89,7 +89,7 @@ interface Standing {
 }
 
 /** Decides which entries count, and names the people with conflicts. */
-export function standingEntries(entries: readonly Found[], servers: number): Standing {
+export function standingEntries(entries: readonly Found[], servers: number): PersonStatus {
   const ofPeople = [...grouped(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
   const conflicts: { readonly code: Conflict; readonly name: string }[] = []
   const chosen: Found[] = []

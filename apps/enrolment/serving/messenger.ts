@@ -7,7 +7,7 @@ import type { Logger } from '../../../node/log.ts'
 import { OfficeError } from '../../office/error.ts'
 import { addressIn } from '../../office/mail/addresses.ts'
 import { REFUSED_IN_A_ROW_MAX } from '../../office/mail/limits.ts'
-import { MailConnection, type MailServer, type Outcome } from '../../office/mail/server.ts'
+import { type DeliveryResult, MailConnection, type MailServer } from '../../office/mail/server.ts'
 import type { MailText } from '../../office/mail/text.ts'
 import { AccessToken } from '../../office/mail/token.ts'
 import type { Book } from '../entries/book.ts'
@@ -134,7 +134,7 @@ export class Messenger {
   }
 
   /** Sends an e-mail, and saves the outcome. */
-  async #send(connection: MailConnection, id: string): Promise<Outcome['what'] | undefined> {
+  async #send(connection: MailConnection, id: string): Promise<DeliveryResult['what'] | undefined> {
     const person = await this.#addressee(id)
     if (person === undefined) return undefined
     const address = addressIn(person.email ?? '')

@@ -27,15 +27,15 @@ import { oneLine } from '../text.ts'
 import { send } from '../transact.ts'
 import {
   awaitedBy,
-  type Outcome,
+  type ChangeStatus,
   outcomeOf,
+  type RequestedChange,
   retractorsOf,
-  type Signing,
   waitingRequests,
 } from './standing.ts'
 
 /** A change that a registrar wants in one election. */
-export interface Wish {
+export interface ProposedChange {
   readonly record: ElectionRecord
   readonly change: PlanChange
 }
@@ -48,11 +48,11 @@ type Signer = Pick<SigningKey, 'publicKey'>
  * one. Without `reason`, it takes the reason of a waiting request, which the caller must show to the signer.
  */
 export function planRequests(
-  wishes: readonly Wish[],
+  wishes: readonly ProposedChange[],
   reason: string | undefined,
   signer: Signer,
   now: number = Date.now(),
-): readonly Signing[] {
+): readonly RequestedChange[] {
   const stated = reason === undefined ? undefined : checkedReason(reason)
   return wishes.map(({ record, change }) => {
     const own = requireRegistrar(record, signer)
@@ -70,12 +70,12 @@ export function planRequests(
 }
 
 /** Returns the number of signatures that a request lacks once this registrar has signed it. */
-function lackedAfter({ missing, signers }: Outcome, own: number): number {
+function lackedAfter({ missing, signers }: ChangeStatus, own: number): number {
   return signers.includes(own) ? missing : missing - 1
 }
 
 /** Makes a request. Its expiry is rounded, so registrars who ask at the same moment make the same one. */
-function newRequest({ record, change }: Wish, reason: string, now: number): ChangeRequest {
+function newRequest({ record, change }: ProposedChange, reason: string, now: number): ChangeRequest {
   const lifetime = change.kind === 'open' || change.kind === 'close' ? PROMPT_REQUEST_MS : REQUEST_MS
   const step = lifetime / 12
   const used = [...madeChanges(record), ...(record.changes?.pending ?? [])]
@@ -88,10 +88,10 @@ function newRequest({ record, change }: Wish, reason: string, now: number): Chan
 /** Signs requests, and waits until each has the signature, is made, or has become impossible. */
 export async function signRequests(
   network: Network,
-  signings: readonly Signing[],
+  signings: readonly RequestedChange[],
   key: SigningKey,
   timeoutS: number,
-): Promise<readonly Outcome[]> {
+): Promise<readonly ChangeStatus[]> {
   for (const signing of signings)
     if (retractorsOf(signing).includes(requireRegistrar(signing.record, key)))
       throw refused(signing.record, 'you have retracted from this request; ask for the change again')
@@ -101,21 +101,21 @@ export async function signRequests(
 /** Takes signatures back. An outcome is `made` if other registrars completed the request first. */
 export async function retractRequests(
   network: Network,
-  signings: readonly Signing[],
+  signings: readonly RequestedChange[],
   key: SigningKey,
   timeoutS: number,
-): Promise<readonly Outcome[]> {
+): Promise<readonly ChangeStatus[]> {
   return act(network, signings, { key, timeoutS, isRetraction: true })
 }
 
 /** Plans and signs requests in one step. */
 export async function requestChanges(
   network: Network,
-  wishes: readonly Wish[],
+  wishes: readonly ProposedChange[],
   reason: string,
   key: SigningKey,
   timeoutS: number,
-): Promise<readonly Outcome[]> {
+): Promise<readonly ChangeStatus[]> {
   return signRequests(network, planRequests(wishes, reason, key), key, timeoutS)
 }
 
@@ -127,10 +127,10 @@ interface Act {
 
 async function act(
   network: Network,
-  signings: readonly Signing[],
+  signings: readonly RequestedChange[],
   { key, timeoutS, isRetraction }: Act,
-): Promise<readonly Outcome[]> {
-  const isDone = ({ record, request }: Signing): boolean => {
+): Promise<readonly ChangeStatus[]> {
+  const isDone = ({ record, request }: RequestedChange): boolean => {
     if (madeChanges(record).some((one) => isSameRequest(one.request, request))) return true
     const pending = record.changes?.pending.find((one) => isSameRequest(one.request, request))
     const own = requireRegistrar(record, key)
@@ -144,7 +144,7 @@ async function act(
       return signTransaction(network.trust.networkId, { kind: 'change', ...body }, key.privateKey)
     })
   if (transactions.length > 0) await send(network, transactions).catch((error) => partly(error, signings))
-  const outcomes: Outcome[] = []
+  const outcomes: ChangeStatus[] = []
   for (const { record: before, request } of signings) {
     // The count can begin, or another request can make the same change, before the signature is in a block.
     const isOvertaken = (record: ElectionRecord): boolean =>
@@ -229,7 +229,7 @@ function requireRegistrar(record: ElectionRecord, signer: Signer): number {
   throw new OfficeError('unknown-registrar', `you are no registrar of ${electionName(record)}`)
 }
 
-function requirePossible({ record, change }: Wish, now: number): void {
+function requirePossible({ record, change }: ProposedChange, now: number): void {
   const fault = faultOfChange(record, change, now)
   if (fault !== undefined) throw refused(record, fault)
 }

@@ -14,12 +14,12 @@ import {
 import { nameOf } from '../names.ts'
 
 /** A request in one election. */
-export interface Signing {
+export interface RequestedChange {
   readonly record: ElectionRecord
   readonly request: ChangeRequest
 }
 
-export interface Outcome extends Signing {
+export interface ChangeStatus extends RequestedChange {
   /** A request has *lapsed* if it has expired, has no signature, or has become impossible. */
   readonly state: 'made' | 'waiting' | 'lapsed'
   /** The registrars whose signatures hold, by their index in the draft. */
@@ -39,7 +39,7 @@ export function requestId({ change, reason, expiresAt }: ChangeRequest): string 
   return sha256Hex(utf8(JSON.stringify([fields.sort(), reason, expiresAt]))).slice(0, ID_DIGITS)
 }
 
-export function outcomeOf({ record, request }: Signing, now: number = Date.now()): Outcome {
+export function outcomeOf({ record, request }: RequestedChange, now: number = Date.now()): ChangeStatus {
   const made = madeChanges(record).find((one) => isSameRequest(one.request, request))
   if (made !== undefined) return { record, request, state: 'made', signers: made.signers, missing: 0 }
   const open = openRequests(record, now).find((one) => isSameRequest(one.request, request))
@@ -50,7 +50,7 @@ export function outcomeOf({ record, request }: Signing, now: number = Date.now()
 }
 
 /** Returns the time from which a waiting request can no longer be signed. */
-export function lapsesAt({ record, request: { expiresAt, change } }: Signing): number {
+export function lapsesAt({ record, request: { expiresAt, change } }: RequestedChange): number {
   const end = record.course?.heldUntil ?? closingOf(record)
   return Math.min(expiresAt, end, change.kind === 'move' ? change.to : Infinity)
 }
@@ -59,14 +59,14 @@ export function lapsesAt({ record, request: { expiresAt, change } }: Signing): n
 export function waitingRequests(
   records: readonly ElectionRecord[],
   now: number = Date.now(),
-): readonly Outcome[] {
+): readonly ChangeStatus[] {
   return records.flatMap((record) =>
     openRequests(record, now).map(({ request }) => outcomeOf({ record, request }, now)),
   )
 }
 
 /** Returns the signed requests for a closing that are impossible now. More ballots can make one possible. */
-export function dormantRequests(records: readonly ElectionRecord[]): readonly Outcome[] {
+export function dormantRequests(records: readonly ElectionRecord[]): readonly ChangeStatus[] {
   return records
     .filter(isBeforeCount)
     .flatMap((record) => (record.changes?.pending ?? []).map(({ request }) => outcomeOf({ record, request })))
@@ -77,12 +77,12 @@ export function dormantRequests(records: readonly ElectionRecord[]): readonly Ou
 }
 
 /** Returns the registrars that have signed a waiting request and retracted. They cannot sign it again. */
-export function retractorsOf({ record, request }: Signing): readonly number[] {
+export function retractorsOf({ record, request }: RequestedChange): readonly number[] {
   return record.changes?.pending.find((one) => isSameRequest(one.request, request))?.retracted ?? []
 }
 
 /** Returns the registrars that can still sign a request. */
-export function awaitedBy(outcome: Outcome): readonly number[] {
+export function awaitedBy(outcome: ChangeStatus): readonly number[] {
   if (outcome.state !== 'waiting') return []
   const done = [...outcome.signers, ...retractorsOf(outcome)]
   return [...outcome.record.draft.registrars.keys()].filter((index) => !done.includes(index))

@@ -12,12 +12,12 @@ import {
 } from '../../../core/ledger/index.ts'
 import { localTime } from '../local-time.ts'
 import { count, oneLine } from '../text.ts'
-import { awaitedBy, type Outcome, registrarNames, requestId, type Signing } from './standing.ts'
+import { awaitedBy, type ChangeStatus, type RequestedChange, registrarNames, requestId } from './standing.ts'
 
 type Names = Pick<CertifiedGenesis, 'nameOf'>
 
 /** Says what a request asks for, and why. */
-export function requestLines({ record, request }: Signing): readonly string[] {
+export function requestLines({ record, request }: RequestedChange): readonly string[] {
   const { change, reason } = request
   return [changeText(change, record.draft, ENGLISH_CHANGES), ENGLISH_CHANGES.changes.reason({ reason })].map(
     oneLine,
@@ -25,7 +25,7 @@ export function requestLines({ record, request }: Signing): readonly string[] {
 }
 
 /** Says what follows from requests, before a registrar signs them. `id` is the id that the user named. */
-export function consequenceLines(signings: readonly Signing[], id: string): readonly string[] {
+export function consequenceLines(signings: readonly RequestedChange[], id: string): readonly string[] {
   const whole = seriesIdIn(id) ?? pollIdIn(id)
   return [
     ...new Set(signings.flatMap(consequencesOf)),
@@ -33,7 +33,7 @@ export function consequenceLines(signings: readonly Signing[], id: string): read
   ]
 }
 
-function consequencesOf({ record, request: { change } }: Signing): readonly string[] {
+function consequencesOf({ record, request: { change } }: RequestedChange): readonly string[] {
   const isOnHold = statusOf(record) === 'on-hold'
   switch (change.kind) {
     case 'cancel':
@@ -61,7 +61,7 @@ function consequencesOf({ record, request: { change } }: Signing): readonly stri
 }
 
 /** Says whether a change is made, or whose signatures it lacks. */
-export function outcomeLines(outcome: Outcome, genesis: Names): readonly string[] {
+export function outcomeLines(outcome: ChangeStatus, genesis: Names): readonly string[] {
   const { record, request, state, signers, missing } = outcome
   const names = (indexes: readonly number[]): string =>
     oneLine(registrarNames(record, indexes, genesis).join(', '))
@@ -80,7 +80,7 @@ export function outcomeLines(outcome: Outcome, genesis: Names): readonly string[
   ]
 }
 
-export function outcomeJson(outcome: Outcome, genesis: Names): object {
+export function outcomeJson(outcome: ChangeStatus, genesis: Names): object {
   const { record, request, state, signers, missing } = outcome
   return {
     election: record.draft.uuid,

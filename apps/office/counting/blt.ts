@@ -15,13 +15,13 @@ import { listText } from './figures.ts'
 import {
   ballotsOf,
   checkSize,
-  type Entry,
   fault,
   type Line,
   linesOf,
   lineText,
   numbered,
   quote,
+  type RankedLine,
   type Rankings,
   someOf,
 } from './rankings.ts'
@@ -93,9 +93,9 @@ function answerOf(word: string, size: number, line: number): number {
 function entriesOf(
   lines: readonly Line[],
   size: number,
-): { readonly entries: readonly Entry[]; readonly joined: readonly number[] } {
+): { readonly entries: readonly RankedLine[]; readonly joined: readonly number[] } {
   const hasZeros = lines.some(({ text }) => wordsOf(text).at(-1) === '0')
-  const entries: Entry[] = []
+  const entries: RankedLine[] = []
   const joined = new Set<number>()
   let open: { line: number; count: number; places: (readonly number[])[] } | undefined
   for (const { line, text } of lines) {

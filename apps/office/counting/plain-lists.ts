@@ -1,7 +1,7 @@
 /** Reads two formats: ballots in the JSON that `belenios-tool method` accepts, and Debian's tally sheets. */
 import type { Ballot } from '../../../core/election/counting/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
-import { ballotsOf, type Entry, fault, linesOf, lineText, numbered, type Rankings } from './rankings.ts'
+import { ballotsOf, fault, linesOf, lineText, numbered, type RankedLine, type Rankings } from './rankings.ts'
 
 /** Reads `[[1,2,0],[2,1,3]]`: a row for each ballot, with a number for each answer. */
 export function jsonRankings(text: string): Rankings {
@@ -48,7 +48,7 @@ export function isTallySheet(text: string): boolean {
  * above the ballots name the answers: `Option 2--->: Ann`.
  */
 export function tallyRankings(text: string): Rankings {
-  const entries: Entry[] = []
+  const entries: RankedLine[] = []
   const names = new Map<number, string>()
   const leftOut: string[] = []
   let size: number | undefined

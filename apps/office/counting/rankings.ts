@@ -85,7 +85,7 @@ export function refusing<T>(read: () => T): Result<T, RankingsRefusal> {
 export type Place = readonly number[] | 'overvote'
 
 /** A ballot that `count` voters cast, either as a number for each answer or as its places, best first. */
-export type Entry = { readonly line: number; readonly count: number } & (
+export type RankedLine = { readonly line: number; readonly count: number } & (
   | { readonly ballot: Ballot }
   | { readonly places: readonly Place[] }
 )
@@ -95,7 +95,7 @@ export type Entry = { readonly line: number; readonly count: number } & (
  * memory.
  */
 export function ballotsOf(
-  entries: readonly Entry[],
+  entries: readonly RankedLine[],
   answers: readonly string[],
 ): Pick<Rankings, 'answers' | 'ballots' | 'lines' | 'irregular'> {
   checkSize(

@@ -7,7 +7,7 @@ import type { Question } from '../../../core/election/index.ts'
 import { type Line, linesOf } from '../../../core/election/return-codes/index.ts'
 import type { Translations } from '../../../core/election/rules/index.ts'
 import { MAX_TEXT_BYTES } from '../../../core/ledger/index.ts'
-import { asPrinted, foreign, type Html, html } from '../html.ts'
+import { asPrinted, type Html, html, userText } from '../html.ts'
 import { PAGE_MM, type Piece, paginate } from './fit.ts'
 import { widthOf } from './letterhead.ts'
 import { backTextsIn } from './texts.ts'
@@ -72,7 +72,7 @@ export function pagedLetter(
   const pages = [...front, ...backs.map((pieces) => html`<div class="back">${pieces}</div>`)]
   if (pages.length % 2 === 1) pages.push(html`<p>${t.empty}</p>`)
   const sides = pages.map((page, i) => {
-    const foot = html`<div class="foot">${foreign(name)} · ${t.page({ page: i + 1, pages: pages.length })}</div>`
+    const foot = html`<div class="foot">${userText(name)} · ${t.page({ page: i + 1, pages: pages.length })}</div>`
     return html`<div class="side">\n${page}${foot}</div>\n`
   })
   return html`<section>\n${sides}</section>\n`
@@ -97,7 +97,7 @@ function rulePieces({ back, language, contact = '', isSpare }: BackContent): rea
       [t.compare, ...(isSeries ? [t.papers] : []), ...(isSeries && isSpare ? [t.ticked] : [])].join(' '),
     ),
     stressed(t.wrong),
-    { html: html`<p><strong>${foreign(contact)}</strong></p>`, mm: heightOf([contact]) },
+    { html: html`<p><strong>${userText(contact)}</strong></p>`, mm: heightOf([contact]) },
     sentence(t.early),
     sentence(t.secret),
   ]
@@ -160,7 +160,7 @@ function translated(text: string, translations: Translations = {}, tag: string):
 
 function labelHtml(label: Label): Html {
   const [shown = '', original] = label.map(asPrinted)
-  return html`${foreign(shown)}${original && html`<br><small>${foreign(original)}</small>`}`
+  return html`${userText(shown)}${original && html`<br><small>${userText(original)}</small>`}`
 }
 
 function heightOf(label: Label, width = LINE_WIDTH_MAX): number {

@@ -4,7 +4,7 @@
  */
 import { accentsOf } from '../../../client/drawing/index.ts'
 import { type Picture, pictureUrl } from '../../../core/election/files/index.ts'
-import { foreign, type Html, html } from '../html.ts'
+import { type Html, html, userText } from '../html.ts'
 
 export interface Letterhead {
   readonly name?: string | undefined
@@ -37,10 +37,10 @@ export function letterheadHtml({ name, logo, sender, date }: Letterhead, hasAddr
     logo && html`<svg viewBox="0 0 ${logo.width} ${logo.height}" aria-hidden="true"><use href="#logo"/></svg>`
   const title =
     name &&
-    html`<div class="name ${widthOf(name) > SHORT_NAME_MAX ? 'long' : 'short'}">${foreign(name)}</div>`
+    html`<div class="name ${widthOf(name) > SHORT_NAME_MAX ? 'long' : 'short'}">${userText(name)}</div>`
   const from =
     (name || sender) &&
-    html`<div class="${isCrowded ? 'sender crowded' : 'sender'}">${picture}<div>${title}${sender && foreign(sender)}</div></div>`
+    html`<div class="${isCrowded ? 'sender crowded' : 'sender'}">${picture}<div>${title}${sender && userText(sender)}</div></div>`
   return html`<div class="${hasAddress ? 'head window' : 'head'}">${from}<div class="date">${date}</div></div>\n`
 }
 

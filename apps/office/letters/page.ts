@@ -7,7 +7,7 @@
 
 import { encodeQR } from 'qr'
 import { letterLink } from '../../../client/index.ts'
-import { foreign, Html, html, pageHead } from '../html.ts'
+import { Html, html, pageHead, userText } from '../html.ts'
 import { BASE_STYLE } from '../report/style.ts'
 import type { PrivateCredential } from '../voters/credentials-file.ts'
 import { type AddressColumns, addressLines } from './address.ts'
@@ -107,7 +107,7 @@ function englishNotice({ election, back }: LetterContent, count: number, part: s
   const how = back ? 'on both sides of the paper' : 'one page per letter'
   return {
     language: { tag: 'en', direction: 'ltr' },
-    heading: html`PRIVATE: ${count} letters for ${foreign(election)}${part}`,
+    heading: html`PRIVATE: ${count} letters for ${userText(election)}${part}`,
     text: `Anybody who has this file can vote in place of all these voters. Print it, ${how}, then delete it. This notice is not printed.`,
   }
 }
@@ -116,7 +116,7 @@ function englishNotice({ election, back }: LetterContent, count: number, part: s
 export function letter(content: LetterContent, voter: PrivateCredential, digits?: Digits): string {
   const partHtml = (part: Part): Html => {
     if ('text' in part) return trustedText(part.text)
-    if ('column' in part) return foreign(voter.columns?.[part.column] ?? '')
+    if ('column' in part) return userText(voter.columns?.[part.column] ?? '')
     return fieldHtml(part.field, content, voter)
   }
   const line = (parts: readonly Part[]): Html => html`${parts.map(partHtml)}`
@@ -152,7 +152,7 @@ function addressHtml(
 ): Html | undefined {
   if (address === undefined) return undefined
   const lines = addressLines(name, address, columns, language.tag)
-  return html`<address>${withBreaks(lines.map((line) => foreign(line)))}</address>\n`
+  return html`<address>${withBreaks(lines.map((line) => userText(line)))}</address>\n`
 }
 
 function withBreaks(lines: readonly Html[]): Html {
@@ -165,10 +165,10 @@ export const LETTERS_END = '</main>\n</body>\n</html>\n'
 function fieldHtml(field: Field, content: LetterContent, { name, credential }: PrivateCredential): Html {
   switch (field) {
     case 'voter':
-      return foreign(name)
+      return userText(name)
     case 'greeting': {
       const [before, after] = phrasesIn(content.language.tag).greeting({ voter: '{}' }).split('{}')
-      return content.isSpare ? foreign(name) : html`${before}${foreign(name)}${after}`
+      return content.isSpare ? userText(name) : html`${before}${userText(name)}${after}`
     }
     case 'credential':
       return html`<code class="credential" dir="ltr">${credential}</code>`
@@ -187,10 +187,10 @@ function fieldHtml(field: Field, content: LetterContent, { name, credential }: P
     case 'page':
       return pagesHtml(content)
     case 'where':
-      return content.where === '' ? pagesHtml(content) : foreign(content.where)
+      return content.where === '' ? pagesHtml(content) : userText(content.where)
     case 'election':
     case 'contact':
-      return foreign(content[field] ?? '')
+      return userText(content[field] ?? '')
   }
 }
 

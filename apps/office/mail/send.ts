@@ -9,7 +9,7 @@ import type { MailBook } from './book.ts'
 import { BATCH_MAILS, LOST_IN_A_ROW_MAX, REFUSED_IN_A_ROW_MAX } from './limits.ts'
 import type { Recipient } from './recipients.ts'
 import type { MailRecord } from './record.ts'
-import { MailConnection, type MailServer, type Outcome } from './server.ts'
+import { type DeliveryResult, MailConnection, type MailServer } from './server.ts'
 import type { Mailing, MailText } from './text.ts'
 import { AccessToken } from './token.ts'
 
@@ -114,7 +114,7 @@ class Pass {
   }
 
   /** Sends an e-mail, unless another desk has claimed it first. */
-  async #send(connection: MailConnection, recipient: Recipient): Promise<Outcome['what'] | undefined> {
+  async #send(connection: MailConnection, recipient: Recipient): Promise<DeliveryResult['what'] | undefined> {
     const { book, mailing, mailTo } = this.#job
     const { voter, address } = recipient
     const mail = await mailTo(recipient)
@@ -141,7 +141,7 @@ class Pass {
    * Counts consecutive failures. Throws, which ends the pass, if there are so many that the problem must lie
    * with the server rather than with individual addresses.
    */
-  #count(outcome: Outcome): void {
+  #count(outcome: DeliveryResult): void {
     const { host } = this.#job.server
     const isRefused = outcome.what === 'refused' || outcome.what === 'later'
     const isLost = outcome.what === 'lost' || outcome.what === 'unknown'

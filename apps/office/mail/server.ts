@@ -39,7 +39,7 @@ export interface MailServer {
  * The outcome of sending an e-mail. `lost` means that the connection broke before the server could take the
  * e-mail. `unknown` means that the server may have taken it.
  */
-export type Outcome =
+export type DeliveryResult =
   | { readonly what: 'handed' }
   | { readonly what: 'refused' | 'later'; readonly reason: string }
   | { readonly what: 'lost' | 'unknown'; readonly reason: string }
@@ -158,7 +158,7 @@ export class MailConnection {
    * Sends an e-mail to one address. Fails if the server refuses the sender, or with `mail-busy` if the sender
    * has reached a limit, because all e-mails would then fail.
    */
-  async send(to: string, { subject, text }: MailText, signal?: AbortSignal): Promise<Outcome> {
+  async send(to: string, { subject, text }: MailText, signal?: AbortSignal): Promise<DeliveryResult> {
     const { from, name, replyTo } = this.#server
     const message = new MailComposer({
       from: { name, address: from },
@@ -192,7 +192,7 @@ export class MailConnection {
     }
   }
 
-  #outcomeOf(error: SMTPError, isUnderWay: boolean): Outcome {
+  #outcomeOf(error: SMTPError, isUnderWay: boolean): DeliveryResult {
     const { code, command, responseCode = 0 } = error
     const reason = reasonOf(error)
     const isAnswer = code === 'EENVELOPE' || code === 'EMESSAGE'

@@ -12,7 +12,7 @@ import {
   supportersOf,
 } from '../../../core/ledger/index.ts'
 import { checkedReason, registrarIndex, signRequests, withdrawDrafts } from '../changes/requests.ts'
-import type { Outcome } from '../changes/standing.ts'
+import type { ChangeStatus } from '../changes/standing.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
@@ -136,7 +136,7 @@ export async function requestOnMotion(
   record: ElectionRecord,
   kind: MotionChange,
   reason: string,
-): Promise<Outcome> {
+): Promise<ChangeStatus> {
   const { time } = meeting.roster
   const fault = faultOfChange(record, { kind }, time)
   if (fault !== undefined) throw new OfficeError('change-invalid', fault)

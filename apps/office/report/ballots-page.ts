@@ -7,7 +7,7 @@
 import { COUNT_TEXTS, mistakesOf } from '../../../client/counting/index.ts'
 import type { Method, Mistakes } from '../../../core/election/counting/index.ts'
 import type { Rankings } from '../counting/rankings.ts'
-import { foreign, type Html, html, listed, pageHead } from '../html.ts'
+import { type Html, html, listed, pageHead, userText } from '../html.ts'
 import { count } from '../text.ts'
 import { BASE_STYLE } from './style.ts'
 import { ENGLISH } from './words.ts'
@@ -51,8 +51,8 @@ function instructions(content: BallotsContent): Html {
     ...(mistakes === undefined ? [] : [`${COUNT_TEXTS.mistakes[mistakes]} ${ASIDE}`]),
     ...(method === undefined ? [] : COUNT_BY_HAND[method]),
   ]
-  return html`<header><p class="kind">Ballots to count by hand</p><h1>${foreign(election)}</h1>
-<h2>${foreign(question)}</h2>
+  return html`<header><p class="kind">Ballots to count by hand</p><h1>${userText(election)}</h1>
+<h2>${userText(question)}</h2>
 <p>These are all ${count(ballots.length, 'ballot')} that count, each on a page of its own. \
 The trustees have shuffled them, so their order does not show whose they are. Their numbers are
 those of the result in the public record.</p>
@@ -106,8 +106,8 @@ function ballotPage(content: BallotsContent, ballot: readonly number[], place: n
   const { rows, rest, isByAnswer } = rowsOf(content, ballot)
   const size = rows.length <= ROWS_MAX.large ? 'large' : rows.length <= ROWS_MAX.column ? 'small' : 'columns'
   const row = ([mark, names]: Rows['rows'][number]): Html => {
-    const answers = html`<span>${names.map((name, i) => html`${i > 0 ? ' = ' : undefined}${foreign(name)}`)}</span>`
-    const marked = html`<strong>${foreign(mark)}</strong>`
+    const answers = html`<span>${names.map((name, i) => html`${i > 0 ? ' = ' : undefined}${userText(name)}`)}</span>`
+    const marked = html`<strong>${userText(mark)}</strong>`
     return html`<li>${isByAnswer ? [answers, ' ', marked] : [marked, ' ', answers]}</li>\n`
   }
   const list = html`<ul class="${size}${isByAnswer ? ' answers' : undefined}">${rows.map(row)}</ul>`
@@ -115,9 +115,9 @@ function ballotPage(content: BallotsContent, ballot: readonly number[], place: n
   const marks =
     rows.length === 0 ? html`<p class="empty">This ballot is empty.</p>\n` : html`${list}\n${unranked}`
   return html`<section><h2>Ballot ${ENGLISH.format.number(place + 1)} <small>of ${ENGLISH.format.number(ballots.length)}</small></h2>
-<p class="question">${foreign(question)}</p>
+<p class="question">${userText(question)}</p>
 ${marks}
-<footer>${foreign(election)}</footer></section>
+<footer>${userText(election)}</footer></section>
 `
 }
 

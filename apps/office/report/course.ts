@@ -12,7 +12,7 @@ import {
 } from '../../../client/index.ts'
 import { allTrustees } from '../../../core/ledger/index.ts'
 import { actText } from '../../locales/act-text.ts'
-import { foreign, type Html, html } from '../html.ts'
+import { type Html, html, userText } from '../html.ts'
 import { clockTime } from '../local-time.ts'
 import { daysText } from '../records/records-text.ts'
 import { custodyHtml } from './custody.ts'
@@ -31,7 +31,7 @@ export function trusteesSection({ read, genesis }: ElectionRecords, words: Words
       role === 'left-out' ? html`${words.results.parts[role]} (${inEnglish(words, exact)})` : t.making
     const inKey = isMade && role !== 'left-out' ? roles[role] : words.texts.tag === 'en' ? exact : translated
     const inCount = translatedParts(partText(read, place), words)
-    return html`<tr><th scope="row">${foreign(names[place] ?? '')}</th><td>${inKey}</td><td>${inCount}</td></tr>`
+    return html`<tr><th scope="row">${userText(names[place] ?? '')}</th><td>${inKey}</td><td>${inCount}</td></tr>`
   })
   const story = read.record.mixing === undefined ? t.sum : t.mixed
   return html`<p>${isMade ? story : t.none}</p>
@@ -85,9 +85,9 @@ function daysTable(days: ElectionRecords['days'], words: Words): Html {
 }
 
 function sentence(act: Act, words: Words): Html {
-  const text = foreign(actText(words.results, act))
+  const text = userText(actText(words.results, act))
   const { by } = act
-  return by === undefined ? text : html`<b>${foreign(by.name)}</b> (${officeText(by, words)}) ${text}`
+  return by === undefined ? text : html`<b>${userText(by.name)}</b> (${officeText(by, words)}) ${text}`
 }
 
 export function officeText({ office }: NonNullable<Act['by']>, words: Words): string {

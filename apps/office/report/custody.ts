@@ -1,7 +1,7 @@
 /** Says who can decrypt an election's ballots, as HTML for reports and for the clerk's desk. */
 import { type CustodyWords, custodyLines, ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/index.ts'
-import { foreign, type Html, html, visible } from '../html.ts'
+import { type Html, html, userText, visible } from '../html.ts'
 
 /** Formats who can decrypt: first the warnings in bold, then the other sentences. */
 export function custodyHtml(custody: Custody, words: CustodyWords = ENGLISH_CUSTODY): Html {
@@ -17,5 +17,5 @@ export function custodyHtml(custody: Custody, words: CustodyWords = ENGLISH_CUST
  * Otherwise the `html` template would show the marks as U+FFFD.
  */
 export function lineHtml(line: string): Html {
-  return html`${line.split(/\u2068+|\u2069+/).map((part, i) => (i % 2 === 1 ? foreign(part) : part))}`
+  return html`${line.split(/\u2068+|\u2069+/).map((part, i) => (i % 2 === 1 ? userText(part) : part))}`
 }

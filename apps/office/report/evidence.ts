@@ -6,7 +6,7 @@
 import { type ElectionRecords, hasPaperBallots, recordFigures } from '../../../client/index.ts'
 import { decodeCertificate } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { foreign, type Html, html, listed } from '../html.ts'
+import { type Html, html, listed, userText } from '../html.ts'
 import { clockTime } from '../local-time.ts'
 import { officeText } from './course.ts'
 import { pair, type ReportContent } from './figures.ts'
@@ -76,7 +76,7 @@ function keys({ acts }: ElectionRecords, words: Words): Html {
   const people = new Map(acts.flatMap(({ by }) => (by === undefined ? [] : [[by.publicKey, by] as const])))
   const rows = [...people].map(
     ([key, by]) =>
-      html`<tr><th scope="row">${foreign(by.name)}</th><td>${officeText(by, words)}</td><td><code>${key}</code></td></tr>`,
+      html`<tr><th scope="row">${userText(by.name)}</th><td>${officeText(by, words)}</td><td><code>${key}</code></td></tr>`,
   )
   return html`<table class="people"><caption>${t.keys}</caption>
     <thead><tr><th scope="col">${t.name}</th><th scope="col">${t.office}</th><th scope="col">${t.publicKey}</th></tr></thead>
@@ -110,7 +110,7 @@ function lastCertificate({ blocks: all }: ElectionRecords, t: Texts): Html | und
   const { round, signatures } = certificate.value
   const rows = signatures.map(
     ({ signature }, i) =>
-      html`<tr><th scope="row">${foreign(last.signers[i] ?? '')}</th><td><code>${toHex(signature)}</code></td></tr>`,
+      html`<tr><th scope="row">${userText(last.signers[i] ?? '')}</th><td><code>${toHex(signature)}</code></td></tr>`,
   )
   return html`<h3>${t.certificate({ height: last.height })}</h3>
     <p>${t.covers({ round })}</p>

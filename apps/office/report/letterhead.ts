@@ -2,11 +2,11 @@
 import { accentsOf } from '../../../client/drawing/index.ts'
 import { type Picture, pictureUrl } from '../../../core/election/files/index.ts'
 import type { Organiser } from '../../../core/election/rules/index.ts'
-import { foreign, type Html, html } from '../html.ts'
+import { type Html, html, userText } from '../html.ts'
 
 export function letterheadHtml({ name }: Organiser, logo: Picture | undefined): Html {
   const picture = logo && html`<img src="${pictureUrl(logo)}" alt="">`
-  return html`<p class="letterhead">${picture}${foreign(name)}</p>`
+  return html`<p class="letterhead">${picture}${userText(name)}</p>`
 }
 
 /** Returns the style of the letterhead. Only headings and lines get the colour. */

@@ -9,7 +9,7 @@ import { type ByteSource, isUuid } from '../../../core/election/index.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
 import { writeNewFile } from '../files.ts'
-import { foreign, type Html, html, pageHead } from '../html.ts'
+import { type Html, html, pageHead, userText } from '../html.ts'
 import { archiveFacts } from './archive.ts'
 import { checksSection, outcomeText, problemHtml } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
@@ -80,7 +80,7 @@ export function reportFile(cover: Cover, sections: readonly (Html | undefined)[]
   const page = html`${pageHead({ language: texts.tag, direction, title, style, hasPictures })}
 <body>
 <main>
-<header>${organiser && letterheadHtml(organiser, first.logo)}<p class="kind">${kind}</p><h1>${foreign(name)}</h1>
+<header>${organiser && letterheadHtml(organiser, first.logo)}<p class="kind">${kind}</p><h1>${userText(name)}</h1>
 ${practice}${proseHtml(description)}
 ${chain && placeAndTime(chain, words)}
 <p class="verdict">${verdict}</p></header>

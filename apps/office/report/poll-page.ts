@@ -5,7 +5,7 @@
 
 import { addFigures, custodyOf, type Figures, lacksPaperTotals } from '../../../client/index.ts'
 import { assert } from '../../../core/base/index.ts'
-import { foreign, type Html, html } from '../html.ts'
+import { type Html, html, userText } from '../html.ts'
 import { changesHtml } from './changes.ts'
 import { outcomeText, problemHtml } from './checks.ts'
 import { custodyHtml, lineHtml } from './custody.ts'
@@ -51,7 +51,7 @@ export function pollPage(
   const electorates = contents.map((content, i) => {
     const own = all[i] ?? first
     const description = isVaried ? proseHtml(own.description) : undefined
-    return html`<section><h2>${foreign(names[i] ?? '')}</h2>
+    return html`<section><h2>${userText(names[i] ?? '')}</h2>
 ${description}${partSection(content, own, words)}</section>`
   })
   const without = missing.length > 0 && sum ? html` ${naming(t.without, missing)}` : undefined

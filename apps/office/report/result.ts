@@ -15,7 +15,7 @@ import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/ind
 import { statedMethod } from '../../../core/election/internal.ts'
 import { rangeValues } from '../../locales/index.ts'
 import { ruleText } from '../drafts/preview.ts'
-import { foreign, type Html, html } from '../html.ts'
+import { type Html, html, userText } from '../html.ts'
 import { drawingHtml } from './drawing.ts'
 import { type Exceptions, pair } from './figures.ts'
 import { ENGLISH, type Words } from './words.ts'
@@ -32,7 +32,7 @@ export function resultSections(
   const questions = decision.questions.map((one, i) => {
     const shown = view.questions[i]!
     const content = decision.isTallied ? drawingHtml(drawQuestion(shown)) : answersHtml(one, shown, words)
-    return html`<h3>${foreign(shown.question)} <small>(${ruleOf(one.question, words)})</small></h3>${content}`
+    return html`<h3>${userText(shown.question)} <small>(${ruleOf(one.question, words)})</small></h3>${content}`
   })
   const note = figures.paper?.totals && html`<p class="note">${words.results.paperUnchecked}</p>`
   const lines = figures.roll === undefined ? quorumLines(figures.rules, words.verdicts) : view.turnout
@@ -49,7 +49,7 @@ function answersHtml(one: DecidedQuestion, view: QuestionView, { verdicts }: Wor
   const { question, rule } = one
   const labels =
     one.kind === 'numbers'
-      ? one.question.answers.map(foreign)
+      ? one.question.answers.map(userText)
       : one.rows.map((row) => labelHtml(row, verdicts.verdict.blank))
   const costs =
     rule.kind === 'budget' ? rule.costs.map((cost) => ` (${amountText(cost, rule, verdicts)})`) : []
@@ -80,7 +80,7 @@ function ruleOf(question: AnyQuestion, words: Words): string {
 /** Returns the label of an answer. A list's name is bold, so that it stands out from its candidates. */
 function labelHtml(row: ResultRow, blank: string): Html {
   if (row.kind === 'blank') return html`${blank}`
-  return row.kind === 'list' ? html`<strong>${foreign(row.name)}</strong>` : foreign(row.name)
+  return row.kind === 'list' ? html`<strong>${userText(row.name)}</strong>` : userText(row.name)
 }
 
 /**

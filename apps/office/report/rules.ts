@@ -24,7 +24,7 @@ import {
   openingOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { foreign, type Html, html, listed, type Part } from '../html.ts'
+import { type Html, html, listed, type Part, userText } from '../html.ts'
 import { namesOf } from '../names.ts'
 import { changesHtml } from './changes.ts'
 import { lineHtml } from './custody.ts'
@@ -48,13 +48,13 @@ function chainRows({ records, trust }: NonNullable<ReportContent['chain']>, word
   const period = periodOf(read.record, words)
   const named = (office: Office, keys: readonly Uint8Array[]): Html => listed(namesOf(genesis, office, keys))
   return [
-    pair(t.network, foreign(trust.genesis.network)),
+    pair(t.network, userText(trust.genesis.network)),
     pair(t.draftedBy, named('administrator', [administrator])),
     pair(t.voting, period === undefined ? words.texts.changes.notOpened : t.period(period)),
     pair(t.registrars, named('registrar', draft.registrars)),
     pair(t.mustSign, t.someOf({ needed: draft.registrarThreshold, all: draft.registrars.length })),
     roll && pair(t.signed, named('registrar', roll.signers)),
-    pair(t.needed, foreign(neededText(records, words))),
+    pair(t.needed, userText(neededText(records, words))),
   ]
 }
 
@@ -90,8 +90,8 @@ function archiveRows(
   const { administrator, credentialAuthority } = election ?? {}
   const [first = '', ...others] = trustees?.map((trustee) => kindText(trustee, words)) ?? []
   return [
-    administrator && pair(t.administrator, foreign(administrator)),
-    credentialAuthority && pair(t.authority, foreign(credentialAuthority)),
+    administrator && pair(t.administrator, userText(administrator)),
+    credentialAuthority && pair(t.authority, userText(credentialAuthority)),
     trustees &&
       pair(
         t.mustDecrypt,

@@ -1,6 +1,6 @@
 /** Renders the one report of several ballot papers, or of a meeting's motions, with a section for each. */
 import { isRoster } from '../../../core/ledger/index.ts'
-import { foreign, type Html, html } from '../html.ts'
+import { type Html, html, userText } from '../html.ts'
 import type { WholeSeries } from '../records/series.ts'
 import { changesHtml } from './changes.ts'
 import { lineHtml } from './custody.ts'
@@ -64,5 +64,5 @@ function memberSection(member: Member, words: Words): Html {
   const content = isRoster(chain.records.read.record)
     ? changesHtml(chain.records, words)
     : html`${placeAndTime(chain, words)}${partSection(member, figures, words)}`
-  return html`<section><h2>${foreign(figures.name)}</h2>${description}${content}</section>`
+  return html`<section><h2>${userText(figures.name)}</h2>${description}${content}</section>`
 }

@@ -109,7 +109,7 @@ export function personIn(
 }
 
 /** A change of one voter in all of that voter's elections. */
-export interface Entry {
+export interface VoterChangeRow {
   readonly kind: VoterChange['kind']
   readonly person: Person | undefined
   readonly spare: number | undefined
@@ -132,8 +132,8 @@ function lagsOn(sheet: Sheet, person: Person, number: number | undefined): boole
 }
 
 /** Lists the changes of voters that are made or requested. */
-export function entriesIn(book: Book): readonly Entry[] {
-  const entries = new Map<string, Entry>()
+export function entriesIn(book: Book): readonly VoterChangeRow[] {
+  const entries = new Map<string, VoterChangeRow>()
   for (const isMade of [true, false])
     for (const sheet of book.sheets)
       for (const { request } of isMade ? madeChanges(sheet.record) : waitingRequests([sheet.record])) {

@@ -13,7 +13,7 @@ import {
   provisionsOf,
   type VoterChange,
 } from '../../../core/ledger/index.ts'
-import { registrarIndex, type Wish } from '../changes/requests.ts'
+import { type ProposedChange, registrarIndex } from '../changes/requests.ts'
 import { waitingRequests } from '../changes/standing.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { type Message, textOf } from '../message.ts'
@@ -46,7 +46,7 @@ export interface Decision {
 
 export interface Plan {
   /** Empty if the person is added already. */
-  readonly wishes: readonly Wish[]
+  readonly wishes: readonly ProposedChange[]
   readonly spare: number | undefined
   /** Whether the old code has a ballot that counts. */
   readonly hasBallot: boolean
@@ -114,7 +114,7 @@ export async function planChange(
     weight = standing.weight
     hasBallot ||= standing.tracker !== undefined
   }
-  const wishesWith = (number = 0): readonly Wish[] =>
+  const wishesWith = (number = 0): readonly ProposedChange[] =>
     sheets.map((sheet) => ({ record: sheet.record, change: changeOn(book, sheet, decision, number) }))
   if (kind === 'remove') return { wishes: wishesWith(), spare: undefined, hasBallot, held, missed }
   const fitting = unusedSpares(book).filter(
@@ -258,7 +258,7 @@ function requireNew({ people, added, spares }: Book, person: Person, hasCode: bo
 }
 
 /** Returns the reason of a waiting request for one of these wishes. */
-export function waitingReason(wishes: readonly Wish[]): string | undefined {
+export function waitingReason(wishes: readonly ProposedChange[]): string | undefined {
   return wishes.flatMap(({ record, change }) =>
     waitingRequests([record]).filter(({ request }) => isSameChange(request.change, change)),
   )[0]?.request.reason

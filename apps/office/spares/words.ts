@@ -1,10 +1,10 @@
 /** Tells a registrar how a voter's change stands, and which letter to hand out. */
 import type { Message } from '../message.ts'
 import { labelOf } from '../voters/compare.ts'
-import type { Entry } from './book.ts'
+import type { VoterChangeRow } from './book.ts'
 
 /** The number of a letter appears only when its code is valid, because until then it can go to another. */
-export function entryText({ kind, person, spare, state }: Entry): Message {
+export function entryText({ kind, person, spare, state }: VoterChangeRow): Message {
   return ({ spares: t }) => {
     const act = t.acts[kind]({ name: person === undefined ? t.unknown : labelOf(person) })
     if (state !== 'made') return `${act} ${t[state]}`

@@ -134,7 +134,7 @@ export async function signRoll(
 }
 
 /** The status of a published roll on the chain. */
-export interface Standing {
+export interface RollStatus {
   /** Whether the election has accepted the roll. */
   readonly accepted: boolean
   readonly signers: readonly Uint8Array[]
@@ -144,7 +144,7 @@ export interface Standing {
  * Returns a roll's status on the chain, or undefined if no registrar has published the whole roll. A partly
  * published roll is ignored, because its publisher can claim any hash for it.
  */
-export function standingOf(record: ElectionRecord, { hash, spares }: RollFile): Standing | undefined {
+export function standingOf(record: ElectionRecord, { hash, spares }: RollFile): RollStatus | undefined {
   const { roll: accepted, rolls } = record
   if (accepted !== undefined && equalBytes(accepted.hash, hash))
     return { accepted: true, signers: accepted.signers }

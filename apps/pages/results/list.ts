@@ -50,7 +50,7 @@ interface Listed {
 }
 
 /** One row of the list: an election, a poll or a series. */
-export interface Entry {
+export interface ListedVote {
   readonly id: string
   readonly name: string
   readonly group: Group
@@ -86,7 +86,7 @@ export function listScreen(words: Words, listed: Listed): Screen {
 }
 
 /** Returns the entries, newest first. An exchange is part of its election's entry. */
-export function entriesOf(listed: Listed): readonly Entry[] {
+export function entriesOf(listed: Listed): readonly ListedVote[] {
   const { elections, administrators } = listed
   const polls = pollsAmong(listed)
   const members = membersAmong(listed)
@@ -101,7 +101,7 @@ export function entriesOf(listed: Listed): readonly Entry[] {
     byId.set(key, [...(byId.get(key) ?? []), election])
   }
   return [...byId.values()]
-    .map((all): Entry => {
+    .map((all): ListedVote => {
       const leading = leadingOf(all)
       const { uuid, name } = leading
       const own = exchanges.flatMap(([exchange, of]) =>
@@ -173,7 +173,7 @@ function leadingOf(some: readonly ElectionSummary[]): ElectionSummary {
   return [...some].sort((one, other) => rank(one) - rank(other) || closingOf(other) - closingOf(one))[0]!
 }
 
-function timeText({ texts, format, plans }: Words, { group, leading }: Entry): string | undefined {
+function timeText({ texts, format, plans }: Words, { group, leading }: ListedVote): string | undefined {
   const time = format.timeWithZone(closingOf(leading))
   switch (group) {
     case 'coming':
@@ -189,7 +189,7 @@ function timeText({ texts, format, plans }: Words, { group, leading }: Entry): s
   }
 }
 
-function itemOf(words: Words, entry: Entry): HTMLElement {
+function itemOf(words: Words, entry: ListedVote): HTMLElement {
   const { texts, format, plans } = words
   const { id, name, series, electorates, exchanges } = entry
   const papers =

@@ -23,7 +23,7 @@ import { failureScreen, listScreen, openingScreen, startScreen } from './screens
 import { electionOf, emptyMemory, ownBallot, type Step, type Visit, type Wanted } from './visit.ts'
 
 /** An entry in the browser's history. */
-interface Entry {
+interface HistoryState {
   readonly step: Step
   readonly election?: string | undefined
   readonly owner?: string | undefined
@@ -44,7 +44,7 @@ const BEFORE_CASTING: ReadonlySet<Step['name']> = new Set(['question', 'check', 
 /** Creates the page's state (a `Visit`), and handles the browser's Back and Forward buttons. */
 export function createVisit(dependencies: Dependencies): Visit {
   const { frame } = dependencies
-  const entryOf = (step: Step): Entry => ({
+  const entryOf = (step: Step): HistoryState => ({
     step,
     election: shownId(visit),
     owner: visit.owner,
@@ -75,7 +75,7 @@ export function createVisit(dependencies: Dependencies): Visit {
     begin: (election) => begin(visit, election),
     restart: () => visit.guide?.restart() ?? begin(visit, visit.election?.uuid),
     restore: async () => {
-      const { step = START, election, owner, hasKeys } = (history.state ?? {}) as Partial<Entry>
+      const { step = START, election, owner, hasKeys } = (history.state ?? {}) as Partial<HistoryState>
       if (hasKeys && election !== undefined) visit.exchangeHints = [election]
       // Restore the hash of the voting code only after a reload. Otherwise Back could lead to the previous
       // voter's receipt.

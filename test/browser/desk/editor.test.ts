@@ -1,7 +1,7 @@
 /** A clerk writes an election with 30 candidates, their statements and pictures, and the town's logo. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
-import { profileOf } from '../../../apps/desk/draft/content.ts'
+import { profileOf } from '../../../apps/desk/store/draft.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { anEditor } from '../../support/desk/draft-editor.ts'

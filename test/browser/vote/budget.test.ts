@@ -1,7 +1,7 @@
 /** Rules, a budget and a long description on the voters' page, on a telephone. No node is needed. */
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
-import { trialElection } from '../../../apps/desk/trial/draft.ts'
+import { trialElection } from '../../../apps/desk/pages/trial/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { requireBuild } from '../../e2e/processes.ts'
 import { DRAFT, dayIn } from '../../support/desk/desk-drafts.ts'

@@ -1,5 +1,5 @@
 /** The election of a club with each kind of question that is no ordinary choice. */
-import { trialQuestion } from '../../../apps/desk/trial/draft.ts'
+import { trialQuestion } from '../../../apps/desk/pages/trial/draft.ts'
 import type { TrialFile } from '../../../apps/pages/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 

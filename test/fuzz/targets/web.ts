@@ -1,6 +1,6 @@
 /** What voters and clerks bring to web pages: links, addresses, forms, and files from web servers. */
 
-import { readForm } from '../../../apps/desk/forms.ts'
+import { readForm } from '../../../apps/desk/pages/forms.ts'
 import { openKeys } from '../../../apps/pages/vote/enrolment/keys.ts'
 import { readArrival } from '../../../apps/pages/vote/enrolment/log-in.ts'
 import { readDescription, readTranslations } from '../../../client/questions/translations.ts'
@@ -88,7 +88,7 @@ export function webInputs(): readonly Target[] {
     ),
     {
       name: 'form of a clerk',
-      covers: ['apps/desk/forms.ts readForm'],
+      covers: ['apps/desk/pages/forms.ts readForm'],
       form: 'text',
       samples: [utf8(`--${BOUNDARY}${FORM.join('\r\n')}`)],
       // The desk shows a page with the problem.

@@ -1,5 +1,5 @@
 /** Drafts for tests of the clerk's desk, and the forms in which clerks write them. */
-import type { DraftContent, PlainQuestion, Template } from '../../../apps/desk/draft/content.ts'
+import type { DraftContent, PlainQuestion, Template } from '../../../apps/desk/store/draft.ts'
 import type { Browser } from './desk.ts'
 
 /** A complete draft. */

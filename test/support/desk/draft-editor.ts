@@ -1,7 +1,7 @@
 /** Edits a draft at the desk as a browser does: each button sends all fields that the page has. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { DraftContent, Presentation, Template } from '../../../apps/desk/draft/content.ts'
+import type { DraftContent, Presentation, Template } from '../../../apps/desk/store/draft.ts'
 import { type DeskScene, PASSPHRASE, type Reply } from './desk.ts'
 import { beginDraft, formFields, WRITTEN } from './desk-drafts.ts'
 

@@ -1,9 +1,9 @@
 /** The desk of the first registrar of three, with a published election whose voters log in. */
 
 import { join } from 'node:path'
-import type { ElectionVisit } from '../../../apps/desk/elections/situation.ts'
-import { ElectionFolder } from '../../../apps/desk/folder/election.ts'
-import { paperPeopleOf } from '../../../apps/desk/polling/people.ts'
+import type { DeskElection } from '../../../apps/desk/model/situation.ts'
+import { paperPeopleOf } from '../../../apps/desk/pages/polling/people.ts'
+import { ElectionFolder } from '../../../apps/desk/store/election.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
@@ -88,7 +88,7 @@ export function withEnrolmentClerk(
         }))
         const situation = { election: { record: record(election) }, exchanges, files: {} }
         const own: unknown = Object.create(ElectionFolder.prototype, { path: { value: path } })
-        const visit = { uuid: election, folder: own, situation, journal: {} } as unknown as ElectionVisit
+        const visit = { uuid: election, folder: own, situation, journal: {} } as unknown as DeskElection
         return (await paperPeopleOf(visit))?.map(({ name }) => name).sort()
       },
     })

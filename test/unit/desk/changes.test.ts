@@ -1,7 +1,7 @@
 /** Changes of plans at the desk: the options of a draft, requests, and corrected copies. */
 import { strict as assert } from 'node:assert'
-import { scopeOf } from '../../../apps/desk/changes/scope.ts'
-import { mistakesOf } from '../../../apps/desk/draft/mistakes.ts'
+import { scopeOf } from '../../../apps/desk/pages/changes/scope.ts'
+import { mistakesOf } from '../../../apps/desk/pages/draft/mistakes.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { requestId } from '../../../apps/office/changes/standing.ts'
 import {

@@ -4,11 +4,11 @@ import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
-import { closePage } from '../../../apps/desk/closing/page.ts'
-import { formOf } from '../../../apps/desk/forms.ts'
 import { lockFileOf, startDesk } from '../../../apps/desk/index.ts'
-import type { Answer, Visit } from '../../../apps/desk/page.ts'
-import { Work } from '../../../apps/desk/work.ts'
+import { Work } from '../../../apps/desk/model/work.ts'
+import { closePage } from '../../../apps/desk/pages/closing/page.ts'
+import { formOf } from '../../../apps/desk/pages/forms.ts'
+import type { PageRequest, PageResponse } from '../../../apps/desk/pages/page.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aBrowser, ask } from '../../support/desk/desk.ts'
@@ -63,11 +63,11 @@ describe('a desk', () => {
     const work = new Work()
     await work.begin('codes', () => new Promise(() => {}))
     const closings: string[] = []
-    const press = (does: string): Promise<Answer> => {
+    const press = (does: string): Promise<PageResponse> => {
       const data = new FormData()
       data.set('does', does)
       const visit = { texts: TEXTS, work, close: () => closings.push(does) }
-      return closePage.take!(visit as unknown as Visit, formOf(data))
+      return closePage.submit!(visit as unknown as PageRequest, formOf(data))
     }
     const question = await press('')
     assert.deepEqual(['title' in question && question.title, closings], ['The desk is still working', []])

@@ -2,10 +2,10 @@
  * The components of the desk's pages. `test/browser/desk/pages.test.ts` checks the page of examples with axe.
  */
 import { strict as assert } from 'node:assert'
-import * as components from '../../../apps/desk/frame/components.ts'
-import { documentOf } from '../../../apps/desk/frame/document.ts'
-import * as fields from '../../../apps/desk/frame/fields.ts'
 import { textsFor } from '../../../apps/desk/languages.ts'
+import * as components from '../../../apps/desk/pages/frame/components.ts'
+import { documentOf } from '../../../apps/desk/pages/frame/document.ts'
+import * as fields from '../../../apps/desk/pages/frame/fields.ts'
 import { type Html, html } from '../../../apps/office/html.ts'
 import { htmlFaults } from '../../support/desk/html.ts'
 import { keepPage } from '../../support/desk/kept-pages.ts'
@@ -18,7 +18,7 @@ type Name = Exclude<keyof typeof components | keyof typeof fields, 'NEW_TAB' | '
 async function examplesPage(language: string, text: string): Promise<string> {
   const texts = await textsFor(language)
   const [c, f] = [components, fields]
-  const mistakes = { name: text, kind: text }
+  const errors = { name: text, kind: text }
   const options = [
     { value: 'a', text, hint: text },
     { value: 'b', text },
@@ -51,19 +51,19 @@ async function examplesPage(language: string, text: string): Promise<string> {
     facts: facts([[text, text]]),
     countedLines: paragraph(c.countedLines([text, text], 1)),
     table: c.table({ caption: text, columns: [text, text], rows: [[text, 1], 'gap', [text, 2]] }),
-    form: f.form('keys', send),
+    postForm: f.postForm('keys', send),
     fileForm: f.fileForm('keys', [f.field({ name: 'file', label: text, type: 'file' }), send]),
     electionForm: f.electionForm('keys', text, send),
     electionFileForm: f.electionFileForm('keys', text, send),
     hidden: f.hidden('seen', text),
-    button: f.form('keys', c.actions(f.button(text, 'a', 'secondary'), f.button(text, 'b', 'plain'))),
-    rowButton: f.form('keys', f.rowButton(text, `${text} 1`)),
-    field: f.field({ name: 'name', label: text, hint: text, value: text, lines: 2 }, mistakes),
+    button: f.postForm('keys', c.actions(f.button(text, 'a', 'secondary'), f.button(text, 'b', 'plain'))),
+    rowButton: f.postForm('keys', f.rowButton(text, `${text} 1`)),
+    field: f.field({ name: 'name', label: text, hint: text, value: text, lines: 2 }, errors),
     passphraseField: f.passphraseField(texts, 'registrar', {}),
-    mistakeAt: f.mistakeAt('other', { other: text }),
-    // The frame draws it from `mistakes`.
+    mistakeAt: f.errorAt('other', { other: text }),
+    // The frame draws it from `errors`.
     mistakeSummary: undefined,
-    choices: f.choices({ name: 'kind', legend: text, hint: text, value: 'a', options }, mistakes),
+    choices: f.choices({ name: 'kind', legend: text, hint: text, value: 'a', options }, errors),
     checkbox: f.checkbox('blank', text, true),
     labelFor: f.labelFor('zone', text),
     select: f.select({ id: 'zone', name: 'zone', chosen: 'b', options }),
@@ -72,7 +72,7 @@ async function examplesPage(language: string, text: string): Promise<string> {
     readyText: f.readyText(texts, 'notice', text, text),
   }
   return documentOf(
-    { title: text, back: ['keys', text], mistakes, body: Object.values(examples) },
+    { title: text, back: ['keys', text], errors, body: Object.values(examples) },
     { texts, network: text, offices: [], path: 'keys', place: 'keys', silentSince: undefined, now: 0 },
   )
 }

@@ -1,7 +1,7 @@
 /** Party lists in the desk's editor, and copies of such elections, of tallied ones and of meetings. */
 import { strict as assert } from 'node:assert'
 import { rmSync } from 'node:fs'
-import { trialElection } from '../../../apps/desk/trial/draft.ts'
+import { trialElection } from '../../../apps/desk/pages/trial/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { companionOf } from '../../../core/ledger/index.ts'
 import { elections } from '../../../core/ledger/state/state.ts'

@@ -1,8 +1,8 @@
 /** The sentences that say who can decrypt, as the desk writes them. */
 
 import { strict as assert } from 'node:assert'
-import { custodySection } from '../../../apps/desk/elections/custody.ts'
-import type { Visit } from '../../../apps/desk/page.ts'
+import { custodySection } from '../../../apps/desk/pages/elections/custody.ts'
+import type { PageRequest } from '../../../apps/desk/pages/page.ts'
 import { loadTexts as custodyTexts } from '../../../apps/locales/compiled/custody.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { custodyHtml } from '../../../apps/office/report/custody.ts'
@@ -24,7 +24,7 @@ describe('what a registrar reads before signing', () => {
       { type: 'NonHomomorphic', question: 'Who?', answers: ['A', 'B\u2069'], extra } as const,
     ]
     const network = { offices: async () => ({}), trust: { genesis: aGenesis({}) } }
-    const visit = { texts: TEXTS, network } as unknown as Visit
+    const visit = { texts: TEXTS, network } as unknown as PageRequest
     const { text } = await custodySection(visit, { record: { draft: aDraft({ questions }) } })
     assert.match(text, /first in this order wins: <bdi>B.<\/bdi>, <bdi>A<\/bdi>\./)
   })

@@ -2,15 +2,15 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type DraftContent, draftContent } from '../../../apps/desk/draft/content.ts'
-import { draftForm, draftFrom } from '../../../apps/desk/draft/form.ts'
-import { preparePoll } from '../../../apps/desk/draft/groups.ts'
-import { mistakesOf } from '../../../apps/desk/draft/mistakes.ts'
-import { withPasted } from '../../../apps/desk/draft/paste.ts'
-import { ElectionFolder } from '../../../apps/desk/folder/election.ts'
-import { DeskFolder } from '../../../apps/desk/folder/folder.ts'
-import { type Form, formOf, withFields } from '../../../apps/desk/forms.ts'
-import { NO_HEAD } from '../../../apps/desk/series/draft.ts'
+import { draftForm, draftFrom } from '../../../apps/desk/pages/draft/form.ts'
+import { preparePoll } from '../../../apps/desk/pages/draft/groups.ts'
+import { mistakesOf } from '../../../apps/desk/pages/draft/mistakes.ts'
+import { withPasted } from '../../../apps/desk/pages/draft/paste.ts'
+import { type Form, formOf, withFields } from '../../../apps/desk/pages/forms.ts'
+import { NO_HEAD } from '../../../apps/desk/pages/series/draft.ts'
+import { type DraftContent, draftContent } from '../../../apps/desk/store/draft.ts'
+import { ElectionFolder } from '../../../apps/desk/store/election.ts'
+import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { atADesk } from '../../support/desk/desk.ts'
@@ -37,7 +37,7 @@ function formFor(draft: DraftContent, typed: Typed): Form {
   const { text } = draftForm(TEXTS, {
     draft,
     version: '',
-    mistakes: {},
+    errors: {},
     warnings: [],
     hasRules: true,
     printers: { chosen: '', options: [] },
@@ -86,11 +86,11 @@ describe('pasted answers', () => {
       [box('Bo\t4', 'cost'), /with a budget/],
       [box('Bo\n'.repeat(256)), /at most 256/],
     ] as const) {
-      const { form, mistakes } = withPasted(formFor(draft, typed), TEXTS)
-      assert.match(mistakes['paste-1']!, reason)
+      const { form, errors } = withPasted(formFor(draft, typed), TEXTS)
+      assert.match(errors['paste-1']!, reason)
       assert.deepEqual([form.exact('paste-1'), form.text('answer-1-2')], [typed['paste-1'], ''])
     }
-    assert.deepEqual(withPasted(formFor(draft, box('Bo\n'.repeat(255))), TEXTS).mistakes, {})
+    assert.deepEqual(withPasted(formFor(draft, box('Bo\n'.repeat(255))), TEXTS).errors, {})
   })
 })
 

@@ -1,16 +1,16 @@
 /** Choosing the rules of a draft at the desk. */
 
 import { strict as assert } from 'node:assert'
+import { draftForm, draftFrom } from '../../../apps/desk/pages/draft/form.ts'
+import { mistakesInRules } from '../../../apps/desk/pages/draft/rule-mistakes.ts'
+import type { Form } from '../../../apps/desk/pages/forms.ts'
+import { trialElection } from '../../../apps/desk/pages/trial/draft.ts'
 import {
   type DraftContent,
   draftContent,
   finishedQuestions,
   type RuleFields,
-} from '../../../apps/desk/draft/content.ts'
-import { draftForm, draftFrom } from '../../../apps/desk/draft/form.ts'
-import { mistakesInRules } from '../../../apps/desk/draft/rule-mistakes.ts'
-import type { Form } from '../../../apps/desk/forms.ts'
-import { trialElection } from '../../../apps/desk/trial/draft.ts'
+} from '../../../apps/desk/store/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { companionOf } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
@@ -35,7 +35,7 @@ function edited(draft: DraftContent, changes: Typed = {}): DraftContent {
   const page = draftForm(TEXTS, {
     draft,
     version: '',
-    mistakes: {},
+    errors: {},
     warnings: [],
     hasRules: true,
     printers: { chosen: '', options: [] },

@@ -1,7 +1,7 @@
 /** Elections whose voters log in, at the desk of a clerk who is administrator and registrar. */
 import { strict as assert } from 'node:assert'
-import { heldExchanges } from '../../../apps/desk/tasks/enrolment.ts'
-import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/tasks/index.ts'
+import { heldExchanges } from '../../../apps/desk/model/tasks/enrolment.ts'
+import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/model/tasks/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {

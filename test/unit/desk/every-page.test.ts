@@ -1,6 +1,6 @@
 /** Opens all pages of the desk in each phase of an election whose zone differs from this machine's. */
 import { strict as assert } from 'node:assert'
-import { PAGES } from '../../../apps/desk/pages.ts'
+import { PAGES } from '../../../apps/desk/pages/index.ts'
 import { createFormat } from '../../../client/format/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'

@@ -1,8 +1,8 @@
 /** Several groups of voters with the same questions, from the form to the tasks of each group. */
 import { strict as assert } from 'node:assert'
-import type { DraftContent } from '../../../apps/desk/draft/content.ts'
-import { mistakesOf } from '../../../apps/desk/draft/mistakes.ts'
-import { entriesOf } from '../../../apps/desk/elections/poll.ts'
+import { mistakesOf } from '../../../apps/desk/pages/draft/mistakes.ts'
+import { entriesOf } from '../../../apps/desk/pages/elections/poll.ts'
+import type { DraftContent } from '../../../apps/desk/store/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import type { ElectionSummary } from '../../../core/ledger/index.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'

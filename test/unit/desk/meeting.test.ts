@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import type { Visit } from '../../../apps/desk/page.ts'
-import { electionSection } from '../../../apps/desk/practice/overview.ts'
+import type { PageRequest } from '../../../apps/desk/pages/page.ts'
+import { electionSection } from '../../../apps/desk/pages/practice/overview.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { requestId } from '../../../apps/office/changes/standing.ts'
 import { elections } from '../../../core/ledger/state/state.ts'
@@ -70,7 +70,7 @@ describe('a meeting at the desk', () => {
     'has no number of voters in the overview of the practice, because only its motions take ballots',
     atAMeeting(async ({ chain, roster }) => {
       const visit = { texts: TEXTS, folder: { settings: { read: async () => ({ page: [] }) } } }
-      const drawn = await electionSection(visit as unknown as Visit, recordOf(chain, roster))
+      const drawn = await electionSection(visit as unknown as PageRequest, recordOf(chain, roster))
       assert.doesNotMatch(drawn.text, /People who have voted/)
     }),
   )

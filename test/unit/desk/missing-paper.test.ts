@@ -1,7 +1,7 @@
 /** Results that lack votes on paper, at the desk and in the report of a poll. */
 import { strict as assert } from 'node:assert'
-import { gapsOf } from '../../../apps/desk/afterwards/poll-result.ts'
-import { tasksOf } from '../../../apps/desk/tasks/index.ts'
+import { tasksOf } from '../../../apps/desk/model/tasks/index.ts'
+import { gapsOf } from '../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import type { Electorate } from '../../../client/index.ts'
 import { type ElectionRecord, electionCeremony } from '../../../core/ledger/index.ts'

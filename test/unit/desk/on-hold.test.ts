@@ -1,9 +1,9 @@
 /** What the desk offers while the count of an election is on hold. */
 import assert from 'node:assert/strict'
-import { entriesOf } from '../../../apps/desk/elections/poll.ts'
-import { isInTime, type MailVisit } from '../../../apps/desk/mail/view.ts'
-import { MAIL_BEFORE, MAIL_DURING } from '../../../apps/desk/tasks/mail.ts'
-import type { Situation } from '../../../apps/desk/tasks/task.ts'
+import { MAIL_BEFORE, MAIL_DURING } from '../../../apps/desk/model/tasks/mail.ts'
+import type { Situation } from '../../../apps/desk/model/tasks/task.ts'
+import { entriesOf } from '../../../apps/desk/pages/elections/poll.ts'
+import { isInTime, type MailVisit } from '../../../apps/desk/pages/mail/view.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, electorateUuid, statusOf } from '../../../core/ledger/index.ts'
 import { openWithCodes } from '../../support/client/voters-with-codes.ts'

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { DeskFolder } from '../../../apps/desk/folder/folder.ts'
 import { startDesk } from '../../../apps/desk/index.ts'
+import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 describe('the practice', () => {

@@ -1,12 +1,13 @@
 /** The names of a clerk's own elections in the practice. */
 import { strict as assert } from 'node:assert'
-import type { Visit } from '../../../apps/desk/page.ts'
-import { markedDraft, markedName } from '../../../apps/desk/practice/mark.ts'
-import { NO_HEAD } from '../../../apps/desk/series/draft.ts'
+import type { PageRequest } from '../../../apps/desk/pages/page.ts'
+import { markedDraft, markedName } from '../../../apps/desk/pages/practice/mark.ts'
+import { NO_HEAD } from '../../../apps/desk/pages/series/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { DRAFT } from '../../support/desk/desk-drafts.ts'
 
-const visitTo = (genesis: object): Visit => ({ texts: TEXTS, network: { trust: { genesis } } }) as Visit
+const visitTo = (genesis: object): PageRequest =>
+  ({ texts: TEXTS, network: { trust: { genesis } } }) as PageRequest
 const PRACTICE = visitTo({ practice: true })
 
 describe('the mark of the practice', () => {

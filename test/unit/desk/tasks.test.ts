@@ -2,8 +2,8 @@
  * What there is to do for an election, on the way from the draft to the result, with records of the ledger.
  */
 import { strict as assert } from 'node:assert'
-import { awaitedHtml } from '../../../apps/desk/elections/tasks-page.ts'
-import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/tasks/index.ts'
+import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/model/tasks/index.ts'
+import { awaitedHtml } from '../../../apps/desk/pages/elections/tasks-page.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { electionCeremony } from '../../../core/ledger/index.ts'

@@ -18,7 +18,7 @@ import { recountedVotes, type Sources } from './votes.ts'
 export type Downloads = { readonly bel: string; readonly proofs?: string; readonly companion?: string }
 
 /** The findings of a recount, and the certified record to compare them with. */
-export interface Outcome extends Recounted, Sources {
+export interface RecountFindings extends Recounted, Sources {
   readonly seconds: number
   /**
    * Whether the only ballots missing from the archive are those of voters on paper and of revoked codes.
@@ -32,7 +32,7 @@ export interface Outcome extends Recounted, Sources {
 /**
  * Draws the outcome of a recount. The `again` callback goes back to the screen on which a recount is started.
  */
-export function outcomeScreen(words: Words, outcome: Outcome, again: () => void): Screen {
+export function outcomeScreen(words: Words, outcome: RecountFindings, again: () => void): Screen {
   const { texts, format } = words
   const { recount } = texts
   const { report, seconds, record, download } = outcome
@@ -71,7 +71,7 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
 }
 
 /** Says how many ballots the archive leaves out, and why. */
-function leftOutOf({ texts: { recount }, format }: Words, { record, isWhole }: Outcome): Child {
+function leftOutOf({ texts: { recount }, format }: Words, { record, isWhole }: RecountFindings): Child {
   const revoked = record?.changes?.leftOut ?? 0
   const onPaper = (record?.paper?.leftOut ?? 0) - revoked
   const sentences = [
@@ -82,13 +82,13 @@ function leftOutOf({ texts: { recount }, format }: Words, { record, isWhole }: O
 }
 
 /** Whether the archive is sound, and is exactly the one that the network has certified. */
-function isCertified({ report, record, head }: Outcome): boolean {
+function isCertified({ report, record, head }: RecountFindings): boolean {
   return (
     report.ok && record !== undefined && differenceOf(record, report) === undefined && isLast(record, head)
   )
 }
 
-function verdictOf({ texts: { recount } }: Words, outcome: Outcome): HTMLElement {
+function verdictOf({ texts: { recount } }: Words, outcome: RecountFindings): HTMLElement {
   const { report, record } = outcome
   const panel = (isGood: boolean, title: string, ...more: readonly Child[]): HTMLElement =>
     element('section', { class: isGood ? 'panel' : 'mistakes' }, element('h2', {}, title), ...more)

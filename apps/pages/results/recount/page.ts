@@ -11,7 +11,7 @@ import { answered, type Network } from '../network.ts'
 import type { Words } from '../words.ts'
 import { checkMissing, type Loaded, loadArchive } from './load.ts'
 import type { Recounted } from './orders.ts'
-import { type Downloads, type Outcome, outcomeScreen } from './outcome.ts'
+import { type Downloads, outcomeScreen, type RecountFindings } from './outcome.ts'
 import { recount } from './recount.ts'
 import { createRunningView, type RunningView } from './running.ts'
 import { type ExtraFiles, startScreen, titleOf } from './start.ts'
@@ -121,8 +121,8 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
       frame.say(document.querySelector('main h2')?.textContent ?? '')
     })
 
-  let outcome: Outcome
-  const show = (found: Outcome): void => {
+  let outcome: RecountFindings
+  const show = (found: RecountFindings): void => {
     outcome = found
     frame.show(() => outcomeScreen(words(), outcome, () => start()))
   }

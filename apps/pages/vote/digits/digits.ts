@@ -8,7 +8,7 @@ import { loadTexts, TEXTS } from '../../../locales/compiled/vote-digits.ts'
 import type { OwnBallot } from '../receipts.ts'
 import { panel, paragraph } from '../screens/parts.ts'
 import { type Digits, hasDigits, type Visit } from '../visit.ts'
-import { digitsScreen, type Outcome } from './screen.ts'
+import { type DigitsState, digitsScreen } from './screen.ts'
 import { openTabBallots } from './tab.ts'
 
 /** How long the page asks for check numbers before it tells the voter to call the office. */
@@ -20,7 +20,7 @@ export async function loadDigits(visit: Visit): Promise<Digits> {
   const { ownBallots } = visit
   const tab = openTabBallots()
   /** The requests that are under way or have failed, by tracker. */
-  const requests = new Map<string, Outcome>()
+  const requests = new Map<string, DigitsState>()
 
   const ask = async (own: OwnBallot, tracker: string, opening: string): Promise<void> => {
     requests.set(tracker, { kind: 'asking' })
@@ -34,7 +34,7 @@ export async function loadDigits(visit: Visit): Promise<Digits> {
     }
     if (visit.step.name === 'done' && visit.owner === own.owner) visit.replace(visit.step)
   }
-  const outcomeOf = (own: OwnBallot, tracker: string): Outcome => {
+  const outcomeOf = (own: OwnBallot, tracker: string): DigitsState => {
     const held = tab.of(tracker)
     if (held === undefined) return { kind: 'lost' }
     if ('digits' in held) return { kind: 'shown', digits: held.digits }

@@ -12,14 +12,14 @@ import { actions, lead, panel, paragraph } from '../screens/parts.ts'
 import type { Visit } from '../visit.ts'
 
 /** What the page knows of a ballot's check numbers. They are `lost` if this tab lacks the ballot's opening. */
-export type Outcome =
+export type DigitsState =
   | { readonly kind: 'asking' | 'lost' }
   | { readonly kind: 'failed'; readonly error: unknown }
   | { readonly kind: 'shown'; readonly digits: readonly QuestionDigits[] }
 
 interface Check {
   readonly election: Election
-  readonly outcome: Outcome
+  readonly outcome: DigitsState
   /** Whether the ballot is not the last one that the voter sent. */
   readonly isEarlier: boolean
   /** Asks for the numbers again. */

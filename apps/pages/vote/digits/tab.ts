@@ -19,14 +19,14 @@ export interface TabBallots {
   removeAll(prefix: string): void
 }
 
-type Entry = Held & { readonly voter: string; readonly tracker: string }
+type HeldBallot = Held & { readonly voter: string; readonly tracker: string }
 
 const NAME = 'psephos-digits'
 
 /** Opens the store. If the browser allows no storage, the entries last only until a reload. */
 export function openTabBallots(storage: () => Storage = () => sessionStorage): TabBallots {
   let entries = readEntries(storage)
-  const write = (next: readonly Entry[]): void => {
+  const write = (next: readonly HeldBallot[]): void => {
     entries = next
     try {
       // Remove the old entries first, so that a full storage does not keep an opening.
@@ -36,7 +36,7 @@ export function openTabBallots(storage: () => Storage = () => sessionStorage): T
       // The storage is full or not allowed.
     }
   }
-  const without = (voter: string): readonly Entry[] => entries.filter((one) => one.voter !== voter)
+  const without = (voter: string): readonly HeldBallot[] => entries.filter((one) => one.voter !== voter)
   return {
     of: (tracker) => entries.find((one) => one.tracker === tracker),
     add: (voter, tracker, opening) =>
@@ -47,9 +47,9 @@ export function openTabBallots(storage: () => Storage = () => sessionStorage): T
   }
 }
 
-function readEntries(storage: () => Storage): readonly Entry[] {
+function readEntries(storage: () => Storage): readonly HeldBallot[] {
   try {
-    const stored: readonly Entry[] = JSON.parse(storage().getItem(NAME) ?? '[]')
+    const stored: readonly HeldBallot[] = JSON.parse(storage().getItem(NAME) ?? '[]')
     return stored.filter((one) => 'opening' in one || Array.isArray(one.digits))
   } catch {
     // The data is damaged, or the browser allows no storage.

@@ -1,6 +1,6 @@
 /** Terminal, desk, report, observers' page, spreadsheet and API show the same result. */
 import { strict as assert } from 'node:assert'
-import { noticeText, resultHtml, resultTable } from '../../../../apps/desk/afterwards/tables.ts'
+import { noticeText, resultHtml, resultTable } from '../../../../apps/desk/pages/results/tables.ts'
 import { TEXTS as DESK_TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { readList } from '../../../../apps/office/reading/read.ts'
 import { resultText } from '../../../../apps/office/records/result-text.ts'

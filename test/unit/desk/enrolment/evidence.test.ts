@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { appendFile, readdir, readFile, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { ElectionFolder } from '../../../../apps/desk/folder/election.ts'
+import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { LATE_ENTRY_MS } from '../../../../apps/enrolment/limits.ts'
 import { exchangeDrafts } from '../../../../apps/office/drafts/exchange-drafts.ts'
 import { toHex } from '../../../../core/base/index.ts'

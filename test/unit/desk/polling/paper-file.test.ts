@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { isAmong } from '../../../../apps/desk/polling/late.ts'
+import { isAmong } from '../../../../apps/desk/pages/polling/late.ts'
 import {
   type PaperFile,
   sourcesIn,
@@ -11,8 +11,8 @@ import {
   unticked,
   waitingIn,
   withoutSource,
-} from '../../../../apps/desk/polling/paper-file.ts'
-import type { KnownVoter } from '../../../../apps/desk/polling/search.ts'
+} from '../../../../apps/desk/pages/polling/paper-file.ts'
+import type { KnownVoter } from '../../../../apps/desk/pages/polling/search.ts'
 import { isoTime, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../../core/election/index.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'

@@ -1,7 +1,7 @@
 /** The times of an exchange leave room for trustees that miss their turns. */
 
 import { strict as assert } from 'node:assert'
-import { accessFacts } from '../../../../apps/desk/draft/access.ts'
+import { accessFacts } from '../../../../apps/desk/pages/draft/access.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { exchangeWarnings } from '../../../../apps/office/drafts/exchange-drafts.ts'
 import type { ExchangeFields } from '../../../../apps/office/drafts/exchange-field.ts'

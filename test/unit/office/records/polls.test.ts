@@ -2,9 +2,9 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { gapsOf } from '../../../../apps/desk/afterwards/poll-result.ts'
-import { membersAmong } from '../../../../apps/desk/elections/members.ts'
-import type { NetworkCache } from '../../../../apps/desk/network/network-cache.ts'
+import type { NetworkCache } from '../../../../apps/desk/model/network-cache.ts'
+import { membersAmong } from '../../../../apps/desk/pages/elections/members.ts'
+import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { pollsAmong } from '../../../../apps/office/records/poll-text.ts'
 import { entriesOf } from '../../../../apps/pages/results/list.ts'

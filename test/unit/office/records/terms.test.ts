@@ -1,9 +1,9 @@
 /** The terms of an election, which a registrar reads before signing its roll. */
 
 import { strict as assert } from 'node:assert'
-import { custodySection } from '../../../../apps/desk/elections/custody.ts'
-import { termsSection } from '../../../../apps/desk/elections/terms.ts'
-import { formatOf } from '../../../../apps/desk/format.ts'
+import { custodySection } from '../../../../apps/desk/pages/elections/custody.ts'
+import { termsSection } from '../../../../apps/desk/pages/elections/terms.ts'
+import { formatOf } from '../../../../apps/desk/pages/frame/format.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { readLanguage, timeWriter } from '../../../../apps/office/letters/language.ts'
 import { clockTime, localTime } from '../../../../apps/office/local-time.ts'

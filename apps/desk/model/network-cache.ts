@@ -1,0 +1,225 @@
+/**
+ * Reads certified answers from the network and caches them for the desk's pages. If the network does not
+ * respond, the cache returns the last answer that it received. The connection stays open while the desk runs.
+ */
+import { setTimeout as wait } from 'node:timers/promises'
+import type {
+  CertifiedElection,
+  CertifiedExchange,
+  CertifiedGenesis,
+  CertifiedGovernance,
+  CertifiedPoll,
+  Client,
+  Trust,
+  VoterStanding,
+} from '../../../client/index.ts'
+import { followMeeting, type Proceedings, validatorPages } from '../../../client/index.ts'
+import { type Refusal, type Result, reasonOf, toHex } from '../../../core/base/index.ts'
+import type { ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
+import { isWebAddress } from '../../../network/index.ts'
+import { type Connection, genesisPeers, type NetworkOptions, openClient } from '../../office/network.ts'
+import { MEETING_FRESH_MS, READING_FRESH_MS, READING_WAIT_MS, SILENT_WAIT_MS } from '../limits.ts'
+
+/** An answer from the network, with the time at which it was read. */
+export interface Reading<T> {
+  /** Undefined if nothing was read yet, or if the network certifies that the item does not exist. */
+  readonly value?: T
+  /** When the value was read, in milliseconds since 1970. Undefined if nothing was read yet. */
+  readonly readAt?: number
+  /** The reason why the last attempt to refresh the value failed. */
+  readonly problem?: Refusal
+}
+
+/**
+ * An entry in the network's list of elections, with the key of the election's administrator in hexadecimal.
+ */
+export type Listed = ElectionSummary & { readonly administrator: string; readonly hasSafeguards: boolean }
+
+type SavePeers = (peers: readonly string[]) => Promise<unknown>
+type Question<T> = (client: Client) => Promise<Result<T, Refusal>>
+type CachedReading = Reading<unknown> & {
+  readonly running?: Promise<void> | undefined
+  /** Whether the next read must ask the network, for example because the desk has sent a transaction. */
+  readonly isOutdated?: boolean
+}
+
+export class NetworkCache {
+  readonly trust: Trust
+  /** The options that the functions in `office/` need to connect to the network. */
+  options: NetworkOptions
+  /** The network's members when they were last read; at first those of the genesis file. */
+  members: Genesis
+  #peers: readonly string[]
+  readonly #savePeers: SavePeers | undefined
+  /** Connections with fewer peers. They stay open, because work may still use them. */
+  readonly #earlier: ReturnType<typeof openClient>[] = []
+  readonly #entries = new Map<string, CachedReading>()
+  readonly #stop = new AbortController()
+  #connection: ReturnType<typeof openClient> | undefined
+  #answeredAt = 0
+  #isSilent = false
+
+  /**
+   * `genesis` is the path of the genesis file. If `peers` is empty, the cache asks the validators listed in
+   * the genesis file. `savePeers` is called when the cache learns of further validators.
+   */
+  constructor(trust: Trust, genesis: string, peers: readonly string[], savePeers?: SavePeers) {
+    this.members = trust.genesis
+    this.#savePeers = savePeers
+    this.trust = trust
+    this.options = peers.length === 0 ? { genesis } : { genesis, peer: peers }
+    this.#peers = peers.length === 0 ? genesisPeers(trust.genesis) : peers
+  }
+
+  /**
+   * When the network last answered, in milliseconds since 1970, or 0 if it has never answered. Undefined
+   * unless the network is currently unreachable.
+   */
+  get silentSince(): number | undefined {
+    return this.#isSilent ? this.#answeredAt : undefined
+  }
+
+  elections(): Promise<Reading<readonly Listed[]>> {
+    return this.#read('elections', async (client) => {
+      const all = await client.elections()
+      if (!all.ok) return all
+      const { elections, administrators, hasSafeguards } = all.value
+      const value = elections.map((one, i) => ({ ...one, administrator: administrators[i]!, hasSafeguards }))
+      return { ok: true, value }
+    })
+  }
+
+  election(uuid: string): Promise<Reading<CertifiedElection>> {
+    return this.#read(`election ${uuid}`, async (client) => {
+      const election = await client.election(uuid)
+      const isMissing = !election.ok && election.error.code === 'unknown-election'
+      return isMissing ? { ok: true, value: undefined } : election
+    })
+  }
+
+  /** Reads the exchanges in which voters get credentials for an election. */
+  exchanges(election: CertifiedElection): Promise<Reading<readonly CertifiedExchange[]>> {
+    return this.#read(`exchanges ${election.record.draft.uuid}`, (client) => client.exchanges(election))
+  }
+
+  /**
+   * Reads whether a voter is on the roll, has voted, or is struck off. `credential` is the public credential.
+   */
+  voter(uuid: string, credential: Uint8Array): Promise<Reading<VoterStanding>> {
+    return this.#read(`voter ${uuid} ${toHex(credential)}`, (client) => client.voter(uuid, credential))
+  }
+
+  /** Reads a poll, in which several electorates vote on the same questions. */
+  poll(id: string): Promise<Reading<CertifiedPoll>> {
+    return this.#read(`poll ${id}`, (client) => client.poll(id))
+  }
+
+  /** Reads how far a meeting has come. */
+  meeting(id: string): Promise<Reading<Proceedings>> {
+    const key = `meeting ${id}`
+    const before = this.#entries.get(key)?.value as Proceedings | undefined
+    return this.#read(key, (client) => followMeeting(client, id, before), MEETING_FRESH_MS)
+  }
+
+  /** Reads the network's current validators, administrators and registrars. */
+  offices(): Promise<Reading<CertifiedGenesis>> {
+    return this.#read('offices', async (client) => {
+      const offices = await client.genesis()
+      if (offices.ok) await this.#follow(offices.value.next)
+      return offices
+    })
+  }
+
+  /** Adds the addresses of validators that have joined, of the kind that this desk already uses. */
+  async #follow(members: Genesis): Promise<void> {
+    this.members = members
+    const all = this.#peers.some(isWebAddress) ? validatorPages(members.validators) : genesisPeers(members)
+    const added = all.filter((peer) => !this.#peers.includes(peer))
+    if (added.length === 0 || this.#stop.signal.aborted) return
+    this.#peers = [...this.#peers, ...added]
+    this.options = { ...this.options, peer: this.#peers }
+    if (this.#connection !== undefined) this.#earlier.push(this.#connection)
+    this.#connection = undefined
+    // If the disk is full, the desk learns the addresses again at its next start.
+    await this.#savePeers?.(this.#peers).catch(() => undefined)
+  }
+
+  /** Reads the validators' decisions, such as the protocol version. */
+  governance(): Promise<Reading<CertifiedGovernance>> {
+    return this.#read('governance', (client) => client.governance())
+  }
+
+  /** Marks the cached answers about an election as outdated, so that the next read asks the network. */
+  forget(uuid: string): void {
+    // The uuids of a series' members begin with its id.
+    const records = [...this.#entries.keys()].filter((key) => key.startsWith(`election ${uuid}`))
+    for (const key of ['elections', ...records, `exchanges ${uuid}`, `meeting ${uuid}`]) {
+      const { value, readAt } = this.#entries.get(key) ?? {}
+      if (readAt !== undefined) this.#entries.set(key, { value, readAt, isOutdated: true })
+    }
+  }
+
+  async stop(): Promise<void> {
+    this.#stop.abort()
+    for (const opening of [...this.#earlier, this.#connection]) {
+      const connection = await opening?.catch(() => undefined)
+      await connection?.close()
+    }
+  }
+
+  async #read<T>(
+    key: string,
+    question: Question<T | undefined>,
+    freshMs = READING_FRESH_MS,
+  ): Promise<Reading<T>> {
+    const { running, readAt = 0, ...before } = this.#entries.get(key) ?? {}
+    const isFresh = Date.now() - readAt < freshMs && before.isOutdated !== true
+    if (running === undefined && isFresh && before.problem === undefined)
+      return this.#entries.get(key) as Reading<T>
+    const begun = Date.now()
+    const patience = this.#isSilent ? SILENT_WAIT_MS : READING_WAIT_MS
+    const asked = running ?? this.#ask(key, question)
+    await Promise.race([asked, wait(patience, undefined, { ref: false })])
+    const now = this.#entries.get(key)
+    if (now?.running === undefined) return now as Reading<T>
+    this.#isSilent ||= this.#answeredAt < begun
+    const silent = { code: 'no-peer', detail: 'the network has not answered yet' }
+    return { ...(now as Reading<T>), problem: now.problem ?? silent }
+  }
+
+  #ask(key: string, question: Question<unknown>): Promise<void> {
+    const ask = async (): Promise<void> => {
+      const { running: _, ...before } = this.#entries.get(key) ?? {}
+      const answer = await this.connection()
+        .then(({ client }) => question(client))
+        .catch((error: unknown) => ({ ok: false as const, error: refusalOf(error) }))
+      this.#isSilent = !answer.ok && answer.error.code === 'no-peer'
+      if (!this.#isSilent) this.#answeredAt = Date.now()
+      this.#entries.set(
+        key,
+        answer.ok ? { value: answer.value, readAt: Date.now() } : { ...before, problem: answer.error },
+      )
+    }
+    const running = ask()
+    this.#entries.set(key, { ...this.#entries.get(key), running })
+    return running
+  }
+
+  /** Returns the desk's open connection. */
+  connection(): Promise<Connection> {
+    this.#connection ??= openClient(this.trust, this.#peers, {
+      warn: () => {},
+      signal: () => this.#stop.signal,
+    })
+    const connection = this.#connection
+    return connection.catch((error: unknown) => {
+      if (this.#connection === connection) this.#connection = undefined
+      throw error
+    })
+  }
+}
+
+function refusalOf(error: unknown): Refusal {
+  const code = error instanceof Error && 'code' in error ? String(error.code) : 'no-peer'
+  return { code, detail: reasonOf(error) }
+}

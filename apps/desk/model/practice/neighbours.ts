@@ -1,0 +1,47 @@
+/** Casts random ballots for the voters of a practice election. The first voter's code is left to the clerk. */
+import { assert } from '../../../../core/base/index.ts'
+import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
+import { createAnyBallot } from '../../../../core/election/internal.ts'
+import { electionOf, type Transaction, takesBallots } from '../../../../core/ledger/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { systemRandom } from '../../../../node/random.ts'
+import { orFail } from '../../../office/error.ts'
+import { readBytesAs } from '../../../office/files.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
+import { sendAndWait } from '../../../office/transact.ts'
+import { credentialsIn, type Holder, readCredentials } from '../../../office/voters/credentials-file.ts'
+import { randomChoice } from '../../../office/voters/random-choice.ts'
+import { FINALITY_TIMEOUT_S } from '../../limits.ts'
+import type { PageRequest } from '../../pages/page.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { NEIGHBOURS_MAX } from './limits.ts'
+
+/** Returns the voters with their codes; none if the codes are not made yet, or deleted. */
+export async function codeHolders({ credentials }: ElectionFolder): Promise<readonly Holder[]> {
+  const path = await credentialsIn(credentials)
+  return (await exists(path)) ? readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials) : []
+}
+
+/** Resolves when the ballots are final. Skips the voters who have voted or may not vote. */
+export async function neighboursVote({ network }: PageRequest, folder: ElectionFolder): Promise<void> {
+  assert(network?.trust.genesis.practice === true, 'the desk casts ballots only in a practice network')
+  const { uuid } = folder
+  const connection = await network.connection()
+  const { record } = orFail(await connection.client.election(uuid))
+  if (!takesBallots(record)) return
+  const ballots: Transaction[] = []
+  for (const { credential } of (await codeHolders(folder)).slice(1, 1 + NEIGHBOURS_MAX)) {
+    const secret = credentialSecret(uuid, credential)
+    const standing = orFail(await connection.client.voter(uuid, publicCredential(secret)))
+    if (!standing.isOnRoll || standing.isStruckOff || standing.tracker !== undefined) continue
+    const choice = randomChoice(record.draft.questions, systemRandom)
+    ballots.push({
+      kind: 'ballot',
+      ballot: createAnyBallot(electionOf(record)!, secret, choice, systemRandom),
+    })
+  }
+  const expected = record.voted + ballots.length
+  if (ballots.length > 0)
+    await sendAndWait(connection, uuid, ballots, ({ voted }) => voted >= expected, FINALITY_TIMEOUT_S)
+  network.forget(uuid)
+}

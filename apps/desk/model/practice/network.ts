@@ -1,0 +1,82 @@
+/**
+ * Founds and runs a practice network: one node in the desk's process. The node has no address for peers, and
+ * serves its pages on 127.0.0.1. Its folder is that of a desk, with the node's keys and `data/` added.
+ */
+import { dirname } from 'node:path'
+import { publicKeyOf } from '../../../../core/crypto/index.ts'
+import { DEFAULT_PARAMETERS, genesisFile, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+import { type Daemon, startDaemon } from '../../../../node/daemon.ts'
+import { createDirectory } from '../../../../node/file-system.ts'
+import { createHome, openHome } from '../../../../node/home/home.ts'
+import { saveKey } from '../../../../node/keys/keys.ts'
+import { createPracticeKey } from '../../../../node/keys/practice.ts'
+import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
+import { SILENT } from '../../../../node/log.ts'
+import { systemRandom } from '../../../../node/random.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { makePrivateDirectory } from '../../../office/files.ts'
+import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import { DeskFolder } from '../../store/folder.ts'
+import { keyPath, OFFICES } from '../../store/keys.ts'
+import { HEARTBEAT_MS } from './limits.ts'
+
+/** Creates the folder of a practice, completely or not at all. */
+export function foundPractice(path: string, { practice: t }: Texts): Promise<void> {
+  const newKey = (): Uint8Array => createPracticeKey(systemRandom)
+  const keys = { network: newKey(), validator: newKey(), trusteeSeed: newKey() }
+  const offices = { administrator: newKey(), registrar: newKey() }
+  const genesis = genesisFile({
+    network: t.title,
+    practice: true,
+    time: Date.now(),
+    validators: [{ name: t.computer, publicKey: publicKeyOf(keys.validator), addresses: [] }],
+    trustees: [{ name: t.computer, publicKey: trusteePublicKey(keys.trusteeSeed) }],
+    administrators: [{ name: t.office, publicKey: publicKeyOf(offices.administrator) }],
+    registrars: [{ name: t.office, publicKey: publicKeyOf(offices.registrar) }],
+    parameters: { ...DEFAULT_PARAMETERS, heartbeatMs: HEARTBEAT_MS },
+    protocolVersion: NEWEST_VERSION,
+  })
+  const settings = {
+    name: 'practice',
+    listen: [],
+    peers: [],
+    logLevel: 'silent',
+    verifierThreads: 1,
+  } as const
+  return createDirectory(path, 'file-exists', async (draft) => {
+    const folder = await DeskFolder.open(draft)
+    await createHome(draft, { settings, keys, genesisFile: genesis })
+    for (const office of OFFICES) {
+      await makePrivateDirectory(dirname(keyPath(folder, office)))
+      await saveKey(keyPath(folder, office), offices[office], office)
+    }
+  })
+}
+
+/** Starts the node. It takes the port of its last run if that is free, so that printed links still work. */
+export async function startPracticeNode(folder: DeskFolder): Promise<Daemon> {
+  const home = await openHome(folder.path)
+  const startAt = (port: string): Promise<Daemon> =>
+    startDaemon({
+      home: { ...home, settings: { ...home.settings, pages: { listen: `127.0.0.1:${port}` } } },
+      logger: { ...SILENT, setLevel: () => {} },
+    })
+  const [before] = (await folder.settings.read()).page
+  const node = await (before ? startAt(new URL(before).port).catch(() => startAt('0')) : startAt('0'))
+  try {
+    if (node.pagesUrl !== before) await saveAddress(folder, node.pagesUrl!)
+    return node
+  } catch (error) {
+    await node.stop()
+    throw error
+  }
+}
+
+async function saveAddress(folder: DeskFolder, page: string): Promise<void> {
+  for (const uuid of await electionsIn(folder))
+    await new ElectionFolder(folder, uuid).journal.change((journal) => ({
+      ...journal,
+      letters: journal.letters && { ...journal.letters, page },
+    }))
+  await folder.settings.change((settings) => ({ ...settings, peers: [page], page: [page] }))
+}

@@ -1,0 +1,131 @@
+/**
+ * Keeps the practice: a second desk with a network of its own. Its files are in the desk's subfolder
+ * `practice`, and its pages below the address `practice/`. So a form of the practice never reaches the real
+ * desk, even if both are open in one browser.
+ */
+import { readdir, rm } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import { Turns } from '../../../../core/base/index.ts'
+import { placeOver } from '../../../../node/file-system.ts'
+import { exists } from '../../../../node/home/home.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { OfficeError } from '../../../office/error.ts'
+import { FINALITY_TIMEOUT_S } from '../../limits.ts'
+import { DeskFolder } from '../../store/folder.ts'
+import { NetworkCache } from '../network-cache.ts'
+import { Work } from '../work.ts'
+import { BLOCK_LOOK_MS } from './limits.ts'
+
+/** The name of the subfolder, and the first segment of the pages' addresses. */
+export const PRACTICE = 'practice'
+
+export interface PracticeDesk {
+  readonly folder: DeskFolder
+  readonly network: NetworkCache
+  readonly work: Work
+}
+
+export class Practice {
+  readonly #path: string
+  readonly #turns = new Turns()
+  #running: { readonly desk: PracticeDesk; readonly node: { stop(): Promise<void> } } | undefined
+  #problem: unknown
+
+  constructor(desk: DeskFolder) {
+    this.#path = join(desk.path, PRACTICE)
+  }
+
+  /** The error with which the node has stopped or failed to start. */
+  get problem(): unknown {
+    return this.#problem
+  }
+
+  exists(): Promise<boolean> {
+    return exists(this.#path)
+  }
+
+  /** Founds the network unless it exists. After a problem, lets the node try again. */
+  prepare(texts: Texts): Promise<void> {
+    return this.#turns.take(async () => {
+      if (this.#problem !== undefined) await this.#stop()
+      if (!(await this.exists())) await (await import('./network.ts')).foundPractice(this.#path, texts)
+    })
+  }
+
+  /** Starts the node on first use. Returns undefined if there is no practice, or if it has a problem. */
+  desk(): Promise<PracticeDesk | undefined> {
+    return this.#turns.take(async () => {
+      if (this.#problem !== undefined) return undefined
+      if (this.#running === undefined && (await this.exists())) await this.#start().catch(this.#fail)
+      return this.#problem === undefined ? this.#running?.desk : undefined
+    })
+  }
+
+  /** Deletes the network with its keys and elections. */
+  remove(): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#stop()
+      if (await this.exists()) {
+        await this.#folder()
+        // Rename the folder first, so that an interruption leaves no half of a practice.
+        await placeOver(this.#path, `${this.#path}.deleted-${Date.now()}`)
+      }
+      await this.finishDeleting()
+    })
+  }
+
+  /** Deletes the folders that `remove` has renamed, also those of an interrupted run. */
+  async finishDeleting(): Promise<void> {
+    const desk = dirname(this.#path)
+    for (const name of await readdir(desk))
+      if (/^practice\.deleted-\d{13}$/.test(name))
+        await rm(join(desk, name), { recursive: true, force: true, maxRetries: 5 })
+  }
+
+  stop(): Promise<void> {
+    return this.#turns.take(() => this.#stop())
+  }
+
+  readonly #fail = (error: unknown): void => {
+    this.#problem = error
+  }
+
+  /** Opens the subfolder. Refuses one that a person has made for other files. */
+  async #folder(): Promise<DeskFolder> {
+    const folder = await DeskFolder.open(this.#path)
+    if ((await folder.trust())?.genesis.practice) return folder
+    throw new OfficeError('not-a-desk', `${this.#path} is not the folder of a practice; rename it`)
+  }
+
+  async #start(): Promise<void> {
+    const folder = await this.#folder()
+    const trust = (await folder.trust())!
+    const node = await (await import('./network.ts')).startPracticeNode(folder)
+    node.done.catch(this.#fail)
+    const network = new NetworkCache(trust, folder.genesisPath, [node.pagesUrl!])
+    this.#running = { desk: { folder, network, work: new Work() }, node }
+    await awaitNewBlock(network)
+  }
+
+  async #stop(): Promise<void> {
+    const { desk, node } = this.#running ?? {}
+    this.#running = undefined
+    // Work that waits for the network ends when the connection does.
+    await Promise.all([desk?.work.stop(), desk?.network.stop()])
+    await node?.stop()
+    this.#problem = undefined
+  }
+}
+
+/** Waits for a block, because the node can certify nothing recent until it has made one. */
+async function awaitNewBlock(network: NetworkCache): Promise<void> {
+  const begun = Date.now()
+  const { client } = await network.connection()
+  while (Date.now() < begun + FINALITY_TIMEOUT_S * 1000) {
+    const read = await client.genesis()
+    if (read.ok && read.value.time >= begun) return
+    await wait(BLOCK_LOOK_MS)
+  }
+  throw new OfficeError('timeout', 'the practice network makes no block')
+}

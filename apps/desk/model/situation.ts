@@ -1,0 +1,222 @@
+/**
+ * Loads an election for its pages: its files, its certified record and the clerk's roles (administrator,
+ * registrar).
+ */
+
+import { stat } from 'node:fs/promises'
+import type { CertifiedElection } from '../../../client/index.ts'
+import { type Refusal, toHex } from '../../../core/base/index.ts'
+import { isUuid } from '../../../core/election/index.ts'
+import { companionOf, isDraft } from '../../../core/ledger/index.ts'
+import { readText } from '../../office/files.ts'
+import type { Html } from '../../office/html.ts'
+import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
+import { foundersOf, nameOf } from '../../office/names.ts'
+import { readTime } from '../../office/reading/times.ts'
+import type { CertifiedPapers } from '../../office/series/papers.ts'
+import { formHash } from '../../office/voters/roll-forms.ts'
+import { publishedLook } from '../pages/appearance/shown.ts'
+import { provisionsHtml } from '../pages/changes/parts.ts'
+import { publishedPoll, sentGroups } from '../pages/draft/groups.ts'
+import { mistakesOf } from '../pages/draft/mistakes.ts'
+import { draftWords } from '../pages/draft/preview.ts'
+import { custodySection } from '../pages/elections/custody.ts'
+import { termsSection } from '../pages/elections/terms.ts'
+import { countedIn, exchangesWithVoters } from '../pages/enrolment/counted.ts'
+import { stack } from '../pages/frame/components.ts'
+import { electionZone } from '../pages/frame/subject.ts'
+import type { PageRequest } from '../pages/page.ts'
+import { attendanceUntil } from '../pages/polling/attendance-file.ts'
+import { paperFileOf, waitingIn } from '../pages/polling/paper-file.ts'
+import { isPutAway, isRecounted, placesLeft } from '../pages/results/journal.ts'
+import { combine, papersAt } from '../pages/series/combined.ts'
+import { eachPaperHtml } from '../pages/series/parts.ts'
+import { isTried } from '../pages/trial/record.ts'
+import { settleCodes } from '../pages/voters/code-sets.ts'
+import { settleComparedList } from '../pages/voters/compared-list.ts'
+import { accessOf } from '../store/draft.ts'
+import { ElectionFolder, type Journal } from '../store/election.ts'
+import { heldOffices } from '../store/keys.ts'
+import { mailsSent } from '../store/mail.ts'
+import { isChangeable } from './changes/acts.ts'
+import type { Reading } from './network-cache.ts'
+import type { DeskFiles, Situation } from './tasks/index.ts'
+import { inheritVoters } from './voters/copy-voters.ts'
+
+/** An election with its files and its certified record. */
+export interface DeskElection {
+  readonly uuid: string
+  readonly folder: ElectionFolder
+  readonly journal: Journal
+  readonly reading: Reading<CertifiedElection>
+  readonly situation: Situation
+  /** The id of the poll, if this draft has several groups and was published as a poll. */
+  readonly poll?: string | undefined
+  /** The ballot papers, if `uuid` is the id of their series. `reading` then stands for all of them. */
+  readonly papers?: CertifiedPapers | undefined
+  /** The election's name; empty if the draft has none yet. */
+  readonly name: string
+  readonly timeZone: string
+  /**
+   * The HTML that registrars read before they sign: the election's questions and dates, and who can decrypt.
+   * Undefined until the election is published.
+   */
+  readonly custody?: Html | undefined
+  /** Whether `custody` has all of the election's files. If not, no page offers to sign a roll. */
+  readonly isShownWhole: boolean
+}
+
+/** Reads an election. Returns undefined if neither the desk nor the network has it. */
+export async function loadElection(request: PageRequest, uuid: string): Promise<DeskElection | undefined> {
+  if (!isUuid(uuid)) return undefined
+  const { network, now } = request
+  const folder = new ElectionFolder(request.folder, uuid)
+  const { value: papers, ...state } = await papersAt(network!, uuid)
+  const [read, offices, held, hasDraft] = await Promise.all([
+    papers ? { ...state, value: await combine(folder, papers) } : network!.election(uuid),
+    network!.offices(),
+    heldOffices(request.folder),
+    folder.hasDraft(),
+  ])
+  if (read.value === undefined && !hasDraft) return undefined
+  const accepted = read.value?.record.roll
+  if (accepted !== undefined) {
+    await settleCodes(folder, toHex(accepted.hash))
+    await settleComparedList(folder, toHex(accepted.hash))
+  }
+  const corrects = read.value && isDraft(read.value.record) && companionOf(read.value.record).corrects
+  const original = corrects ? (await network!.election(corrects)).value : undefined
+  if (original !== undefined) await inheritVoters(request.folder, original.record, folder)
+  const journal = await folder.journal.read()
+  const reading = unlessTaken(read, journal)
+  const draft = await folder.draft.read()
+  const timeZone = await electionZone(request, uuid, reading.value?.record)
+  const opening = readTime(draft.opensAt, now, timeZone)
+  const roll = await folder.roll()
+  const exchanges = papers ? [] : reading.value && (await network!.exchanges(reading.value)).value
+  const paper = await paperFileOf(folder).read()
+  const counted = await countedIn(folder)
+  const keyOf = (office: string): Uint8Array | undefined =>
+    held.find((one) => one.office === office)?.publicKey
+  const files: DeskFiles = {
+    hasDraft,
+    isDraftComplete: hasDraft && Object.keys(mistakesOf(draft, now, request.texts)).length === 0,
+    isForGroups: (draft.electorates ?? draft.paperHeads) !== undefined,
+    logsIn: accessOf(draft) !== 'letters' || counted !== undefined,
+    exchangesWithVoters: counted && exchangesWithVoters(counted),
+    opensAt: opening.ok ? opening.value : undefined,
+    isRecounted: await isRecounted(request.folder, papers?.papers ?? (reading.value ? [reading.value] : [])),
+    isTried: await isTried(folder, draft),
+    voters: journal.voters?.voters,
+    roll: roll && (await rollHash(roll, accepted && toHex(accepted.hash))),
+    mails: await mailsSent(folder),
+    isPrinted:
+      journal.voters !== undefined &&
+      journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX),
+    isPutAway: papers ? (await placesLeft(folder)).length === 0 : await isPutAway(folder),
+    paper: {
+      waiting: waitingIn(paper).length,
+      sent: paper.sent.length,
+      isChecked: paper.twice !== undefined,
+    },
+    attendance: await attendanceUntil(folder),
+  }
+  const situation: Situation = {
+    now,
+    election: reading.value,
+    papers: papers?.papers,
+    files,
+    exchanges: exchanges?.map(({ read }) => read) ?? [],
+    administrator: keyOf('administrator'),
+    registrar: keyOf('registrar'),
+    nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
+  }
+  const administratorOf = ({ record }: CertifiedElection): string =>
+    nameOf(offices.value ?? foundersOf(network!.trust), 'administrator', record.administrator)
+  const published = papers?.papers ?? (reading.value ? [reading.value] : [])
+  const looks = await Promise.all(published.map(({ record }) => publishedLook(network!, record)))
+  const termsOf = async (one: CertifiedElection, i = 0): Promise<Html> =>
+    stack([
+      termsSection(await draftWords(request.texts), one.record, administratorOf(one), timeZone, looks[i]),
+      isChangeable(one.record, now) && (await provisionsHtml(request.texts, one.record)),
+    ])
+  const poll = (draft.electorates ?? draft.paperHeads) && (await publishedPoll(folder, network!))
+  return {
+    uuid,
+    folder,
+    journal,
+    reading,
+    situation,
+    timeZone,
+    poll,
+    papers,
+    isShownWhole: !looks.some((look) => look.isIncomplete),
+    custody:
+      reading.value &&
+      stack([
+        papers
+          ? eachPaperHtml(request.texts, papers.series, await Promise.all(papers.papers.map(termsOf)))
+          : await termsOf(reading.value),
+        await custodySection(request, reading.value),
+      ]),
+    name: reading.value?.record.draft.name ?? draft.name,
+  }
+}
+
+/**
+ * Hides the network's election if another administrator has published it under the same uuid as this desk's
+ * draft.
+ */
+function unlessTaken(read: Reading<CertifiedElection>, journal: Journal): Reading<CertifiedElection> {
+  const { value, ...withoutElection } = read
+  return isTaken(value, journal) ? withoutElection : read
+}
+
+function isTaken(election: CertifiedElection | undefined, { publisher }: Journal): boolean {
+  return (
+    election !== undefined && publisher !== undefined && toHex(election.record.administrator) !== publisher
+  )
+}
+
+/**
+ * Returns an error if another administrator has published an election under a uuid that this desk's draft
+ * needs: its own uuid, or that of one of its groups.
+ */
+export async function takenId(
+  { network }: PageRequest,
+  { uuid, folder, journal, reading }: DeskElection,
+): Promise<Refusal<'id-taken'> | undefined> {
+  if (reading.value !== undefined || journal.publisher === undefined) return undefined
+  const listed = new Set((await network!.elections()).value?.map((one) => one.uuid))
+  for (const sent of [uuid, ...(await sentGroups(folder))].filter((one) => listed.has(one))) {
+    const { value, problem } = await network!.election(sent)
+    if (value !== undefined && isTaken(value, journal)) {
+      const key = toHex(value.record.administrator)
+      return { code: 'id-taken', detail: `the administrator with the key ${key} took the id ${sent} first` }
+    }
+    if (problem !== undefined) break
+  }
+  return undefined
+}
+
+/** Says why there is no certified record to show. */
+export function whyNoRecord({ texts }: PageRequest, { reading }: DeskElection): string {
+  return reading.problem === undefined ? texts.elections.obstacles['not-published'] : texts.errors['no-peer']
+}
+
+const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
+
+/**
+ * Returns the hash of a roll file. A roll has two possible hashes, because a weight of 1 can be written out
+ * or omitted. If one of the two equals `accepted`, that hash is returned. The result is cached until the file
+ * is replaced.
+ */
+export async function rollHash(path: string, accepted?: string): Promise<string> {
+  const { ino, mtimeMs } = await stat(path)
+  const version = `${ino} ${mtimeMs}`
+  const known = hashes.get(`${accepted} ${path}`)
+  if (known?.version === version) return known.hash
+  const hash = formHash(await readText(path, ROLL_BYTES_MAX), accepted)
+  hashes.set(`${accepted} ${path}`, { version, hash })
+  return hash
+}

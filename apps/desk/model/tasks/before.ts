@@ -1,0 +1,272 @@
+/** The tasks before the vote, from the draft to the letters. */
+
+import { missingNames } from '../../../../client/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import {
+  applies,
+  type ElectionRecord,
+  hasCountBegun,
+  isDraft,
+  isVoid,
+  missingPieces,
+} from '../../../../core/ledger/index.ts'
+import { hasDigits, hasOtherPrinter, isReturnKeyDue, printsDigits, withoutReturnKey } from './digits.ts'
+import { ENROLMENT, logsIn, onlyWithCodes } from './enrolment.ts'
+import { blocked, done, isRegistrar, passed, type Rule, type Situation, type Task, todo } from './task.ts'
+
+const draft: Rule = ({ election, files }) => {
+  if (election !== undefined) return done('draft')
+  return files.isDraftComplete ? done('draft') : todo('draft')
+}
+
+const trial: Rule = ({ election, files }) => {
+  if (election !== undefined || !files.hasDraft) return undefined
+  if (!files.isDraftComplete) return { ...blocked('trial', 'draft-incomplete'), isOptional: true }
+  return files.isTried ? done('trial') : { ...todo('trial'), isOptional: true }
+}
+
+/** Whether the publication was interrupted before all pictures and documents were final. */
+export function lacksFiles({ election, papers }: Pick<Situation, 'election' | 'papers'>): boolean {
+  return (papers ?? [election]).some((one) => one && isDraft(one.record) && missingPieces(one.record) > 0)
+}
+
+const publish: Rule = ({ election, papers, files, administrator }) => {
+  if (election !== undefined) return lacksFiles({ election, papers }) ? todo('publish') : done('publish')
+  if (!files.isDraftComplete) return blocked('publish', 'draft-incomplete')
+  return administrator === undefined ? blocked('publish', 'not-administrator') : todo('publish')
+}
+
+/** A roll that registrars sign. */
+interface SignedRoll {
+  readonly hash: string
+  readonly publisher: Uint8Array
+  readonly isComplete: boolean
+  readonly signers: readonly Uint8Array[]
+}
+
+/** Returns the rolls on the chain: the accepted one, or those that wait for signatures. */
+export function rollsOf({ roll, rolls }: ElectionRecord): readonly SignedRoll[] {
+  if (roll !== undefined)
+    return [{ hash: toHex(roll.hash), publisher: roll.registrar, isComplete: true, signers: roll.signers }]
+  return rolls.map(({ hash, registrar, received, chunks, signers }) => ({
+    hash: toHex(hash),
+    publisher: registrar,
+    isComplete: received === chunks,
+    signers,
+  }))
+}
+
+/**
+ * Returns the rolls that other registrars have published in full and that this clerk has not signed yet. If
+ * the clerk has already signed every such roll, returns the signed ones instead. Only one roll can be
+ * accepted, so the clerk might have to give up this desk's own roll in favour of one of these.
+ */
+export function foreignRolls(situation: Situation): readonly SignedRoll[] {
+  const { election, registrar } = situation
+  // Return codes work only with the printer's own codes.
+  if (election === undefined || registrar === undefined || printsDigits(situation)) return []
+  const rolls = rollsOf(election.record).filter(
+    ({ publisher, isComplete }) => isComplete && !equalBytes(publisher, registrar),
+  )
+  const unsigned = rolls.filter(({ signers }) => !signers.some((one) => equalBytes(one, registrar)))
+  return unsigned.length > 0 ? unsigned : rolls
+}
+
+/** Whether this clerk has signed a roll that another registrar has published. */
+export function hasSignedForeign({ election, registrar }: Situation): boolean {
+  if (election === undefined || registrar === undefined) return false
+  return election.record.rolls.some(
+    (roll) =>
+      !equalBytes(roll.registrar, registrar) && roll.signers.some((one) => equalBytes(one, registrar)),
+  )
+}
+
+/**
+ * Whether another registrar has signed this clerk's roll, in which case the ledger does not let the clerk
+ * replace that roll.
+ */
+export function isCosigned({ election, registrar }: Situation): boolean {
+  if (election === undefined || registrar === undefined) return false
+  if (!applies('strictRolls', election.record)) return false
+  return election.record.rolls.some(
+    (roll) =>
+      equalBytes(roll.registrar, registrar) && roll.signers.some((one) => !equalBytes(one, registrar)),
+  )
+}
+
+/**
+ * Returns the task of signing a roll. The task is optional if the clerk has already signed another
+ * registrar's roll, because a new signature would withdraw the earlier signature.
+ */
+function toSign(id: 'codes' | 'compare', situation: Situation): Omit<Task, 'part'> {
+  return hasSignedForeign(situation) ? { ...todo(id), isOptional: true } : todo(id)
+}
+
+/** Whether another registrar has published a roll, but this desk has not published its own. */
+function hasOthersCodes(situation: Situation): boolean {
+  const { election, files } = situation
+  const hasPublished = election && rollsOf(election.record).some(({ hash }) => hash === files.roll)
+  return foreignRolls(situation).length > 0 && hasPublished !== true
+}
+
+/**
+ * Whether another desk has published a roll with this clerk's key. In that case, only the other desk has the
+ * voting codes.
+ */
+function hasCodesElsewhere({ election, files, registrar, papers }: Situation): boolean {
+  // After an interrupted replacement, some ballot papers still have this desk's earlier rolls.
+  if (papers !== undefined && files.roll !== undefined) return false
+  const rolls = election === undefined ? [] : rollsOf(election.record)
+  return (
+    rolls.some(({ publisher }) => registrar !== undefined && equalBytes(publisher, registrar)) &&
+    !rolls.some(({ hash }) => hash === files.roll)
+  )
+}
+
+/**
+ * Whether the clerk may make voting codes even though another registrar has already published a roll. Without
+ * this option, a single bogus roll would block all desks.
+ */
+export function mayMakeCodes(situation: Situation): boolean {
+  const { election, files } = situation
+  const isOpen = election !== undefined && isDraft(election.record) && election.record.roll === undefined
+  if (!isOpen || !isRegistrar(situation) || logsIn(situation) || files.voters === undefined) return false
+  return hasOthersCodes(situation) && !hasCodesElsewhere(situation) && !hasOtherPrinter(situation)
+}
+
+/**
+ * Whether the clerk has made or published voting codes, and can still replace them with codes for a newer
+ * list of voters.
+ */
+export function mayReplaceRoll(situation: Situation): boolean {
+  const { election, files } = situation
+  const isOpen = election !== undefined && isDraft(election.record) && election.record.roll === undefined
+  if (!isOpen || !isRegistrar(situation) || logsIn(situation)) return false
+  // All ballot papers need the same codes, so one paper's second signature fixes them.
+  if (situation.papers?.some((paper) => paper.record.roll || isCosigned({ ...situation, election: paper })))
+    return false
+  return files.roll !== undefined || hasCodesElsewhere(situation)
+}
+
+const voters: Rule = (situation) => {
+  const { election, files } = situation
+  if (!isRegistrar(situation)) return undefined
+  if (election === undefined && files.isForGroups) return blocked('voters', 'not-published')
+  if (files.voters !== undefined) return done('voters')
+  return election?.record.roll === undefined ? todo('voters') : passed('voters')
+}
+
+const codes: Rule = (situation) => {
+  const { election, files, registrar } = situation
+  if (election === undefined) return blocked('codes', 'not-published')
+  if (!isRegistrar(situation)) return codesOfOthers(situation, election.record)
+  if (hasOthersCodes(situation)) return undefined
+  if (hasOtherPrinter(situation)) return codesOfOthers(situation, election.record)
+  if (hasCodesElsewhere(situation)) return blocked('codes', 'other-desk')
+  const own = rollsOf(election.record).find(({ hash, isComplete }) => isComplete && hash === files.roll)
+  if (own?.signers.some((one) => equalBytes(one, registrar!))) return done('codes')
+  if (election.record.roll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
+  return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', situation)
+}
+
+/**
+ * Returns the task of making voting codes, as shown to a clerk who cannot make them. The task waits until at
+ * least one registrar has published a roll.
+ */
+function codesOfOthers(situation: Situation, record: ElectionRecord): Omit<Task, 'part'> {
+  if (rollsOf(record).some(({ isComplete }) => isComplete)) return done('codes')
+  const { registrars, opensAt } = record.draft
+  const names = (hasDigits(situation) ? registrars.slice(0, 1) : registrars).map(situation.nameOf)
+  return { id: 'codes', state: 'awaited', awaited: { names, needed: 1, until: opensAt } }
+}
+
+const compare: Rule = (situation) => {
+  const [roll] = foreignRolls(situation)
+  if (roll === undefined || !isRegistrar(situation)) return undefined
+  const hasSigned = roll.signers.some((one) => equalBytes(one, situation.registrar!))
+  if (hasSigned) return done('compare')
+  return situation.election?.record.roll === undefined ? toSign('compare', situation) : passed('compare')
+}
+
+const signatures: Rule = (situation) => {
+  const { election, registrar, nameOf } = situation
+  // If voters log in, a registrar's enrolment task already shows the missing signatures.
+  if (election === undefined || (logsIn(situation) && isRegistrar(situation))) return undefined
+  const { record } = election
+  if (record.draft.registrarThreshold === 1 && !logsIn(situation)) return undefined
+  if (record.roll !== undefined) return done('signatures')
+  const { registrars, registrarThreshold, opensAt } = record.draft
+  const [best] = rollsOf(record).toSorted((a, b) => b.signers.length - a.signers.length)
+  const signers = best?.signers ?? []
+  const others = registrars.filter(
+    (one) =>
+      ![...signers, ...(registrar === undefined ? [] : [registrar])].some((signer) =>
+        equalBytes(one, signer),
+      ),
+  )
+  if (others.length === 0 || best === undefined) return blocked('signatures', 'no-codes')
+  const needed = Math.min(others.length, registrarThreshold - signers.length)
+  return {
+    id: 'signatures',
+    state: 'awaited',
+    awaited: { names: others.map(nameOf), needed, until: opensAt },
+  }
+}
+
+/**
+ * The task of waiting for the trustees to make the encryption keys. It shows the keys for the exchanges
+ * before the election key, because voters cannot log in until the exchanges have their keys.
+ */
+const key: Rule = ({ election, exchanges = [] }) => {
+  if (election === undefined) return undefined
+  const waiting = [...exchanges, election].find(
+    ({ record, ceremony }) => isDraft(record) && ceremony.step !== 'done',
+  )
+  const { record, ceremony } = waiting ?? election
+  if (ceremony.step === 'done') return done('key')
+  const names = missingNames({ record, ceremony })
+  const until = ceremony.deadline === 0 ? record.draft.opensAt : ceremony.deadline
+  return { id: 'key', state: 'awaited', awaited: { names, needed: names.length, until } }
+}
+
+export const letters: Rule = onlyWithCodes((situation) => {
+  const { election, files } = situation
+  if (!isRegistrar(situation) || hasOthersCodes(situation) || hasOtherPrinter(situation)) return undefined
+  if (hasCodesElsewhere(situation)) return blocked('letters', 'other-desk')
+  if (files.roll === undefined) return blocked('letters', 'no-codes')
+  const isSent = files.isPrinted || files.mails?.hasReplacedLetters === true
+  if (election !== undefined && hasCountBegun(election.record))
+    return isSent ? done('letters') : passed('letters')
+  const accepted = election?.record.roll
+  if (accepted === undefined) return blocked('letters', 'roll-not-accepted')
+  if (toHex(accepted.hash) !== files.roll) return blocked('letters', 'other-roll')
+  return isSent ? done('letters') : todo('letters')
+})
+
+/** The task of sending the key of the return codes. The letters do not wait for it. */
+const returnKey: Rule = (situation) => {
+  if (!hasDigits(situation) || isVoid(situation.election!.record)) return undefined
+  if (withoutReturnKey(situation).length === 0) return done('return-key')
+  if (!isReturnKeyDue(situation)) return blocked('return-key', 'not-ready')
+  if (printsDigits(situation)) {
+    const obstacle = letters(situation)?.obstacle
+    return obstacle === undefined ? todo('return-key') : blocked('return-key', obstacle)
+  }
+  const { registrars, opensAt } = situation.election!.record.draft
+  const awaited = { names: [situation.nameOf(registrars[0]!)], needed: 1, until: opensAt }
+  return { id: 'return-key', state: 'awaited', awaited }
+}
+
+export const BEFORE: readonly Rule[] = [
+  draft,
+  trial,
+  publish,
+  voters,
+  onlyWithCodes(codes),
+  onlyWithCodes(compare),
+  ...ENROLMENT,
+  signatures,
+  key,
+  returnKey,
+  letters,
+]

@@ -1,0 +1,35 @@
+/** What the tasks need to know about return codes, which clerks and voters call check numbers. */
+import type { ElectionWithCeremony } from '../../../../client/index.ts'
+import { companionOf, provisionsOf } from '../../../../core/ledger/index.ts'
+import { awaitsReturnKey, isPrinter } from '../../../office/voters/return-key.ts'
+import type { Situation } from './task.ts'
+
+/** Whether the published election has return codes. */
+export function hasDigits({ election }: Situation): boolean {
+  return election !== undefined && provisionsOf(election.record).returnCodes === true
+}
+
+/** Whether this clerk is the one registrar who makes the codes of an election with return codes. */
+export function printsDigits(situation: Situation): boolean {
+  const { election, registrar } = situation
+  return hasDigits(situation) && registrar !== undefined && isPrinter(election!.record, registrar)
+}
+
+/** Whether the election has return codes, and another registrar must make its codes. */
+export function hasOtherPrinter(situation: Situation): boolean {
+  return hasDigits(situation) && !printsDigits(situation)
+}
+
+/** Returns the election, or its ballot papers, if they still need the key of their return codes. */
+export function withoutReturnKey({ election, papers }: Situation): readonly ElectionWithCeremony[] {
+  // A corrected ballot paper has codes and tasks of its own.
+  const own = papers?.filter(({ record }) => companionOf(record).corrects === undefined)
+  return (own ?? (election ? [election] : [])).filter(({ record }) => awaitsReturnKey(record))
+}
+
+/** Whether only the key of the return codes is missing, so that the printer can send it now. */
+export function isReturnKeyDue(situation: Situation): boolean {
+  return withoutReturnKey(situation).some(
+    ({ record, ceremony }) => record.roll !== undefined && ceremony.step === 'done',
+  )
+}

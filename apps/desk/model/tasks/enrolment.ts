@@ -1,0 +1,173 @@
+/**
+ * The tasks of an election whose voters log in. If the election has exchanges, the registrars first sign each
+ * exchange's roll. The election's own roll is then derived from the results of the exchanges.
+ */
+
+import type { ElectionWithCeremony } from '../../../../client/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { exchangeIn, isReserveOf } from '../../../../core/election/internal.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  hasCountBegun,
+  hasResult,
+  isDraft,
+  isVoid,
+} from '../../../../core/ledger/index.ts'
+import { awaitedForResult } from './after.ts'
+import { hasDigits } from './digits.ts'
+import { blocked, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
+
+/** Whether voters log in instead of getting voting codes. */
+export function logsIn({ files, exchanges = [] }: Situation): boolean {
+  return files.logsIn === true || exchanges.length > 0
+}
+
+/**
+ * Whether it is still unknown to this registrar's desk if the voters log in. The desk can only find out from
+ * a draft that it made itself, from an exchange, or from the evidence files that the clerk imports from the
+ * enrolment desks.
+ */
+export function mayLogIn(situation: Situation): boolean {
+  const { election, files } = situation
+  if (election !== undefined && companionOf(election.record).series !== undefined) return false
+  if (hasDigits(situation)) return false
+  const isOpen = election !== undefined && isDraft(election.record) && election.record.roll === undefined
+  return isOpen && isRegistrar(situation) && !logsIn(situation) && !files.hasDraft && files.roll === undefined
+}
+
+/**
+ * Returns the exchange in use for each group of voters. This is the group's first exchange, or the reserve
+ * exchange if the first one was abandoned. Leaves out any group in which enrolment was possible but no voter
+ * enrolled.
+ */
+export function heldExchanges({
+  exchanges = [],
+  files: { exchangesWithVoters },
+}: Situation): readonly ElectionWithCeremony[] {
+  const statedBy = ({ record }: ElectionWithCeremony) => exchangeIn(record.draft.questions)
+  const hasVoters = ({ record }: ElectionWithCeremony): boolean =>
+    record.roll !== undefined || exchangesWithVoters?.includes(record.draft.uuid) !== false
+  const hasKey = ({ ceremony }: ElectionWithCeremony): boolean => ceremony.step === 'done'
+  return exchanges.flatMap((first) => {
+    const stated = statedBy(first)
+    if (stated === undefined || stated.isReserve) return []
+    const reserve = exchanges.find((other) => {
+      const its = statedBy(other)
+      return its !== undefined && isReserveOf(its, stated)
+    })
+    const group = reserve === undefined ? [first] : [first, reserve]
+    if (group.some(hasKey) && !group.some(hasVoters)) return []
+    // Also use the reserve if only the reserve has voters. This happens if a group's only voter enrols for
+    // the reserve but not for the first exchange.
+    const isLost = isVoid(first.record) || (!hasVoters(first) && group.some(hasVoters))
+    return isLost ? [reserve ?? first] : [first]
+  })
+}
+
+/**
+ * Returns the exchanges that are in use and not abandoned. An abandoned exchange must not stop the election.
+ * If it did, a dishonest enrolment desk could stop the election with the help of a single voter who is alone
+ * in a group. The clerk is warned about abandoned exchanges before signing.
+ */
+export function livingExchanges(situation: Situation): readonly ElectionWithCeremony[] {
+  return heldExchanges(situation).filter(({ record }) => !isVoid(record))
+}
+
+/**
+ * Returns the records whose rolls are built from the enrolment desks' evidence files. These are the records
+ * of the exchanges in use. If there are no exchanges, returns the record of the election itself.
+ */
+export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
+  const held = heldExchanges(situation).map(({ record }) => record)
+  return held.length > 0 || situation.election === undefined ? held : [situation.election.record]
+}
+
+/**
+ * Maps the uuid of each record from {@link enrolledIn} to the hash of its accepted roll, in hexadecimal.
+ * Skips records without an accepted roll.
+ */
+export function acceptedRolls(situation: Situation): ReadonlyMap<string, string> {
+  return new Map(
+    enrolledIn(situation).flatMap(({ draft, roll }) =>
+      roll === undefined ? [] : [[draft.uuid, toHex(roll.hash)]],
+    ),
+  )
+}
+
+/** Returns the signers of the accepted roll, or else of the roll with the most signatures. */
+function signersOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
+  if (roll !== undefined) return roll.signers
+  return rolls.map(({ signers }) => signers).sort((a, b) => b.length - a.length)[0] ?? []
+}
+
+/**
+ * Returns the task of signing the rolls of `elections`. Once this registrar has signed them all, the task
+ * waits for the other registrars.
+ */
+function signing(
+  id: Task['id'],
+  { registrar, nameOf }: Situation,
+  elections: readonly ElectionWithCeremony[],
+): Omit<Task, 'part'> {
+  const open = elections.filter(({ record }) => record.roll === undefined)
+  if (open.length === 0) return done(id)
+  const hasSigned = ({ record }: ElectionWithCeremony): boolean =>
+    signersOf(record).some((one) => equalBytes(one, registrar!))
+  const [waiting] = open
+  if (waiting === undefined || !open.every(hasSigned)) return todo(id)
+  const { registrars, registrarThreshold, opensAt } = waiting.record.draft
+  const signers = signersOf(waiting.record)
+  const others = registrars.filter((one) => !signers.some((signer) => equalBytes(one, signer)))
+  const needed = Math.max(1, registrarThreshold - signers.length)
+  return { id, state: 'awaited', awaited: { names: others.map(nameOf), needed, until: opensAt } }
+}
+
+/** The task of signing the rolls that list the voters who have logged in and enrolled. */
+const enrolment: Rule = (situation) => {
+  if (!logsIn(situation) || !isRegistrar(situation)) return undefined
+  const { election, files } = situation
+  if (election === undefined) return blocked('enrolment', 'not-published')
+  if (files.voters === undefined) return blocked('enrolment', 'no-voters')
+  // If registrars have signed different rolls, the clerks must compare their files.
+  const isSplit = ({ roll, rolls }: ElectionRecord): boolean =>
+    roll === undefined && rolls.filter(({ signers }) => signers.length > 0).length > 1
+  if (enrolledIn(situation).some(isSplit)) return todo('enrolment')
+  const held = heldExchanges(situation)
+  const living = livingExchanges(situation)
+  if (held.length === 0) return signing('enrolment', situation, [election])
+  return signing('enrolment', situation, living.length === 0 ? held : living)
+}
+
+/** The task of waiting while the enrolment desks and the trustees carry out the exchange. */
+const exchange: Rule = (situation) => {
+  if (heldExchanges(situation).length === 0) return undefined
+  const living = livingExchanges(situation)
+  if (living.length === 0) return blocked('exchange', 'exchange-abandoned')
+  if (living.some(({ record }) => isDraft(record))) return blocked('exchange', 'not-enrolled')
+  const waiting = living.find(({ record }) => !hasResult(record))
+  if (waiting === undefined) return done('exchange')
+  const { draft } = waiting.record
+  const isOver = hasCountBegun(waiting.record)
+  const awaited = isOver ? awaitedForResult(waiting) : { names: [], needed: 0, until: draft.closesAt }
+  return { id: 'exchange', state: 'awaited', awaited }
+}
+
+/** The task of signing the roll that results from the exchanges. All registrars compute the same roll. */
+const exchanged: Rule = (situation) => {
+  const held = heldExchanges(situation)
+  const { election } = situation
+  if (held.length === 0 || election === undefined || !isRegistrar(situation)) return undefined
+  if (election.record.roll !== undefined) return done('exchanged')
+  const living = livingExchanges(situation)
+  if (living.length === 0 || living.some(({ record }) => !hasResult(record)))
+    return blocked('exchanged', 'not-exchanged')
+  return signing('exchanged', situation, [election])
+}
+
+export const ENROLMENT: readonly Rule[] = [enrolment, exchange, exchanged]
+
+/** Restricts a rule to elections whose voters get voting codes. */
+export function onlyWithCodes(rule: Rule): Rule {
+  return (situation) => (logsIn(situation) ? undefined : rule(situation))
+}

@@ -1,0 +1,89 @@
+/**
+ * Runs long tasks in the background while pages show their progress. A task stores its results in files and
+ * on the chain, so it can be run again after an interruption.
+ */
+import { setTimeout as wait } from 'node:timers/promises'
+import { normalisePassphrase } from '../../../node/keys/keystore.ts'
+import type { Message } from '../../office/message.ts'
+import type { Prompter } from '../../office/prompter.ts'
+import { QUICK_WORK_MS } from '../limits.ts'
+
+/** A warning for the clerk: a translatable message, or a string that exists only in English. */
+type Warning = Message | string
+
+/** The state of a page's background work. */
+export interface WorkState {
+  readonly state: 'running' | 'failed' | 'done'
+  /** When the state was last updated, in milliseconds since 1970. */
+  readonly since: number
+  readonly error?: unknown
+  /** How much of the work is done, from 0 to 1, if known. */
+  readonly share?: number
+  /** The warnings that the work has produced for the clerk. */
+  readonly warnings: readonly Warning[]
+}
+
+export class Work {
+  readonly #standings = new Map<string, WorkState>()
+  readonly #running = new Set<Promise<void>>()
+  readonly #stop = new AbortController()
+
+  /**
+   * Starts the background work for the page whose address is `place`, unless that work is already running.
+   * Then waits briefly for the work to finish.
+   */
+  async begin(place: string, run: (prompter: Prompter) => Promise<unknown>, passphrase = ''): Promise<void> {
+    if (this.at(place)?.state === 'running') return
+    const warnings: Warning[] = []
+    const set = (standing: Omit<WorkState, 'since' | 'warnings'>): void => {
+      this.#standings.set(place, { ...standing, since: Date.now(), warnings })
+    }
+    set({ state: 'running' })
+    const prompter: Prompter = {
+      ...this.#prompterOf(passphrase, warnings),
+      progress: (_, share) => set({ state: 'running', ...(share !== undefined && { share }) }),
+    }
+    const running = run(prompter).then(
+      () => set({ state: 'done' }),
+      (error: unknown) => set({ state: 'failed', error }),
+    )
+    this.#running.add(running)
+    void running.then(() => this.#running.delete(running))
+    await Promise.race([running, wait(QUICK_WORK_MS, undefined, { ref: false })])
+  }
+
+  /**
+   * Returns the state of a page's most recent background work, or undefined if the page has run none since
+   * the desk started.
+   */
+  at(place: string): WorkState | undefined {
+    return this.#standings.get(place)
+  }
+
+  get isRunning(): boolean {
+    return this.#running.size > 0
+  }
+
+  /** Interrupts all work, and resolves when it has ended. */
+  async stop(): Promise<void> {
+    this.#stop.abort()
+    await Promise.all(this.#running)
+  }
+
+  /** A prompter without a passphrase, for quick work. */
+  get prompter(): Prompter {
+    return this.#prompterOf('', [])
+  }
+
+  /** Returns a prompter that agrees to all questions, because the page has already asked them. */
+  #prompterOf(passphrase: string, warnings: Warning[]): Prompter {
+    return {
+      progress: () => {},
+      warn: (line, message) => void warnings.push(message ?? line),
+      agrees: async () => true,
+      confirms: async () => true,
+      passphrase: () => async () => normalisePassphrase(passphrase),
+      signal: () => this.#stop.signal,
+    }
+  }
+}

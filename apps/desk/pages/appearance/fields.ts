@@ -1,0 +1,142 @@
+/**
+ * The fields of a draft's form for statements, pictures, documents and the random order. A hidden field holds
+ * the path of each stored file, so a file moves with its answer like a typed text.
+ */
+
+import { parse } from 'node:path'
+import { plainProse } from '../../../../client/drawing/index.ts'
+import { MAX_DOCUMENT_BYTES } from '../../../../core/election/rules/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { DraftFiles } from '../../../office/appearance/load.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import { type DraftAnswer, type DraftContent, type Presentation, profileOf } from '../../store/draft.ts'
+import { type Place, shownNumber } from '../draft/mistakes.ts'
+import type { Amended } from '../draft/paste.ts'
+import { type Form, withFields } from '../forms.ts'
+import { actions, details, link, quiet, stack } from '../frame/components.ts'
+import { button, checkbox, field, hidden, rowButton } from '../frame/fields.ts'
+import type { FieldErrors } from '../page.ts'
+import { keepUpload } from './files.ts'
+import { PICTURE_TYPES, pictureHtml, pictureIn } from './parts.ts'
+import { draftDocumentLink } from './shown.ts'
+
+export interface FilesView {
+  readonly draft: DraftContent
+  readonly errors: FieldErrors
+  readonly files?: DraftFiles
+}
+
+/** Draws the statement and the picture of an answer, folded to one line. */
+export function profileFields(
+  texts: Texts,
+  place: Place,
+  answer: DraftAnswer,
+  { errors, files }: FilesView,
+): Html {
+  const t = texts.look
+  const { statement = '', picture = '' } = profileOf(answer)
+  const number = shownNumber(place)
+  const [text, stored] = [`statement-${place.join('-')}`, `picture-${place.join('-')}`]
+  const label = t.picture({ number })
+  const [excerpt] = plainProse(statement).split('\n')
+  const summary = [
+    t.profile,
+    pictureHtml(pictureIn(files?.get(`picture ${picture}`)), label),
+    statement && html`<span class="quiet excerpt" dir="auto" aria-hidden="true">${excerpt}</span>`,
+  ]
+  const content = [
+    field(
+      { name: text, label: t.statement({ number }), hint: t.markdownHint, value: statement, lines: 4 },
+      errors,
+    ),
+    hidden(stored, picture),
+    field(
+      { name: `${stored}-file`, label, hint: t.pictureHint, type: 'file', more: { accept: PICTURE_TYPES } },
+      errors,
+    ),
+    picture !== '' && button(`${label}: ${texts.draft.remove}`, `drop-${stored}`, 'plain'),
+  ]
+  return details(summary, content, text in errors || `${stored}-file` in errors)
+}
+
+/** Draws the fields for all pictures of question `i`, for its document and for its order. */
+export function presentationFields(texts: Texts, i: number, view: FilesView): Html {
+  const t = texts.look
+  const { draft, errors } = view
+  const name = `pictures-${i + 1}`
+  const more = { accept: PICTURE_TYPES, multiple: true }
+  const pictures = field({ name, label: t.picturesLabel, hint: t.picturesHint, type: 'file', more }, errors)
+  return stack([
+    details(t.pictures, pictures, name in errors),
+    documentFields(texts, i, view),
+    checkbox(`random-${i + 1}`, t.randomOrder, draft.questions[i]!.randomOrder === true),
+  ])
+}
+
+function documentFields(texts: Texts, i: number, { draft, errors }: FilesView): Html {
+  const t = texts.look
+  const { remove } = texts.draft
+  const { document } = draft.questions[i]!
+  const stored = `document-${i + 1}`
+  const hint = t.documentHint({ megabytes: MAX_DOCUMENT_BYTES / 2 ** 20 })
+  const content = [
+    field(
+      { name: `${stored}-file`, label: t.document, hint, type: 'file', more: { accept: 'application/pdf' } },
+      errors,
+    ),
+    document && [
+      hidden(stored, document.file),
+      field({ name: `${stored}-name`, label: t.documentName, value: document.name }, errors),
+      actions(
+        link(draftDocumentLink(draft.uuid, i), t.document),
+        rowButton(remove, `${t.document}: ${remove}`, `drop-${stored}`),
+      ),
+    ],
+  ]
+  const summary = [t.addDocument, document && html` ${quiet(userText(document.name))}`]
+  return details(summary, content, `${stored}-file` in errors || `${stored}-name` in errors)
+}
+
+/** Reads these fields and the answers. `rows` has the numbers that the answers have in the form. */
+export function presentationFrom(form: Form, number: number, rows: readonly number[]): Presentation {
+  const file = pathIn(form, `document-${number}`)
+  return {
+    answers: answersFrom(form, `${number}`, rows),
+    ...(file !== '' && { document: { file, name: form.text(`document-${number}-name`) || 'PDF' } }),
+    ...(form.text(`random-${number}`) === 'yes' && { randomOrder: true }),
+  }
+}
+
+/** Reads the answers of a question (`1`), or the candidates of a party list (`1-2`). */
+export function answersFrom(form: Form, parent: string, rows: readonly number[]): readonly DraftAnswer[] {
+  return rows.map((row): DraftAnswer => {
+    const name = form.text(`answer-${parent}-${row}`)
+    const statement = form.text(`statement-${parent}-${row}`)
+    const picture = pathIn(form, `picture-${parent}-${row}`)
+    return statement || picture
+      ? { name, ...(statement && { statement }), ...(picture && { picture }) }
+      : name
+  })
+}
+
+function pathIn(form: Form, name: string): string {
+  return form.text('does') === `drop-${name}` ? '' : form.text(name)
+}
+
+/** Stores the chosen files, and puts their paths into the form. A refused file replaces nothing. */
+export async function withUploads(form: Form, texts: Texts, directory: string): Promise<Amended> {
+  const fields: Record<string, string> = {}
+  const errors: Record<string, string> = {}
+  for (const name of form.names.filter((one) => one.endsWith('-file'))) {
+    const [upload] = await form.files(name)
+    if (upload === undefined) continue
+    const stored = name.replace(/-file$/, '')
+    const role = name.startsWith('document') ? 'document' : 'picture'
+    const path = await keepUpload(texts, directory, role, upload)
+    if (path.ok) fields[stored] = path.value
+    else errors[name] = path.error.detail
+    if (path.ok && role === 'document') fields[`${stored}-name`] = parse(upload.name).name
+    fields.does = form.text('does') || `upload-${stored}`
+  }
+  return { form: withFields(form, fields), errors }
+}

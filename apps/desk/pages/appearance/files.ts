@@ -1,0 +1,100 @@
+/**
+ * Keeps the logo, the pictures and the documents of a draft in `files/` beside it. Each file is named by its
+ * hash, and only the prepared copy of a picture is stored.
+ */
+import { extname, join, resolve } from 'node:path'
+import { ok, present, type Refusal, type Result, refuse, sha256Hex } from '../../../../core/base/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { PICTURE_FILE_BYTES_MAX } from '../../../office/appearance/limits.ts'
+import { type DraftFiles, loadDraftFiles } from '../../../office/appearance/load.ts'
+import { type FileRole, prepareFile } from '../../../office/appearance/prepare.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files.ts'
+import {
+  answersOf,
+  type DraftAnswer,
+  type DraftContent,
+  type DraftOrganiser,
+  type DraftQuestion,
+  withAnswers,
+} from '../../store/draft.ts'
+import type { Upload } from '../forms.ts'
+import { problemText } from '../frame/problem.ts'
+
+export const FILES = 'files'
+
+/** Prepares and stores an upload. Returns its path from `directory`, or a message that names the file. */
+export async function keepUpload(
+  texts: Texts,
+  directory: string,
+  role: FileRole,
+  { name, bytes }: Upload,
+): Promise<Result<string, Refusal>> {
+  const refused = (reason: string): Result<never, Refusal> => refuse('file-refused', `${name}: ${reason}`)
+  try {
+    const file = await prepareFile(role, bytes)
+    if (file.ok) return ok(await keep(directory, file.value.bytes, `.${file.value.extension}`))
+    const { code } = file.error
+    return refused(
+      texts.look.refusals[code === 'picture-heic' || code === 'picture-svg' ? 'not-a-picture' : code],
+    )
+  } catch (error) {
+    return refused(problemText(texts, error))
+  }
+}
+
+async function keep(directory: string, bytes: Uint8Array, ending: string): Promise<string> {
+  const path = `${FILES}/${sha256Hex(bytes).slice(0, 24)}${ending}`
+  await makePrivateDirectory(join(directory, FILES))
+  await replaceFile(join(directory, path), bytes, 0o600)
+  return path
+}
+
+/** Loads files for a form. Returns none if one is lost, so that the clerk can still replace it. */
+export function filesForForm(draft: Partial<DraftContent>, directory: string): Promise<DraftFiles> {
+  return loadDraftFiles(draft, directory).catch(() => new Map())
+}
+
+/** The directories between which files are copied. */
+interface Route {
+  readonly from: string
+  readonly to: string
+}
+
+async function carried(path: string, { from, to }: Route): Promise<string> {
+  return keep(to, await readInput(resolve(from, path), PICTURE_FILE_BYTES_MAX), extname(path))
+}
+
+/** Copies the logo, and returns the organiser with its new path. */
+export async function carryOrganiser(
+  organiser: DraftOrganiser | undefined,
+  route: Route,
+): Promise<DraftOrganiser | undefined> {
+  return organiser?.logo === undefined
+    ? organiser
+    : { ...organiser, logo: await carried(organiser.logo, route) }
+}
+
+/** Copies all files of a draft, and returns the draft with their new paths. */
+export async function carryFiles(draft: DraftContent, route: Route): Promise<DraftContent> {
+  const questions: DraftQuestion[] = []
+  for (const question of draft.questions) {
+    const answers = await carryPictures(answersOf(question), route)
+    const document = question.document && {
+      ...question.document,
+      file: await carried(question.document.file, route),
+    }
+    questions.push({ ...withAnswers(question, answers), ...present({ document }) })
+  }
+  return { ...draft, questions, organiser: await carryOrganiser(draft.organiser, route) }
+}
+
+async function carryPictures(answers: readonly DraftAnswer[], route: Route): Promise<readonly DraftAnswer[]> {
+  const copies = [...answers]
+  for (const [k, answer] of answers.entries()) {
+    if (typeof answer === 'string') continue
+    const picture = answer.picture && (await carried(answer.picture, route))
+    const candidates = answer.candidates && (await carryPictures(answer.candidates, route))
+    copies[k] = { ...answer, ...present({ picture, candidates }) }
+  }
+  return copies
+}

@@ -1,0 +1,94 @@
+/**
+ * Gives many pictures to the answers whose names their files have. A photograph takes seconds to prepare, so
+ * this is background work.
+ */
+import { parse } from 'node:path'
+import { nameKey } from '../../../office/voters/names.ts'
+import {
+  answersOf,
+  type DraftAnswer,
+  type DraftContent,
+  type DraftQuestion,
+  namesOf,
+  profileOf,
+  profilesOf,
+  withAnswers,
+} from '../../store/draft.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { numbersIn } from '../draft/order.ts'
+import type { Form, Upload } from '../forms.ts'
+import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
+import { keepUpload } from './files.ts'
+
+/** A file for one of the answers of a question, which counts from 0. */
+export type LoosePicture = Upload & { readonly question: number }
+
+/** The refusals of each draft's last pictures, by the draft's path. They stay until the next button. */
+export const refusedPictures: Map<string, FieldErrors> = new Map()
+
+export async function loosePictures(form: Form): Promise<readonly LoosePicture[]> {
+  const all = numbersIn(form, 'pictures').map(async (number) =>
+    (await form.files(`pictures-${number}`)).map((file) => ({ ...file, question: number - 1 })),
+  )
+  return (await Promise.all(all)).flat()
+}
+
+/** Returns the answer for each file name; undefined unless one file and one answer have the same letters. */
+export function answersOfFiles(
+  files: readonly string[],
+  answers: readonly string[],
+): readonly (string | undefined)[] {
+  const keyOf = (text: string): string => nameKey(text).replace(/\p{P}/gu, '')
+  const keys = files.map((file) => keyOf(parse(file).name))
+  return keys.map((key) => {
+    const fitting = answers.filter((answer) => keyOf(answer) === key)
+    return fitting.length === 1 && keys.indexOf(key) === keys.lastIndexOf(key) ? fitting[0] : undefined
+  })
+}
+
+/** Starts the work. Each picture is saved in the draft as soon as it is ready. */
+export function addPictures(
+  { texts, work }: PageRequest,
+  folder: ElectionFolder,
+  pictures: readonly LoosePicture[],
+): Promise<void> {
+  return work.begin(linkTo('draft', { election: folder.uuid }), async (prompter) => {
+    const errors: Record<string, string> = {}
+    refusedPictures.set(folder.path, errors)
+    for (const [i, question] of (await folder.draft.read()).questions.entries()) {
+      const answers = namesOf(profilesOf(question))
+      const own = pictures.filter((one) => one.question === i)
+      const names = own.map(({ name }) => name)
+      const owners = answersOfFiles(names, answers)
+      const files = names.filter((_, n) => owners[n] === undefined).join(', ')
+      if (files !== '') errors[`pictures-${i + 1}`] = texts.look.unmatched({ files })
+      for (const [n, picture] of own.entries()) {
+        const answer = owners[n]
+        if (answer === undefined || prompter.signal().aborted) continue
+        prompter.progress(picture.name, pictures.indexOf(picture) / pictures.length)
+        const path = await keepUpload(texts, folder.path, 'picture', picture)
+        if (path.ok) await folder.draft.change((draft) => withPicture(draft, i, answer, path.value))
+        else errors[`picture-${i + 1}-${rowsOf(question)[answers.indexOf(answer)]}-file`] = path.error.detail
+      }
+    }
+  })
+}
+
+/** Returns the numbers that the form gives to a question's answers, in the order of `profilesOf`. */
+function rowsOf(question: DraftQuestion): readonly string[] {
+  return answersOf(question)
+    .map(profileOf)
+    .flatMap(({ candidates = [] }, k) => [`${k + 1}`, ...candidates.map((_, n) => `${k + 1}-${n + 1}`)])
+}
+
+function withPicture(draft: DraftContent, i: number, name: string, picture: string): DraftContent {
+  const question = draft.questions[i]
+  if (question === undefined) return draft
+  const pictured = (one: DraftAnswer): DraftAnswer => {
+    const profile = profileOf(one)
+    if (profile.name === name) return { ...profile, picture }
+    return profile.candidates ? { ...profile, candidates: profile.candidates.map(pictured) } : one
+  }
+  const answers = answersOf(question).map(pictured)
+  return { ...draft, questions: draft.questions.with(i, withAnswers(question, answers)) }
+}

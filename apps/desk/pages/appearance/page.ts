@@ -1,0 +1,148 @@
+/** The pages for the organiser's name, logo and colour: those of the desk, and those of one draft. */
+import { accentsOf } from '../../../../client/drawing/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { html } from '../../../office/html.ts'
+import type { DraftOrganiser } from '../../store/draft.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { labelMistake } from '../draft/mistakes.ts'
+import { isSent } from '../draft/page.ts'
+import { takesRules } from '../draft/surroundings.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import { actions, panel, paragraph, sheet } from '../frame/components.ts'
+import { button, checkbox, field, hidden, postForm } from '../frame/fields.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+import { carryOrganiser, filesForForm, keepUpload } from './files.ts'
+import { organiserFile } from './organiser.ts'
+import { organiserHtml, PICTURE_TYPES, pictureIn, swatch, uploading } from './parts.ts'
+
+interface LookView {
+  readonly organiser?: DraftOrganiser | undefined
+  /** The draft whose organiser it is; undefined for the desk's own. */
+  readonly draft?: ElectionFolder | undefined
+  readonly isForAll?: boolean
+  readonly errors?: FieldErrors
+}
+
+export const lookPage: Page = {
+  path: 'look',
+  show: async (request) => screenOf(request, await organiserFile(request.folder).read()),
+  submit: (request, form) => submit(request, form),
+}
+
+export const draftLookPage: Page = electionPage({
+  path: 'draft-look',
+  show: async (request, election) => {
+    const content = await election.folder.draft.read()
+    if (isSent(election, content, request.now)) return { goTo: linkTo('draft', { election: election.uuid }) }
+    const isForAll = (await organiserFile(request.folder).read()).organiser === undefined
+    return screenOf(request, { organiser: content.organiser, draft: election.folder, isForAll })
+  },
+  submit: async (request, election, form) =>
+    isSent(election, await election.folder.draft.read(), request.now)
+      ? undefined
+      : submit(request, form, election.folder),
+})
+
+async function screenOf(
+  request: PageRequest,
+  { organiser, draft, isForAll = false, errors = {} }: LookView,
+): Promise<Screen> {
+  const { texts } = request
+  const t = texts.look
+  const back: Screen['back'] = draft
+    ? [linkTo('draft', { election: draft.uuid }), texts.draft.title]
+    : ['elections', texts.elections.title]
+  if (!(await takesRules(request))) return { title: t.title, back, body: panel(t.needsUpgrade) }
+  const { name = '', colour = '', logo = '' } = organiser ?? {}
+  const files = await filesForForm({ organiser }, (draft ?? request.folder).path)
+  const darker = darkerShade(colour)
+  const fields = [
+    draft && hidden('election', draft.uuid),
+    field({ name: 'name', label: t.name, value: name }, errors),
+    field(
+      { name: 'colour', label: t.colour, hint: t.colourHint, value: colour, more: { class: 'amount' } },
+      errors,
+    ),
+    html`<input type="color" data-picks="colour" aria-label="${t.pick}" hidden>`,
+    hidden('logo', logo),
+    field(
+      { name: 'newLogo', label: t.logo, hint: t.pictureHint, type: 'file', more: { accept: PICTURE_TYPES } },
+      errors,
+    ),
+    draft && checkbox('forAll', t.forAll, isForAll),
+    actions(
+      button(texts.save, 'save'),
+      darker && button([swatch(darker), t.darken], 'darken', 'secondary'),
+      logo !== '' && button(`${t.logo}: ${texts.draft.remove}`, 'drop-logo', 'plain'),
+    ),
+  ]
+  const body = [
+    paragraph(draft ? t.story : `${t.story} ${t.forNew}`),
+    organiser && sheet(organiserHtml(organiser, pictureIn(files.get(`logo ${logo}`)))),
+    postForm(draft ? 'draft-look' : 'look', fields, uploading(texts)),
+  ]
+  return { title: t.title, back, errors, body }
+}
+
+async function submit(request: PageRequest, form: Form, draft?: ElectionFolder): Promise<PageResponse> {
+  const { texts, folder: desk } = request
+  const { path } = draft ?? desk
+  const [upload] = await form.files('newLogo')
+  const logo = upload && (await keepUpload(texts, path, 'logo', upload))
+  const organiser = organiserFrom(form, logo?.ok ? logo.value : form.text('logo'))
+  const errors = {
+    ...(organiser && mistakesIn(organiser, texts)),
+    ...(logo?.ok === false && { newLogo: logo.error.detail }),
+  }
+  const view = { organiser, draft, errors, isForAll: draft === undefined || form.text('forAll') === 'yes' }
+  if (Object.keys(errors).length > 0 || !(await takesRules(request))) return screenOf(request, view)
+  await draft?.draft.change((content) => ({ ...content, organiser }))
+  if (view.isForAll) {
+    const own = await carryOrganiser(organiser, { from: path, to: desk.path })
+    await organiserFile(desk).change(() => ({ organiser: own }))
+  }
+  if (form.text('does') !== 'save') return screenOf(request, view)
+  return { goTo: draft ? linkTo('draft', { election: draft.uuid }) : 'elections' }
+}
+
+/** Reads the form; undefined if it is empty. */
+function organiserFrom(form: Form, logo: string): DraftOrganiser | undefined {
+  const typed = form
+    .text('colour')
+    .toLowerCase()
+    .replace(/^[\da-f]{6}$/, '#$&')
+  const colour = (form.text('does') === 'darken' && darkerShade(typed)) || typed
+  const organiser = {
+    name: form.text('name').replace(/\s+/g, ' '),
+    ...(colour !== '' && { colour }),
+    ...(logo !== '' && form.text('does') !== 'drop-logo' && { logo }),
+  }
+  return Object.values(organiser).some(Boolean) ? organiser : undefined
+}
+
+const COLOUR = /^#[\da-f]{6}$/
+
+/** Returns the nearest shade with enough contrast; undefined if the colour has enough, or is no colour. */
+function darkerShade(colour: string): string | undefined {
+  const { light } = accentsOf(colour)
+  return COLOUR.test(colour) && light !== colour ? light : undefined
+}
+
+function mistakesIn({ name, colour = '' }: DraftOrganiser, texts: Texts): FieldErrors {
+  const t = texts.look
+  const ofName = name === '' ? t.noName : labelMistake(texts, name)
+  const darker = darkerShade(colour)
+  return {
+    ...(ofName !== undefined && { name: ofName }),
+    ...(colour !== '' && !COLOUR.test(colour) && { colour: `${t.colour}: ${t.colourHint}` }),
+    ...(darker !== undefined && { colour: t.pale({ colour: darker }) }),
+  }
+}

@@ -1,0 +1,46 @@
+/** Draws pictures, an organiser's letterhead, and the fields for files. */
+import { accentsOf } from '../../../../client/drawing/index.ts'
+import { decodePicture, type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
+import type { Organiser } from '../../../../core/election/rules/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
+import { type Attributes, paragraph } from '../frame/components.ts'
+
+export const PICTURE_TYPES = 'image/jpeg,image/png,image/webp'
+
+/** The attributes of a form that is sent as soon as the clerk chooses a file (see `upload.ts`). */
+export function uploading({ look: t }: Texts): Attributes {
+  return {
+    enctype: 'multipart/form-data',
+    'data-uploads': VOTERS_BYTES_MAX,
+    'data-preparing': t.preparing,
+    'data-too-much': t.tooMuch,
+  }
+}
+
+export function pictureIn(bytes: Uint8Array | undefined): Picture | undefined {
+  const picture = bytes && decodePicture(bytes)
+  return picture?.ok ? picture.value : undefined
+}
+
+export function pictureHtml(picture: Picture | undefined, label = ''): Html | undefined {
+  return picture && html`<img class="picture" src="${pictureUrl(picture)}" alt="${label}">`
+}
+
+/** Draws a patch of a colour. It is an SVG element, because the desk's policy forbids inline styles. */
+export function swatch(colour: string): Html {
+  const patch = html`<rect width="100%" height="100%" fill="${colour}"></rect>`
+  return html`<svg class="swatch" aria-hidden="true">${patch}</svg>`
+}
+
+export function organiserHtml(
+  organiser: Omit<Organiser, 'logo'> | undefined,
+  logo: Picture | undefined,
+): Html | undefined {
+  if (organiser === undefined) return undefined
+  const { name, colour } = organiser
+  return paragraph([pictureHtml(logo), userText(name), colour && swatch(accentsOf(colour).light)], {
+    class: 'organiser',
+  })
+}

@@ -1,0 +1,94 @@
+/** Collects the appearance and the files that the desk shows with an election's questions. */
+import { setTimeout as wait } from 'node:timers/promises'
+import { RecentMap } from '../../../../core/base/index.ts'
+import { type Booklet, fileAmong, type Picture } from '../../../../core/election/files/index.ts'
+import { type Appearance, filesOf } from '../../../../core/election/rules/index.ts'
+import { type AccompaniedDraft, companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { loadDraftFiles } from '../../../office/appearance/load.ts'
+import { documentName, fetchPublished } from '../../../office/appearance/published.ts'
+import { bookletIn } from '../../../office/appearance/text.ts'
+import { splitAppearance } from '../../../office/appearance/written.ts'
+import { orFail } from '../../../office/error.ts'
+import { LOOKS_KEPT_MAX, READING_WAIT_MS, SILENT_WAIT_MS } from '../../limits.ts'
+import type { NetworkCache } from '../../model/network-cache.ts'
+import type { DraftContent } from '../../store/draft.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { type Download, linkTo, type Page } from '../page.ts'
+import { pictureIn } from './parts.ts'
+
+export interface Look {
+  readonly appearance?: Appearance | undefined
+  readonly logo?: Picture | undefined
+  readonly booklet?: Booklet | undefined
+  /** Whether the election has a file that the desk could not load. */
+  readonly isIncomplete?: boolean
+  /** Returns the address of a question's document. */
+  readonly documentAt?: (question: number) => string
+}
+
+export function draftDocumentLink(election: string, question: number): string {
+  return linkTo('vote/document', { election, question })
+}
+
+/** Reads the appearance and the files of an unfinished draft. It has neither while they are wrong. */
+export async function draftLook(
+  { path }: ElectionFolder,
+  { organiser, questions }: DraftContent,
+): Promise<Look & { readonly files: readonly Uint8Array[] }> {
+  const written = { organiser, questions }
+  const split = splitAppearance(written, await loadDraftFiles(written, path).catch(() => undefined))
+  if (!split.ok) return { files: [] }
+  const { appearance, files } = split.value
+  return { appearance, files, logo: pictureIn(fileAmong(files, appearance?.organiser?.logo)) }
+}
+
+/** Returns the look of a draft from the very bytes that will be sent. */
+export function plannedLook(draft: AccompaniedDraft): Look {
+  const { appearance } = companionOf({ ...draft, draft })
+  const logo = pictureIn(fileAmong(draft.files ?? [], appearance?.organiser?.logo))
+  return { appearance, logo, booklet: bookletIn(draft) }
+}
+
+const fetched = new RecentMap<Promise<Look>>(LOOKS_KEPT_MAX)
+
+/** Fetches the look of a published election. If that takes long, it goes on for a later page. */
+export async function publishedLook(network: NetworkCache, record: ElectionRecord): Promise<Look> {
+  const { appearance } = companionOf(record)
+  const documentAt = (question: number): string =>
+    linkTo('document', { election: record.draft.uuid, question })
+  if (filesOf(appearance).length === 0) return { appearance, documentAt }
+  const key = JSON.stringify([record.draft.uuid, appearance])
+  const missing: Look = { isIncomplete: true }
+  const files =
+    fetched.get(key) ??
+    fetchLook(network, record).catch(() => {
+      fetched.delete(key)
+      return missing
+    })
+  fetched.set(key, files)
+  const patience = network.silentSince === undefined ? READING_WAIT_MS : SILENT_WAIT_MS
+  return { appearance, documentAt, ...(await Promise.race([files, wait(patience, missing, { ref: false })])) }
+}
+
+async function fetchLook(network: NetworkCache, record: ElectionRecord): Promise<Look> {
+  const { client } = await network.connection()
+  // The documents are checked, but are too large to keep.
+  const { logo, booklet } = await fetchPublished(client, record)
+  return { logo, booklet }
+}
+
+/** Offers a document only as a download, so that nothing in it runs with the rights of the desk's pages. */
+export function documentDownload(content: Uint8Array, question: number): Download {
+  return { content, type: 'application/pdf', saveAs: documentName(question) }
+}
+
+/** Serves the document of a published question, as the network has it. */
+export const documentPage: Page = {
+  path: 'document',
+  show: async ({ network, query: { election = '', question } }) => {
+    const { client } = await network!.connection()
+    const { record } = orFail(await client.election(election))
+    const content = orFail(await client.document(record, Number(question)))
+    return content ? documentDownload(content, Number(question)) : { goTo: linkTo('draft', { election }) }
+  },
+}

@@ -1,0 +1,149 @@
+/** The requests that lack signatures, and the page on which a registrar signs one or retracts. */
+
+import { type ChangeWords, changeText } from '../../../../client/changes/index.ts'
+import { isVoterChange } from '../../../../core/ledger/index.ts'
+import { registrarIndex, retractRequests, signRequests } from '../../../office/changes/requests.ts'
+import {
+  awaitedBy,
+  type ChangeStatus,
+  dormantRequests,
+  lapsesAt,
+  requestId,
+  waitingRequests,
+} from '../../../office/changes/standing.ts'
+import { type Html, html, listed } from '../../../office/html.ts'
+import { lineHtml } from '../../../office/report/custody.ts'
+import { actOf, type Scope } from '../../model/changes/acts.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import type { Situation } from '../../model/tasks/index.ts'
+import { isPassphrase } from '../../store/keys.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import {
+  actions,
+  details,
+  largePanel,
+  linkButton,
+  paragraph,
+  remark,
+  subheading,
+} from '../frame/components.ts'
+import { button, electionForm, hidden, passphraseField, readyText } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import { seenField, wasSeen } from '../frame/seen.ts'
+import { toMeeting } from '../meeting/entries.ts'
+import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { proposalHtml } from './parts.ts'
+import { beginSigning, scopeOf } from './scope.ts'
+
+export const requestPage: Page = electionPage({
+  path: 'request',
+  show: answer,
+  submit: answer,
+  readsAnew: true,
+  waitsFor: ['changes'],
+})
+
+/** Returns each signed request by its id, with its state in every election that has it. */
+export function requestsIn({ all }: Scope, now: number): ReadonlyMap<string, readonly ChangeStatus[]> {
+  const byId = new Map<string, readonly ChangeStatus[]>()
+  for (const one of [...waitingRequests(all, now), ...dormantRequests(all)]) {
+    const id = requestId(one.request)
+    byId.set(id, [...(byId.get(id) ?? []), one])
+  }
+  return byId
+}
+
+/** Returns the elections in which this clerk can sign a request, or retract from it. */
+function openTo(
+  does: 'sign' | 'retract',
+  outcomes: readonly ChangeStatus[],
+  { registrar }: Situation,
+): readonly ChangeStatus[] {
+  return outcomes.filter((one) => {
+    const own = registrar === undefined ? -1 : registrarIndex(one.record, { publicKey: registrar })
+    return (does === 'sign' ? awaitedBy(one) : one.signers).includes(own)
+  })
+}
+
+/** Draws a request with its signers, and with what this clerk can do about it. */
+export function requestHtml(
+  { texts }: PageRequest,
+  { uuid, name, situation }: DeskElection,
+  words: ChangeWords,
+  outcomes: readonly ChangeStatus[],
+): Html {
+  const t = texts.plans
+  const { askThem, awaits } = texts.elections
+  const { record, request: asked, signers, missing } = outcomes[0]!
+  const id = requestId(asked)
+  const namesOf = (some: readonly number[]): string =>
+    words.format.names(some.map((i) => situation.nameOf(record.draft.registrars[i]!)))
+  const awaited = awaitedBy(outcomes[0]!)
+  const until = formatOf(texts).time(lapsesAt(outcomes[0]!))
+  const waiting = { names: namesOf(awaited), needed: missing, isSome: missing < awaited.length, until }
+  const to = (does: string): string => linkTo('request', { election: uuid, request: id, does })
+  // Only the page for spare codes can show which person a request is about.
+  const signing = isVoterChange(asked.change) ? linkTo('spares', { election: record.draft.uuid }) : to('sign')
+  return largePanel([
+    subheading(lineHtml(changeText(asked.change, record.draft, words))),
+    paragraph(lineHtml(words.changes.reason({ reason: words.name(asked.reason) }))),
+    paragraph(html`${t.appliesTo}: ${listed(outcomes.map((one) => one.record.draft.name))}`),
+    paragraph(html`${t.signedBy}: ${namesOf(signers)}`),
+    remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
+    openTo('sign', outcomes, situation).length > 0 && paragraph(linkButton(signing, t.check)),
+    openTo('retract', outcomes, situation).length > 0 && [
+      details(askThem, readyText(texts, `text-${id}`, askThem, t.message({ election: name, until }))),
+      paragraph(linkButton(to('retract'), t.retract, 'secondary')),
+    ],
+  ])
+}
+
+async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+  const { texts, query, now } = request
+  const { uuid, situation } = election
+  const t = texts.plans
+  const id = form?.text('request') ?? query.request ?? ''
+  const does = (form?.text('does') ?? query.does) === 'sign' ? 'sign' : 'retract'
+  const scope = await scopeOf(request, election)
+  const signings = openTo(does, requestsIn(scope, now).get(id) ?? [], situation)
+  const common = { title: t[does], back: [linkTo('changes', { election: uuid }), t.title] as const }
+  if (signings.length === 0) return { ...common, body: paragraph(t.gone) }
+  const { record, request: asked } = signings[0]!
+  const { change, reason } = asked
+  if (does === 'sign' && isVoterChange(change))
+    return { goTo: linkTo('spares', { election: record.draft.uuid }) }
+  // Only the meeting's page checks that a motion's codes are still valid.
+  const meeting = does === 'sign' && change.kind === 'open' && toMeeting(record)
+  if (meeting) return meeting
+  const act = actOf(record, change.kind)
+  // The same request may reach further elections after the preview. The clerk has not agreed to those.
+  const seen = [id, act, signings.map((one) => one.record.draft.uuid)]
+  const preview = async (errors: FieldErrors): Promise<PageResponse> => ({
+    ...common,
+    errors,
+    body: electionForm('request', uuid, [
+      await proposalHtml(request, scope, {
+        act,
+        reason,
+        wishes: signings.map((one) => ({ ...one, change })),
+      }),
+      does === 'sign' && paragraph(t.ownCheck),
+      hidden('request', id),
+      seenField(seen),
+      passphraseField(texts, 'registrar', errors, does === 'sign' ? 'signed' : 'never'),
+      actions(button(t[does], does)),
+    ]),
+  })
+  if (form === undefined) return preview({})
+  if (!wasSeen(form, seen)) return preview({ '': t.outdated })
+  const passphrase = form.exact('passphrase')
+  if (!(await isPassphrase(request.folder, 'registrar', passphrase)))
+    return preview({ passphrase: texts.errors['passphrase-wrong'] })
+  const send = does === 'sign' ? signRequests : retractRequests
+  return beginSigning(
+    request,
+    { uuid, scope, office: 'registrar', passphrase },
+    (connection, key, timeoutS) => send(connection, signings, key, timeoutS),
+  )
+}

@@ -1,0 +1,77 @@
+/** The page that deletes an unpublished draft with all its files. It first shows what will be lost. */
+
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { isSeriesId, memberUuid, pollIdIn } from '../../../../core/ledger/index.ts'
+import { userText } from '../../../office/html.ts'
+import { deletePrivate } from '../../../office/voters/forget.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import { PLACES } from '../../store/places.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { actions, countedLines, facts, linkButton, panel } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
+import { finalNote } from '../frame/final.ts'
+import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
+import { sentGroups } from './groups.ts'
+import { isSent } from './page.ts'
+
+const QUESTIONS_SHOWN = 10
+
+export const deleteDraftPage: Page = electionPage({
+  path: 'delete-draft',
+  readsAnew: true,
+  show,
+  submit: async (request, election) => {
+    if (!(await isDeletable(request, election))) return undefined
+    const { path, draft } = election.folder
+    const others = (await readdir(path)).map((name) => join(path, name)).filter((one) => one !== draft.path)
+    const groups = (await sentGroups(election.folder)).map(
+      (id) => new ElectionFolder(request.folder, id).path,
+    )
+    // The draft goes last, so that the clerk still finds it if a list of voters cannot be deleted.
+    await deletePrivate([...groups, ...others, path])
+    return { goTo: 'elections' }
+  },
+})
+
+/** Whether the draft is certainly unpublished. The folder of a published election has its voting codes. */
+async function isDeletable(
+  { now, work, network, folder: desk }: PageRequest,
+  election: DeskElection,
+): Promise<boolean> {
+  const { uuid, folder, journal, situation } = election
+  if (isSent(election, await folder.draft.read(), now) || situation.files.roll !== undefined) return false
+  if (work.at(linkTo('publish', { election: uuid }))?.state === 'running') return false
+  const wasSent = journal.isPublishing || isSeriesId(uuid) || pollIdIn(uuid) !== undefined
+  for (const id of [...(wasSent ? [uuid] : []), ...(await sentGroups(folder))]) {
+    if ((await new ElectionFolder(desk, id).roll()) !== undefined) return false
+    const { value, problem } = await network!.election(isSeriesId(id) ? memberUuid(id, 0) : id)
+    // `isSent` has judged a record with the draft's own id, which another administrator may have taken.
+    if (problem !== undefined || (value !== undefined && value.record.draft.uuid !== uuid)) return false
+  }
+  return true
+}
+
+async function show(request: PageRequest, election: DeskElection): Promise<Screen> {
+  const { texts } = request
+  const t = texts.editor.delete
+  if (!(await isDeletable(request, election))) return { title: t.title, body: panel(t.refused) }
+  const { uuid, name, folder, journal } = election
+  const questions = (await folder.draft.read()).questions.map(({ question }) => userText(question))
+  return {
+    title: t.title,
+    body: [
+      facts([
+        [texts.draft.name, userText(name || texts.elections.unnamed)],
+        [t.questions, countedLines(questions, QUESTIONS_SHOWN)],
+        [t.lists, (await PLACES.lists.find(folder.path)).length],
+        journal.voters !== undefined && [texts.voters.count, journal.voters.voters],
+      ]),
+      finalNote(texts, 'now', t.story),
+      electionForm('delete-draft', uuid, [
+        actions(button(t.confirm), linkButton(linkTo('election', { election: uuid }), t.keep, 'secondary')),
+      ]),
+    ],
+  }
+}

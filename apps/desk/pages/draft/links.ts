@@ -1,0 +1,19 @@
+/** The links that copy an election and delete a draft. */
+import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { Html } from '../../../office/html.ts'
+import { actions, link } from '../frame/components.ts'
+import { linkTo } from '../page.ts'
+
+export function copyLink(texts: Texts, id: string): Html {
+  return link(linkTo('new', { from: id }), texts.editor.copy.title)
+}
+
+/** Draws the links for an election's page. `record` is undefined until the election is published. */
+export function draftLinks(texts: Texts, uuid: string, record?: ElectionRecord): Html {
+  if (record && isRoster(record))
+    return actions(link(linkTo('new-meeting', { from: uuid }), texts.editor.copy.title))
+  if (record !== undefined) return actions(copyLink(texts, uuid))
+  const deletion = link(linkTo('delete-draft', { election: uuid }), texts.editor.delete.title)
+  return actions(copyLink(texts, uuid), deletion)
+}

@@ -1,0 +1,111 @@
+/**
+ * The buttons that add, remove and move questions and answers. The form numbers them from 1. A button only
+ * changes the order in which these numbers are read, so all fields of a question or an answer stay together.
+ */
+
+import { answersOf, type DraftContent, profileOf } from '../../store/draft.ts'
+import type { Form } from '../forms.ts'
+import { questionField } from './mistakes.ts'
+
+/** Returns the numbers of the form's fields that are named `prefix-1`, `prefix-2` and so on. */
+export function numbersIn({ names }: Form, prefix: string): readonly number[] {
+  const pattern = new RegExp(`^${prefix}-(\\d+)$`)
+  return names.flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number)
+}
+
+/** The pressed button, such as `up-answer-1-3`: what it does, and to which of the items named `prefix`. */
+function pressed(form: Form, prefix: string): { verb: string; item: number; step: number } {
+  const [, verb = '', item] = new RegExp(`^(up|down|remove)-${prefix}-(\\d+)$`).exec(form.text('does')) ?? []
+  return { verb, item: Number(item), step: verb === 'up' ? -1 : 1 }
+}
+
+/** Swaps an item with its neighbour; undefined if either is missing. */
+function swapped<T>(items: readonly T[], at: number, step: number): readonly T[] | undefined {
+  const [item, neighbour] = [items[at], items[at + step]]
+  if (item === undefined || neighbour === undefined) return undefined
+  return items.with(at, neighbour).with(at + step, item)
+}
+
+/**
+ * Returns the numbers of answers in their new order. `parent` is a question, such as `1`, or one of its party
+ * lists, such as `1-2`. A new answer has no fields in the form.
+ */
+export function answerOrder(form: Form, parent: string, language: string): readonly number[] {
+  const prefix = `answer-${parent}`
+  const rows = numbersIn(form, prefix)
+  if (form.text('does') === `add-${prefix}`) return [...rows, rows.length + 1]
+  if (form.text('does') === `sort-${parent}`) {
+    const { compare } = new Intl.Collator(language, { numeric: true })
+    return rows.toSorted((a, b) => compare(form.text(`${prefix}-${a}`), form.text(`${prefix}-${b}`)))
+  }
+  const { verb, item, step } = pressed(form, prefix)
+  if (verb === 'remove') return rows.filter((row) => row !== item)
+  return swapped(rows, rows.indexOf(item), step) ?? rows
+}
+
+/** The questions of one ballot paper. */
+export interface PaperOrder {
+  /** The number of the question whose fields name the paper and its voters. */
+  readonly head: number
+  readonly questions: readonly number[]
+}
+
+/**
+ * Returns the numbers of the questions in their new order, paper by paper. A question never leaves its paper,
+ * because it would get other voters. At the edge of a paper, the whole paper moves.
+ */
+export function questionOrder(form: Form): readonly PaperOrder[] {
+  const papers = papersIn(form)
+  const { verb, item, step } = pressed(form, 'question')
+  const at = papers.findIndex(({ questions }) => questions.includes(item))
+  if (at < 0) return papers
+  const { head, questions: before } = papers[at]!
+  const questions =
+    verb === 'remove' ? before.filter((one) => one !== item) : swapped(before, before.indexOf(item), step)
+  if (questions !== undefined) return papers.with(at, { head, questions })
+  const moved = swapped(papers, at, step)
+  // Behind another paper, a paper without a head would become a part of it.
+  return moved?.slice(1).every((paper) => hasHead(form, paper.head)) ? moved : papers
+}
+
+function hasHead(form: Form, number: number): boolean {
+  return ['paper', 'column', 'values'].some((name) => form.text(`${name}-${number}`) !== '')
+}
+
+function papersIn(form: Form): readonly PaperOrder[] {
+  const papers: { head: number; questions: number[] }[] = []
+  for (const number of numbersIn(form, 'question')) {
+    if (papers.length === 0 || (hasHead(form, number) && form.text('lists') === 'papers'))
+      papers.push({ head: number, questions: [] })
+    papers.at(-1)!.questions.push(number)
+  }
+  return papers
+}
+
+/**
+ * Returns the id of the element that gets the focus after a button. A button that moves something keeps the
+ * focus, so that the Enter key moves it further.
+ */
+export function focusAfter(form: Form, { questions }: DraftContent): string | undefined {
+  const does = form.text('does')
+  if (does === 'add-question') return questionField(questions.length - 1)
+  if (/^(upload|drop)-(picture|document)/.test(does)) return `${does.replace(/^\w+-/, '')}-file`
+  const number = Number(/\d+/.exec(does)?.[0])
+  if (does.startsWith('remove-question')) return questionField(Math.min(number, questions.length) - 1)
+  if (/^(up|down)-question/.test(does)) {
+    const order = questionOrder(form).flatMap((paper) => paper.questions)
+    return does.replace(/\d+/, `${order.indexOf(number) + 1}`)
+  }
+  const question = questions[number - 1]
+  if (question === undefined) return undefined
+  const [, list] = /^(?:add-answer|paste)-\d+-(\d+)$/.exec(does) ?? /-\d+-(\d+)-\d+$/.exec(does) ?? []
+  const prefix = list ? `answer-${number}-${list}` : `answer-${number}`
+  const answers = answersOf(question)
+  const count = list ? profileOf(answers[Number(list) - 1] ?? '').candidates?.length : answers.length
+  if (count === undefined) return undefined
+  if (does.startsWith('add-answer')) return `${prefix}-${count}`
+  const { verb, item, step } = pressed(form, prefix)
+  if (verb === '') return `${prefix}-1`
+  if (verb === 'remove') return `${prefix}-${Math.min(item, count)}`
+  return `${verb}-${prefix}-${Math.max(1, Math.min(item + step, count))}`
+}

@@ -1,0 +1,101 @@
+/**
+ * Adds the answers that the clerk has pasted, one on each line. Spreadsheets separate columns with tabs. The
+ * desk does not guess what a second column means, and never splits a line at a comma.
+ */
+import { MAX_ANSWERS } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { Html } from '../../../office/html.ts'
+import { readDelimited } from '../../../office/reading/delimited.ts'
+import { type Form, withFields } from '../forms.ts'
+import { actions, details } from '../frame/components.ts'
+import { button, field, selectField } from '../frame/fields.ts'
+import type { FieldErrors } from '../page.ts'
+import { numbersIn } from './order.ts'
+
+/** What a second column can mean: the rest of the answer, or another field of the answer. */
+export type SecondColumn = 'answer' | 'statement' | 'cost'
+type PastedAnswer = Readonly<Partial<Record<SecondColumn, string>>>
+type Messages = Texts['editor']['paste']
+
+/** The line breaks of word processors. */
+const SOFT_BREAKS = /[\v\f\u0085\u2028\u2029]/g
+
+/** A form with the fields that the desk has filled in, and the mistakes that kept it from filling others. */
+export interface Amended {
+  readonly form: Form
+  readonly errors: FieldErrors
+}
+
+/** Draws the box for the answers of a question (`1`) or a party list (`1-2`). A refused text stays in it. */
+export function pasteFields(
+  { editor: { paste: t } }: Texts,
+  number: string,
+  meanings: readonly SecondColumn[],
+  { form, errors }: Partial<Amended>,
+): Html {
+  const [name, column] = [`paste-${number}`, `second-${number}`]
+  const value = form?.exact(name) ?? ''
+  const options = (['none', ...meanings] as const).map((one) => ({ value: one, text: t.meanings[one] }))
+  const content = [
+    field({ name, label: t.label, hint: t.hint, value, lines: 6 }, errors),
+    selectField({ name: column, label: t.second, chosen: form?.text(column) ?? '', options }),
+    actions(button(t.add, name, 'secondary')),
+  ]
+  return details(t.title, content, value !== '')
+}
+
+/** Moves the pasted answers into the fields after each question's last answer. */
+export function withPasted(form: Form, { editor: { paste: t } }: Texts): Amended {
+  const fields: Record<string, string> = {}
+  const errors: Record<string, string> = {}
+  for (const box of form.names.filter((name) => /^paste(-\d+)+$/.test(name))) {
+    const number = box.replace('paste-', '')
+    if (form.text(box) === '') continue
+    const isUsed = (row: number): boolean =>
+      ['answer', 'statement', 'picture', 'cost'].some((name) => form.text(`${name}-${number}-${row}`) !== '')
+    const last = numbersIn(form, `answer-${number}`).findLast(isUsed) ?? 0
+    const second = form.text(`second-${number}`)
+    const answers = answersIn(form.exact(box), second, t)
+    if (typeof answers === 'string') errors[box] = answers
+    else if (second === 'cost' && form.text(`decides-${number}`) !== 'budget') errors[box] = t.noBudget
+    else if (last + answers.length > MAX_ANSWERS) errors[box] = t.many({ max: MAX_ANSWERS })
+    else {
+      fields[box] = ''
+      for (const [k, answer] of answers.entries())
+        for (const [name, text] of Object.entries(answer)) fields[`${name}-${number}-${last + k + 1}`] = text
+    }
+  }
+  return { form: withFields(form, fields), errors }
+}
+
+/** Returns the answers of a pasted text, or the reason why it is unclear. */
+function answersIn(text: string, second: string, t: Messages): readonly PastedAnswer[] | string {
+  const rows = rowsOf(text)
+  if (rows === undefined) return t.quotes
+  const answers: PastedAnswer[] = []
+  for (const { number: line, cells } of rows) {
+    const [answer = '', other, ...more] = second === 'answer' ? [cells.filter(Boolean).join(' ')] : cells
+    if (answer.includes('\n') || cells.some((cell) => cell.includes('\t'))) return t.quotes
+    const isBroken = (second === 'statement' ? answer : cells.join()).search(SOFT_BREAKS) >= 0
+    if (answer === '' || more.length > 0 || isBroken) return t.columns({ line })
+    if (other !== undefined && second !== 'statement' && second !== 'cost') return t.unclear({ line })
+    answers.push(other === undefined ? { answer } : { answer, [second]: other.replace(SOFT_BREAKS, '\n') })
+  }
+  return answers
+}
+
+/** Splits a text into lines and cells; undefined if its quotation marks leave that in doubt. */
+function rowsOf(pasted: string): readonly { number: number; cells: readonly string[] }[] | undefined {
+  // Word processors copy the bullets of a list. In a table, their line breaks stay inside a cell.
+  const plain = pasted.replace(/(?<=^|[\v\f\u0085])[•\uf0b7]\t/gm, '')
+  const isTable = plain.split('\n').some((line) => line.trim().includes('\t'))
+  const text = isTable ? plain : plain.replace(SOFT_BREAKS, '\n')
+  if (text.includes('\t')) {
+    const rows = readDelimited(text, '\t')
+    return rows.ok ? rows.value : undefined
+  }
+  const lines = text.split('\n').map((line) => line.trim())
+  // Spreadsheets put a cell of several lines in quotation marks. All other marks belong to the answer.
+  if (lines.some((line) => line.startsWith('"') && line.split('"').length % 2 === 0)) return undefined
+  return lines.flatMap((line, i) => (line === '' ? [] : [{ number: i + 1, cells: [line] }]))
+}

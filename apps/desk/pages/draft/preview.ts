@@ -1,0 +1,157 @@
+/** Draws the questions and rules of a draft, and the warnings about it. */
+
+import { amountText, quorumLines, type RuleWords, ruleLines } from '../../../../client/rules/index.ts'
+import type { Profile } from '../../../../core/election/files/index.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
+import { statedMethod } from '../../../../core/election/internal.ts'
+import type { QuestionRule, Rules } from '../../../../core/election/rules/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { loadTexts } from '../../../locales/compiled/rules.ts'
+import { rangeValues } from '../../../locales/index.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import { lineHtml } from '../../../office/report/custody.ts'
+import { proseHtml } from '../../../office/report/drawing.ts'
+import { isolated } from '../../../office/report/words.ts'
+import { organiserHtml, pictureHtml } from '../appearance/parts.ts'
+import type { Look } from '../appearance/shown.ts'
+import {
+  block,
+  heading,
+  largePanel,
+  link,
+  list,
+  paragraph,
+  remark,
+  section,
+  stack,
+  subheading,
+} from '../frame/components.ts'
+import { formatOf } from '../frame/format.ts'
+import type { DraftWarning } from './warnings.ts'
+
+/** The desk's texts together with the texts of rules. */
+export interface DraftWords extends RuleWords {
+  readonly texts: Texts
+}
+
+/** Loads the texts of rules in the desk's language. */
+export async function draftWords(texts: Texts): Promise<DraftWords> {
+  return { texts, rules: await loadTexts(texts.tag), format: formatOf(texts), name: isolated }
+}
+
+/** Draws what voters read before the questions. */
+export function titleHtml(name: string, description: string, { appearance, logo }: Look): Html {
+  return stack([
+    organiserHtml(appearance?.organiser, logo),
+    heading(userText(name)),
+    description !== '' && proseHtml(description),
+  ])
+}
+
+/** Returns the questions and rules as voters will read them. */
+export function questionsHtml(
+  words: DraftWords,
+  questions: readonly AnyQuestion[],
+  rules: Rules | undefined,
+  look: Look = {},
+): Html {
+  const { texts } = words
+  const t = texts.draft
+  const numberOf = (i: number): Html | undefined =>
+    questions.length > 1 ? html`<span class="place">${t.questionOf({ number: i + 1 })}</span>` : undefined
+  return stack([
+    questions.map((question, i) =>
+      section({ class: 'ballot' }, [
+        subheading([numberOf(i), userText(question.question)]),
+        remark(ruleOf(texts, question)),
+        gradesHtml(question),
+        blankHtml(texts, question),
+        notesHtml(texts, look, i),
+        answersHtml(words, question, rules?.questions[i], look.booklet?.profiles[i]),
+        sentences([...statedSeats(words, question), ...ruleLines(question, rules?.questions[i], words)]),
+        rules?.questions[i]?.kind === 'budget' && remark(texts.decision.unlimited),
+        isNumbers(question) && remark(t.counted.published),
+      ]),
+    ),
+    sentences(quorumLines(rules, words)),
+  ])
+}
+
+/** Says how many seats a question with rankings or grades fills, if they are several. */
+function statedSeats({ rules }: RuleWords, question: AnyQuestion): readonly string[] {
+  const count = (isNumbers(question) && statedMethod(question)?.settings.seats) || 1
+  return count > 1 ? [rules.seats({ count })] : []
+}
+
+function sentences(lines: readonly string[]): Html | undefined {
+  return lines.length === 0 ? undefined : paragraph(lineHtml(lines.join(' ')))
+}
+
+/** Says how voters answer a question: by choosing, ranking or grading. */
+function ruleOf(texts: Texts, question: AnyQuestion): string {
+  const t = texts.draft
+  if (isLists(question)) return t.counted.listsRule
+  if (!isNumbers(question))
+    return t.rule({ ...rangeValues(question.min, question.max), isBlankAllowed: question.blank })
+  const { method, settings, grades = [] } = statedMethod(question) ?? {}
+  if (grades.length > 0)
+    return `${t.counted.gradeRule({ grades: grades.join(', ') })} ${t.counted.bestGrade} (${grades[0]})`
+  if (method === 'approval' || method === 'score')
+    return t.counted.gradeRule({ grades: `0–${settings?.most ?? 1}` })
+  return t.counted.rankRule
+}
+
+/** Lists the grades one per line. On a shared line, the name of one grade could look like several grades. */
+function gradesHtml(question: AnyQuestion): Html | undefined {
+  const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
+  const items = grades.map(userText)
+  return grades.length === 0 ? undefined : list(items, 'numbers', { class: 'quiet' })
+}
+
+/**
+ * Draws a note if a ranking or grading question forbids a blank vote. For a multiple-choice question,
+ * `ruleOf` already says whether a blank vote is allowed.
+ */
+function blankHtml({ draft }: Texts, question: AnyQuestion): Html | undefined {
+  const isForbidden = isNumbers(question) && statedMethod(question)?.isBlankAllowed === false
+  return isForbidden ? remark(draft.counted.noBlank) : undefined
+}
+
+/** Links to the document of question `i`, and says if its answers come in a random order. */
+function notesHtml({ look: t }: Texts, { appearance, documentAt }: Look, i: number): Html {
+  const { document, randomOrder } = appearance?.questions?.[i] ?? {}
+  return stack([
+    document && documentAt && paragraph(link(documentAt(i), html`${userText(document.name)} (PDF)`)),
+    randomOrder && remark(t.randomOrder),
+  ])
+}
+
+function answersHtml(
+  words: RuleWords,
+  question: AnyQuestion,
+  rule: QuestionRule | undefined,
+  profiles: readonly Profile[] = [],
+): Html {
+  const answers = question.answers.flat().map((name, k) => {
+    const cost = rule?.kind === 'budget' ? amountText(rule.costs[k]!, rule, words) : undefined
+    const line =
+      cost === undefined ? userText(name) : html`${userText(name)} <strong>${userText(cost)}</strong>`
+    const { statement, picture } = profiles[k] ?? {}
+    if (statement === undefined && picture === undefined) return line
+    return block({ class: 'presented' }, [
+      pictureHtml(picture),
+      block({}, [line, statement && proseHtml(statement)]),
+    ])
+  })
+  const kind = profiles.some(({ statement, picture }) => statement ?? picture) ? 'rows' : 'bullets'
+  if (!isLists(question)) return list(answers, kind)
+  const lists = question.answers.map(({ length }) => answers.splice(0, length))
+  return list(lists.map(([name, ...candidates]) => [name, list(candidates, kind)]))
+}
+
+/** Shows warnings; nothing if there are none. */
+export function warningsHtml(texts: Texts, warnings: readonly DraftWarning[]): Html | undefined {
+  if (warnings.length === 0) return undefined
+  const t = texts.draft
+  return largePanel([subheading(t.warningsHeading), list(warnings.map((one) => t.warnings[one]))])
+}

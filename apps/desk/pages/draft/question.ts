@@ -1,0 +1,239 @@
+/** Draws the fields of one question of a draft, and reads them from the submitted form. */
+
+import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { Html } from '../../../office/html.ts'
+import {
+  answersOf,
+  type BareQuestion,
+  bareOf,
+  type DraftAnswer,
+  type DraftQuestion,
+  fieldsIn,
+  isCounted,
+  linesOf,
+  methodFor,
+  profileOf,
+} from '../../store/draft.ts'
+import {
+  answersFrom,
+  type FilesView,
+  presentationFields,
+  presentationFrom,
+  profileFields,
+} from '../appearance/fields.ts'
+import type { Form } from '../forms.ts'
+import { actions, block, heading, remark, stack } from '../frame/components.ts'
+import { button, checkbox, field, fieldGroup, hidden, rowButton } from '../frame/fields.ts'
+import type { FieldErrors } from '../page.ts'
+import { paperFields } from '../series/draft.ts'
+import { gradesField, type Place, questionField, shownNumber } from './mistakes.ts'
+import { answerOrder } from './order.ts'
+import { pasteFields } from './paste.ts'
+import {
+  costField,
+  decisionFields,
+  decisionFrom,
+  mistakesField,
+  mistakesFrom,
+  tieOrderField,
+  tieOrderFrom,
+} from './rule-fields.ts'
+
+export interface QuestionsView extends FilesView {
+  /** Whether the network's protocol version has rules and files. If not, the form has no fields for them. */
+  readonly hasRules: boolean
+  /** The submitted form, if the page answers one. */
+  readonly form?: Form
+}
+
+/**
+ * The settings that only a draft's file can set. A hidden field carries them, so that they stay with their
+ * question even if another window has changed the order.
+ */
+const UNSHOWN = { plain: ['min'], counted: ['method', 'seats', 'points', 'ties', 'blank'] }
+
+export function questionPart(texts: Texts, i: number, view: QuestionsView): Html {
+  const { draft, errors, hasRules } = view
+  const t = texts.draft
+  const asked = bareOf(draft.questions[i]!)
+  const number = i + 1
+  const count = draft.questions.length
+  const hasLists = 'lists' in draft.questions[i]!
+  const ruled = hasRules && !isCounted(asked) && { texts, question: asked, number, errors, hasLists }
+  const answers = answersOf(draft.questions[i]!).map((answer, k) =>
+    block({ class: 'answer' }, [
+      answerRow(texts, [number, k + 1], answer, asked.answers.length, errors),
+      ruled && !hasLists && costField(ruled, k),
+      hasRules && profileFields(texts, [number, k + 1], answer, view),
+      candidatesPart(texts, [number, k + 1], answer, view),
+    ]),
+  )
+  return fieldGroup(heading(count === 1 ? t.question : t.questionOf({ number })), [
+    hasRules && paperFields(texts, draft, number, errors),
+    field({ name: questionField(i), label: t.questionText, value: asked.question, lines: 2 }, errors),
+    hidden(`unshown-${number}`, JSON.stringify(asked, UNSHOWN[isCounted(asked) ? 'counted' : 'plain'])),
+    answers,
+    actions(
+      button(hasLists ? texts.editor.parties.addList : t.addAnswer, `add-answer-${number}`, 'secondary'),
+      answers.length > 2 && button(texts.editor.sort, `sort-${number}`, 'plain'),
+    ),
+    !hasLists &&
+      pasteFields(texts, `${number}`, hasRules ? ['answer', 'statement', 'cost'] : ['answer'], view),
+    hasRules && presentationFields(texts, i, view),
+    hasLists ? hidden(`parties-${number}`, 'yes') : rulePart(texts, asked, i, errors),
+    ruled && decisionFields(ruled),
+    isCounted(asked) && [
+      asked.tieOrder !== undefined && tieOrderField(texts, `ties-${number}`, asked.tieOrder, errors),
+      hasRules && mistakesField(texts, asked, number),
+    ],
+    count > 1 &&
+      block({ class: 'moves' }, [
+        arrows(questionField(i), i, count, (way) => texts.editor.moveQuestion[way]({ number })),
+        button(t.removeQuestion({ number }), `remove-question-${number}`, 'plain'),
+      ]),
+  ])
+}
+
+/** Draws the row of an answer, a list or a candidate. `count` includes its neighbours. */
+function answerRow(
+  texts: Texts,
+  place: Place,
+  answer: DraftAnswer,
+  count: number,
+  errors: FieldErrors,
+): Html {
+  const t = texts.draft
+  const { name: value, candidates } = profileOf(answer)
+  const name = `answer-${place.join('-')}`
+  const number = shownNumber(place)
+  const numbers = { answer: number, question: place[0] }
+  const { list, candidate } = texts.editor.parties
+  const label = place.length > 2 ? candidate : candidates ? list : t.answer
+  return block({ class: 'row' }, [
+    field({ name, label: label({ number }), value }, errors),
+    count > 1 &&
+      block({ class: 'moves' }, [
+        arrows(name, place.at(-1)! - 1, count, (way) => texts.editor.moveAnswer[way](numbers)),
+        rowButton(t.remove, t.removeAnswerOf(numbers), `remove-${name}`),
+      ]),
+  ])
+}
+
+function candidatesPart(
+  texts: Texts,
+  list: Place,
+  answer: DraftAnswer,
+  view: QuestionsView,
+): Html | undefined {
+  const { candidates } = profileOf(answer)
+  if (candidates === undefined) return undefined
+  const add = texts.editor.parties.addCandidate({ number: shownNumber(list) })
+  return block({ class: 'list-candidates' }, [
+    candidates.map((one, k) => [
+      answerRow(texts, [...list, k + 1], one, candidates.length, view.errors),
+      view.hasRules && profileFields(texts, [...list, k + 1], one, view),
+    ]),
+    actions(button(add, `add-answer-${list.join('-')}`, 'plain')),
+    pasteFields(texts, list.join('-'), view.hasRules ? ['answer', 'statement'] : ['answer'], view),
+  ])
+}
+
+/** Draws the buttons that move an item. At the end of the list, a button does nothing but keeps the focus. */
+function arrows(item: string, at: number, count: number, labelOf: (way: 'up' | 'down') => string): Html {
+  const arrow = (way: 'up' | 'down', sign: string, isAtEnd: boolean): Html =>
+    button(sign, `${way}-${item}`, undefined, {
+      id: `${way}-${item}`,
+      class: 'plain arrow',
+      'aria-label': labelOf(way),
+      'aria-disabled': isAtEnd && 'true',
+    })
+  return stack([arrow('up', '↑', at === 0), arrow('down', '↓', at === count - 1)])
+}
+
+/**
+ * Draws the fields for a question's rules: how many answers voters may choose, the number of seats, or the
+ * grades.
+ */
+function rulePart(texts: Texts, question: BareQuestion, i: number, errors: FieldErrors): Html {
+  const t = texts.draft
+  const number = i + 1
+  const most = { min: 1, max: question.answers.length, class: 'short' }
+  if (!isCounted(question)) {
+    const { max, blank } = question
+    return stack([
+      field(
+        {
+          name: `max-${number}`,
+          label: t.max,
+          hint: t.maxHint,
+          value: String(max),
+          type: 'number',
+          more: most,
+        },
+        errors,
+      ),
+      checkbox(`blank-${number}`, t.blank, blank),
+    ])
+  }
+  const { grades, seats = 1 } = question
+  const { counted } = t
+  const rule =
+    grades === undefined
+      ? field({
+          name: `seats-${number}`,
+          label: counted.seats,
+          hint: counted.seatsHint,
+          value: String(seats),
+          type: 'number',
+          more: most,
+        })
+      : field(
+          {
+            name: gradesField(i),
+            label: counted.grades,
+            hint: counted.gradesHint,
+            value: grades.join('\n'),
+            lines: 5,
+          },
+          errors,
+        )
+  return stack([rule, remark(counted.published)])
+}
+
+/** Reads one question. `language` says how its answers are sorted, if the clerk has asked for that. */
+export function questionFrom(form: Form, number: number, language: string): DraftQuestion {
+  const rows = answerOrder(form, `${number}`, language)
+  const wording = { question: form.text(`question-${number}`), ...presentationFrom(form, number, rows) }
+  const has = (name: string): boolean => form.names.includes(`${name}-${number}`)
+  if (has('parties')) {
+    const { answers, ...others } = wording
+    const lists = rows.map((row, k) => {
+      const list = `${number}-${row}`
+      const candidates = answersFrom(form, list, answerOrder(form, list, language))
+      return { ...profileOf(answers[k]!), candidates: candidates.length > 0 ? candidates : [''] }
+    })
+    return { ...others, lists, ...decisionFrom(form, number, rows) }
+  }
+  const count = (name: string): number =>
+    Math.max(1, Math.min(rows.length, Math.trunc(Number(form.text(`${name}-${number}`))) || 1))
+  const unshown = fieldsIn(unicodeJson(utf8(form.text(`unshown-${number}`))))
+  if (!has('grades') && !has('seats')) {
+    const max = count('max')
+    const min = Math.min(Number(unshown.min ?? 1), max)
+    const blank = form.text(`blank-${number}`) === 'yes'
+    return { ...wording, blank, min, max, ...decisionFrom(form, number, rows) }
+  }
+  const tieOrder = tieOrderFrom(form, `ties-${number}`, number)
+  const counted = { ...wording, ...(tieOrder.length > 0 && { tieOrder }), ...mistakesFrom(form, number) }
+  if (has('grades'))
+    return {
+      method: 'majority-judgment',
+      ...unshown,
+      ...counted,
+      grades: linesOf(form.text(`grades-${number}`)),
+    }
+  // Keep the counting method from the draft's file, unless the number of seats has changed.
+  const isKept = 'method' in unshown && (unshown.seats ?? 1) === count('seats')
+  return { ...methodFor(count('seats')), ...(isKept && unshown), ...counted }
+}

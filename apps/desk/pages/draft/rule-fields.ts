@@ -1,0 +1,260 @@
+/**
+ * The form fields that say what a question's votes decide. The form has the fields of all kinds of rule, and
+ * the style sheet shows those of the chosen kind. The draft keeps only these.
+ */
+import { MISTAKES } from '../../../../core/election/counting/index.ts'
+import { APPORTIONMENTS, BASES } from '../../../../core/election/rules/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { Html } from '../../../office/html.ts'
+import {
+  type CountedQuestion,
+  fieldsIn,
+  linesOf,
+  type PlainQuestion,
+  type RuleFields,
+  storedNumber,
+  textIn,
+} from '../../store/draft.ts'
+import type { Form } from '../forms.ts'
+import { block, type Content, remark, stack } from '../frame/components.ts'
+import { field, selectField } from '../frame/fields.ts'
+import type { FieldErrors } from '../page.ts'
+import { type ShareField, shareFields, shareFrom } from './share-fields.ts'
+
+const DECISIONS = ['none', 'motion', 'seats', 'lists', 'budget'] as const
+type Decision = (typeof DECISIONS)[number]
+const AMOUNT = { class: 'amount', inputmode: 'numeric' }
+
+/** A question in the form. `number` counts from 1, and is part of its fields' names. */
+export interface QuestionView {
+  readonly texts: Texts
+  readonly question: PlainQuestion
+  readonly number: number
+  readonly errors: FieldErrors
+  /** Whether the answers are party lists with candidates. */
+  readonly hasLists: boolean
+}
+
+/** Returns the kind of a question's rule. */
+export function decisionOf(question: PlainQuestion): Decision {
+  if ('method' in question) return 'lists'
+  return DECISIONS.find((kind) => kind in question) ?? 'none'
+}
+
+/** Returns the cost of each answer as the form shows it. */
+export function costsIn({ answers, costs }: PlainQuestion): readonly string[] {
+  return answers.map((answer, k) => textIn(Array.isArray(costs) ? costs[k] : fieldsIn(costs)[answer]))
+}
+
+/** Returns the indices of the answers for and against a motion; -1 for an answer that the question lacks. */
+export function sidesIn({ answers, motion }: PlainQuestion): readonly [number, number] {
+  if (motion === undefined) return [0, 1]
+  const sides = fieldsIn(motion)
+  const indexOf = (side: unknown): number => answers.findIndex((answer, k) => side === answer || side === k)
+  return [indexOf(sides.for), indexOf(sides.against)]
+}
+
+function onlyFor(kinds: readonly Decision[], content: Content): Html {
+  return block({ 'data-for': kinds.join(' ') }, content)
+}
+
+/** Draws the field for the cost of answer `k`. */
+export function costField({ texts, question, number, errors }: QuestionView, k: number): Html {
+  const label = texts.decision.cost({ number: k + 1 })
+  const value = costsIn(question)[k] ?? ''
+  return onlyFor(['budget'], field({ name: `cost-${number}-${k + 1}`, label, value, more: AMOUNT }, errors))
+}
+
+/** Draws the choice of a rule, and the fields of each rule. */
+export function decisionFields(view: QuestionView): Html {
+  const { texts, question, number, errors, hasLists } = view
+  const t = texts.decision
+  const decision = decisionOf(question)
+  const share = (kind: ShareField['kind'], name: string, label: string, written: unknown): Html =>
+    shareFields(texts, { kind, name: `${name}-${number}`, label, written }, errors)
+  const seats = { name: `places-${number}`, label: texts.draft.counted.seats, more: AMOUNT }
+  return stack([
+    choiceOf(`decides-${number}`, t.decides, hasLists ? ['none', 'lists'] : DECISIONS, t.decisions, decision),
+    onlyFor(['motion'], motionFields(view)),
+    onlyFor(['seats', 'lists'], field({ ...seats, value: textIn(question.seats ?? question.max) }, errors)),
+    onlyFor(
+      ['seats'],
+      share('optionalMajority', 'needs', t.needs, decision === 'seats' ? question.majority : undefined),
+    ),
+    onlyFor(
+      ['lists'],
+      [
+        choiceOf(`method-${number}`, t.method, APPORTIONMENTS, t.methods, question.method),
+        share('threshold', 'threshold', t.threshold, question.threshold),
+        hasLists && candidateFields(view),
+      ],
+    ),
+    onlyFor(['seats', 'lists'], tieFields(view, `ties-${number}`, [])),
+    onlyFor(['budget'], budgetFields(view)),
+  ])
+}
+
+function choiceOf<V extends string>(
+  name: string,
+  label: string,
+  values: readonly V[],
+  words: Readonly<Record<V, string>>,
+  chosen: unknown,
+): Html {
+  const options = values.map((value) => ({ value, text: words[value] }))
+  return selectField({ name, label, chosen: textIn(chosen), options })
+}
+
+function candidateFields({ texts, question, number }: QuestionView): Content {
+  const t = texts.editor.parties
+  return [
+    choiceOf(
+      `candidates-${number}`,
+      t.who,
+      ['personal-votes', 'list-order'],
+      t.candidates,
+      question.candidates,
+    ),
+    choiceOf(`unfilled-${number}`, t.rest, ['stay-empty', 'pass-on'], t.unfilled, question.unfilled),
+  ]
+}
+
+function motionFields({ texts, question, number, errors }: QuestionView): Content {
+  const t = texts.decision
+  const answers = question.answers.map((_, k) => ({
+    value: `${k + 1}`,
+    text: texts.draft.answer({ number: k + 1 }),
+  }))
+  const side = (name: 'for' | 'against', answer: number): Html => {
+    const options = answer < 0 ? [{ value: '', text: '–' }, ...answers] : answers
+    return selectField(
+      { name: `${name}-${number}`, label: t[name], chosen: `${answer + 1}`, options },
+      errors,
+    )
+  }
+  const [yes, no] = sidesIn(question)
+  const [first, second, ...more] = 'motion' in question ? [question.majority].flat() : []
+  const majorities = [first, second, ...more].map((written, k) => {
+    const kind = k === 0 ? 'majority' : 'optionalMajority'
+    const label = k === 0 ? t.majority : t.furtherMajority
+    return shareFields(texts, { kind, name: `majority-${number}-${k + 1}`, label, written }, errors)
+  })
+  return [
+    block({ class: 'sides' }, [block({}, side('for', yes)), block({}, side('against', no))]),
+    remark(t.abstentions),
+    majorities,
+  ]
+}
+
+function budgetFields(view: QuestionView): Content {
+  const { texts, question, number, errors } = view
+  const t = texts.decision
+  const typed = (key: 'budget' | 'currency' | 'minimumVotes'): Html => {
+    const more = key === 'currency' ? { class: 'amount' } : AMOUNT
+    const value = textIn(question[key])
+    return field({ name: `${key}-${number}`, label: t[key], hint: t[`${key}Hint`], value, more }, errors)
+  }
+  return [
+    remark(t.unlimited),
+    typed('budget'),
+    typed('currency'),
+    choiceOf(`tooCostly-${number}`, t.tooCostly, ['skip', 'stop'], t.fundings, question.tooCostly),
+    typed('minimumVotes'),
+    tieFields(view, `budgetTies-${number}`, ['cheaper-first']),
+  ]
+}
+
+function tieFields(
+  { texts, question, errors }: QuestionView,
+  name: string,
+  more: readonly 'cheaper-first'[],
+): Html {
+  const t = texts.decision
+  const { ties, tieOrder } = question
+  const chosen = tieOrder === undefined ? ties : 'typed'
+  return block({ class: 'optional' }, [
+    choiceOf(name, t.ties, ['open', ...more, 'answer-order', 'typed'], t.tieRules, chosen),
+    block({ class: 'if-typed' }, tieOrderField(texts, name, tieOrder, errors)),
+  ])
+}
+
+/** Draws the field for the order in which answers win a tie. */
+export function tieOrderField(
+  { decision: t }: Texts,
+  name: string,
+  order: unknown,
+  errors: FieldErrors,
+): Html {
+  const value = [order].flat().map(textIn).join('\n')
+  return field({ name: `${name}-order`, label: t.tieOrder, hint: t.tieOrderHint, value, lines: 4 }, errors)
+}
+
+/** Reads that field, without the answer that the clerk is removing from question `number`. */
+export function tieOrderFrom(form: Form, name: string, number: number): readonly string[] {
+  const [, removed = ''] = new RegExp(`^remove-(answer-${number}-\\d+)$`).exec(form.text('does')) ?? []
+  return linesOf(form.text(`${name}-order`)).filter((answer) => answer !== form.text(removed))
+}
+
+/** Draws the rule for rankings with a mistake. Only methods with rounds have one. */
+export function mistakesField(texts: Texts, question: CountedQuestion, number: number): Html | undefined {
+  const t = texts.decision
+  if (!['instant-runoff', 'stv', 'scottish-stv'].includes(question.method)) return undefined
+  return choiceOf(`mistakes-${number}`, t.ranking, ['usual', ...MISTAKES], t.rankings, question.mistakes)
+}
+
+/** Reads the field that `mistakesField` draws. */
+export function mistakesFrom(form: Form, number: number): Pick<CountedQuestion, 'mistakes'> {
+  const mistakes = MISTAKES.find((one) => one === form.text(`mistakes-${number}`))
+  return mistakes === undefined ? {} : { mistakes }
+}
+
+/** Reads the rule of a question. `rows` has the numbers that the question's answers have in the form. */
+export function decisionFrom(form: Form, number: number, rows: readonly number[]): RuleFields {
+  const fields = Object.entries(chosenFields(form, number, rows))
+  return Object.fromEntries(fields.filter(([, value]) => value !== undefined))
+}
+
+function chosenFields(form: Form, number: number, rows: readonly number[]): RuleFields {
+  const text = (name: string): string => form.text(`${name}-${number}`)
+  const answers = rows.map((row) => form.text(`answer-${number}-${row}`))
+  const side = (name: string): string | number | null => {
+    const k = rows.indexOf(Number(text(name)))
+    // While answers have the same text, such as none, only the index tells them apart.
+    return answers.filter((answer) => answer === answers[k]).length > 1 ? k : (answers[k] ?? null)
+  }
+  const seats = { seats: storedNumber(text('places')), ...tiesFrom(form, `ties-${number}`, number) }
+  switch (text('decides')) {
+    case 'motion':
+      return {
+        motion: { for: side('for'), against: side('against') },
+        majority: BASES.flatMap((_, k) => shareFrom(form, `majority-${number}-${k + 1}`) ?? []),
+      }
+    case 'seats':
+      return { ...seats, majority: shareFrom(form, `needs-${number}`) }
+    case 'lists':
+      return {
+        ...seats,
+        method: text('method'),
+        threshold: shareFrom(form, `threshold-${number}`),
+        candidates: text('candidates') || undefined,
+        unfilled: text('unfilled') || undefined,
+      }
+    case 'budget':
+      return {
+        budget: storedNumber(text('budget')),
+        currency: text('currency'),
+        costs: rows.map((row) => storedNumber(form.text(`cost-${number}-${row}`))),
+        tooCostly: text('tooCostly'),
+        minimumVotes: storedNumber(text('minimumVotes')) || undefined,
+        ...tiesFrom(form, `budgetTies-${number}`, number),
+      }
+    default:
+      return {}
+  }
+}
+
+function tiesFrom(form: Form, name: string, number: number): RuleFields {
+  const ties = form.text(name)
+  if (ties === 'typed') return { tieOrder: tieOrderFrom(form, name, number) }
+  return ties === 'open' || ties === '' ? {} : { ties }
+}

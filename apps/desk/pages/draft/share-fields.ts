@@ -1,0 +1,123 @@
+/** The form fields for a majority, a threshold or a quorum. The draft stores each of them as one phrase. */
+import { BASES } from '../../../../core/election/rules/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { BASE_WORDS, phraseOf, QUORUM_WORDS, wholeIn } from '../../../office/drafts/shares.ts'
+import type { Html } from '../../../office/html.ts'
+import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/draft.ts'
+import type { Form } from '../forms.ts'
+import { block, details, heading, stack } from '../frame/components.ts'
+import { field, selectField } from '../frame/fields.ts'
+import type { FieldErrors } from '../page.ts'
+
+/** The options of a share's list, each with the words that it puts into the draft. */
+const OPTIONS = {
+  none: '',
+  overHalf: 'more than 1/2',
+  half: 'at least 1/2',
+  twoThirds: 'at least 2/3',
+  threeQuarters: 'at least 3/4',
+  typedAtLeast: 'at least',
+  typedMoreThan: 'more than',
+  typedNumber: 'at least',
+} as const
+type Option = keyof typeof OPTIONS
+
+const MAJORITIES = ['overHalf', 'twoThirds', 'threeQuarters', 'typedAtLeast', 'typedMoreThan'] as const
+/** The options that each kind of share offers. The first one is the default. */
+const OFFERED: Readonly<Record<ShareField['kind'], readonly [Option, ...Option[]]>> = {
+  majority: MAJORITIES,
+  optionalMajority: ['none', ...MAJORITIES],
+  threshold: ['none', 'typedAtLeast', 'typedMoreThan'],
+  quorum: ['none', 'half', 'overHalf', 'typedAtLeast', 'typedMoreThan', 'typedNumber'],
+}
+
+export interface ShareField {
+  readonly kind: 'majority' | 'optionalMajority' | 'threshold' | 'quorum'
+  readonly name: string
+  readonly label: string
+  /** The phrase in the draft, such as "at least 2/3 of valid votes". */
+  readonly written: unknown
+}
+
+/** Draws a list of common shares, a field for any other share, and a list of its possible bases. */
+export function shareFields(texts: Texts, share: ShareField, errors: FieldErrors): Html {
+  const t = texts.decision
+  const { kind, name, label, written } = share
+  const { option, amount } = chosenIn(share)
+  const { ending } = phraseOf(written)
+  const options = OFFERED[kind].map((value) => ({ value, text: t.shares[value] }))
+  const bases =
+    kind === 'quorum'
+      ? (['people', 'weights'] as const).map((one) => ({
+          value: QUORUM_WORDS.share[one],
+          text: t.counts[one],
+        }))
+      : BASES.map((one) => ({ value: BASE_WORDS[one], text: t.bases[one] }))
+  const base = ending === QUORUM_WORDS.fixed.weights ? QUORUM_WORDS.share.weights : ending
+  const typed = { name: `${name}-amount`, label: t.amount, hint: t.amountHint, value: amount }
+  return block({ class: 'optional' }, [
+    selectField({ name, label, chosen: option, options }, errors),
+    block({ class: 'if-typed' }, field({ ...typed, more: { class: 'amount' } })),
+    kind !== 'threshold' &&
+      block(
+        { class: 'if-any' },
+        selectField({ name: `${name}-base`, label: t.base, chosen: base, options: bases }),
+      ),
+  ])
+}
+
+/** Returns the option that stands for a draft's phrase, and the amount to show in the field below it. */
+function chosenIn({ kind, written }: ShareField): { readonly option: Option; readonly amount: string } {
+  if (written === undefined) return { option: OFFERED[kind][0], amount: '' }
+  const { comparison, amount, ending } = phraseOf(written)
+  const isMore = comparison === OPTIONS.typedMoreThan
+  if (Object.values(QUORUM_WORDS.fixed).includes(ending)) {
+    const number = wholeIn(amount)
+    return { option: 'typedNumber', amount: isMore && number !== undefined ? String(number + 1) : amount }
+  }
+  const common = OFFERED[kind].find((one) => OPTIONS[one] === `${comparison} ${amount}`)
+  if (common !== undefined) return { option: common, amount: '' }
+  return { option: isMore ? 'typedMoreThan' : 'typedAtLeast', amount }
+}
+
+/** Reads the fields of a share as the phrase for the draft. Returns undefined if the clerk wants none. */
+export function shareFrom(form: Form, name: string): string | undefined {
+  const [option, words] = Object.entries(OPTIONS).find(([one]) => one === form.text(name)) ?? ['none', '']
+  if (option === 'none') return undefined
+  const amount = option.startsWith('typed') ? form.text(`${name}-amount`) : ''
+  const base = form.text(`${name}-base`)
+  const unit = QUORUM_WORDS.fixed[base === QUORUM_WORDS.share.weights ? 'weights' : 'people']
+  return [words, amount, option === 'typedNumber' ? unit : base].filter((part) => part !== '').join(' ')
+}
+
+/** Draws the fields for the election's quorum, and for the number of people who may vote. */
+export function quorumFields(texts: Texts, draft: DraftContent, errors: FieldErrors): Html {
+  const t = texts.decision
+  const { people, weight } = eligibleIn(draft)
+  const more = { class: 'amount', inputmode: 'numeric' }
+  const eligible = [
+    field({ name: 'eligible', label: t.eligible, hint: t.eligibleHint, value: people, more }, errors),
+    field({ name: 'eligible-weight', label: t.weight, hint: t.weightHint, value: weight, more }, errors),
+  ]
+  const isNeeded =
+    draft.eligible !== undefined || errors.eligible !== undefined || draft.exchange !== undefined
+  return stack([
+    heading(t.turnout),
+    shareFields(texts, { kind: 'quorum', name: 'quorum', label: t.quorum, written: draft.quorum }, errors),
+    details(t.stateEligible, eligible, isNeeded),
+  ])
+}
+
+/** Returns the number of eligible people and their weight as the form shows them; empty if not stated. */
+export function eligibleIn({ eligible }: DraftContent): { readonly people: string; readonly weight: string } {
+  const { people = eligible, weight } = fieldsIn(eligible)
+  return { people: textIn(people), weight: textIn(weight) }
+}
+
+/** Reads the fields that `quorumFields` draws. */
+export function quorumFrom(form: Form): Pick<DraftContent, 'quorum' | 'eligible'> {
+  const quorum = shareFrom(form, 'quorum')
+  const [people, weight] = ['eligible', 'eligible-weight'].map((name) => storedNumber(form.text(name)))
+  const eligible = weight === '' ? people : { people, weight }
+  return { ...(quorum !== undefined && { quorum }), ...(eligible !== '' && { eligible }) }
+}

@@ -1,0 +1,105 @@
+/** Finds the content from which an election is copied: this desk's draft, or else the certified record. */
+
+import { type ElectionRecord, isPollId, isRoster } from '../../../../core/ledger/index.ts'
+import { copyWithFiles } from '../../../office/appearance/copy.ts'
+import { contentFields } from '../../../office/drafts/copy.ts'
+import { audienceOf } from '../../../office/series/allot.ts'
+import type { CertifiedPapers } from '../../../office/series/papers.ts'
+import type { NetworkCache } from '../../model/network-cache.ts'
+import { type DraftContent, draftContent, fieldsIn } from '../../store/draft.ts'
+import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import { carryFiles, FILES } from '../appearance/files.ts'
+import { zoneOf } from '../changes/parts.ts'
+import { membersOf } from '../elections/members.ts'
+import { fieldTime } from '../frame/time-fields.ts'
+import type { PageRequest } from '../page.ts'
+import { papersAt } from '../series/combined.ts'
+import { NO_HEAD } from '../series/draft.ts'
+import { sentGroups } from './groups.ts'
+
+export interface Source {
+  readonly name: string
+  /** Whether this desk has the draft. */
+  readonly isOwn: boolean
+  /** Copies the files into a new draft's folder, and returns the content for that draft. */
+  readonly copyInto: (folder: ElectionFolder) => Promise<DraftContent>
+}
+
+const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
+
+/** Finds an election, a poll or a series; undefined if it is unknown, or the form cannot show its questions. */
+export async function sourceOf(request: PageRequest, id: string): Promise<Source | undefined> {
+  // The folders of groups and of a series have a draft, but their files stay with the original draft.
+  const origin = new ElectionFolder(request.folder, (await pollDraftOf(request, id)) ?? id)
+  if (!(await origin.hasDraft())) return publishedSource(request.network!, id)
+  const own = new ElectionFolder(request.folder, id)
+  const draft = await ((await own.hasDraft()) ? own : origin).draft.read()
+  return {
+    name: draft.name,
+    isOwn: true,
+    copyInto: ({ path }) => carryFiles(draft, { from: origin.path, to: path }),
+  }
+}
+
+async function publishedSource(network: NetworkCache, id: string): Promise<Source | undefined> {
+  const papers = (await papersAt(network, id)).value
+  const groups = isPollId(id) ? await membersOf(network, id) : undefined
+  const reads =
+    papers?.papers ??
+    (await Promise.all((groups ?? [id]).map(async (one) => (await network.election(one)).value)))
+  const records = reads.flatMap((read) => read?.record ?? [])
+  const drafts = records.flatMap((record) => draftOf(record) ?? [])
+  if (drafts.length < reads.length) return undefined
+  const common = groups && groupsOf(drafts)
+  const copyInto = async ({ path }: ElectionFolder): Promise<DraftContent> => {
+    const { client } = await network.connection()
+    const whole: DraftContent[] = []
+    for (const [i, record] of (papers ? records : records.slice(0, 1)).entries())
+      whole.push(
+        draftContent.parse(await copyWithFiles(client, record, { ...drafts[i] }, path, `${FILES}/${i + 1}`)),
+      )
+    return papers ? joinedPapers(papers, whole) : { ...whole[0]!, ...common }
+  }
+  return { name: (papers?.series ?? common ?? drafts[0]!).name, isOwn: false, copyInto }
+}
+
+/** Writes a published election as a draft; undefined if the form cannot show its questions. */
+function draftOf(record: ElectionRecord): DraftContent | undefined {
+  if (isRoster(record)) return undefined
+  const fields = contentFields(record)
+  const timeZone = zoneOf(record)
+  const times = TIMES.filter((key) => key in fields).map((key) => [
+    key,
+    fieldTime(Date.parse(`${fields[key]}`), timeZone),
+  ])
+  return draftContent.safeParse({ ...fields, ...Object.fromEntries(times), uuid: '', timeZone }).data
+}
+
+function joinedPapers({ series }: CertifiedPapers, drafts: readonly DraftContent[]): DraftContent {
+  const paperHeads = drafts.flatMap(({ name, questions }, paper) =>
+    questions.map((_, i) => (i === 0 ? { ...NO_HEAD, name, ...audienceOf(series, paper) } : NO_HEAD)),
+  )
+  let translations: Readonly<Record<string, object>> | undefined
+  for (const [tag, pairs] of drafts.flatMap((one) => Object.entries(fieldsIn(one.translations))))
+    translations = { ...translations, [tag]: { ...translations?.[tag], ...fieldsIn(pairs) } }
+  return {
+    ...drafts[0]!,
+    translations,
+    name: series.name,
+    questions: drafts.flatMap((one) => one.questions),
+    paperHeads,
+  }
+}
+
+/** Returns the names of a poll and its groups, whose elections are named "Poll: Group". */
+function groupsOf(drafts: readonly DraftContent[]): Pick<DraftContent, 'name' | 'electorates'> {
+  const name = drafts[0]!.name.split(': ').slice(0, -1).join(': ')
+  return { name, electorates: drafts.map((one) => one.name.slice(name.length + 2)) }
+}
+
+/** Returns the id of this desk's draft of a poll or a series. `id` can also be that of a group. */
+export async function pollDraftOf({ folder }: PageRequest, id: string): Promise<string | undefined> {
+  for (const uuid of await electionsIn(folder))
+    if ((await sentGroups(new ElectionFolder(folder, uuid))).includes(id)) return uuid
+  return undefined
+}

@@ -1,0 +1,70 @@
+/** Warns about opening and closing times that a draft may have, but that are often a mistake. */
+import { calendarTime } from '../../../../core/base/index.ts'
+import { isYes } from '../../../office/drafts/provisions.ts'
+import { isSoonForReturnKey } from '../../../office/drafts/return-codes.ts'
+import { isKeyGapLong } from '../../../office/key-gap.ts'
+import { isMidnight } from '../../../office/local-time.ts'
+import { readTime } from '../../../office/reading/times.ts'
+import type { DraftContent } from '../../store/draft.ts'
+
+const DAY_MS = 86_400_000
+/** The number of days that the registrars, the printer and the postal service need before voting opens. */
+const PREPARATION_DAYS = 10
+/**
+ * Minimum number of days until a voter's letter arrives: one to sign the roll, one to print, two to deliver.
+ */
+const LETTER_DAYS = 4
+
+export type DraftWarning =
+  | 'weekend'
+  | 'night'
+  | 'midnight'
+  | 'clock-change'
+  | 'short'
+  | 'soon'
+  | 'letters-late'
+  | 'key-gap'
+  | 'return-key'
+
+/** Returns the warnings about a draft's opening and closing times; none if a time is invalid. */
+export function warningsOf(
+  { opensAt, closesAt, timeZone, exchange, returnCodes }: DraftContent,
+  now: number,
+): readonly DraftWarning[] {
+  const [opens, closes] = [opensAt, closesAt].map((text) => readTime(text, now, timeZone))
+  if (!opens?.ok || !closes?.ok || closes.value <= opens.value) return []
+  const [begin, end] = [clockAt(opens.value, timeZone), clockAt(closes.value, timeZone)]
+  const days = (opens.value - now) / DAY_MS
+  const isAtMidnight = isMidnight(closes.value, timeZone)
+  const found: readonly (readonly [DraftWarning, boolean])[] = [
+    ['weekend', [begin, end].some(({ day }) => day === 'Sat' || day === 'Sun')],
+    ['night', begin.hour < 6 || (end.hour < 6 && !isAtMidnight)],
+    ['midnight', isAtMidnight],
+    ['clock-change', begin.offset !== end.offset],
+    ['short', closes.value - opens.value < DAY_MS],
+    ['letters-late', exchange === undefined && days < LETTER_DAYS],
+    ['soon', exchange === undefined && days >= LETTER_DAYS && days < PREPARATION_DAYS],
+    // Voters can enrol as soon as the draft is published.
+    ['key-gap', exchange !== undefined && isKeyGapLong(now, opens.value)],
+    ['return-key', isYes(returnCodes) && isSoonForReturnKey(now, opens.value)],
+  ]
+  return found.flatMap(([warning, isTrue]) => (isTrue ? [warning] : []))
+}
+
+/** Returns the weekday, hour and UTC offset of a timestamp in a time zone. */
+function clockAt(
+  ms: number,
+  timeZone: string,
+): { readonly day: string; readonly hour: number; readonly offset: string } {
+  const format = new Intl.DateTimeFormat('en', {
+    timeZone,
+    weekday: 'short',
+    hour: 'numeric',
+    hourCycle: 'h23',
+    timeZoneName: 'longOffset',
+  })
+  const parts = Object.fromEntries(
+    format.formatToParts(calendarTime(ms)).map(({ type, value }) => [type, value]),
+  )
+  return { day: parts.weekday ?? '', hour: Number(parts.hour), offset: parts.timeZoneName ?? '' }
+}

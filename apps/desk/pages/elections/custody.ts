@@ -1,0 +1,62 @@
+/**
+ * Tells administrators and registrars who can decrypt and how ballots are counted, before they publish a
+ * draft or sign its list of voters.
+ */
+
+import { methodText, tieRules } from '../../../../client/counting/index.ts'
+import { custodyOf, type Drafted } from '../../../../client/index.ts'
+import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
+import { type Html, userText, visible } from '../../../office/html.ts'
+import { foundersOf } from '../../../office/names.ts'
+import { custodyHtml, lineHtml } from '../../../office/report/custody.ts'
+import { custodyWords } from '../../../pages/index.ts'
+import { heading, paragraph, stack } from '../frame/components.ts'
+import type { PageRequest } from '../page.ts'
+import { countWords } from '../results/counted.ts'
+
+/**
+ * Draws the section that says who can decrypt and how ballots are counted. If the network does not answer,
+ * the trustees are taken from the genesis file.
+ */
+export async function custodySection(request: PageRequest, election: Drafted): Promise<Html> {
+  const { network } = request
+  const { tag } = request.texts
+  const offices = (await network!.offices()).value ?? foundersOf(network!.trust)
+  const texts = await custodyTexts(tag)
+  return stack([
+    heading(texts.title),
+    custodyHtml(custodyOf(election, offices), custodyWords(tag, texts)),
+    await countingHtml(request, election.record.draft.questions),
+  ])
+}
+
+/** Returns the warning for a public text, if one institution alone has kept one of the elections' records. */
+export async function loneWarnings(
+  { network }: PageRequest,
+  { tag }: PageRequest['texts'],
+  elections: readonly Drafted[],
+): Promise<readonly string[]> {
+  const offices = (await network!.offices()).value ?? foundersOf(network!.trust)
+  const lone = elections.map((one) => custodyOf(one, offices).loneValidator).find(Boolean)
+  if (lone === undefined) return []
+  const { texts, name } = custodyWords(tag, await custodyTexts(tag))
+  return [texts.loneValidator({ name: name(visible(lone)) })]
+}
+
+async function countingHtml(
+  { texts }: PageRequest,
+  questions: readonly AnyQuestion[],
+): Promise<readonly Html[]> {
+  if (!questions.some(isNumbers)) return []
+  // U+2068 and U+2069 isolate each answer, so that a right-to-left answer does not reorder the text around
+  // it.
+  const words = { ...(await countWords(texts)), name: (name: string) => `\u2068${visible(name)}\u2069` }
+  return questions.flatMap((question) => {
+    if (!isNumbers(question) || exchangeIn([question]) !== undefined) return []
+    const lines = [methodText(question, words) ?? words.texts.noMethod, ...tieRules(question, words)]
+    const rules = lines.map((rule) => paragraph(lineHtml(rule)))
+    return [stack([heading(userText(question.question)), rules])]
+  })
+}

@@ -1,0 +1,99 @@
+/**
+ * The shared wrapper for all pages about one election. It loads the election, and adds its name, the
+ * deadline of the page's task, and a link back to all tasks.
+ */
+
+import { type DeskElection, loadElection } from '../../model/situation.ts'
+import type { Form } from '../forms.ts'
+import { linkButton, paragraph } from '../frame/components.ts'
+import { about } from '../frame/subject.ts'
+import { workingScreen } from '../frame/working.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse, type Screen, type Subject } from '../page.ts'
+import { detourOf } from '../series/routes.ts'
+import { pageDeadline } from './task-parts.ts'
+
+/** Handles a form. If the handler returns undefined, the browser loads the page again. */
+export type Action = (
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+) => Promise<PageResponse | undefined>
+
+export interface ElectionPage {
+  readonly path: string
+  readonly show: (request: PageRequest, election: DeskElection) => PageResponse | Promise<PageResponse>
+  /**
+   * The handlers of the page's forms (see `electionForm`), keyed by the value of the button that was pressed.
+   */
+  readonly actions?: Readonly<Record<string, Action>>
+  /** Handles all forms for which `actions` has no entry. */
+  readonly submit?: Action
+  /**
+   * The paths of the pages whose background work blocks this page. While such work runs, this page shows only
+   * the progress. Default: this page's own path.
+   */
+  readonly waitsFor?: readonly string[]
+  /**
+   * Whether the desk reloads the election from the network when a form is submitted, even if the cached
+   * record is still fresh.
+   */
+  readonly readsAnew?: boolean
+}
+
+/** The subjects of the visited elections, so that a progress page need not ask the network. */
+const subjects = new Map<string, Subject>()
+
+export function electionPage(page: ElectionPage): Page {
+  const { path, actions = {}, waitsFor = [path], readsAnew = false } = page
+  const show: Page['show'] = async (request) => {
+    const uuid = request.query.election ?? ''
+    const working = waitsFor.map((one) => workingScreen(request, linkTo(one, { election: uuid })))
+    const progress = working.find(Boolean)
+    return progress
+      ? { ...progress, subject: subjects.get(uuid) }
+      : withElection(request, uuid, path, page.show)
+  }
+  const submit: Page['submit'] = async (request, form) => {
+    const uuid = form.text('election')
+    const does = form.text('does')
+    const action = Object.hasOwn(actions, does) ? actions[does] : page.submit
+    if (readsAnew) request.network?.forget(uuid)
+    return withElection(request, uuid, path, async (local, election) => {
+      const answer = await action?.(local, election, form)
+      return answer ?? { goTo: linkTo(path, { election: uuid }) }
+    })
+  }
+  const hasForms = page.actions !== undefined || page.submit !== undefined
+  return hasForms ? { path, show, submit } : { path, show }
+}
+
+/**
+ * Loads an election and passes it to `answerOf`. If the resulting screen has no back link, adds one to the
+ * election's tasks.
+ */
+async function withElection(
+  request: PageRequest,
+  uuid: string,
+  path: string,
+  answerOf: ElectionPage['show'],
+): Promise<PageResponse> {
+  const election = await loadElection(request, uuid)
+  if (election === undefined) return unknownElection(request)
+  subjects.set(uuid, { name: election.name, timeZone: election.timeZone })
+  return about(request, election, async (local): Promise<PageResponse> => {
+    const answer = detourOf(local, election, path) ?? (await answerOf(local, election))
+    if (!('body' in answer) || answer.isWaiting) return answer
+    return {
+      back: [linkTo('election', { election: uuid }), request.texts.draft.toTasks],
+      ...answer,
+      body: [pageDeadline(local.texts, election.situation, path), answer.body],
+    }
+  })
+}
+
+/** Returns the "not found" page for an unknown election, or for an unknown file or voter of an election. */
+export function unknownElection({ texts }: PageRequest): Screen {
+  const t = texts.elections
+  const body = [paragraph(t.unknownStory), paragraph(linkButton('elections', t.title))]
+  return { title: t.unknown, body }
+}

@@ -1,0 +1,150 @@
+/** The page that starts a new draft, from a template question or as a copy of any election. */
+
+import { join } from 'node:path'
+import { createUuid } from '../../../../core/election/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { systemRandom } from '../../../../node/random.ts'
+import { userText } from '../../../office/html.ts'
+import { copyVoters } from '../../model/voters/copy-voters.ts'
+import { type DraftContent, questionOf, TEMPLATES, templatesFor } from '../../store/draft.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import { carryOrganiser } from '../appearance/files.ts'
+import { organiserFile } from '../appearance/organiser.ts'
+import { sourceOf } from '../draft/source.ts'
+import { takesRules } from '../draft/surroundings.ts'
+import type { Form } from '../forms.ts'
+import { actions, lead, panel, paragraph } from '../frame/components.ts'
+import { button, checkbox, choices, hidden, postForm } from '../frame/fields.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse, type Screen } from '../page.ts'
+
+/** The fields in which a corrected copy keeps the officers of its original. The form does not show them. */
+export const OFFICERS: readonly string[] = [
+  'credentialAuthority',
+  'registrars',
+  'registrarThreshold',
+  'trustees',
+  'trusteeThreshold',
+  'mandatoryTrustees',
+]
+
+export const newElectionPage: Page = {
+  path: 'new',
+  show: async (request) => {
+    if (request.query.from !== undefined) return copying(request, request.query.from)
+    const t = request.texts.elections
+    const hasRules = await takesRules(request)
+    return {
+      title: t.template,
+      back: ['elections', t.title],
+      body: postForm('new', [
+        newId(),
+        choices({
+          name: 'template',
+          legend: t.new,
+          hint: t.templateHint,
+          value: 'yes-no',
+          options: templatesFor(hasRules).map((value) => ({
+            value,
+            text: t.templates[value].name,
+            hint: t.templates[value].example,
+          })),
+        }),
+        actions(button(t.begin)),
+      ]),
+    }
+  },
+  submit,
+}
+
+/**
+ * Draws a hidden field with a new election's id, so that submitting the form twice creates only one election.
+ */
+export function newId(name = 'election'): ReturnType<typeof hidden> {
+  return hidden(name, createUuid(systemRandom))
+}
+
+/** Says what a copy will have, and asks about the list of voters. */
+async function copying(request: PageRequest, from: string): Promise<Screen> {
+  const { texts } = request
+  const t = texts.editor.copy
+  const frame = {
+    title: t.title,
+    back: [linkTo('election', { election: from }), texts.draft.toTasks] as const,
+  }
+  const source = await sourceOf(request, from)
+  if (source === undefined) return { ...frame, body: panel(t.refused) }
+  const folder = new ElectionFolder(request.folder, from)
+  const { voters } = await folder.journal.read()
+  const hasList = voters !== undefined && (await exists(join(folder.path, voters.file)))
+  return {
+    ...frame,
+    body: postForm('new', [
+      lead(userText(source.name || texts.elections.unnamed)),
+      paragraph(t.story),
+      !source.isOwn && paragraph(t.fromNetwork),
+      newId(),
+      hidden('from', from),
+      hasList && checkbox('voters', t.voters({ count: voters.voters }), false),
+      actions(button(t.make)),
+    ]),
+  }
+}
+
+async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+  const election = new ElectionFolder(request.folder, form.text('election'))
+  if (!(await election.hasDraft())) {
+    const from = form.text('from')
+    const content = from === '' ? await begun(request, form) : await copied(request, form, election)
+    if (content === undefined) return { goTo: linkTo('new', { from }) }
+    const organiser = content.organiser ?? (await ownOrganiser(request, election))
+    await election.draft.change((empty) => ({ ...empty, ...content, organiser, uuid: election.uuid }))
+  }
+  return { goTo: linkTo('draft', { election: election.uuid }) }
+}
+
+/** Copies the desk's name, logo and colour for a new draft, if the network can publish them. */
+async function ownOrganiser(
+  request: PageRequest,
+  { path }: ElectionFolder,
+): Promise<DraftContent['organiser']> {
+  if (!(await takesRules(request))) return undefined
+  const { organiser } = await organiserFile(request.folder).read()
+  return carryOrganiser(organiser, { from: request.folder.path, to: path })
+}
+
+async function begun(request: PageRequest, form: Form): Promise<Partial<DraftContent>> {
+  const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'yes-no'
+  return { questions: [questionOf(template, request.texts.draft, await takesRules(request))] }
+}
+
+async function copied(
+  request: PageRequest,
+  form: Form,
+  copy: ElectionFolder,
+): Promise<DraftContent | undefined> {
+  const source = await sourceOf(request, form.text('from'))
+  if (source === undefined) return undefined
+  const draft = await source.copyInto(copy)
+  if (form.text('voters') === 'yes')
+    await copyVoters(new ElectionFolder(request.folder, form.text('from')), copy)
+  // The form does not show the administrator's name, which can be that of another office.
+  const unnamed = !source.isOwn && { administrator: undefined }
+  const officers = draft.corrects !== undefined && Object.fromEntries(OFFICERS.map((key) => [key, undefined]))
+  return {
+    ...draft,
+    ...unnamed,
+    ...officers,
+    ...withoutTimes(draft),
+    eligible: undefined,
+    corrects: undefined,
+  }
+}
+
+function withoutTimes({ earliestClosing, latestClosing }: DraftContent): Partial<DraftContent> {
+  return {
+    opensAt: '',
+    closesAt: '',
+    earliestClosing: earliestClosing && '',
+    latestClosing: latestClosing && '',
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * Compares this desk's rolls with the rolls on the network, and helps two clerks make sure that they have the
+ * same evidence files.
+ */
+
+import { equalBytes, fromHex, toHex } from '../../../../core/base/index.ts'
+import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
+import { readInput } from '../../../office/files.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import { ENROLMENTS_BYTES_MAX } from '../../../office/limits.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
+import { versionOf } from '../../store/json-file.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import {
+  actions,
+  details,
+  heading,
+  largePanel,
+  link,
+  list,
+  panel,
+  paragraph,
+  stack,
+} from '../frame/components.ts'
+import { button, choices, electionForm } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import { type FieldErrors, linkTo, type Page, type PageRequest } from '../page.ts'
+import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from './counted.ts'
+
+/** Serves a stored evidence file for download, so that the clerk can pass it to another clerk. */
+export const evidencePage: Page = electionPage({
+  path: 'evidence',
+  show: async (request, election) => {
+    const counted = await countedIn(election.folder)
+    const file = counted?.files?.find(({ fingerprint }) => fingerprint === request.query.file)
+    if (file === undefined) return unknownElection(request)
+    const content = await readInput(evidencePath(election.folder, file.name), ENROLMENTS_BYTES_MAX)
+    return { content, type: 'application/octet-stream', saveAs: `${file.fingerprint.slice(0, 8)}.evidence` }
+  },
+})
+
+/** The state of this desk's rolls on the network. */
+export interface Agreement {
+  /** Whether a roll is still open for signatures and lacks this registrar's signature. */
+  readonly isToSign: boolean
+  /** Whether this registrar has signed all the rolls that this desk has made. */
+  readonly isSigned: boolean
+  /**
+   * The names of the other registrars who have signed a different roll from this desk's. Only covers
+   * elections that have no accepted roll yet.
+   */
+  readonly differing: readonly string[]
+}
+
+export async function agreementOf(
+  { folder, journal, situation }: DeskElection,
+  counted: Counted,
+): Promise<Agreement> {
+  const hashes = await rollHashes(folder, counted)
+  const isMe = (key: Uint8Array): boolean =>
+    situation.registrar !== undefined && equalBytes(key, situation.registrar)
+  const signersIn = ({ draft, roll, rolls }: ElectionRecord, isSame: boolean): readonly Uint8Array[] =>
+    (roll === undefined ? rolls : [roll])
+      .filter(({ hash }) => (toHex(hash) === hashes.get(draft.uuid)) === isSame)
+      .flatMap(({ signers }) => signers)
+  const records = enrolledIn(situation)
+  const open = records.filter((one) => one.roll === undefined && !isVoid(one))
+  const lacking = records.filter((record) => !signersIn(record, true).some(isMe))
+  const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isMe(key))
+  // If the list of voters has changed, the desk counts the evidence again before it signs, and might get
+  // different rolls.
+  const isListNew =
+    open.length > 0 && counted.list !== undefined && counted.list !== versionOf(journal.voters)
+  return {
+    isToSign: isListNew || open.some((record) => lacking.includes(record)),
+    isSigned: !isListNew && lacking.length === 0,
+    differing: [...new Set(others.map(situation.nameOf))],
+  }
+}
+
+/** Draws a warning if an accepted roll differs from the roll that this desk makes from its evidence files. */
+export async function otherListHtml(
+  { texts }: PageRequest,
+  election: DeskElection,
+): Promise<Html | undefined> {
+  const counted = await countedIn(election.folder)
+  const accepted = acceptedRolls(election.situation)
+  if (counted === undefined) return undefined
+  if ((await matchingRolls(election.folder, counted, accepted)).length === accepted.size) return undefined
+  const t = texts.enrolment
+  return largePanel([
+    paragraph(t.otherAccepted),
+    paragraph(link(`${linkTo('enrolment', { election: election.uuid })}#bring`, t.bringTitle)),
+  ])
+}
+
+/**
+ * Lists the stored evidence files with their fingerprints. Warns if an enrolment desk is ignored because its
+ * files contradict each other, or if another registrar has signed a different roll.
+ */
+export function filesHtml(
+  { texts }: PageRequest,
+  { uuid, situation }: DeskElection,
+  { files = [], leftOut = [] }: Counted,
+  { differing }: Agreement,
+): Html {
+  const t = texts.enrolment
+  const nameOf = (key: string): string => situation.nameOf(fromHex(key)!)
+  const rows = files.map(({ registrar, fingerprint, isUsed }) =>
+    stack([
+      userText(nameOf(registrar)),
+      html`<code dir="ltr">${fingerprint.replace(/.{4}(?!$)/g, '$& ')}</code>`,
+      !isUsed && html`<strong>${t.unused}</strong>`,
+      link(linkTo('evidence', { election: uuid, file: fingerprint }), t.saveFile),
+    ]),
+  )
+  const warning = (text: typeof t.leftOut, names: readonly string[]): Html | undefined =>
+    names.length === 0 ? undefined : panel(text({ names: formatOf(texts).names(names) }))
+  const stored = stack([heading(t.filesTitle), paragraph(t.filesStory), list(rows)])
+  return stack([
+    warning(t.leftOut, leftOut.map(nameOf)),
+    warning(t.otherSigned, differing),
+    rows.length > 0 && stored,
+  ])
+}
+
+/** Draws the form that removes one registrar's evidence files. */
+export function removalHtml(
+  { enrolment: t }: PageRequest['texts'],
+  { uuid, reading, situation }: DeskElection,
+  { files }: Counted,
+  errors: FieldErrors,
+): Html {
+  // If an earlier release of psephos counted the evidence, `files` is undefined. The form then lists all
+  // registrars.
+  const options = reading
+    .value!.record.draft.registrars.map((key) => ({
+      value: toHex(key),
+      text: userText(situation.nameOf(key)),
+    }))
+    .filter(({ value }) => files?.some(({ registrar }) => registrar === value) ?? true)
+  const question = { name: 'registrar', legend: t.removeWhose, hint: t.removeHint, value: '', options }
+  const fields = [choices(question, errors), actions(button(t.remove, 'remove', 'secondary'))]
+  return details(t.remove, electionForm('enrolment', uuid, fields), errors.registrar !== undefined)
+}

@@ -1,0 +1,219 @@
+/**
+ * Stores the result of counting the evidence: the files in which the enrolment desks report who has enrolled.
+ * Also provides the paths of the evidence files and the rolls.
+ */
+import { basename, dirname, join } from 'node:path'
+import * as z from 'zod'
+import { toHex } from '../../../../core/base/index.ts'
+import { payloadHash } from '../../../../core/election/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
+import { readText } from '../../../office/files.ts'
+import { ROLL_BYTES_MAX, VOTERS_BYTES_MAX } from '../../../office/limits.ts'
+import { isRollOf } from '../../../office/voters/roll-forms.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { JsonFile } from '../../store/json-file.ts'
+import { type EnrolmentStatus, STANDINGS } from './standing.ts'
+
+/** A roll to sign, for the election itself or for one of its exchanges. */
+export interface MadeRoll {
+  readonly election: string
+  readonly voters: number
+}
+
+/** A stored evidence file from an enrolment desk. */
+export interface KeptFile {
+  /** The file's name in the folder `enrolment`. */
+  readonly name: string
+  /** The registrar's public key in hexadecimal. */
+  readonly registrar: string
+  readonly fingerprint: string
+  /** Whether the rolls were made from this file. */
+  readonly isUsed: boolean
+}
+
+/** The result of counting the evidence, as stored in `enrolment.json`. */
+export interface Counted {
+  readonly version: 1
+  /** The name of the folder that holds the rolls. The name is empty until a voter has enrolled. */
+  readonly lists: string
+  readonly isExchange: boolean
+  /** When enrolment ends, in milliseconds since 1970. */
+  readonly closesAt: number
+  /** More than half of the enrolment desks exported their evidence files at or after this time. */
+  readonly at: number
+  /**
+   * Whether the evidence files are sufficient for signing the rolls. Undefined if an earlier release of
+   * psephos counted the evidence.
+   */
+  readonly standing?: EnrolmentStatus
+  /**
+   * The state of the network when the evidence was counted: the hashes of the accepted rolls, and the ids of
+   * the elections that still needed a roll. Empty if no roll was accepted.
+   */
+  readonly accepted?: string
+  /**
+   * The version of the list of voters that this count used (see `versionOf`). Undefined if an earlier release
+   * of psephos counted the evidence.
+   */
+  readonly list?: string
+  /** The keys of the registrars whose files are missing, or were exported before enrolment ended. */
+  readonly awaited?: readonly string[]
+  /** The keys of the registrars whose files do not say when they were exported. */
+  readonly undated?: readonly string[]
+  /** When the clerk imported each evidence file, keyed by the registrar's public key. */
+  readonly brought?: Readonly<Record<string, number>>
+  /** The stored evidence files. Undefined if an earlier release of psephos counted the evidence. */
+  readonly files?: readonly KeptFile[]
+  /**
+   * The keys of the registrars whose evidence is ignored, because their enrolment desks exported
+   * contradictory files after enrolment ended.
+   */
+  readonly leftOut?: readonly string[]
+  /** The names of the registrars whose evidence files were counted. */
+  readonly desks: readonly string[]
+  readonly enrolled: number
+  readonly eligible: number
+  readonly rolls: readonly MadeRoll[]
+  readonly hasMissing: boolean
+  /**
+   * Descriptions of the differences between the enrolment desks' files, with the names of the people
+   * affected.
+   */
+  readonly faults: readonly string[]
+  /** The `faults` as structured values, for translation. Earlier releases did not store these values. */
+  readonly faultValues?: readonly FaultValues[]
+}
+
+export interface FaultValues {
+  readonly code: string
+  /** The name of the registrar; empty if the fault is not specific to one enrolment desk. */
+  readonly registrar: string
+  /** The names of the first few people affected. `more` is the number of people who are not named. */
+  readonly people: readonly string[]
+  readonly more: number
+}
+
+export const COUNTED: z.ZodType<Counted> = z.object({
+  version: z.literal(1),
+  lists: z.string().default(''),
+  isExchange: z.boolean().default(false),
+  closesAt: z.number().default(0),
+  at: z.number().default(0),
+  standing: z.enum(STANDINGS).exactOptional(),
+  accepted: z.string().exactOptional(),
+  list: z.string().exactOptional(),
+  awaited: z.array(z.string()).exactOptional(),
+  undated: z.array(z.string()).exactOptional(),
+  brought: z.record(z.string(), z.number()).exactOptional(),
+  files: z
+    .array(
+      z.object({ name: z.string(), registrar: z.string(), fingerprint: z.string(), isUsed: z.boolean() }),
+    )
+    .exactOptional(),
+  leftOut: z.array(z.string()).exactOptional(),
+  desks: z.array(z.string()).default([]),
+  enrolled: z.int().default(0),
+  eligible: z.int().default(0),
+  rolls: z.array(z.object({ election: z.string(), voters: z.int() })).default([]),
+  hasMissing: z.boolean().default(false),
+  faults: z.array(z.string()).default([]),
+  faultValues: z
+    .array(z.object({ code: z.string(), registrar: z.string(), people: z.array(z.string()), more: z.int() }))
+    .exactOptional(),
+})
+
+// Returns the file `enrolment.json`. Its size limit is high, because earlier releases did not limit the
+// length of the `faults` that they stored.
+export const fileOf = ({ path }: ElectionFolder): JsonFile<Counted> =>
+  new JsonFile(join(path, 'enrolment.json'), COUNTED, { version: 1 }, VOTERS_BYTES_MAX)
+
+export const folderOf = ({ path }: ElectionFolder): string => join(path, 'enrolment')
+
+/** Returns the stored result of counting the evidence; undefined if no evidence was imported. */
+export async function countedIn(folder: ElectionFolder): Promise<Counted | undefined> {
+  const file = fileOf(folder)
+  return (await exists(file.path)) ? file.read() : undefined
+}
+
+/**
+ * Returns the uuids of the exchanges that have voters. Returns undefined if the election has no exchange, if
+ * the evidence is not sufficient for signing the rolls, or if the evidence was exported before enrolment
+ * ended.
+ */
+export function exchangesWithVoters({
+  at,
+  closesAt,
+  isExchange,
+  rolls,
+  standing = 'agreed',
+}: Counted): readonly string[] | undefined {
+  return isExchange && standing === 'agreed' && at >= closesAt
+    ? rolls.map(({ election }) => election)
+    : undefined
+}
+
+/** Returns the path of a roll to sign. */
+export function rollPath(
+  folder: ElectionFolder,
+  { lists, isExchange }: Counted,
+  { election }: MadeRoll,
+): string {
+  return join(folderOf(folder), lists, ...(isExchange ? [election] : []), 'roll.json')
+}
+
+/** Returns the path of a roll's register, which names the person behind each entry. */
+export function registerPath(folder: ElectionFolder, counted: Counted, roll: MadeRoll): string {
+  return join(dirname(rollPath(folder, counted, roll)), 'register.csv')
+}
+
+/**
+ * Returns the path of `missing.csv`, which lists the people who have not enrolled. The path is an array of
+ * segments, relative to the desk's folder.
+ */
+export function missingPath({ uuid, path }: ElectionFolder, { lists }: Counted): readonly string[] {
+  return ['elections', uuid, basename(folderOf({ path } as ElectionFolder)), lists, 'missing.csv']
+}
+
+/** Returns the path of a stored evidence file. */
+export function evidencePath(folder: ElectionFolder, name: string): string {
+  return join(folderOf(folder), basename(name))
+}
+
+/** Returns the hashes of this desk's rolls in hexadecimal, keyed by election uuid. */
+export async function rollHashes(
+  folder: ElectionFolder,
+  counted: Counted,
+): Promise<ReadonlyMap<string, string>> {
+  const hashes = new Map<string, string>()
+  for (const roll of counted.rolls) {
+    const path = rollPath(folder, counted, roll)
+    if (await exists(path))
+      hashes.set(roll.election, toHex(payloadHash((await readText(path, ROLL_BYTES_MAX)).trimEnd())))
+  }
+  return hashes
+}
+
+/**
+ * Returns those of this desk's rolls that the network has accepted. `accepted` maps each election's uuid to
+ * the hash of its accepted roll.
+ */
+export async function matchingRolls(
+  folder: ElectionFolder,
+  counted: Counted,
+  accepted: ReadonlyMap<string, string>,
+): Promise<readonly MadeRoll[]> {
+  // A cheating enrolment desk can attach false names to the keys on a roll. The only way to detect this is a
+  // file that another desk exported after enrolment ended. So if some files might be missing (`doubtful`),
+  // require that at least two desks exported their files after enrolment ended.
+  const { standing = 'agreed', desks, at } = counted
+  const isWitnessed = standing === 'doubtful' && desks.length >= 2 && at >= finalFrom(counted)
+  if (standing !== 'agreed' && !isWitnessed) return []
+  const matching: MadeRoll[] = []
+  for (const roll of counted.rolls) {
+    const [hash, path] = [accepted.get(roll.election), rollPath(folder, counted, roll)]
+    if (hash === undefined || !(await exists(path))) continue
+    if (isRollOf(await readText(path, ROLL_BYTES_MAX), hash)) matching.push(roll)
+  }
+  return matching
+}

@@ -1,0 +1,351 @@
+/**
+ * Stores the evidence files that enrolment desks export (`psephos enrolment export`), and makes rolls from
+ * them. Both are kept in the election's `enrolment` folder. The rolls are rebuilt whenever a file is
+ * imported.
+ */
+
+import { randomUUID } from 'node:crypto'
+import { readdir, rm, stat } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { calendarTime, reasonOf } from '../../../../core/base/index.ts'
+import { moveDurably } from '../../../../node/file-system.ts'
+import { agreeingFiles } from '../../../enrolment/evidence/agreement.ts'
+import { exportTime, isOlder } from '../../../enrolment/evidence/completeness.ts'
+import { type EvidenceHead, fingerprintOf, readHead } from '../../../enrolment/evidence/file.ts'
+import { type MergeFault, verifyEvidence } from '../../../enrolment/evidence/merge.ts'
+import { quoted } from '../../../enrolment/evidence/names.ts'
+import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
+import { makeRolls } from '../../../enrolment/rolls/roll.ts'
+import { OfficeError } from '../../../office/error.ts'
+import { makePrivateDirectory, replaceFile } from '../../../office/files.ts'
+import type { Prompter } from '../../../office/prompter.ts'
+import type { ElectionFolder, StoredList } from '../../store/election.ts'
+import { versionOf } from '../../store/json-file.ts'
+import { codeOf } from '../frame/problem.ts'
+import {
+  COUNTED,
+  type Counted,
+  countedIn,
+  evidencePath,
+  type FaultValues,
+  fileOf,
+  folderOf,
+  matchingRolls,
+} from './counted.ts'
+import { keepRegisters } from './registers.ts'
+import { standingOf } from './standing.ts'
+
+/** Maximum number of names in the stored description of a fault. */
+const NAMES_MAX = 1_000
+/**
+ * Maximum number of names in the translated description of a fault. The clerk can also expand the English
+ * description, which lists up to `NAMES_MAX` names.
+ */
+const TRANSLATED_NAMES_MAX = 20
+
+/** The inputs for counting the evidence: the list of voters and the state of the election. */
+export interface Expected {
+  readonly voters: StoredList
+  /** Public keys of the election's registrars, in hexadecimal. */
+  readonly registrars: readonly string[]
+  readonly registrarName: (key: string) => string
+  /** The hashes of the accepted rolls in hexadecimal, keyed by election uuid. */
+  readonly accepted: ReadonlyMap<string, string>
+  /** The uuids of the elections whose accepted roll has this registrar's signature. */
+  readonly signed: readonly string[]
+  /**
+   * The uuids of the elections or exchanges that are in use and can still accept a roll. Includes exchanges
+   * that have no voters yet.
+   */
+  readonly open: readonly string[]
+  /**
+   * Whether a registrar has published a roll. From then on, importing a file deletes no older evidence file,
+   * because the roll might have been made from any of them.
+   */
+  readonly isPublished: boolean
+}
+
+interface Stored {
+  /** The registrar's public key in hexadecimal. */
+  readonly registrar: string
+  readonly broughtAt: number
+  readonly path: string
+  readonly head: EvidenceHead
+  readonly fingerprint: string
+}
+
+interface Choice {
+  readonly counting: readonly Stored[]
+  readonly others: readonly Stored[]
+  /** The keys of the registrars who have exported conflicting files after enrolment ended. */
+  readonly leftOut: readonly string[]
+}
+
+/**
+ * Stores an enrolment desk's evidence file, and counts the evidence again. The new file replaces the same
+ * registrar's older files, unless they were exported after enrolment ended. A file is stored even if it
+ * contradicts the other desks' files, because later evidence might show that it is the honest one.
+ */
+export async function bringEvidence(
+  folder: ElectionFolder,
+  bytes: Uint8Array,
+  expected: Expected,
+  prompter: Prompter,
+): Promise<void> {
+  const directory = folderOf(folder)
+  await makePrivateDirectory(directory)
+  const path = join(directory, `.${randomUUID()}`)
+  await replaceFile(path, bytes, 0o600)
+  try {
+    const head = await readHead(path)
+    const { registrar } = head.key
+    if (head.terms.election !== folder.uuid)
+      throw new OfficeError(
+        'evidence-invalid',
+        `this is the evidence for election ${quoted(head.terms.election)}`,
+      )
+    if (!expected.registrars.includes(registrar))
+      throw new OfficeError('evidence-invalid', `the key ${registrar} is no registrar of this election`)
+    await verifyEvidence(path)
+    const stored = await storedFiles(folder, expected)
+    const own = stored.filter((one) => one.registrar === registrar)
+    const newer = own.find((one) => isOlder(head, one.head))
+    const isKept = (one: EvidenceHead): boolean => expected.isPublished || isFinal(one)
+    // Refuse an outdated file. Registrars hold copies of each other's files, so any registrar could pass on
+    // an old copy.
+    if (newer !== undefined && !isKept(head))
+      throw new OfficeError('evidence-older', `a newer file of ${expected.registrarName(registrar)} is here`)
+    const fingerprint = await fingerprintOf(path)
+    const isReplaced = (one: Stored): boolean => isOlder(one.head, head) || one.head.exportedAt === undefined
+    const dropped = own.filter(
+      (one) => one.fingerprint === fingerprint || (!isKept(one.head) && isReplaced(one)),
+    )
+    const brought = { path, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
+    const files = [...stored.filter((one) => !dropped.includes(one)), brought]
+    await keepRegisters(folder, await fileOf(folder).read(), expected)
+    const counted = await countAll(folder, files, expected, prompter)
+    const name = `${fingerprint}.evidence`
+    const named = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
+    // Store the result of the count before the evidence file, because a result that is too large cannot be
+    // stored. In the reverse order, that failure would leave behind an evidence file that no page lists.
+    const kept = await keepCount(folder, { ...counted, files: named }).catch((error: unknown) => {
+      throw withFiles(error, files, expected)
+    })
+    await moveDurably(path, join(directory, name))
+    for (const one of dropped) if (basename(one.path) !== name) await rm(one.path)
+    await keepRegisters(folder, kept, expected)
+  } finally {
+    await rm(path, { force: true })
+  }
+}
+
+/** Counts the stored evidence files again. */
+export async function countAgain(
+  folder: ElectionFolder,
+  expected: Expected,
+  prompter: Prompter,
+): Promise<Counted> {
+  const counted = await countAll(folder, await storedFiles(folder, expected), expected, prompter)
+  await keepRegisters(folder, await keepCount(folder, counted), expected)
+  return counted
+}
+
+/**
+ * Deletes all evidence files of one registrar, and counts the remaining files again. The clerk needs this
+ * when a file makes every count fail and no newer file can replace it. The function does not read the entries
+ * in the files that it deletes.
+ */
+export async function removeEvidence(
+  folder: ElectionFolder,
+  registrar: string,
+  expected: Expected,
+  prompter: Prompter,
+): Promise<void> {
+  const before = await countedIn(folder)
+  if (before === undefined) return
+  const removed: string[] = []
+  for (const path of await storedPaths(folder)) {
+    const known = before.files?.find(({ name }) => name === basename(path))
+    if ((known ?? (await readHead(path)).key).registrar === registrar) removed.push(path)
+  }
+  if (removed.length === 0) return
+  await keepRegisters(folder, before, expected)
+  const left = await storedFiles(folder, expected, removed)
+  const counted = await keepCount(folder, await countAll(folder, left, expected, prompter))
+  for (const path of removed) await rm(path)
+  // If no evidence is left, delete the stored result too. As long as a result exists, the desk assumes that
+  // voters log in to enrol. One registrar's file must not be able to make that assumption permanent.
+  if (left.length === 0) await rm(fileOf(folder).path)
+  else await keepRegisters(folder, counted, expected)
+}
+
+/** Records the clerk's confirmation that no more evidence files will arrive. */
+export async function confirmCount(folder: ElectionFolder): Promise<void> {
+  await fileOf(folder).change((counted) => ({ ...counted, standing: 'agreed' }))
+}
+
+async function storedPaths(folder: ElectionFolder): Promise<readonly string[]> {
+  const names = await readdir(folderOf(folder))
+  return names.filter((name) => name.endsWith('.evidence')).map((name) => evidencePath(folder, name))
+}
+
+async function storedFiles(
+  folder: ElectionFolder,
+  { registrars }: Expected,
+  without: readonly string[] = [],
+): Promise<readonly Stored[]> {
+  const counted = await fileOf(folder).read()
+  const paths = (await storedPaths(folder)).filter((path) => !without.includes(path))
+  const files = await Promise.all(
+    paths.map(async (path) => {
+      const head = await readHead(path)
+      const { registrar } = head.key
+      const { mtimeMs } = await stat(path)
+      const broughtAt = counted.brought?.[registrar] ?? Math.min(counted.at, mtimeMs)
+      return { path, head, registrar, broughtAt, mtimeMs, fingerprint: await fingerprintOf(path) }
+    }),
+  )
+  // An earlier release also stored files from signers who are not registrars of the election.
+  return files.filter(({ registrar }) => registrars.includes(registrar)).sort((a, b) => a.mtimeMs - b.mtimeMs)
+}
+
+/**
+ * Counts the newest file of each enrolment desk. The other files are used only to find the owners of keys on
+ * accepted rolls.
+ */
+async function countAll(
+  folder: ElectionFolder,
+  stored: readonly Stored[],
+  expected: Expected,
+  prompter: Prompter,
+): Promise<Counted & Required<Pick<Counted, 'files'>>> {
+  const { accepted, open, registrars } = expected
+  const fail = (error: unknown): never => {
+    throw withFiles(error, stored, expected)
+  }
+  const chosen = await chooseFiles(stored).catch(fail)
+  const sorted = stored.toSorted((a, b) =>
+    a.registrar + a.fingerprint < b.registrar + b.fingerprint ? -1 : 1,
+  )
+  const leftOut = chosen.leftOut.map(({ registrar }) => registrar)
+  const others = sorted.filter((one) => !chosen.counting.includes(one))
+  const choice = { counting: chosen.counting, others, leftOut }
+  const counted = await count(folder, choice, expected, prompter).catch(fail)
+  const files = sorted.map((one) => {
+    const { path, registrar, fingerprint } = one
+    return { name: basename(path), registrar, fingerprint, isUsed: chosen.counting.includes(one) }
+  })
+  const brought = Object.fromEntries(
+    registrars.flatMap((key) =>
+      stored.filter((one) => one.registrar === key).map((one) => [key, one.broughtAt]),
+    ),
+  )
+  // The clerk can confirm that no file is missing only while signing a roll. So if no roll is left to sign,
+  // treat the files as complete if they reproduce an accepted roll.
+  const isSettled = open.length === 0 && (await matchingRolls(folder, counted, accepted)).length > 0
+  const standing = isSettled ? 'agreed' : counted.standing!
+  const list = versionOf(expected.voters)
+  return { ...counted, standing, accepted: stateText(expected), list, files, brought, leftOut }
+}
+
+/**
+ * Adds the names of all evidence files to an error that occurred while counting them. No single file is
+ * blamed, because the cause might be a combination of files.
+ */
+function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: Expected): unknown {
+  const code = codeOf(error)
+  if (code === 'interrupted' || code === 'file-unwritable') return error
+  const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} of ${registrarName(registrar)}`)
+  // Replace the error codes that would blame the newly imported file as invalid or too large. That file has
+  // already been verified.
+  const isExplained =
+    error instanceof OfficeError && !['evidence-invalid', 'file-too-large'].includes(error.code)
+  const message = `${reasonOf(error)}. The files of this count: ${names.join(', ')}`
+  return new OfficeError(isExplained ? error.code : 'count-failed', message, error)
+}
+
+/**
+ * Whether the evidence must be counted again. That is the case if:
+ * - the list of voters has changed,
+ * - the accepted rolls, or the elections that still need a roll, have changed, or
+ * - an earlier release of psephos counted the evidence.
+ */
+export function isStale(counted: Counted, expected: Expected): boolean {
+  const { standing, list, accepted } = counted
+  return standing === undefined || list !== versionOf(expected.voters) || accepted !== stateText(expected)
+}
+
+function stateText({ accepted, open }: Expected): string {
+  return accepted.size === 0 ? '' : [...accepted.values(), ...open].sort().join(' ')
+}
+
+async function count(
+  folder: ElectionFolder,
+  { counting, others, leftOut }: Choice,
+  { voters, registrars, registrarName, accepted }: Expected,
+  prompter: Prompter,
+): Promise<Counted> {
+  const all = counting.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
+  const undated = all.filter(({ head }) => head.exportedAt === undefined).map(({ registrar }) => registrar)
+  const empty = COUNTED.parse({ version: 1, undated, eligible: voters.voters })
+  const agreeing = agreeingFiles(all)
+  const terms = agreeing[0]?.head.terms
+  if (terms === undefined) {
+    const given = [...leftOut, ...all.map(({ registrar }) => registrar)]
+    const awaited = registrars.filter((key) => !given.includes(key))
+    return { ...empty, standing: all.length === 0 ? 'few' : 'differing', awaited }
+  }
+  const lists = `lists-${randomUUID()}`
+  const out = join(folderOf(folder), lists)
+  const options = {
+    ...voters.options,
+    voters: join(folder.path, voters.file),
+    out,
+    registrars,
+    registrarName,
+    accepted,
+    otherFiles: accepted.size === 0 ? [] : others.map(({ path }) => path),
+  }
+  const paths = all.map(({ path }) => path)
+  const made = await makeRolls(paths, options, prompter).catch((error: unknown) => {
+    if (error instanceof OfficeError && error.code === 'nobody-enrolled') return undefined
+    throw error
+  })
+  return {
+    ...empty,
+    ...standingOf({ all, agreeing, terms, leftOut }, registrars),
+    lists,
+    isExchange: terms.exchanges.length > 0,
+    closesAt: calendarTime(Math.max(0, terms.closesAt)),
+    desks: registrars.filter((key) => agreeing.some(({ registrar }) => registrar === key)).map(registrarName),
+    ...(made && {
+      enrolled: made.enrolled,
+      eligible: made.eligible,
+      rolls: made.rolls.map(({ election, voters }) => ({ election, voters })),
+      hasMissing: made.missing !== undefined,
+      faults: made.faults.map(faultText),
+      faultValues: made.faults.map(faultValues),
+    }),
+  }
+}
+
+function faultText({ desk = '', detail, people }: MergeFault): string {
+  const names = people.slice(0, NAMES_MAX)
+  if (people.length > NAMES_MAX)
+    names.push(`and ${people.length - NAMES_MAX} more (psephos enrolment roll names all)`)
+  return [desk, detail, names.join(', ')].filter((part) => part !== '').join(': ')
+}
+
+function faultValues({ code, desk = '', people }: MergeFault): FaultValues {
+  const more = Math.max(0, people.length - TRANSLATED_NAMES_MAX)
+  return { code, registrar: desk, people: people.slice(0, TRANSLATED_NAMES_MAX), more }
+}
+
+async function keepCount(folder: ElectionFolder, counted: Counted): Promise<Counted> {
+  const directory = folderOf(folder)
+  await fileOf(folder).change(() => counted)
+  for (const name of await readdir(directory))
+    if (name.startsWith('lists-') && name !== counted.lists)
+      await rm(join(directory, name), { recursive: true })
+  return counted
+}

@@ -1,0 +1,44 @@
+/**
+ * Warns a registrar who is about to sign a roll if some voters belong to no exchange, or if an exchange has
+ * too few voters to hide who votes.
+ */
+
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { groupsWithoutExchange, weightsWithoutExchange } from '../../../office/exchange/weights.ts'
+import type { Html } from '../../../office/html.ts'
+import { EXCHANGE_VOTERS_MIN } from '../../../office/limits.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { panel } from '../frame/components.ts'
+import { viewList } from '../voters/list.ts'
+import type { MadeRoll } from './counted.ts'
+
+/**
+ * Draws warnings if some voters belong to no exchange, or if an exchange has too few voters to hide who
+ * votes.
+ */
+export async function gapsHtml(
+  { enrolment: t }: Texts,
+  { situation, folder, journal }: DeskElection,
+  rolls: readonly MadeRoll[] = [],
+): Promise<readonly Html[]> {
+  const exchanges = (situation.exchanges ?? []).flatMap(({ record: { draft, roll } }) => {
+    const stated = exchangeIn(draft.questions)
+    const voters = roll?.voters ?? rolls.find((one) => one.election === draft.uuid)?.voters
+    return stated === undefined ? [] : [{ ...stated, voters }]
+  })
+  if (exchanges.length === 0) return []
+  const list = journal.voters && (await viewList(folder, journal.voters)).list
+  const weights = [
+    ...weightsWithoutExchange(exchanges, list?.ok ? list.value.voters : []),
+    ...groupsWithoutExchange(exchanges).map(({ weight }) => weight),
+  ]
+  const small = exchanges.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>
+    voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
+  )
+  const sizes = [...new Set(small)].sort((a, b) => a - b)
+  return [
+    ...(weights.length === 0 ? [] : [t.withoutExchange({ votes: weights.join(', ') })]),
+    ...(sizes.length === 0 ? [] : [t.smallGroups({ sizes: sizes.join(', ') })]),
+  ].map((text) => panel(text))
+}

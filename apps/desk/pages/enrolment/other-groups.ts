@@ -1,0 +1,105 @@
+/**
+ * Prevents a person from being on the rolls of two groups. Each group of voters has its own exchange, and the
+ * network accepts the groups' rolls at different times. After one roll is accepted, a cheating enrolment desk
+ * could export a file that moves a person from that group to another.
+ */
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { nameKey } from '../../../office/voters/names.ts'
+import { type Registered, readRegister } from '../../../office/voters/register.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { keptPath } from '../voters/kept-register.ts'
+import { type Counted, type MadeRoll, matchingRolls, registerPath } from './counted.ts'
+
+/** The result of comparing a roll with the rolls of other groups. */
+export interface Overlap {
+  /** The names of people who are also on another group's roll. */
+  readonly twice: readonly string[]
+  /** Whether this desk lacks the register of another group's roll. */
+  readonly isUnknown: boolean
+}
+
+/**
+ * Returns the exchanges and reserve exchanges of all groups except the one that `roll` belongs to. This
+ * includes groups whose voters have a different weight, because a correction to the list of voters can change
+ * a person's weight.
+ */
+export function otherGroups({ situation }: DeskElection, roll: MadeRoll): readonly ElectionRecord[] {
+  const records = (situation.exchanges ?? []).map(({ record }) => record)
+  const own = records.find(({ draft }) => draft.uuid === roll.election)
+  const stated = own && exchangeIn(own.draft.questions)
+  if (stated === undefined || own?.roll !== undefined || isVoid(own)) return []
+  return records.filter(({ draft }) => {
+    const other = exchangeIn(draft.questions)
+    return other?.weight !== stated.weight || other.group !== stated.group
+  })
+}
+
+/**
+ * Compares a roll with the rolls of the exchanges in `others`. Besides accepted rolls, this covers pending
+ * rolls that this registrar has signed, because a cheating registrar can add the missing signatures at any
+ * time.
+ */
+export async function overlapOf(
+  election: DeskElection,
+  counted: Counted,
+  roll: MadeRoll,
+  others: readonly ElectionRecord[],
+): Promise<Overlap> {
+  const { folder, situation } = election
+  const isMe = (key: Uint8Array): boolean =>
+    situation.registrar !== undefined && equalBytes(key, situation.registrar)
+  const countedOn = async (uuid: string): Promise<readonly Registered[]> => {
+    const made = counted.rolls.find((one) => one.election === uuid)
+    return made === undefined ? [] : readRegister(uuid, registerPath(folder, counted, made))
+  }
+  const elsewhere = new Set<string>()
+  let isUnknown = false
+  for (const { draft, roll: accepted, rolls } of others.filter((one) => !isVoid(one))) {
+    for (const { hash } of accepted === undefined
+      ? rolls.filter((one) => one.signers.some(isMe))
+      : [accepted]) {
+      const path = keptPath(folder, hash)
+      if (await exists(path)) {
+        // Skip the entries that are still in the other group according to the latest count of the evidence. A
+        // count puts each person in only one group. So if such an entry matches a name on `roll`, it belongs
+        // to a different person with the same name.
+        const unchanged = new Set((await countedOn(draft.uuid)).map(entryText))
+        for (const one of await readRegister(draft.uuid, path))
+          if (!unchanged.has(entryText(one))) elsewhere.add(nameKey(one.name))
+      } else {
+        const hashes = new Map([[draft.uuid, toHex(hash)]])
+        isUnknown ||= (await matchingRolls(folder, counted, hashes)).length === 0
+      }
+    }
+  }
+  const own = elsewhere.size === 0 ? [] : await countedOn(roll.election)
+  // Compare only the names, because a correction to the list of voters can change voter numbers and e-mail
+  // addresses.
+  const twice = own.filter(({ name }) => elsewhere.has(nameKey(name)))
+  return { twice: twice.map(({ name }) => name), isUnknown }
+}
+
+/**
+ * Compares each roll that is not accepted yet with the other groups' rolls, using the cached state of the
+ * network.
+ */
+export async function overlapOfAll(election: DeskElection, counted: Counted): Promise<Overlap> {
+  const all: Overlap[] = []
+  for (const roll of counted.rolls)
+    all.push(await overlapOf(election, counted, roll, otherGroups(election, roll)))
+  return {
+    twice: [...new Set(all.flatMap(({ twice }) => twice))],
+    isUnknown: all.some((one) => one.isUnknown),
+  }
+}
+
+function personText({ name, id = '', email = '' }: Registered): string {
+  return JSON.stringify([name, id, email])
+}
+
+function entryText(one: Registered): string {
+  return personText(one) + toHex(one.credentialOf())
+}

@@ -1,0 +1,100 @@
+/**
+ * Stores the registers of the rolls that were made from enrolment evidence. The desk needs them to strike off
+ * people who vote on paper.
+ *
+ * Once this registrar has signed a roll, its register no longer changes. If only other registrars have signed
+ * the roll, each new evidence file updates the register. The reason is that a new file can reveal the true
+ * owner of a key: a different person, who logged in with that key earlier.
+ */
+import { cp, mkdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { equalBytes, fromHex } from '../../../../core/base/index.ts'
+import { createDirectory } from '../../../../node/file-system.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { readInput, replaceFile } from '../../../office/files.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
+import { codesIn } from '../../../office/voters/forget.ts'
+import { readRoll } from '../../../office/voters/roll.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { acceptedRolls } from '../../model/tasks/enrolment.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { keptPath } from '../voters/kept-register.ts'
+import {
+  type Counted,
+  countedIn,
+  folderOf,
+  type MadeRoll,
+  matchingRolls,
+  registerPath,
+  rollPath,
+} from './counted.ts'
+
+/** The rolls that the network has accepted. */
+interface Accepted {
+  /** The hashes of the accepted rolls in hexadecimal, keyed by election uuid. */
+  readonly accepted: ReadonlyMap<string, string>
+  /** The uuids of the elections whose accepted roll this registrar has signed. */
+  readonly signed: readonly string[]
+}
+
+/**
+ * Stores the register of each roll in `counted` that the network has accepted. If this registrar has signed a
+ * roll and its register is already stored, that register is left unchanged.
+ */
+export async function keepRegisters(
+  folder: ElectionFolder,
+  counted: Counted,
+  { accepted, signed }: Accepted,
+): Promise<void> {
+  for (const roll of await matchingRolls(folder, counted, accepted)) {
+    const isFixed = signed.includes(roll.election) && (await isKept(folder, counted, roll))
+    if (!isFixed) await keepRegister(folder, counted, roll)
+  }
+}
+
+/** Stores the register of a roll, and replaces any register that was stored before. */
+export async function keepRegister(folder: ElectionFolder, counted: Counted, roll: MadeRoll): Promise<void> {
+  if (counted.isExchange) {
+    const { hash } = await readRoll(rollPath(folder, counted, roll))
+    const register = await readInput(registerPath(folder, counted, roll), CREDENTIALS_BYTES_MAX)
+    return replaceFile(keptPath(folder, hash), register, 0o600)
+  }
+  // If the election has no exchange, copy the roll and its register into the `credentials` folder. Never
+  // overwrite voting codes in that folder.
+  if ((await codesIn(folder.credentials)).length > 0) return
+  await rm(folder.credentials, { recursive: true, force: true })
+  await createDirectory(folder.credentials, 'file-exists', async (out) => {
+    await mkdir(out, { recursive: true })
+    await cp(join(folderOf(folder), counted.lists), out, { recursive: true })
+  })
+}
+
+/** Whether this desk has stored a register of the roll. */
+export async function isKept(folder: ElectionFolder, counted: Counted, roll: MadeRoll): Promise<boolean> {
+  const { hash } = await readRoll(rollPath(folder, counted, roll))
+  if (counted.isExchange) return exists(keptPath(folder, hash))
+  const kept = await folder.roll()
+  return kept !== undefined && equalBytes((await readRoll(kept)).hash, hash)
+}
+
+/**
+ * Maps the uuid of each exchange that has an accepted roll to the path of that roll's register. Leaves out an
+ * exchange if this desk does not have the register.
+ */
+export async function acceptedRegisters({
+  folder,
+  situation,
+}: DeskElection): Promise<ReadonlyMap<string, string>> {
+  const accepted = acceptedRolls(situation)
+  const counted = await countedIn(folder)
+  const matching = counted === undefined ? [] : await matchingRolls(folder, counted, accepted)
+  const registers = new Map<string, string>()
+  for (const [election, hash] of accepted) {
+    const roll = matching.find((one) => one.election === election)
+    const paths = [keptPath(folder, fromHex(hash)!)]
+    if (roll !== undefined) paths.push(registerPath(folder, counted!, roll))
+    for (const path of paths)
+      if (!registers.has(election) && (await exists(path))) registers.set(election, path)
+  }
+  return registers
+}

@@ -1,0 +1,70 @@
+/**
+ * Decides whether the imported evidence files are sufficient for signing the rolls. The network lists the
+ * registrars, but does not say which of them run an enrolment desk. So unless the clerk has an up-to-date
+ * file from every registrar, the clerk must confirm that no file is missing.
+ */
+
+import type { Terms } from '../../../enrolment/entries/terms.ts'
+import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
+
+/**
+ * The states of the evidence.
+ *
+ * - `differing`: the files disagree about the enrolment settings, such as the dates, and no version has a
+ *   majority.
+ * - `few`: the files that agree on the settings come from at most half of the enrolment desks.
+ * - `doubtful`: a missing file could change the roll, so the clerk must confirm that no file is missing.
+ * - `agreed`: the rolls can be signed.
+ */
+export const STANDINGS = ['differing', 'few', 'doubtful', 'agreed'] as const
+export type EnrolmentStatus = (typeof STANDINGS)[number]
+
+/** The evidence file of a registrar's enrolment desk. */
+export interface Brought {
+  /** The registrar's public key in hexadecimal. */
+  readonly registrar: string
+  /** An upper bound on the time at which the file was exported, in milliseconds since 1970. */
+  readonly at: number
+  readonly head: { readonly terms: Pick<Terms, 'closesAt'> }
+}
+
+interface Files {
+  readonly all: readonly Brought[]
+  /** The files that have the same enrolment settings (`terms`) as the majority. */
+  readonly agreeing: readonly Brought[]
+  readonly terms: Terms
+  /** The keys of the registrars whose enrolment desks are ignored. Their files are not in `all`. */
+  readonly leftOut: readonly string[]
+}
+
+/**
+ * Returns the state of the evidence (`standing`), and two more values:
+ * - `at`: more than half of the enrolment desks exported their files at or after this time.
+ * - `awaited`: the registrars whose files are still needed.
+ */
+export function standingOf(
+  { all, agreeing, terms, leftOut }: Files,
+  registrars: readonly string[],
+): { readonly standing: EnrolmentStatus; readonly at: number; readonly awaited: readonly string[] } {
+  // Each enrolment desk has one client id (`audiences`) at the log-in provider, so the number of ids gives
+  // the number of desks.
+  const desks = Math.max(all.length, Math.min(terms.audiences.length, registrars.length) - leftOut.length)
+  const times = agreeing.map(({ at }) => at).sort((a, b) => b - a)
+  const at = times[Math.floor(desks / 2)]
+  // A file exported before enrolment ended might be incomplete. A file whose `terms` differ from the
+  // majority's might have been exported before its enrolment desk's settings changed.
+  const end = finalFrom(terms)
+  const isOver = times[0]! >= end
+  // If one file gives a later closing time than most files do, enrolment might have been extended. But a
+  // cheating enrolment desk can also claim a later closing time, so the clerk decides.
+  const lastEnd = Math.max(...all.map(({ head }) => head.terms.closesAt))
+  const mayBeOutdated = ({ head }: Brought): boolean =>
+    lastEnd > terms.closesAt && head.terms.closesAt < lastEnd
+  const settled = all.filter((one) => (one.at >= end || !isOver) && !mayBeOutdated(one))
+  const awaited = registrars.filter(
+    (key) => !leftOut.includes(key) && !settled.some(({ registrar }) => registrar === key),
+  )
+  if (at === undefined) return { standing: 'few', at: times[0]!, awaited }
+  const isSure = isOver && awaited.length === 0
+  return { standing: isSure ? 'agreed' : 'doubtful', at, awaited }
+}

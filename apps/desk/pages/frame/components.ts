@@ -1,0 +1,211 @@
+/**
+ * The building blocks of the desk's pages: paragraphs, panels, links, lists and tables. Form components are
+ * in `fields.ts`. All text is HTML-escaped.
+ */
+import { type Html, html, type Part } from '../../../office/html.ts'
+
+/**
+ * Parts of a page, which are drawn one below the other. `false` and undefined are left out, so
+ * `isDue && panel(text)` works.
+ */
+export type Content = Part | false | readonly Content[]
+
+/** Joins content into HTML, with one part on each line. */
+export function stack(content: Content): Html {
+  const parts = partsOf(content).filter(({ text }) => text !== '')
+  return html`${parts.map((part, i) => [i === 0 ? '' : '\n', part])}`
+}
+
+function partsOf(content: Content): readonly Html[] {
+  if (Array.isArray(content)) return content.flatMap(partsOf)
+  return content === false ? [] : [html`${content as Part}`]
+}
+
+/**
+ * The attributes of an HTML tag. An attribute set to `true` is written without a value. One set to `false` or
+ * undefined is omitted.
+ */
+export type Attributes = Readonly<Record<string, string | number | boolean | undefined>>
+
+/** Writes HTML attributes, each preceded by a space. */
+export function attributesOf(values: Attributes): Html {
+  const written = Object.entries(values).map(([name, value]) => {
+    if (value === undefined || value === false) return undefined
+    return value === true ? html` ${name}` : html` ${name}="${value}"`
+  })
+  return html`${written}`
+}
+
+export function heading(text: Part, attributes: Attributes = {}): Html {
+  return html`<h2${attributesOf(attributes)}>${text}</h2>`
+}
+
+export function subheading(text: Part): Html {
+  return html`<h3>${text}</h3>`
+}
+
+export function paragraph(text: Part, attributes: Attributes = {}): Html {
+  return html`<p${attributesOf(attributes)}>${text}</p>`
+}
+
+/** Draws the first and most important paragraph of a page, in larger type. */
+export function lead(text: Part): Html {
+  return paragraph(text, { class: 'lead' })
+}
+
+/** Draws a less important paragraph in grey. */
+export function remark(text: Part): Html {
+  return paragraph(text, { class: 'quiet' })
+}
+
+/** Draws less important words in grey, inside a line of text. */
+export function quiet(text: Part): Html {
+  return html`<span class="quiet">${text}</span>`
+}
+
+/** Writes a text, followed by a detail in grey. */
+export function withDetail(text: Part, detail: Part): Html {
+  return html`${text} ${quiet(detail)}`
+}
+
+/** Writes a text, and a detail in grey on the next line. */
+export function withDetailBelow(text: Part, detail: Part): Html {
+  return html`${text}<br>${quiet(detail)}`
+}
+
+/** Draws a highlighted paragraph, for a warning or for the state of a task. */
+export function panel(text: Part, attributes: Attributes = {}): Html {
+  return paragraph(text, { class: 'panel', ...attributes })
+}
+
+/** Draws a panel around several paragraphs or lists. */
+export function largePanel(content: Content, attributes: Attributes = {}): Html {
+  return block({ class: 'panel', ...attributes }, content)
+}
+
+/** Draws a paragraph in red, for something that the clerk must do soon. */
+export function reminder(text: Part): Html {
+  return paragraph(text, { class: 'reminder' })
+}
+
+/** Draws a border around a text that voters will read. */
+export function sheet(content: Content): Html {
+  return block({ class: 'sheet' }, content)
+}
+
+export function block(attributes: Attributes, content: Content): Html {
+  return html`<div${attributesOf(attributes)}>${stack(content)}</div>`
+}
+
+export function section(attributes: Attributes, content: Content): Html {
+  return html`<section${attributesOf(attributes)}>${stack(content)}</section>`
+}
+
+/**
+ * Draws a collapsible section. The content is hidden until the clerk clicks the summary, unless `isOpen` is
+ * set.
+ */
+export function details(summary: Part, content: Content, isOpen = false): Html {
+  const open = attributesOf({ open: isOpen })
+  return html`<details${open}><summary>${summary}</summary>${stack(content)}</details>`
+}
+
+/** The attributes of a link that opens in a new tab. */
+export const NEW_TAB: Attributes = { target: '_blank', rel: 'noopener' }
+
+export function link(address: string, text: Part, attributes: Attributes = {}): Html {
+  return html`<a href="${address}"${attributesOf(attributes)}>${text}</a>`
+}
+
+/** Writes a sentence, followed by a link. */
+export function withLink(sentence: Part, address: string, text: Part): Html {
+  return html`${sentence} ${link(address, text)}`
+}
+
+/**
+ * Draws a row for a list with the `tasks` style. The whole row is one link, which shows `name` at the start
+ * and `state` at the end.
+ */
+export function rowLink(address: string, name: Part, state: Part): Html {
+  return link(address, withDetail(html`<span>${name}</span>`, state))
+}
+
+/** Draws a link that looks like a button. */
+export function linkButton(
+  address: string,
+  text: Part,
+  kind: 'primary' | 'secondary' = 'primary',
+  attributes: Attributes = {},
+): Html {
+  const look = kind === 'primary' ? 'button' : 'button secondary'
+  return html`<a class="${look}" href="${address}"${attributesOf(attributes)}>${text}</a>`
+}
+
+/** Draws buttons and links side by side. */
+export function actions(...content: readonly Content[]): Html {
+  return block({ class: 'actions' }, content)
+}
+
+/**
+ * The list styles. The `rows` style separates the items with lines. In `tasks`, each whole row is a link. In
+ * `batches`, each row ends with a button.
+ */
+const LISTS = {
+  bullets: { tag: 'ul' },
+  numbers: { tag: 'ol' },
+  rows: { tag: 'ul', look: 'rows' },
+  tasks: { tag: 'ul', look: 'rows tasks' },
+  batches: { tag: 'ul', look: 'rows', item: 'batch' },
+} as const
+
+/** Draws a list. Items that are `false` or undefined are left out. */
+export function list(
+  items: readonly Content[],
+  kind: keyof typeof LISTS = 'bullets',
+  attributes: Attributes = {},
+): Html {
+  const { tag, look, item }: { tag: string; look?: string; item?: string } = LISTS[kind]
+  const rows = items
+    .filter((one) => one !== undefined && one !== false)
+    .map((one) => html`<li${attributesOf({ class: item })}>${stack(one)}</li>`)
+  return html`<${tag}${attributesOf({ class: look, ...attributes })}>${stack(rows)}</${tag}>`
+}
+
+/** A name and its value. */
+export type Fact = readonly [Part, Part]
+
+/** Draws names beside their values. Rows that are `false` are left out. */
+export function facts(rows: readonly (Fact | false)[]): Html {
+  const drawn = rows
+    .filter((row) => row !== false)
+    .map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)
+  return html`<dl class="facts">${drawn}</dl>`
+}
+
+/**
+ * Writes how many items there are, followed by the items, one per line. The list is cut off after `most`
+ * items.
+ */
+export function countedLines(items: readonly Part[], most: number): Html {
+  const shown = items.length > most ? [...items.slice(0, most), '…'] : items
+  return html`${items.length}${shown.map((item) => html`<br>${item}`)}`
+}
+
+export interface Table {
+  /** The table's caption. It is hidden on screen, but screen readers announce it. */
+  readonly caption?: string
+  readonly columns: readonly Part[]
+  /** The cells of each row. The value `'gap'` marks a place where rows are left out. */
+  readonly rows: readonly (readonly Part[] | 'gap')[]
+}
+
+export function table({ caption, columns, rows }: Table): Html {
+  const name = caption === undefined ? undefined : html`<caption class="heard">${caption}</caption>`
+  const head = columns.map((column) => html`<th scope="col">${column}</th>`)
+  const body = rows.map((cells) => {
+    if (cells === 'gap') return html`<tr><td colspan="${columns.length}">…</td></tr>`
+    return html`<tr>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`
+  })
+  return html`<table>${name}<thead><tr>${head}</tr></thead>
+<tbody>${stack(body)}</tbody></table>`
+}

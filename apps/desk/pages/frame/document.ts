@@ -1,0 +1,114 @@
+/** The frame of every page: navigation, urgent notices and the heading. */
+
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import { languageOf } from '../../languages.ts'
+import type { HeldOffice } from '../../store/keys.ts'
+import { linkTo, type Screen } from '../page.ts'
+import { attributesOf, block, link, list, panel, paragraph, reminder, stack, withLink } from './components.ts'
+import { button, errorSummary, postForm } from './fields.ts'
+import { formatOf } from './format.ts'
+import { languageForm } from './language.ts'
+
+/** The data for the frame around a page. */
+export interface Layout {
+  readonly texts: Texts
+  /** The name of the network; undefined until the clerk has chosen one. */
+  readonly network?: string | undefined
+  readonly isPractice?: boolean
+  readonly offices: readonly HeldOffice[]
+  /** Notices about the network's members. */
+  readonly notices?: Html | undefined
+  /** The path of the page. */
+  readonly path: string
+  /** The URL, including its query, to which the browser returns after the clerk changes the language. */
+  readonly place: string
+  /**
+   * When the network last answered, in milliseconds since 1970, or 0 if it never has. Undefined while the
+   * network is reachable.
+   */
+  readonly silentSince: number | undefined
+  /** The current time, in milliseconds since 1970. */
+  readonly now: number
+}
+
+/** Returns the complete HTML document for a screen. */
+export function documentOf(screen: Screen, around: Layout): string {
+  const { texts } = around
+  const { title, subject, body, back, errors = {}, isWaiting = false } = screen
+  const isWrong = Object.keys(errors).length > 0
+  const hasNetwork = around.network !== undefined
+  const name = subject && (subject.name || texts.elections.unnamed)
+  const isNamed = name === undefined || name === title
+  const fullTitle = isNamed ? title : `${title} - ${name}`
+  const main = stack([
+    around.isPractice && practiceNotice(texts),
+    back && paragraph(link(...back), { class: 'back' }),
+    backupReminder(around),
+    around.notices,
+    hasNetwork && silenceOf(around, subject?.timeZone),
+    !isNamed && paragraph(userText(name), { class: 'subject' }),
+    html`<h1>${title}</h1>`,
+    errorSummary(texts, errors),
+    body,
+  ])
+  return html`<!DOCTYPE html>
+<html${languageOf(texts)}>
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>${isWrong ? texts.errorTitle({ title: fullTitle }) : fullTitle} - ${texts.desk}</title>
+<link rel="icon" href="icon.svg">
+<link rel="stylesheet" href="style.css">
+<script type="module" src="script.js"></script>
+</head>
+<body${attributesOf({ 'data-waits': isWaiting && 'yes' })}>
+<header>
+${hasNetwork ? navigationOf(around) : paragraph(texts.desk)}
+${languageForm(texts, around.place)}
+</header>
+<main id="main">
+${main}
+</main>
+<p class="heard" role="status" id="status"></p>
+<footer>
+${postForm('close', button(texts.closing.close, undefined, 'secondary'))}</footer>
+</body>
+</html>
+`.text
+}
+
+function navigationOf({ texts, network, path }: Layout): Html {
+  const links = (['elections', 'keys', 'network'] as const).map((page) =>
+    link(page, texts.rooms[page], { 'aria-current': page === path && 'page' }),
+  )
+  return stack([
+    paragraph(html`${texts.desk} <span class="quiet" dir="auto">${network}</span>`),
+    html`<nav aria-label="${texts.rooms.label}">${list(links)}</nav>`,
+  ])
+}
+
+function practiceNotice({ practice: t }: Texts): Html {
+  const links = html`${link('overview', t.overview)} · ${link('../elections', t.leave)}`
+  return paragraph(html`${t.notice} <span class="unprinted">${links}</span>`, { class: 'practice' })
+}
+
+/** Draws a reminder if one of the clerk's keys has no backup copy. */
+function backupReminder({ texts, offices, path }: Layout): Html | undefined {
+  if (path === 'backup' || offices.every(({ isBackedUp }) => isBackedUp)) return undefined
+  const text = withLink(texts.keys.nag, linkTo('backup'), texts.keys.nagLink)
+  return html`<div class="unprinted">${reminder(text)}</div>`
+}
+
+/** Draws the notice that the network is unreachable. A script shows or hides it while the page is open. */
+function silenceOf({ texts, silentSince, now, place }: Layout, timeZone?: string): Html {
+  const t = texts.network
+  const silence = silentSince
+    ? t.silentSince({ time: formatOf({ ...texts, timeZone }).recentTime(silentSince, now) })
+    : t.silent
+  return block({ role: 'status' }, [
+    panel(`${silence} ${texts.lockedOut}`, { id: 'silence', hidden: silentSince === undefined }),
+    panel(withLink(t.answersAgain, place, texts.lookAgain), { id: 'answers', hidden: true }),
+  ])
+}

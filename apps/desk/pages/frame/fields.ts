@@ -1,0 +1,210 @@
+/** Form components: fields, buttons and lists of error messages. All text is HTML-escaped. */
+
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html, type Part, typed } from '../../../office/html.ts'
+import type { FieldErrors } from '../page.ts'
+import {
+  type Attributes,
+  attributesOf,
+  type Content,
+  heading,
+  link,
+  list,
+  section,
+  stack,
+  withDetailBelow,
+} from './components.ts'
+import { type Finality, finalNote } from './final.ts'
+
+/** Draws a form that is posted to the desk page at the path `to`. */
+export function postForm(to: string, content: Content, more: Attributes = {}): Html {
+  return html`<form method="post" action="${to}" novalidate${attributesOf(more)}>
+${stack(content)}
+</form>`
+}
+
+const WITH_FILES: Attributes = { enctype: 'multipart/form-data' }
+
+export function fileForm(to: string, content: Content): Html {
+  return postForm(to, content, WITH_FILES)
+}
+
+/** Draws a form for an `electionPage`, with the hidden field that names the election. */
+export function electionForm(to: string, uuid: string, content: Content, more: Attributes = {}): Html {
+  return postForm(to, [hidden('election', uuid), content], more)
+}
+
+export function electionFileForm(to: string, uuid: string, content: Content): Html {
+  return electionForm(to, uuid, content, WITH_FILES)
+}
+
+export function hidden(name: string, value: string): Html {
+  return html`<input type="hidden" name="${name}" value="${typed(value)}">`
+}
+
+/** Draws a submit button. `does` is the name of the page action that handles the form. */
+export function button(text: Part, does?: string, kind?: 'secondary' | 'plain', more: Attributes = {}): Html {
+  const attributes = { name: does && 'does', value: does, class: kind, ...more }
+  return html`<button type="submit"${attributesOf(attributes)}>${text}</button>`
+}
+
+/**
+ * Draws a small button for a row of a list. Screen readers announce `label` instead of `text`, so `label`
+ * must also say which row the button belongs to.
+ */
+export function rowButton(text: string, label: string, does?: string): Html {
+  return button(text, does, 'plain', { 'aria-label': label })
+}
+
+/** A field of a form. Its name is also its id. */
+export interface Field {
+  readonly name: string
+  readonly label: string
+  readonly hint?: string
+  readonly value?: string
+  readonly type?: 'text' | 'password' | 'date' | 'time' | 'number' | 'file' | 'search'
+  /** The number of lines. A field with more than one line is drawn as a `textarea`. */
+  readonly lines?: number
+  /** Attributes such as `min` and `autocomplete`. */
+  readonly more?: Attributes
+}
+
+/** Draws a field below its label, its hint and its error message. */
+export function field(
+  { name, label, hint, value, type = 'text', lines = 1, more = {} }: Field,
+  errors: FieldErrors = {},
+): Html {
+  const isWrong = errors[name] !== undefined
+  const about = [hint === undefined ? '' : `${name}-hint`, isWrong ? `${name}-mistake` : ''].join(' ').trim()
+  const attributes = attributesOf({
+    id: name,
+    name,
+    'aria-describedby': about !== '' && about,
+    'aria-invalid': isWrong && 'true',
+    ...(type === 'password' && { autocomplete: 'current-password' }),
+    ...more,
+  })
+  const content = value === undefined ? undefined : html` value="${typed(value)}"`
+  const direction = attributesOf({ dir: (type === 'text' || type === 'search') && 'auto' })
+  return stack([
+    labelFor(name, label),
+    hint !== undefined && html`<span class="hint" id="${name}-hint">${hint}</span>`,
+    errorAt(name, errors),
+    lines > 1
+      ? html`<textarea${attributes} rows="${lines}" dir="auto">${typed(newLineBefore(value))}</textarea>`
+      : html`<input type="${type}"${attributes}${content}${direction}>`,
+  ])
+}
+
+export function labelFor(id: string, label: string): Html {
+  return html`<label class="field" for="${id}">${label}</label>`
+}
+
+/** Doubles a leading line break, because browsers drop the first line break in a `textarea`. */
+function newLineBefore(value = ''): string {
+  return value.startsWith('\n') ? `\n${value}` : value
+}
+
+/**
+ * Draws the field for the passphrase of an office's key. A hidden user name lets password managers tell the
+ * keys apart. Most signatures are final, so the field says so unless `when` is `never`.
+ */
+export function passphraseField(
+  texts: Texts,
+  office: string,
+  errors: FieldErrors,
+  when: Finality | 'never' = 'now',
+  story?: Part,
+): Html {
+  return stack([
+    when !== 'never' && finalNote(texts, when, story),
+    html`<input type="text" name="username" value="${office}" autocomplete="username" hidden>`,
+    field(
+      { name: 'passphrase', label: texts.passphrase, hint: texts.passphraseHint, type: 'password' },
+      errors,
+    ),
+  ])
+}
+
+/** Draws the error message of a field, if it has one. */
+export function errorAt(name: string, errors: FieldErrors): Html | undefined {
+  const mistake = errors[name]
+  if (mistake === undefined) return undefined
+  return html`<span class="mistake" id="${name}-mistake">${mistake}</span>`
+}
+
+/** Lists all error messages at the top of a page. Each message links to its field. */
+export function errorSummary(texts: Texts, errors: FieldErrors): Html | undefined {
+  const items = Object.entries(errors).map(([name, text]) => (name === '' ? text : link(`#${name}`, text)))
+  if (items.length === 0) return undefined
+  return section({ class: 'mistakes', id: 'mistakes', tabindex: -1, 'aria-labelledby': 'mistakes-heading' }, [
+    heading(texts.mistakes, { id: 'mistakes-heading' }),
+    list(items),
+  ])
+}
+
+/** A group of radio buttons. */
+export interface Choices {
+  readonly name: string
+  readonly legend: string
+  readonly hint?: string
+  readonly value?: string
+  readonly options: readonly { readonly value: string; readonly text: Part; readonly hint?: Part }[]
+}
+
+export function choices({ name, legend, hint, value, options }: Choices, errors: FieldErrors = {}): Html {
+  const rows = options.map((option) => {
+    const attributes = attributesOf({ name, value: option.value, checked: option.value === value })
+    const label = option.hint === undefined ? option.text : withDetailBelow(option.text, option.hint)
+    return html`<label class="choice"><input type="radio"${attributes}>
+<span>${label}</span></label>`
+  })
+  const content = [hint !== undefined && html`<span class="hint">${hint}</span>`, errorAt(name, errors), rows]
+  return html`<fieldset id="${name}"><legend class="field">${legend}</legend>
+${stack(content)}</fieldset>`
+}
+
+export function checkbox(name: string, label: string, isChecked: boolean): Html {
+  const attributes = attributesOf({ name, value: 'yes', checked: isChecked })
+  return html`<label class="choice"><input type="checkbox"${attributes}> <span>${label}</span></label>`
+}
+
+/** A drop-down list. The caller must draw a label that refers to the list's `id`. */
+export interface Select {
+  readonly id: string
+  readonly name: string
+  readonly chosen: string
+  readonly options: readonly { readonly value: string; readonly text: string; readonly lang?: string }[]
+}
+
+export function select({ id, name, chosen, options }: Select, more: Attributes = {}): Html {
+  const rows = options.map(({ value, text, lang }) => {
+    const attributes = attributesOf({ value, lang, selected: value === chosen })
+    return html`<option${attributes}>${text}</option>`
+  })
+  return html`<select id="${id}" name="${name}"${attributesOf(more)}>${rows}</select>`
+}
+
+/** Draws a drop-down list below its label and its error message. Its name is also its id. */
+export function selectField(list: Omit<Select, 'id'> & Pick<Field, 'label'>, errors: FieldErrors = {}): Html {
+  const { name, label } = list
+  const wrong = { 'aria-invalid': 'true', 'aria-describedby': `${name}-mistake` }
+  const more = errors[name] === undefined ? {} : wrong
+  return stack([labelFor(name, label), errorAt(name, errors), select({ ...list, id: name }, more)])
+}
+
+/** Draws a border around the fields of one question. */
+export function fieldGroup(legend: Html, content: Content): Html {
+  return html`<fieldset class="part"><legend>${legend}</legend>${stack(content)}</fieldset>`
+}
+
+/** Draws a prepared text that the clerk can send to others. The button that copies it needs JavaScript. */
+export function readyText(texts: Texts, id: string, label: string, text: string): Html {
+  const rows = Math.min(14, text.split('\n').length + 4)
+  const copies = attributesOf({ 'data-copies': id, 'data-copied': texts.copied })
+  return stack([
+    labelFor(id, label),
+    html`<textarea id="${id}" class="ready" rows="${rows}" readonly dir="auto">${text}</textarea>`,
+    html`<button type="button" class="secondary"${copies} hidden>${texts.copy}</button>`,
+  ])
+}

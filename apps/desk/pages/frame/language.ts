@@ -1,0 +1,59 @@
+/** Lets the clerk choose the language of all pages, or of a single text for voters. */
+
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { LANGUAGES } from '../../../locales/index.ts'
+import { type Html, html } from '../../../office/html.ts'
+import { linkTo, type Page } from '../page.ts'
+import { stack } from './components.ts'
+import { button, hidden, postForm, select } from './fields.ts'
+
+export const languagePage: Page = {
+  path: 'language',
+  needsNoNetwork: true,
+  show: async () => ({ goTo: 'elections' }),
+  submit: async ({ folder }, form) => {
+    const language = form.text('language')
+    const place = form.text('place')
+    if (Object.hasOwn(LANGUAGES, language))
+      await folder.settings.change((settings) => ({ ...settings, language }))
+    // Redirect only to a page of the desk.
+    return { goTo: /^[a-z-]+(?:\?[\w=&%.-]*)?$/.test(place) ? place : 'elections' }
+  },
+}
+
+/** Draws the form that changes the language of all pages and then returns to `place`. */
+export function languageForm(texts: Texts, place: string): Html {
+  return postForm(
+    'language',
+    [
+      hidden('place', place),
+      html`<label for="desk-language" class="heard">${texts.language}</label>`,
+      html`${languageList('desk-language', texts)} ${button(texts.choose, undefined, 'plain')}`,
+    ],
+    { class: 'language' },
+  )
+}
+
+/**
+ * Draws a form that reloads the page to show a text for voters, such as a notice, in another language. `own`
+ * holds the translations for the language that the text is in now. `id` identifies the HTML element that
+ * shows the text.
+ */
+export function textLanguageForm(
+  texts: Texts,
+  own: Texts,
+  { page, id, query }: { page: string; id: string; query: Readonly<Record<string, string>> },
+): Html {
+  const content = stack([
+    Object.entries(query).map(([name, value]) => hidden(name, value)),
+    html`<label for="text-language">${texts.textLanguage}</label>`,
+    languageList('text-language', own),
+    button(texts.choose, undefined, 'plain'),
+  ])
+  return html`<form action="${linkTo(page)}#${id}" class="language">${content}</form>`
+}
+
+function languageList(id: string, { tag: chosen }: Texts): Html {
+  const options = Object.entries(LANGUAGES).map(([tag, { name }]) => ({ value: tag, lang: tag, text: name }))
+  return select({ id, name: 'language', chosen, options })
+}

@@ -1,0 +1,45 @@
+/** Explains errors to the clerk. */
+
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html } from '../../../office/html.ts'
+import { details, paragraph, stack } from './components.ts'
+
+/**
+ * Returns the error code of a psephos error or a file system error. Undefined for an error without a code,
+ * such as a bug.
+ */
+export function codeOf(error: unknown): string | undefined {
+  if (typeof error !== 'object' || error === null || !('code' in error)) return undefined
+  const code = String(error.code)
+  // The desk reads registers from its own folder, so an invalid register means that the folder is damaged.
+  if (code === 'register-invalid') return 'desk-damaged'
+  // Operating system errors, such as a full disk (ENOSPC).
+  return /^E[A-Z]+$/.test(code) ? 'file-unwritable' : code
+}
+
+/** Returns the text for an error. */
+export function problemText(texts: Texts, error: unknown): string {
+  const code = codeOf(error)
+  const known: Readonly<Record<string, string>> = texts.errors
+  return (code === undefined ? undefined : known[code]) ?? texts.errors.unknown
+}
+
+/**
+ * Draws the explanation of an error, followed by the raw error message in a collapsed `<details>` element.
+ */
+export function problemHtml(texts: Texts, error: unknown): Html {
+  const message =
+    error instanceof Error ? error.message : String((error as { detail?: string }).detail ?? error)
+  return stack([
+    paragraph(problemText(texts, error)),
+    details(
+      texts.details,
+      paragraph(html`${codeOf(error) ?? 'internal'}: ${message}`, {
+        lang: 'en',
+        dir: 'ltr',
+        translate: 'no',
+        class: 'exact',
+      }),
+    ),
+  ])
+}

@@ -1,0 +1,50 @@
+/** Ties a page to its election: the frame names the election, and all times are in its zone. */
+
+import { companionOf, type WithCompanion } from '../../../../core/ledger/index.ts'
+import { canShowTimesIn, machineTimeZone } from '../../../office/local-time.ts'
+import { REQUESTS_READ_MAX } from '../../limits.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import type { PageRequest, PageResponse, Subject } from '../page.ts'
+
+/** Draws a page about `subject`. `draw` gets a request whose texts have the subject's zone. */
+export async function about<T extends PageResponse>(
+  request: PageRequest,
+  { name, timeZone }: Subject,
+  draw: (request: PageRequest) => T | Promise<T>,
+): Promise<T> {
+  const answer = await draw(inZone(request, timeZone))
+  return 'body' in answer ? { ...answer, subject: { name, timeZone } } : answer
+}
+
+export function inZone(request: PageRequest, timeZone: string | undefined): PageRequest {
+  return { ...request, texts: { ...request.texts, timeZone } }
+}
+
+/** Returns the zone of the published draft, or else that of this desk's draft or of this machine. */
+export async function electionZone(
+  { folder }: PageRequest,
+  uuid: string,
+  record?: WithCompanion,
+): Promise<string> {
+  const published = record && companionOf(record).timeZone
+  const zone = published ?? (await new ElectionFolder(folder, uuid).draft.read()).timeZone
+  return canShowTimesIn(zone) ? zone : machineTimeZone()
+}
+
+/** Like {@link electionZone}, but reads the record. */
+export async function fetchZone(request: PageRequest, uuid: string): Promise<string> {
+  return electionZone(request, uuid, (await request.network!.election(uuid)).value?.record)
+}
+
+/** Finds the zones for a list of elections. Reads only the newest records, because each takes a request. */
+export async function zonesOf(
+  request: PageRequest,
+  uuids: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  const zones = uuids.map(async (uuid, i) => {
+    const find = i < uuids.length - REQUESTS_READ_MAX ? electionZone : fetchZone
+    // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
+    return [uuid, await find(request, uuid).catch(machineTimeZone)] as const
+  })
+  return new Map(await Promise.all(zones))
+}

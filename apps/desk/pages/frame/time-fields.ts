@@ -1,0 +1,51 @@
+/** The pair of form fields for a day and a time of day. */
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html } from '../../../office/html.ts'
+import type { Form } from '../forms.ts'
+import type { FieldErrors } from '../page.ts'
+import { attributesOf } from './components.ts'
+import { errorAt, type Field } from './fields.ts'
+
+/** Draws the fields `NAME-date` and `NAME-time`. The value is a local time, such as `2027-05-02 08:00`. */
+export function timeFields(
+  texts: Texts,
+  { name, label, hint, value = '' }: Field,
+  errors: FieldErrors,
+): Html {
+  const parts = partsOf(value)
+  const part = (kind: 'date' | 'time'): Html => {
+    const id = `${name}-${kind}`
+    const isWrong = errors[id] !== undefined
+    const attributes = attributesOf({
+      type: kind,
+      id,
+      name: id,
+      value: parts[kind],
+      'aria-invalid': isWrong && 'true',
+      'aria-describedby': isWrong && `${id}-mistake`,
+    })
+    return html`<span><label for="${id}">${texts.draft[kind]}</label> <input${attributes}></span>`
+  }
+  const help = hint === undefined ? undefined : html`<span class="hint">${hint}</span>`
+  return html`<fieldset class="times"><legend class="field">${label}</legend>
+${help}${(['date', 'time'] as const).map((kind) => errorAt(`${name}-${kind}`, errors))}
+<div>${part('date')} ${part('time')}</div></fieldset>`
+}
+
+/** Reads the fields as one local time. The day or the time of day may be missing. */
+export function timeFrom(form: Form, name: string): string {
+  return `${form.text(`${name}-date`)} ${form.text(`${name}-time`)}`.trim()
+}
+
+/** Splits a local time into the values of the two fields. */
+export function partsOf(text: string): { readonly date: string; readonly time: string } {
+  return {
+    date: /\d{4}-\d\d-\d\d/.exec(text)?.[0] ?? '',
+    time: /(?<!\d)\d\d:\d\d/.exec(text)?.[0] ?? '',
+  }
+}
+
+/** Writes a moment as a value of the fields. Swedish dates have just that format. */
+export function fieldTime(ms: number, timeZone: string): string {
+  return new Date(ms).toLocaleString('sv', { timeZone, dateStyle: 'short', timeStyle: 'short' })
+}

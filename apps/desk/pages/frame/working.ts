@@ -1,0 +1,45 @@
+/** Shows the progress of background work, and its errors and warnings. */
+
+import { type Html, html } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
+import type { PageRequest, Screen } from '../page.ts'
+import { attributesOf, heading, largePanel, linkButton, paragraph, section } from './components.ts'
+import { formatOf } from './format.ts'
+import { problemHtml } from './problem.ts'
+
+/**
+ * Returns a progress screen if the page at the URL `place` has background work running; otherwise undefined.
+ * The screen reloads when the work has ended.
+ */
+export function workingScreen({ texts, work }: PageRequest, place: string): Screen | undefined {
+  const standing = work.at(place)
+  if (standing?.state !== 'running') return undefined
+  const bar = attributesOf({ 'aria-label': texts.working, max: 1, value: standing.share?.toFixed(2) })
+  return {
+    title: texts.working,
+    isWaiting: true,
+    body: [
+      paragraph(texts.workingStory, { class: 'waiting' }),
+      paragraph(html`<progress id="share" data-live${bar}></progress>`),
+      paragraph(linkButton(place, texts.lookAgain, 'secondary')),
+    ],
+  }
+}
+
+/** Draws the error or the warnings from the last background work that the page at the URL `place` started. */
+export function workReport({ texts, work, now }: PageRequest, place: string): Html | undefined {
+  const standing = work.at(place)
+  if (standing?.state === 'failed')
+    return section({ class: 'mistakes', tabindex: '-1' }, [
+      heading(texts.failedAt({ time: formatOf(texts).recentTime(standing.since, now) })),
+      problemHtml(texts, standing.error),
+    ])
+  if (standing === undefined || standing.warnings.length === 0) return undefined
+  // Remove duplicates, because two steps of the work can give the same warning.
+  const lines = new Map<string, Html>()
+  for (const warning of standing.warnings) {
+    const line = typeof warning === 'string' ? warning : textOf(warning, texts.tag)
+    lines.set(line, paragraph(line, typeof warning === 'string' ? { lang: 'en', dir: 'ltr' } : {}))
+  }
+  return largePanel([...lines.values()])
+}

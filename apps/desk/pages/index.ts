@@ -1,0 +1,131 @@
+/** All pages of the desk. */
+
+import { draftLookPage, lookPage } from './appearance/page.ts'
+import { documentPage } from './appearance/shown.ts'
+import { askPage } from './changes/ask.ts'
+import { copyPage } from './changes/copy.ts'
+import { changesPage } from './changes/page.ts'
+import { requestPage } from './changes/request.ts'
+import { closePage } from './closing/page.ts'
+import { deleteDraftPage } from './draft/delete.ts'
+import { draftPage } from './draft/page.ts'
+import { publishPage } from './draft/publish.ts'
+import { resumePage } from './draft/resume.ts'
+import { newElectionPage } from './elections/new.ts'
+import { electionsPage } from './elections/page.ts'
+import { tasksPage } from './elections/tasks-page.ts'
+import { evidencePage } from './enrolment/agreement.ts'
+import { exchangedPage } from './enrolment/exchanged.ts'
+import { enrolmentPage, missingPage } from './enrolment/page.ts'
+import { languagePage } from './frame/language.ts'
+import { invitationPage } from './invitation/page.ts'
+import { replyFilePage, replyPage } from './invitation/reply.ts'
+import { backupPage, keyFilePage } from './keys/backup.ts'
+import { cardPage, keyPage, keysPage } from './keys/page.ts'
+import { lettersFilePage, lettersPage } from './letters/page.ts'
+import { letterTextPage } from './letters/text.ts'
+import { mailingPage } from './mail/mailing.ts'
+import { mailPage, unreachedPage } from './mail/page.ts'
+import { mailServerPage } from './mail/server.ts'
+import { mailVoterPage } from './mail/voter.ts'
+import { newMeetingPage } from './meeting/new.ts'
+import { chairPage } from './meeting/page.ts'
+import { motionPage } from './meeting/word.ts'
+import { networkPage } from './network/page.ts'
+import type { Page } from './page.ts'
+import { attendanceFilePage, attendancePage } from './polling/attendance.ts'
+import { paperFilePage } from './polling/others.ts'
+import { paperPage } from './polling/paper.ts'
+import { paperCodesPage } from './polling/paper-codes.ts'
+import { strikePage } from './polling/strike.ts'
+import { votingPage } from './polling/voting.ts'
+import { entrancePage } from './practice/entrance.ts'
+import { pollResultPage } from './results/poll-result.ts'
+import { destroyPage, keptPage, putAwayPage } from './results/put-away.ts'
+import { resultPage } from './results/result.ts'
+import { totalsPage } from './results/totals.ts'
+import { callsPage } from './return-codes/calls.ts'
+import { returnKeyPage } from './return-codes/key.ts'
+import { seriesReportPage } from './series/report.ts'
+import { papersResultPage } from './series/result.ts'
+import { sparesPage } from './spares/page.ts'
+import { trialLetterPage } from './trial/letter.ts'
+import { trialPage } from './trial/page.ts'
+import { trialDraftsPage, trialFilePages, trialResultsPage, votersTrialPage } from './trial/voters-page.ts'
+import { codesPage, rollPage } from './voters/codes.ts'
+import { comparePage } from './voters/compare.ts'
+import { votersPage } from './voters/page.ts'
+import { voterTablePage } from './voters/table.ts'
+
+export const PAGES: readonly Page[] = [
+  electionsPage,
+  newElectionPage,
+  tasksPage,
+  draftPage,
+  deleteDraftPage,
+  publishPage,
+  resumePage,
+  lookPage,
+  draftLookPage,
+  documentPage,
+  changesPage,
+  askPage,
+  requestPage,
+  copyPage,
+  trialPage,
+  trialLetterPage,
+  votersTrialPage,
+  trialDraftsPage,
+  ...trialFilePages,
+  trialResultsPage,
+  votersPage,
+  voterTablePage,
+  codesPage,
+  rollPage,
+  comparePage,
+  returnKeyPage,
+  lettersPage,
+  letterTextPage,
+  lettersFilePage,
+  enrolmentPage,
+  missingPage,
+  evidencePage,
+  exchangedPage,
+  totalsPage,
+  resultPage,
+  pollResultPage,
+  papersResultPage,
+  seriesReportPage,
+  putAwayPage,
+  destroyPage,
+  keptPage,
+  mailPage,
+  mailingPage,
+  mailVoterPage,
+  unreachedPage,
+  mailServerPage,
+  votingPage,
+  callsPage,
+  sparesPage,
+  paperPage,
+  paperCodesPage,
+  strikePage,
+  paperFilePage,
+  attendancePage,
+  attendanceFilePage,
+  newMeetingPage,
+  chairPage,
+  motionPage,
+  networkPage,
+  languagePage,
+  entrancePage,
+  closePage,
+  invitationPage,
+  replyPage,
+  replyFilePage,
+  keysPage,
+  keyPage,
+  cardPage,
+  backupPage,
+  keyFilePage,
+]

@@ -1,0 +1,86 @@
+/** The page on which a clerk opens an invitation, and types the network id that the operator reads aloud. */
+import { type Trust, validatorPages } from '../../../../client/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { isWebAddress, webAddress } from '../../../../network/index.ts'
+import { requireGenesis } from '../../../../node/home/home.ts'
+import { mismatchOf } from '../../../office/founding/dictation.ts'
+import { decodeInvitation, type Invitation } from '../../../office/founding/invitation.ts'
+import { SITE_TIMEOUT_MS } from '../../../office/limits.ts'
+import { genesisPeers, withClient } from '../../../office/network.ts'
+import { readSite } from '../../../office/site.ts'
+import type { DeskSettings } from '../../store/folder.ts'
+import type { Form } from '../forms.ts'
+import { actions, paragraph } from '../frame/components.ts'
+import { button, field, fileForm } from '../frame/fields.ts'
+import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
+
+export const invitationPage: Page = {
+  path: 'invitation',
+  needsNoNetwork: true,
+  show: async (request) => (request.network === undefined ? screenOf(request) : { goTo: 'network' }),
+  submit,
+}
+
+function screenOf({ texts }: PageRequest, errors: FieldErrors = {}, id = ''): Screen {
+  const t = texts.invitation
+  const more = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none', class: 'id' }
+  const hint = Object.keys(errors).length > 0 ? t.fileAgain : t.fileHint
+  return {
+    title: t.title,
+    back: ['network', texts.network.title],
+    errors,
+    body: [
+      paragraph(t.story),
+      fileForm('invitation', [
+        field({ name: 'invitation', label: t.file, hint, type: 'file' }, errors),
+        field({ name: 'id', label: texts.network.idName, hint: t.idHint, lines: 2, value: id, more }, errors),
+        actions(button(texts.network.find)),
+      ]),
+    ],
+  }
+}
+
+async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+  if (request.network !== undefined) return { goTo: 'network' }
+  const { texts, folder } = request
+  const t = texts.invitation
+  const wrong = (errors: FieldErrors): Screen => screenOf(request, errors, form.text('id'))
+  const file = await form.file('invitation')
+  if (file === undefined) return wrong({ invitation: t.noFile })
+  const invitation = decodeInvitation(file.bytes)
+  if (!invitation.ok) return wrong({ invitation: t.badFile })
+  const trust = requireGenesis(invitation.value.genesis)
+  if (trust.genesis.practice) return wrong({ invitation: texts.practice.notReal })
+  const mismatch = mismatchOf(form.text('id'), toHex(trust.networkId))
+  if (mismatch !== undefined)
+    return wrong({ id: 'count' in mismatch ? texts.network.idLength(mismatch) : t.otherNetwork(mismatch) })
+  const settings = await certifiedSettings(trust, invitation.value)
+  if (settings === undefined) return wrong({ '': t.silent })
+  await folder.setNetwork(invitation.value.genesis, settings)
+  return { goTo: 'reply' }
+}
+
+/**
+ * Asks the network for its addresses, and returns undefined if it does not answer. The invitation's own
+ * addresses are not stored: a cheat could add them to a true genesis file, and get them into voters' letters.
+ */
+async function certifiedSettings(
+  trust: Trust,
+  invitation: Invitation,
+): Promise<Partial<DeskSettings> | undefined> {
+  const named = webAddress(invitation.page ?? '')
+  const founders = [...validatorPages(trust.genesis.validators), ...genesisPeers(trust.genesis)]
+  const hints = [...new Set([...founders, ...(named ? [named] : []), ...invitation.peers])]
+  // Try web addresses first, because the firewalls of offices often block other ports.
+  hints.sort((one, other) => Number(isWebAddress(other)) - Number(isWebAddress(one)))
+  const quiet = { warn: () => {}, signal: () => AbortSignal.timeout(SITE_TIMEOUT_MS) }
+  const offices = await withClient(trust, hints, quiet, ({ client }) => client.genesis())
+  if (!offices.ok) return undefined
+  const pages = validatorPages(offices.value.next.validators)
+  const peers = genesisPeers(offices.value.next)
+  if (named === undefined || !pages.includes(named)) return { peers }
+  const site = await readSite(named, quiet.signal()).catch(() => undefined)
+  if (site === undefined) return { peers, page: [named] }
+  const contact = Object.values(site.office ?? {}).join(', ')
+  return { peers: [...new Set([named, ...pages])], page: [named], contact }
+}

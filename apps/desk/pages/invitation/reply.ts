@@ -1,0 +1,110 @@
+/**
+ * The page on which an invited clerk makes keys, and sends their cards to the operator. It then shows whether
+ * the validators have admitted the clerk.
+ */
+import { type Card, decodeCard } from '../../../../node/home/card.ts'
+import { MAX_CARD_BYTES } from '../../../../node/home/limits.ts'
+import { readBytesAs } from '../../../office/files.ts'
+import { checkNumberOf, encodeReply } from '../../../office/founding/reply.ts'
+import { hasVacancy } from '../../../office/founding/vacancy.ts'
+import { html } from '../../../office/html.ts'
+import { cardFileOf } from '../../../office/keys.ts'
+import { type HeldOffice, heldOffices, keyPath, nameInNetwork, OFFICES } from '../../store/keys.ts'
+import type { Form } from '../forms.ts'
+import { actions, type Content, link, linkButton, panel, paragraph } from '../frame/components.ts'
+import { button, choices, postForm } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import { newKeyFields, takeNew } from '../keys/page.ts'
+import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
+
+export const replyPage: Page = { path: 'reply', show, submit }
+
+export const replyFilePage: Page = {
+  path: 'reply-file',
+  show: async (request) => {
+    const cards = await cardsOf(request)
+    if (cards.length === 0) return { goTo: 'reply' }
+    return { content: encodeReply(cards), type: 'application/json', saveAs: 'reply.json' }
+  },
+}
+
+async function cardsOf({ folder }: PageRequest): Promise<readonly Card[]> {
+  const paths = (await heldOffices(folder)).map(({ office }) => cardFileOf(keyPath(folder, office)))
+  return Promise.all(paths.map((path) => readBytesAs(path, MAX_CARD_BYTES, decodeCard)))
+}
+
+async function show(request: PageRequest): Promise<Screen> {
+  const held = await heldOffices(request.folder)
+  if (held.length === 0) return keysScreen(request)
+  return { title: request.texts.invitation.reply, body: await standingOf(request, held) }
+}
+
+function keysScreen({ texts }: PageRequest, errors: FieldErrors = {}, form?: Form): Screen {
+  const t = texts.invitation
+  const { offices, duties } = texts.keys
+  const options = [
+    { value: 'both', text: t.both, hint: t.bothHint },
+    ...OFFICES.map((value) => ({ value, text: offices[value], hint: duties[value] })),
+  ]
+  return {
+    title: t.reply,
+    errors,
+    body: [
+      paragraph(t.keysStory),
+      postForm('reply', [
+        choices(
+          { name: 'offices', legend: t.roles, value: form?.text('offices') || 'both', options },
+          errors,
+        ),
+        newKeyFields(texts, errors, form),
+        actions(button(texts.continue)),
+      ]),
+      paragraph(link('keys', texts.keys.bring)),
+    ],
+  }
+}
+
+async function standingOf(request: PageRequest, held: readonly HeldOffice[]): Promise<Content> {
+  const { texts, network } = request
+  const t = texts.invitation
+  const [{ value: offices }, { value: decisions }] = await Promise.all([
+    network!.offices(),
+    network!.governance(),
+  ])
+  const again = paragraph(linkButton('reply', texts.lookAgain, 'secondary'))
+  if (offices !== undefined) {
+    const isAdmittedAt = (height: number): boolean =>
+      held.every(({ office, publicKey }) => nameInNetwork({ next: offices.at(height) }, office, publicKey))
+    if (isAdmittedAt(offices.height + 1)) {
+      const next = held.every(({ isBackedUp }) => isBackedUp) ? 'elections' : 'backup'
+      return [
+        panel(t.admitted),
+        hasVacancy(offices.next) && [paragraph(t.otherRole), paragraph(link('keys', texts.keys.title))],
+        paragraph(linkButton(next, texts.continue)),
+      ]
+    }
+    const heights = decisions?.amendments.map(({ measure }) => measure.from) ?? []
+    const from = heights.find((height) => height > offices.height && isAdmittedAt(height))
+    if (from !== undefined) {
+      const time = offices.time + (from - offices.height) * offices.next.parameters.heartbeatMs
+      return [panel(t.decided({ time: formatOf(texts).recentTime(time, request.now) })), again]
+    }
+  }
+  return [
+    paragraph(t.send),
+    paragraph(linkButton('reply-file', t.save)),
+    paragraph(t.readAloud),
+    paragraph(html`<span class="exact id" dir="ltr">${checkNumberOf(await cardsOf(request))}</span>`),
+    paragraph(t.waiting),
+    again,
+  ]
+}
+
+async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+  if ((await heldOffices(request.folder)).length > 0) return { goTo: 'reply' }
+  for (const office of OFFICES.filter((one) => [one, 'both'].includes(form.text('offices')))) {
+    const errors = await takeNew(request, office, form)
+    if (Object.keys(errors).length > 0) return keysScreen(request, errors, form)
+  }
+  return { goTo: 'reply' }
+}

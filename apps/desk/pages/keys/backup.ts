@@ -1,0 +1,70 @@
+/**
+ * The page for backing up keys. The clerk saves a copy of each key to another storage device, and the desk
+ * verifies the copy.
+ */
+
+import { join } from 'node:path'
+import { MAX_KEY_FILE_BYTES } from '../../../../node/keys/limits.ts'
+import { heldOffices, showBackup } from '../../store/keys.ts'
+import type { Form } from '../forms.ts'
+import { actions, link, linkButton, list, panel, paragraph, withDetail } from '../frame/components.ts'
+import { button, field, fileForm } from '../frame/fields.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+import { officeOf } from './page.ts'
+
+export const backupPage: Page = { path: 'backup', show: (request) => screenOf(request), submit }
+
+/** Serves an office's encrypted key file for download. */
+export const keyFilePage: Page = {
+  path: 'key-file',
+  show: async ({ folder, query }) => {
+    const office = officeOf(query.office)
+    const content = await folder.read(MAX_KEY_FILE_BYTES, join('keys', office, `${office}.key`))
+    return { content, type: 'application/octet-stream', saveAs: `${office}.key` }
+  },
+}
+
+async function screenOf({ texts, folder }: PageRequest, errors: FieldErrors = {}): Promise<Screen> {
+  const t = texts.keys
+  const held = await heldOffices(folder)
+  const missing = held.filter(({ isBackedUp }) => !isBackedUp)
+  return {
+    title: t.backupTitle,
+    back: ['keys', t.title],
+    errors,
+    body: [
+      held.length > 0 && missing.length === 0 ? panel(t.allCopied) : paragraph(t.backupStory),
+      list(
+        held.map(({ office, isBackedUp }) =>
+          withDetail(
+            link(linkTo('key-file', { office }), t.saveKey[office]),
+            isBackedUp ? t.isCopied : t.notCopied,
+          ),
+        ),
+        'rows',
+      ),
+      missing.length === 0
+        ? paragraph(linkButton('elections', texts.continue))
+        : fileForm('backup', [
+            field({ name: 'copy', label: t.copyFile, type: 'file' }, errors),
+            actions(button(t.check)),
+          ]),
+    ],
+  }
+}
+
+async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+  const { texts, folder } = request
+  const copy = await form.file('copy')
+  if (copy === undefined) return screenOf(request, { copy: texts.keys.noCopy })
+  const isCopy =
+    copy.bytes.length <= MAX_KEY_FILE_BYTES && (await showBackup(folder, copy.bytes)) !== undefined
+  return isCopy ? { goTo: 'backup' } : screenOf(request, { copy: texts.keys.badCopy })
+}

@@ -1,0 +1,210 @@
+/** The pages that list the clerk's administrator and registrar keys, and that create or import a key. */
+
+import { join } from 'node:path'
+import { publicKeyOf } from '../../../../core/crypto/index.ts'
+import { isPartyName } from '../../../../node/home/card.ts'
+import { MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
+import { openKey } from '../../../../node/keys/keys.ts'
+import { faultOfPassphrase, normalisePassphrase } from '../../../../node/keys/keystore.ts'
+import type { Html } from '../../../office/html.ts'
+import { cardFileOf } from '../../../office/keys.ts'
+import {
+  createKey,
+  type DeskOffice,
+  type HeldOffice,
+  heldOffices,
+  nameInNetwork,
+  OFFICES,
+  storeKey,
+} from '../../store/keys.ts'
+import type { Form } from '../forms.ts'
+import { actions, heading, linkButton, paragraph, remark, section, stack } from '../frame/components.ts'
+import { button, field, fileForm, hidden, postForm, readyText } from '../frame/fields.ts'
+import { codeOf } from '../frame/problem.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+
+export const keysPage: Page = { path: 'keys', show: showKeys }
+export const keyPage: Page = {
+  path: 'key',
+  show: async (request) => getting(request, officeOf(request.query.office)),
+  submit,
+}
+export const cardPage: Page = {
+  path: 'card',
+  show: async ({ folder, query }) => {
+    const office = officeOf(query.office)
+    const card = cardFileOf(join('keys', office, `${office}.key`))
+    return {
+      content: await folder.read(MAX_CARD_BYTES, card),
+      type: 'application/json',
+      saveAs: `${office}.card.json`,
+    }
+  },
+}
+
+/** Parses the `office` parameter of a URL or a form. The default is `administrator`. */
+export function officeOf(text: string | undefined): DeskOffice {
+  return text === 'registrar' ? 'registrar' : 'administrator'
+}
+
+async function showKeys(request: PageRequest): Promise<Screen> {
+  const { texts, folder } = request
+  const held = await heldOffices(folder)
+  const parts = OFFICES.map(async (office) => {
+    const one = held.find((each) => each.office === office)
+    return section({}, [
+      heading(texts.keys.offices[office]),
+      remark(texts.keys.duties[office]),
+      one === undefined
+        ? [
+            paragraph(texts.keys.none),
+            paragraph(linkButton(linkTo('key', { office }), texts.keys.getFor[office], 'secondary')),
+          ]
+        : await standingOf(request, one),
+    ])
+  })
+  return { title: texts.keys.title, body: [paragraph(texts.keys.story), await Promise.all(parts)] }
+}
+
+async function standingOf(
+  { texts, network }: PageRequest,
+  { office, name, publicKey }: HeldOffice,
+): Promise<Html> {
+  const t = texts.keys
+  const reading = await network!.offices()
+  if (reading.value === undefined) return paragraph(t.unknownOffice({ name }))
+  const known = nameInNetwork(reading.value, office, publicKey)
+  if (known !== undefined) return paragraph(t.inOffice({ name: known }))
+  const message = t.messageText({ network: network!.trust.genesis.network, office: t.offices[office], name })
+  return stack([
+    paragraph(linkButton('reply', texts.invitation.reply)),
+    paragraph(t.notInOffice({ name })),
+    paragraph(linkButton(linkTo('card', { office }), t.card, 'secondary')),
+    remark(t.cardStory),
+    readyText(texts, `message-${office}`, t.message, message),
+  ])
+}
+
+/** Tells the browser not to fill in a stored passphrase. */
+const NEW = { autocomplete: 'new-password' } as const
+
+/** Draws the fields that {@link takeNew} reads. */
+export function newKeyFields({ keys: t }: PageRequest['texts'], errors: FieldErrors, form?: Form): Html {
+  return stack([
+    field(
+      {
+        name: 'name',
+        label: t.name,
+        value: form?.text('name') ?? '',
+        more: { maxlength: MAX_NAME_LENGTH, autocomplete: 'organization' },
+      },
+      errors,
+    ),
+    field(
+      {
+        name: 'passphrase',
+        label: t.newPassphrase,
+        hint: t.newPassphraseHint,
+        type: 'password',
+        more: NEW,
+      },
+      errors,
+    ),
+    field({ name: 'again', label: t.again, type: 'password', more: NEW }, errors),
+  ])
+}
+
+function getting({ texts }: PageRequest, office: DeskOffice, errors: FieldErrors = {}, form?: Form): Screen {
+  const t = texts.keys
+  return {
+    title: t.getFor[office],
+    back: ['keys', t.title],
+    errors,
+    body: [
+      paragraph(t.duties[office]),
+      heading(t.bring),
+      fileForm('key', [
+        hidden('office', office),
+        field({ name: 'file', label: t.file, hint: t.fileHint, type: 'file' }, errors),
+        field(
+          {
+            name: 'file-passphrase',
+            label: t.filePassphrase,
+            hint: t.filePassphraseHint,
+            type: 'password',
+          },
+          errors,
+        ),
+        actions(button(t.take, 'take')),
+      ]),
+      heading(t.new),
+      postForm('key', [
+        hidden('office', office),
+        newKeyFields(texts, errors, form),
+        actions(button(t.create, 'create')),
+      ]),
+    ],
+  }
+}
+
+async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+  const office = officeOf(form.text('office'))
+  if ((await heldOffices(request.folder)).some((one) => one.office === office)) return { goTo: 'keys' }
+  const errors = await (form.text('does') === 'take' ? takeFile : takeNew)(request, office, form)
+  return Object.keys(errors).length > 0 ? getting(request, office, errors, form) : { goTo: 'backup' }
+}
+
+/** Creates a key, unless the form has mistakes. */
+export async function takeNew(
+  { texts, folder }: PageRequest,
+  office: DeskOffice,
+  form: Form,
+): Promise<FieldErrors> {
+  const t = texts.keys
+  const name = form.text('name')
+  const passphrase = normalisePassphrase(form.exact('passphrase'))
+  const errors = {
+    ...(!isPartyName(name) && { name: t.noName }),
+    ...(faultOfPassphrase(passphrase) !== undefined && { passphrase: t.shortPassphrase }),
+    ...(form.exact('passphrase') !== form.exact('again') && { again: t.differ }),
+  }
+  if (Object.keys(errors).length === 0) await createKey(folder, { office, name }, { passphrase })
+  return errors
+}
+
+/**
+ * Imports a key file. Refuses a key that the network does not know, so that the clerk notices a wrong file at
+ * once.
+ */
+async function takeFile(
+  { texts, folder, network }: PageRequest,
+  office: DeskOffice,
+  form: Form,
+): Promise<FieldErrors> {
+  const t = texts.keys
+  const file = await form.file('file')
+  if (file === undefined) return { file: t.noFile }
+  const passphrase = normalisePassphrase(form.exact('file-passphrase'))
+  if (faultOfPassphrase(passphrase) !== undefined) return { 'file-passphrase': t.shortPassphrase }
+  let key: Uint8Array
+  try {
+    key = await openKey(file.name, file.bytes, office, async () => passphrase)
+  } catch (error) {
+    return codeOf(error) === 'passphrase-wrong'
+      ? { 'file-passphrase': t.wrongPassphrase }
+      : { file: t.badFile }
+  }
+  const offices = await network!.offices()
+  if (offices.value === undefined) return { '': texts.errors['no-peer'] }
+  const name = nameInNetwork(offices.value, office, publicKeyOf(key))
+  if (name === undefined) return { file: t.strangeKey }
+  await storeKey(folder, { office, name }, key, { passphrase })
+  return {}
+}

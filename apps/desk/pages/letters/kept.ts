@@ -1,0 +1,25 @@
+/**
+ * Caches the voters' letters, because a clerk opens one batch after another, and a long list of voters takes
+ * seconds to read. The letters contain all the voting codes, so the cache is cleared soon after its last use.
+ */
+import { join } from 'node:path'
+import { lastRead } from '../../../office/last-read.ts'
+import { type LettersOptions, type ReadyLetters, readLetters } from '../../../office/letters/letters.ts'
+import { credentialsIn } from '../../../office/voters/credentials-file.ts'
+
+/** How long the letters stay in memory after their last use. This is enough time to print one batch. */
+const KEPT_MS = 60_000
+
+const last = lastRead<ReadyLetters>()
+let leaving: NodeJS.Timeout | undefined
+
+/** Calls `readLetters`, or returns its last result if no file has changed. */
+export async function keptLetters(
+  directory: string,
+  options: Omit<LettersOptions, 'out'>,
+): Promise<ReadyLetters> {
+  const files = [await credentialsIn(directory), join(directory, 'roll.json'), options.draft]
+  clearTimeout(leaving)
+  leaving = setTimeout(last.forget, KEPT_MS).unref()
+  return last.read(files, () => readLetters(directory, options), options)
+}

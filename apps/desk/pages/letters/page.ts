@@ -1,0 +1,267 @@
+/**
+ * The page for printing the letters with the voting codes, in batches or as single reprints. The letters are
+ * generated on each request, so that no second copy of the codes is stored on the disk.
+ */
+
+import { join } from 'node:path'
+import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
+import {
+  type ElectionRecord,
+  isVoterChange,
+  madeChanges,
+  revocationOf,
+} from '../../../../core/ledger/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { type Html, userText } from '../../../office/html.ts'
+import { OWN_COLUMNS } from '../../../office/letters/address-doubts.ts'
+import { lettersOf } from '../../../office/letters/letters.ts'
+import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
+import { textOf as messageText } from '../../../office/message.ts'
+import { entriesIn } from '../../../office/spares/book.ts'
+import { SPARE_CODES_FILE } from '../../../office/spares/lines.ts'
+import { labelOf } from '../../../office/voters/compare.ts'
+import { nameKey } from '../../../office/voters/names.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
+import { tasksOf } from '../../model/tasks/index.ts'
+import type { LetterSettings } from '../../store/election.ts'
+import { PLACES } from '../../store/places.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import {
+  actions,
+  details,
+  heading,
+  link,
+  linkButton,
+  list,
+  NEW_TAB,
+  panel,
+  paragraph,
+  quiet,
+  stack,
+  withDetail,
+  withLink,
+} from '../frame/components.ts'
+import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+import { recordsOf } from '../spares/registers.ts'
+import { bookOf } from '../spares/sign.ts'
+import { outdatedListHtml } from '../voters/outdated-list.ts'
+import { sharedCodesHtml } from '../voters/shared-codes.ts'
+import { ELECTION_FILE, lettersFile, lettersIfAny, lettersIn } from './ready.ts'
+import { settingsForm, takeSettings } from './settings.ts'
+import { sampleOf } from './text.ts'
+
+export const lettersPage: Page = electionPage({
+  path: 'letters',
+  show: screenOf,
+  actions: { find, printed: markPrinted, undo: markPrinted },
+  submit: saveSettings,
+})
+
+/**
+ * Shows letters for printing. The parameter `batch` selects a batch, counted from 1. The parameter `letter`
+ * selects a single letter, counted from 0, `spares` the letters of all spare codes, and `sample` a preview.
+ */
+export const lettersFilePage: Page = electionPage({
+  path: 'letters-file',
+  show: async (request, election) => {
+    const { query, work } = request
+    const ready = await lettersIn(request, election, query.spares !== undefined)
+    if (query.sample !== undefined) return sampleOf(request.texts, ready)
+    const [from, upTo] = rangeOf(query, ready.voters.length)
+    if (!(from >= 0 && upTo <= ready.voters.length && from < upTo)) return unknownElection(request)
+    const changed = recordsWithVoterChanges(election)
+    const isVoid = (code: string): boolean =>
+      query.batch !== undefined && changed.some((record) => isRevoked(record, code))
+    return lettersFile(lettersOf(ready, { from, upTo }, work.prompter, isVoid), 'none')
+  },
+})
+
+function recordsWithVoterChanges(election: DeskElection): readonly ElectionRecord[] {
+  return recordsOf(election).filter((record) =>
+    madeChanges(record).some(({ request }) => isVoterChange(request.change)),
+  )
+}
+
+function isRevoked(record: ElectionRecord, code: string): boolean {
+  return revocationOf(record, publicCredential(credentialSecret(record.draft.uuid, code))) !== undefined
+}
+
+function rangeOf({ spares, letter, batch }: PageRequest['query'], count: number): readonly [number, number] {
+  if (spares !== undefined) return [0, count]
+  if (letter !== undefined) return [Number(letter), Number(letter) + 1]
+  return [(Number(batch) - 1) * LETTERS_IN_FILE_MAX, Math.min(Number(batch) * LETTERS_IN_FILE_MAX, count)]
+}
+
+async function screenOf(
+  request: PageRequest,
+  election: DeskElection,
+  errors: FieldErrors = {},
+  more: { readonly sent?: Form; readonly found?: Html } = {},
+): Promise<Screen> {
+  const { texts, folder: desk } = request
+  const { uuid, journal, situation, folder } = election
+  const t = texts.letters
+  const task = tasksOf(situation).find(({ id }) => id === 'letters')
+  const common = { title: t.title, errors }
+  if (task === undefined || task.obstacle !== undefined)
+    return {
+      ...common,
+      body: panel(task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]),
+    }
+  if ((await PLACES.codes.find(folder.path)).length === 0)
+    return { ...common, body: [panel(t.deleted), await sharedCodesHtml(request, folder)] }
+  const settings = await desk.settings.read()
+  const preset: LetterSettings = journal.letters ?? {
+    language: texts.tag,
+    page: settings.page[0] ?? '',
+    contact: settings.contact,
+  }
+  const isReady = journal.letters !== undefined && (await exists(join(folder.path, ELECTION_FILE)))
+  const editing = settingsForm(request, uuid, { stored: journal.letters, preset }, errors, more.sent)
+  const outdated = outdatedListHtml(texts, election)
+  if (!isReady) return { ...common, body: [outdated, paragraph(t.settings), editing] }
+  const ready = await lettersIfAny(request, election)
+  const lacksKey = withoutReturnKey(situation).length > 0
+  const toKey = linkTo('return-key', { election: uuid })
+  return {
+    ...common,
+    body: [
+      outdated,
+      lacksKey && panel(withLink(texts.digits.key.first, toKey, texts.elections.tasks['return-key'])),
+      paragraph(t.story),
+      hasDigits(situation) && panel(texts.digits.letters.bothSides),
+      paragraph(t.zone({ zone: election.timeZone })),
+      ready?.doubts.map((doubt) => panel(messageText(doubt, texts.tag))),
+      paragraph(linkButton(linkTo('letter-text', { election: uuid }), t.text.title, 'secondary')),
+      recordsWithVoterChanges(election).length > 0 && paragraph(texts.spares.leftOut),
+      batches(request, election, ready?.voters.length ?? journal.voters?.voters ?? 0),
+      (await exists(join(folder.credentials, SPARE_CODES_FILE))) && [
+        paragraph(texts.spares.printStory),
+        paragraph(link(linkTo('letters-file', { election: uuid, spares: 1 }), texts.spares.print, NEW_TAB)),
+      ],
+      heading(t.again),
+      paragraph(t.againStory),
+      hasDigits(situation) && panel(texts.digits.letters.lost),
+      electionForm('letters', uuid, [
+        field({ name: 'name', label: t.name, type: 'search' }, errors),
+        actions(button(t.find, 'find', 'secondary')),
+      ]),
+      more.found,
+      details(t.change, editing, more.sent !== undefined),
+      task.state === 'done' &&
+        !lacksKey &&
+        paragraph(
+          withLink(
+            t.posted,
+            linkTo('destroy', { election: uuid, what: 'codes' }),
+            texts.afterwards.places.codes.destroy,
+          ),
+        ),
+    ],
+  }
+}
+
+function batches({ texts }: PageRequest, { uuid, journal }: DeskElection, count: number): Html {
+  const t = texts.letters
+  const all = Array.from({ length: Math.ceil(count / LETTERS_IN_FILE_MAX) }, (_, i) => i + 1)
+  return list(
+    all.map((batch) => {
+      const [from, upTo] = [
+        (batch - 1) * LETTERS_IN_FILE_MAX + 1,
+        Math.min(batch * LETTERS_IN_FILE_MAX, count),
+      ]
+      const isPrinted = journal.printed.includes(batch)
+      return stack([
+        link(
+          linkTo('letters-file', { election: uuid, batch }),
+          t.batch({ from, upTo, isSingle: from === upTo }),
+          NEW_TAB,
+        ),
+        electionForm('letters', uuid, [
+          hidden('batch', String(batch)),
+          quiet(isPrinted ? t.isPrinted : t.notPrinted),
+          isPrinted ? button(t.undo, 'undo', 'plain') : button(t.printed, 'printed', 'plain'),
+        ]),
+      ])
+    }),
+    'batches',
+  )
+}
+
+/** Marks a batch of letters as printed, or removes the mark. */
+async function markPrinted(_visit: PageRequest, { folder }: DeskElection, form: Form): Promise<undefined> {
+  const batch = Number(form.text('batch'))
+  await folder.journal.change((journal) => {
+    const others = journal.printed.filter((one) => one !== batch)
+    return { ...journal, printed: form.text('does') === 'undo' ? others : [...others, batch] }
+  })
+}
+
+async function saveSettings(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): Promise<PageResponse | undefined> {
+  const errors = await takeSettings(request, election, form)
+  return errors && screenOf(request, election, errors, { sent: form })
+}
+
+/** Maximum number of voters that a search shows. */
+const FOUND_MAX = 20
+
+/** Finds voters' letters by searching for part of a name. */
+async function find(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+  const t = request.texts.letters
+  const wanted = nameKey(form.text('name'))
+  if (wanted === '') return screenOf(request, election, { name: t.noName })
+  const { voters } = await lettersIn(request, election)
+  const matches = voters.flatMap((voter, letter) =>
+    nameKey(voter.name).includes(wanted) ? [{ voter, letter }] : [],
+  )
+  const rows = matches.slice(0, FOUND_MAX).map(({ voter, letter }) => {
+    const about = Object.entries(voter.columns ?? {}).flatMap(([column, cell]) =>
+      OWN_COLUMNS.includes(column) || cell === '' ? [] : [cell],
+    )
+    return withDetail(
+      link(linkTo('letters-file', { election: election.uuid, letter }), userText(voter.name), NEW_TAB),
+      about.slice(0, 3).join(', '),
+    )
+  })
+  const found = stack([
+    paragraph(
+      matches.length > FOUND_MAX
+        ? t.foundMany({ count: matches.length, shown: FOUND_MAX })
+        : t.found({ count: matches.length }),
+      { role: 'status' },
+    ),
+    await voidLettersHtml(request, election, wanted),
+    list(rows, 'rows'),
+  ])
+  return screenOf(request, election, {}, { found })
+}
+
+/** Warns of each found voter whose first code is revoked, and names the spare letter that is valid now. */
+async function voidLettersHtml(
+  request: PageRequest,
+  election: DeskElection,
+  wanted: string,
+): Promise<readonly Html[]> {
+  const t = request.texts.spares
+  if (recordsWithVoterChanges(election).length === 0) return []
+  const book = await bookOf(request, election)
+  return (book ? entriesIn(book) : []).flatMap(({ kind, person, spare, state }) => {
+    if (state !== 'made' || kind === 'add' || !person || !nameKey(person.name).includes(wanted)) return []
+    const instead = spare === undefined ? t.removed : t.validSpare({ number: spare })
+    return [panel(`${t.notAgain({ name: labelOf(person) })} ${instead}`)]
+  })
+}

@@ -1,0 +1,95 @@
+/** Prepares an election's letters from the clerk's settings. */
+
+import { join } from 'node:path'
+import { parsePageAddress } from '../../../../client/index.ts'
+import { isoTime } from '../../../../core/base/index.ts'
+import { closingOf, provisionsOf } from '../../../../core/ledger/index.ts'
+import { LANGUAGES } from '../../../locales/index.ts'
+import { OfficeError } from '../../../office/error.ts'
+import { readText, replaceFile } from '../../../office/files.ts'
+import type { LetterKind, ReadyLetters } from '../../../office/letters/letters.ts'
+import { SHOWN_BYTES_MAX } from '../../../office/limits.ts'
+import { toJson } from '../../../office/text.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { hasDigits } from '../../model/tasks/digits.ts'
+import type { LetterSettings } from '../../store/election.ts'
+import type { Download, PageRequest } from '../page.ts'
+import { keptLetters } from './kept.ts'
+
+/** The file with the election's data for the letters, as `psephos election show --json` prints it. */
+export const ELECTION_FILE = 'election.json'
+
+/** Writes a moved closing into that file, so that later letters state it. */
+async function followClosing({ folder, reading: { value } }: DeskElection): Promise<void> {
+  if (value === undefined || provisionsOf(value.record).closing === undefined) return
+  const path = join(folder.path, ELECTION_FILE)
+  const text = await readText(path, SHOWN_BYTES_MAX)
+  const moved = toJson({ ...JSON.parse(text), closesAt: isoTime(closingOf(value.record)) })
+  if (moved !== text) await replaceFile(path, moved)
+}
+
+export async function lettersIn(
+  { texts }: PageRequest,
+  election: DeskElection,
+  spares = false,
+): Promise<ReadyLetters> {
+  const { folder, journal } = election
+  const { letters } = journal
+  if (letters === undefined) throw new OfficeError('no-letters', texts.letters.settings)
+  await followClosing(election)
+  const { timeZone } = election
+  const { language, contact, page } = letters
+  const isPage = letterKind(letters) === 'page'
+  const hasBack = hasDigits(election.situation)
+  const ready = await keptLetters(folder.credentials, {
+    draft: join(folder.path, ELECTION_FILE),
+    language,
+    timeZone,
+    spares,
+    text: journal.letterTexts?.[textKey(letters)],
+    date: letters.date || undefined,
+    ...(letters.isPreprinted ? { letterhead: false } : { sender: letters.sender || undefined }),
+    ...(isPage ? { page: [page] } : { where: page }),
+    // Only letters for a web page, and the back with check numbers, have the office's contact details.
+    ...((isPage || hasBack) && contact !== '' && { contact }),
+  })
+  const notice = {
+    language: { tag: texts.tag, direction: LANGUAGES[texts.tag].direction },
+    heading: texts.letters.private,
+    text: ready.content.back ? texts.digits.letters.privateStory : texts.letters.privateStory,
+  }
+  return { ...ready, content: { ...ready.content, notice } }
+}
+
+/** Returns undefined if the letters cannot be made. Opening a batch shows the reason. */
+export async function lettersIfAny(
+  request: PageRequest,
+  election: DeskElection,
+): Promise<ReadyLetters | undefined> {
+  try {
+    return await lettersIn(request, election)
+  } catch (error) {
+    if (error instanceof OfficeError) return undefined
+    throw error
+  }
+}
+
+export function letterKind({ page }: LetterSettings): LetterKind {
+  return parsePageAddress(page).ok ? 'page' : 'plain'
+}
+
+/** Returns the key of the clerk's own text. A text fits only its language and its kind of letter. */
+export function textKey(letters: LetterSettings): string {
+  return `${letters.language} ${letterKind(letters)}`
+}
+
+const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; form-action 'none'"
+
+/** Serves letters. Their HTML has a stricter policy of its own, which names their style sheet by its hash. */
+export function lettersFile(pieces: Iterable<string>, framedBy: 'none' | 'self'): Download {
+  return {
+    content: [...pieces].join(''),
+    type: 'text/html; charset=utf-8',
+    policy: `${POLICY}; frame-ancestors '${framedBy}'`,
+  }
+}

@@ -1,0 +1,125 @@
+/** The form for the details that all letters share. */
+
+import { join } from 'node:path'
+import { parsePageAddress } from '../../../../client/index.ts'
+import { LANGUAGES } from '../../../locales/index.ts'
+import { replaceFile } from '../../../office/files.ts'
+import { type Html, html } from '../../../office/html.ts'
+import { hasTelephone } from '../../../office/letters/back.ts'
+import { isDay } from '../../../office/letters/language.ts'
+import { organiserField } from '../../../office/letters/organiser.ts'
+import { sheetsField } from '../../../office/letters/sheets.ts'
+import { CONTACT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../office/limits.ts'
+import { electionJson } from '../../../office/records/election-text.ts'
+import { oneBallotField } from '../../../office/series/papers.ts'
+import { toJson } from '../../../office/text.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { hasDigits } from '../../model/tasks/digits.ts'
+import type { LetterSettings } from '../../store/election.ts'
+import { versionOf } from '../../store/json-file.ts'
+import { type Form, isOutdated } from '../forms.ts'
+import { actions } from '../frame/components.ts'
+import { button, checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
+import type { FieldErrors, PageRequest } from '../page.ts'
+import { recordsOf } from '../spares/registers.ts'
+import { ELECTION_FILE } from './ready.ts'
+
+export function settingsForm(
+  { texts }: PageRequest,
+  uuid: string,
+  { stored, preset }: { readonly stored: LetterSettings | undefined; readonly preset: LetterSettings },
+  errors: FieldErrors,
+  form?: Form,
+): Html {
+  const t = texts.letters
+  const textOf = (name: Exclude<keyof LetterSettings, 'isPreprinted'>): string =>
+    form?.text(name) ?? preset[name] ?? ''
+  return electionForm('letters', uuid, [
+    hidden('before', versionOf(stored ?? null)),
+    choices({
+      name: 'language',
+      legend: t.language,
+      hint: t.languageHint,
+      value: textOf('language'),
+      options: Object.entries(LANGUAGES).map(([value, { name }]) => ({
+        value,
+        text: html`<span lang="${value}">${name}</span>`,
+      })),
+    }),
+    field({ name: 'page', label: t.page, hint: t.pageHint, value: textOf('page') }, errors),
+    field(
+      {
+        name: 'contact',
+        label: t.contact,
+        hint: t.contactHint,
+        value: textOf('contact'),
+        more: { maxlength: CONTACT_LENGTH_MAX },
+      },
+      errors,
+    ),
+    field({ name: 'sender', label: t.sender, hint: t.senderHint, value: textOf('sender') }, errors),
+    checkbox(
+      'preprinted',
+      t.preprinted,
+      form ? form.text('preprinted') === 'yes' : preset.isPreprinted === true,
+    ),
+    field(
+      {
+        name: 'date',
+        label: t.date,
+        hint: t.dateHint,
+        type: 'date',
+        value: textOf('date'),
+        more: { class: 'amount' },
+      },
+      errors,
+    ),
+    actions(button(t.make, 'settings')),
+  ])
+}
+
+/** Saves the settings, and the election's data for printing without the network. Returns the mistakes, if any. */
+export async function takeSettings(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): Promise<FieldErrors | undefined> {
+  const { texts, network } = request
+  const { folder, reading, journal, papers } = election
+  const t = texts.letters
+  const letters = {
+    language: Object.hasOwn(LANGUAGES, form.text('language')) ? form.text('language') : 'en',
+    page: form.text('page'),
+    contact: form.text('contact'),
+    sender: form.text('sender'),
+    date: form.text('date'),
+    isPreprinted: form.text('preprinted') === 'yes',
+  }
+  const { page, sender, date } = letters
+  if (page === '') return { page: t.noPage }
+  if (/^http/i.test(page) && !parsePageAddress(page).ok)
+    return { page: texts.network.siteErrors['page-invalid']! }
+  if (hasDigits(election.situation) && !hasTelephone(letters.contact))
+    return { contact: texts.digits.letters.telephone }
+  if (sender.length > SENDER_LENGTH_MAX) return { sender: t.tooLong({ most: SENDER_LENGTH_MAX }) }
+  if (date !== '' && !isDay(date)) return { date: t.noDate }
+  if (isOutdated(form, journal.letters ?? null, letters)) return { '': texts.changedElsewhere }
+  const genesis = (await network!.offices()).value
+  if (reading.value === undefined || genesis === undefined) return { '': texts.errors['no-peer'] }
+  const { client } = await network!.connection()
+  const { record } = papers?.papers[0] ?? reading.value
+  const warnings: unknown[] = []
+  const organiser = await organiserField(client, record, { warn: (text) => warnings.push(text) })
+  if (warnings.length > 0 && !letters.isPreprinted) return { '': t.noLogo }
+  await replaceFile(
+    join(folder.path, ELECTION_FILE),
+    toJson({
+      ...electionJson(reading.value, genesis),
+      ...(papers && oneBallotField(papers)),
+      ...sheetsField(network!.trust.networkId, recordsOf(election)),
+      ...organiser,
+    }),
+  )
+  await folder.journal.change((now) => ({ ...now, letters }))
+  return undefined
+}

@@ -1,0 +1,143 @@
+/** The page on which the clerk edits the text of the letters, with a sample that has an invented code. */
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { html } from '../../../office/html.ts'
+import { OWN_COLUMNS } from '../../../office/letters/address-doubts.ts'
+import type { Field } from '../../../office/letters/fields.ts'
+import { readLanguage } from '../../../office/letters/language.ts'
+import { type ReadyLetters, templateIn } from '../../../office/letters/letters.ts'
+import { LETTERS_END, letter, lettersHead } from '../../../office/letters/page.ts'
+import { hasField, readTemplate, withoutLinesOf } from '../../../office/letters/template.ts'
+import { LETTER_TEXT_LENGTH_MAX } from '../../../office/limits.ts'
+import { textOf } from '../../../office/message.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { versionOf } from '../../store/json-file.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { type Form, isOutdated } from '../forms.ts'
+import { actions, details, facts, heading, linkButton, NEW_TAB, panel, remark } from '../frame/components.ts'
+import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import {
+  type Download,
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+} from '../page.ts'
+import { TRIAL_CODE } from '../trial/draft.ts'
+import { letterKind, lettersFile, lettersIfAny, textKey } from './ready.ts'
+
+const PATH = 'letter-text'
+
+export const letterTextPage: Page = electionPage({ path: PATH, show: answerOf, submit: answerOf })
+
+async function answerOf(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+  const { texts } = request
+  const { uuid, journal, folder } = election
+  const ready = await lettersIfAny(request, election)
+  if (ready === undefined || journal.letters === undefined)
+    return { goTo: linkTo('letters', { election: uuid }) }
+  const { isOneBallot, back } = ready.content
+  const language = readLanguage(journal.letters.language, {
+    oneBallot: isOneBallot,
+    returnCodes: back !== undefined,
+  })
+  const usual = templateIn(language, letterKind(journal.letters)).trim()
+  const key = textKey(journal.letters)
+  const stored = journal.letterTexts?.[key] ?? usual
+  if (form === undefined) return screenOf(texts, uuid, ready, { stored, text: stored })
+  // The usual text is only shown, so that the clerk's own text stays until they save.
+  if (form.text('does') === 'reset') return screenOf(texts, uuid, ready, { stored, text: usual })
+  const text = form.text('text')
+  const mistake = isOutdated(form, stored, text) ? texts.changedElsewhere : mistakeIn(texts, text, ready)
+  if (mistake !== undefined) return screenOf(texts, uuid, ready, { stored, text }, { text: mistake })
+  await folder.journal.change((before) => {
+    const { [key]: _, ...others } = before.letterTexts ?? {}
+    return { ...before, letterTexts: text === usual ? others : { ...others, [key]: text } }
+  })
+  if (form.text('does') === 'continue') return { goTo: linkTo('letters', { election: uuid }) }
+  return { goTo: `${linkTo(PATH, { election: uuid })}#sample` }
+}
+
+/** Returns the columns that a text can print. Those with the secret code are not among them. */
+function columnsOf({ voters }: ReadyLetters): readonly string[] {
+  return Object.keys(voters[0]?.columns ?? {}).filter((one) => one === 'weight' || !OWN_COLUMNS.includes(one))
+}
+
+function mistakeIn({ letters: t }: Texts, text: string, ready: ReadyLetters): string | undefined {
+  if (text.length > LETTER_TEXT_LENGTH_MAX) return t.tooLong({ most: LETTER_TEXT_LENGTH_MAX })
+  const template = readTemplate(text, columnsOf(ready), [])
+  const line = template.ok ? undefined : /^line (\d+)/.exec(template.error.detail)?.[1]
+  if (line !== undefined) return t.text.unknown({ line: text.split('\n')[Number(line) - 1]! })
+  // A line with {contact} is left out if the office has no contact details.
+  const blocks = template.ok ? withoutLinesOf(template.value, 'contact') : []
+  if (!hasField(blocks, 'credential')) return t.text.missing({ field: '{credential}' })
+  const place = placeField(ready)
+  return hasField(blocks, place) || hasField(blocks, 'where')
+    ? undefined
+    : t.text.missing({ field: `{${place}}` })
+}
+
+function placeField({ content }: ReadyLetters): Field {
+  return content.pages === undefined ? 'where' : 'page'
+}
+
+/** Returns the first voter's letter with an invented code. */
+export function sampleOf({ letters: t }: Texts, { content, voters }: ReadyLetters): Download {
+  const notice = { ...content.notice!, heading: t.text.sample, text: t.falseCode }
+  const voter = { ...voters[0]!, credential: TRIAL_CODE }
+  return lettersFile([lettersHead({ ...content, notice }, 1), letter(content, voter), LETTERS_END], 'self')
+}
+
+function screenOf(
+  texts: Texts,
+  uuid: string,
+  ready: ReadyLetters,
+  { stored, text }: { readonly stored: string; readonly text: string },
+  errors: FieldErrors = {},
+): PageResponse {
+  const t = texts.letters.text
+  const sample = linkTo('letters-file', { election: uuid, sample: 1 })
+  const back = linkTo('letters', { election: uuid })
+  const fields = Object.entries({
+    ...Object.fromEntries(columnsOf(ready).map((column) => [column, t.column])),
+    ...t.fields,
+    voter: texts.letters.name,
+    election: texts.draft.name,
+    uuid: texts.elections.id,
+    opens: texts.draft.opens,
+    closes: texts.draft.closes,
+    [placeField(ready)]: texts.letters.page,
+    contact: texts.letters.contact,
+  })
+  return {
+    title: t.title,
+    back: [back, texts.letters.title],
+    errors,
+    body: [
+      electionForm(
+        PATH,
+        uuid,
+        [
+          hidden('before', versionOf(stored)),
+          field({ name: 'text', label: t.label, hint: t.hint, value: text, lines: 20 }, errors),
+          details(
+            t.allFields,
+            facts(fields.map(([name, meaning]) => [html`<code dir="ltr">{${name}}</code>`, meaning])),
+          ),
+          actions(button(t.save, 'save'), button(t.reset, 'reset', 'plain')),
+        ],
+        { id: PATH, 'data-warns': true },
+      ),
+      text === stored && [
+        heading(t.sample, { id: 'sample' }),
+        ready.doubts.map((doubt) => panel(textOf(doubt, texts.tag))),
+        html`<iframe class="letter" title="${t.sample}" src="${sample}"></iframe>`,
+        remark(ready.content.back ? texts.digits.letters.test : t.test),
+        actions(
+          button(texts.continue, 'continue', undefined, { form: PATH }),
+          linkButton(sample, texts.trial.print, 'secondary', NEW_TAB),
+        ),
+      ],
+    ],
+  }
+}

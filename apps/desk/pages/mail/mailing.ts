@@ -1,0 +1,288 @@
+/**
+ * The page for one mailing. Here the clerk edits the text, checks a sample e-mail, sends the e-mails, and
+ * sees which of them failed. If the mailing is risky, the clerk must first accept a warning.
+ */
+
+import { type Html, html, userText } from '../../../office/html.ts'
+import type { Recipient } from '../../../office/mail/recipients.ts'
+import { waitingAmong } from '../../../office/mail/send.ts'
+import { faultsOf, type Mailing, type MailText } from '../../../office/mail/text.ts'
+import { votersTexts } from '../../languages.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { versionOf } from '../../store/json-file.ts'
+import { mailFile } from '../../store/mail.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import { type Form, isOutdated } from '../forms.ts'
+import {
+  actions,
+  details,
+  facts,
+  heading,
+  linkButton,
+  panel,
+  paragraph,
+  reminder,
+  sheet,
+  stack,
+  withLink,
+} from '../frame/components.ts'
+import { button, field, hidden } from '../frame/fields.ts'
+import { finalNote } from '../frame/final.ts'
+import { textLanguageForm } from '../frame/language.ts'
+import { seenField, wasSeen } from '../frame/seen.ts'
+import { workReport } from '../frame/working.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+import { TRIAL_CODE } from '../trial/draft.ts'
+import { outdatedListHtml } from '../voters/outdated-list.ts'
+import { decide, needLetters, outcomes } from './outcomes.ts'
+import { mailingForm, serverFirst } from './parts.ts'
+import { askForSecret, missingSecret, rememberSecret, secretFrom } from './secret.ts'
+import {
+  LEFT_TO_RIGHT_MARK,
+  pause,
+  placeOf,
+  progressScreen,
+  startSending,
+  tryNow,
+  writerOf,
+} from './sending.ts'
+import {
+  isEarly,
+  isInTime,
+  isReady,
+  type MailVisit,
+  mailingOf,
+  needsWarning,
+  obstacleText,
+  sentTextOf,
+  textOf,
+  visitMail,
+} from './view.ts'
+
+export const mailingPage: Page = electionPage({
+  path: 'mailing',
+  show: async (request, election) => {
+    const mailing = mailingOf(election, request.query.mailing ?? '')
+    if (mailing === undefined) return unknownElection(request)
+    const mails = await visitMail(request, election)
+    return progressScreen(request, mails, mailing) ?? screenOf(request, mails, mailing)
+  },
+  submit,
+})
+
+async function screenOf(
+  request: PageRequest,
+  mails: MailVisit,
+  mailing: Mailing,
+  errors: FieldErrors = {},
+  form?: Form,
+): Promise<Screen> {
+  const { texts } = request
+  const { election } = mails
+  const t = texts.mail
+  const common = {
+    title: t.mailings[mailing].name,
+    back: [linkTo('mail', { election: election.uuid }), t.title] as const,
+    errors,
+  }
+  if (mails.obstacle === undefined && needsWarning(mails, mailing))
+    return {
+      ...common,
+      body: [
+        reminder(t.warnings[mailing]),
+        mailingForm(mails, mailing, [
+          actions(button(t.agree[mailing], 'agree'), linkButton(common.back[0], texts.back, 'secondary')),
+        ]),
+      ],
+    }
+  return {
+    ...common,
+    body: [
+      workReport(request, placeOf(mails, mailing)),
+      outdatedListHtml(texts, election),
+      outcomes(request, mails, mailing, errors, form),
+      mailing === 'codes' && needLetters(request, mails),
+      await nextStep(request, mails, mailing, errors, form),
+    ],
+  }
+}
+
+/** Draws the next step towards sending: setting up the server, writing the text, or checking an example. */
+async function nextStep(
+  request: PageRequest,
+  mails: MailVisit,
+  mailing: Mailing,
+  errors: FieldErrors,
+  form?: Form,
+): Promise<Html> {
+  const t = request.texts.mail
+  const { recipients, record, server, settings } = mails
+  // The `absent` reminder skips voters who have already voted, so their e-mails stay in the state `waiting`.
+  // Once the mailing is done, no longer count these voters as waiting.
+  const isOver = mailing === 'absent' && record.isDone(mailing)
+  const waiting = isOver ? [] : waitingAmong(recipients, mailing, record)
+  const [first] = waiting
+  const obstacle =
+    obstacleText(request, mails) ??
+    (isInTime(mails, mailing) ? undefined : isEarly(mails) ? t.notYet : t.isOver) ??
+    (first === undefined ? t.nobodyWaits : undefined)
+  if (obstacle !== undefined || first === undefined) return panel(obstacle)
+  if (!server.isTested) return serverFirst(request.texts, mails)
+  const isWrong = form?.text('does') === 'text'
+  return settings.texts[mailing] === undefined || isWrong
+    ? writing(request, mails, mailing, errors, form)
+    : example(request, mails, { mailing, first, count: waiting.length, errors })
+}
+
+async function writing(
+  request: PageRequest,
+  mails: MailVisit,
+  mailing: Mailing,
+  errors: FieldErrors,
+  form?: Form,
+): Promise<Html> {
+  const t = request.texts.mail
+  const ready = await textOf(request, mails, mailing)
+  const typed = (name: keyof MailText): string =>
+    form?.names.includes(name) ? form.exact(name) : ready[name]
+  const { election, page, settings } = mails
+  const isUnchanged = settings.texts[mailing] === undefined
+  const isSilent = page === '' && isUnchanged
+  const own = await votersTexts(request, election.journal.letters)
+  const query = { election: election.uuid, mailing }
+  return stack([
+    isUnchanged && textLanguageForm(request.texts, own, { page: 'mailing', id: 'text', query }),
+    isSilent && panel(withLink(t.noPage, linkTo('letters', { election: election.uuid }), t.toLetters)),
+    mailingForm(mails, mailing, [
+      hidden('before', versionOf(settings.texts[mailing] ?? null)),
+      field({ name: 'subject', label: t.subject, value: typed('subject') }, errors),
+      field(
+        {
+          name: 'text',
+          label: t.text,
+          hint: mailing === 'codes' ? t.codeHint : t.textHint,
+          value: typed('text'),
+          lines: 20,
+        },
+        errors,
+      ),
+      actions(button(t.toSpecimen, 'text')),
+    ]),
+  ])
+}
+
+/** Returns the e-mail's text and the mail server's settings, which the clerk approves with the example. */
+async function seenIn(request: PageRequest, mails: MailVisit, mailing: Mailing): Promise<unknown> {
+  return [await textOf(request, mails, mailing), mails.server]
+}
+
+interface Example {
+  readonly mailing: Mailing
+  /** The first voter who gets the mailing. */
+  readonly first: Recipient
+  readonly count: number
+  readonly errors: FieldErrors
+}
+
+async function example(
+  request: PageRequest,
+  mails: MailVisit,
+  { mailing, first, count, errors }: Example,
+): Promise<Html> {
+  const { texts } = request
+  const { server } = mails
+  const t = texts.mail
+  const write = await writerOf(mails, mailing, await sentTextOf(request, mails, mailing), TRIAL_CODE)
+  const mail = await write(first)
+  return stack([
+    heading(t.specimen({ name: first.name })),
+    sheet([
+      facts([
+        [t.from, html`${userText(server.name)} <bdi>${server.from}</bdi>`],
+        [t.to, html`<bdi>${first.address}</bdi>`],
+        [t.subject, userText(mail.subject)],
+      ]),
+      paragraph(mail.text.replaceAll(LEFT_TO_RIGHT_MARK, ''), { class: 'lines', dir: 'auto' }),
+    ]),
+    mailing === 'codes' && paragraph(texts.letters.falseCode),
+    details(t.changeText, [
+      await writing(request, mails, mailing, errors),
+      mailingForm(mails, mailing, [button(t.resetText, 'reset', 'plain')]),
+    ]),
+    finalNote(texts, 'now', t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })),
+    mailingForm(mails, mailing, [
+      seenField(await seenIn(request, mails, mailing)),
+      askForSecret(request, server, errors),
+      actions(button(mailing === 'absent' ? t.sendAbsent : t.send({ count, mailing }), 'send')),
+    ]),
+  ])
+}
+
+async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+  const { work } = request
+  const mailing = mailingOf(election, form.text('mailing'))
+  if (mailing === undefined) return unknownElection(request)
+  const mails = await visitMail(request, election)
+  const file = mailFile(mails.election.folder)
+  const place = placeOf(mails, mailing)
+  const goOn = { goTo: place }
+  const does = form.text('does')
+  // While e-mails are being sent, the page only offers "pause" and "try-now". Any other form comes from an
+  // outdated page, so ignore it.
+  if (work.at(place)?.state === 'running' && does !== 'pause' && does !== 'try-now') return goOn
+  switch (does) {
+    case 'agree':
+      await file.change((before) => ({ ...before, agreed: [...new Set([...before.agreed, mailing])] }))
+      return goOn
+    case 'reset':
+      await file.change(({ texts: { [mailing]: _, ...texts }, ...before }) => ({ ...before, texts }))
+      return goOn
+    case 'text': {
+      const text = { subject: form.text('subject'), text: `${form.text('text')}\n` }
+      const errors = Object.entries(faultsOf(mailing, text, mails.election.name)).map(
+        ([name, fault]) => [name, request.texts.mail.faults[fault]] as const,
+      )
+      if (errors.length > 0) return screenOf(request, mails, mailing, Object.fromEntries(errors), form)
+      if (isOutdated(form, mails.settings.texts[mailing] ?? null, text))
+        return screenOf(request, mails, mailing, { '': request.texts.changedElsewhere }, form)
+      await file.change((before) => ({ ...before, texts: { ...before.texts, [mailing]: text } }))
+      return goOn
+    }
+    case 'pause':
+      pause(work, place)
+      return goOn
+    case 'try-now':
+      tryNow(work, place)
+      return goOn
+    case 'send':
+      return send(request, mails, mailing, form)
+    default: {
+      const errors = await decide(request, mails, mailing, form)
+      return errors === undefined ? goOn : screenOf(request, mails, mailing, errors, form)
+    }
+  }
+}
+
+async function send(
+  request: PageRequest,
+  mails: MailVisit,
+  mailing: Mailing,
+  form: Form,
+): Promise<PageResponse> {
+  const { texts, folder } = request
+  if (!isReady(mails, mailing)) return { goTo: placeOf(mails, mailing) }
+  if (!wasSeen(form, await seenIn(request, mails, mailing)))
+    return screenOf(request, mails, mailing, { '': texts.mail.changedElsewhere })
+  const password = await secretFrom(request, mails.server, form)
+  if (password === undefined) return screenOf(request, mails, mailing, missingSecret(request, mails.server))
+  rememberSecret(folder, mails.server, password)
+  await startSending(request, mails, { mailing, password })
+  return { goTo: placeOf(mails, mailing) }
+}

@@ -1,0 +1,243 @@
+/** Shows the states of a mailing's e-mails, and lets the clerk correct a state or send an e-mail again. */
+
+import { type Html, html, userText } from '../../../office/html.ts'
+import { addressesIn, addressKey } from '../../../office/mail/addresses.ts'
+import type { Recipient } from '../../../office/mail/recipients.ts'
+import type { MailState } from '../../../office/mail/record.ts'
+import { failedAddresses } from '../../../office/mail/returned.ts'
+import type { Mailing } from '../../../office/mail/text.ts'
+import { nameKey } from '../../../office/voters/names.ts'
+import { bookOf } from '../../store/mail.ts'
+import type { Form } from '../forms.ts'
+import {
+  actions,
+  details,
+  facts,
+  heading,
+  link,
+  list,
+  panel,
+  paragraph,
+  remark,
+  section,
+  stack,
+  withDetail,
+  withLink,
+} from '../frame/components.ts'
+import { button, field, hidden } from '../frame/fields.ts'
+import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
+import { mailingForm } from './parts.ts'
+import type { MailVisit } from './view.ts'
+
+/** Maximum number of names in one list. */
+const NAMES_SHOWN = 50
+const FOUND_MAX = 20
+
+/** Returns the voters whose e-mail has this state. */
+function votersWith(mails: MailVisit, mailing: Mailing, what: MailState['what']): readonly Recipient[] {
+  return mails.recipients.filter(({ voter }) => mails.record.stateOf(mailing, voter).what === what)
+}
+
+/** Shows what has happened to a mailing's e-mails. Returns undefined if sending has not begun. */
+export function outcomes(
+  request: PageRequest,
+  mails: MailVisit,
+  mailing: Mailing,
+  errors: FieldErrors,
+  form?: Form,
+): Html | undefined {
+  const t = request.texts.mail
+  const { record } = mails
+  const count = (what: MailState['what']): number => votersWith(mails, mailing, what).length
+  const unsure = votersWith(mails, mailing, 'sending')
+  if (record.progressOf(mailing).settled === 0 && unsure.length === 0) return later(request, mails, mailing)
+  const shown = (['handed', 'refused', 'returned'] as const).filter((what) => count(what) > 0)
+  return stack([
+    unsure.length > 0 &&
+      section({ class: 'part' }, [
+        heading(t.unsure({ count: unsure.length })),
+        paragraph(t.unsureStory),
+        names(request, unsure),
+        mailingForm(mails, mailing, [
+          actions(
+            button(t.wasSent({ count: unsure.length }), 'was-sent', 'secondary'),
+            button(t.sendAgain({ count: unsure.length }), 'send-again', 'secondary'),
+          ),
+        ]),
+      ]),
+    heading(t.result),
+    facts(shown.map((what) => [t.states[what], count(what)])),
+    remark(t.resultStory),
+    later(request, mails, mailing),
+    refused(request, mails, mailing),
+    record.isDone(mailing) &&
+      (mailing === 'reminder' || mailing === 'absent') &&
+      mailingForm(mails, mailing, [
+        hidden('round', String(record.roundOf(mailing) + 1)),
+        button(t.anew, 'anew', 'secondary'),
+      ]),
+    details(
+      t.one,
+      [
+        paragraph(t.oneStory),
+        mailingForm(mails, mailing, [
+          field({ name: 'name', label: t.name, type: 'search', value: form?.text('name') ?? '' }, errors),
+          actions(button(t.find, 'find', 'secondary')),
+        ]),
+        form?.text('does') === 'find' &&
+          errors.name === undefined &&
+          found(request, mails, mailing, form.text('name')),
+      ],
+      errors.name !== undefined || form?.text('does') === 'find',
+    ),
+    details(
+      t.cameBack,
+      [
+        paragraph(t.cameBackStory({ address: mails.server.from })),
+        mailingForm(mails, mailing, [
+          field(
+            { name: 'returned', label: t.cameBackText, lines: 8, value: form?.exact('returned') ?? '' },
+            errors,
+          ),
+          actions(button(t.mark, 'returned', 'secondary')),
+        ]),
+      ],
+      errors.returned !== undefined,
+    ),
+  ])
+}
+
+function names(
+  { texts }: PageRequest,
+  voters: readonly Recipient[],
+  about?: (voter: Recipient) => string,
+): Html {
+  const rest = voters.length - NAMES_SHOWN
+  return stack([
+    list(
+      voters
+        .slice(0, NAMES_SHOWN)
+        .map((one) => withDetail(userText(one.name), userText(about?.(one) ?? one.address ?? ''))),
+    ),
+    rest > 0 && paragraph(texts.mail.more({ count: rest })),
+  ])
+}
+
+/** Lists the voters who need a letter, because their codes cannot be sent by e-mail. */
+export function needLetters(request: PageRequest, mails: MailVisit): Html | undefined {
+  const t = request.texts.mail
+  const { recipients, record, election } = mails
+  const voters = recipients.filter(({ voter, address }) => {
+    const { what } = record.stateOf('codes', voter)
+    return what === 'refused' || what === 'returned' || (address === undefined && what === 'waiting')
+  })
+  if (voters.length === 0) return undefined
+  return details(t.needLetters({ count: voters.length }), [
+    paragraph(withLink(t.needLettersStory, linkTo('letters', { election: election.uuid }), t.toLetters)),
+    names(request, voters),
+  ])
+}
+
+/** Says how many e-mails the server has postponed, and why. */
+function later({ texts }: PageRequest, mails: MailVisit, mailing: Mailing): Html | undefined {
+  const reasons = votersWith(mails, mailing, 'waiting').flatMap(({ voter }) => {
+    const { reason } = mails.record.stateOf(mailing, voter)
+    return reason === undefined ? [] : [reason]
+  })
+  return reasons[0] === undefined
+    ? undefined
+    : panel(texts.mail.later({ count: reasons.length, reason: reasons[0] }), { dir: 'auto' })
+}
+
+function refused(request: PageRequest, mails: MailVisit, mailing: Mailing): Html | undefined {
+  const t = request.texts.mail
+  const voters = votersWith(mails, mailing, 'refused')
+  if (voters.length === 0) return undefined
+  const reason = ({ voter }: Recipient): string => mails.record.stateOf(mailing, voter).reason ?? ''
+  return details(t.refused({ count: voters.length }), [
+    names(request, voters, reason),
+    mailingForm(mails, mailing, [button(t.retry, 'retry', 'secondary')]),
+  ])
+}
+
+/** Lists the voters whose names contain `name`, each with a link to send the e-mail again. */
+function found(
+  { texts }: PageRequest,
+  { recipients, election }: MailVisit,
+  mailing: Mailing,
+  name: string,
+): Html {
+  const t = texts.mail
+  const matches = recipients.filter((one) => nameKey(one.name).includes(nameKey(name)))
+  return stack([
+    paragraph(
+      matches.length > FOUND_MAX
+        ? t.foundMany({ count: matches.length, shown: FOUND_MAX })
+        : t.found({ count: matches.length }),
+      { role: 'status' },
+    ),
+    list(
+      matches
+        .slice(0, FOUND_MAX)
+        .map((one) =>
+          withDetail(
+            link(
+              linkTo('mail-voter', { election: election.uuid, mailing, voter: one.voter }),
+              userText(one.name),
+            ),
+            html`${userText(one.address ?? '')} ${userText(one.id ?? '')}`,
+          ),
+        ),
+      'rows',
+    ),
+  ])
+}
+
+/**
+ * Handles the buttons that {@link outcomes} draws. Returns the form errors to show, or undefined if the page
+ * should be reloaded.
+ */
+export async function decide(
+  { texts }: PageRequest,
+  mails: MailVisit,
+  mailing: Mailing,
+  form: Form,
+): Promise<FieldErrors | undefined> {
+  const t = texts.mail
+  const book = bookOf(mails.election.folder)
+  const noteAll = async (
+    voters: readonly Recipient[],
+    what: 'handed' | 'waiting' | 'returned',
+  ): Promise<undefined> => {
+    for (const { voter } of voters) await book.note({ what, mailing, voter })
+  }
+  switch (form.text('does')) {
+    case 'was-sent':
+      return noteAll(votersWith(mails, mailing, 'sending'), 'handed')
+    case 'send-again':
+      return noteAll(votersWith(mails, mailing, 'sending'), 'waiting')
+    case 'retry':
+      return noteAll(votersWith(mails, mailing, 'refused'), 'waiting')
+    case 'anew':
+      await book.note({ what: 'anew', mailing, round: Number(form.text('round')) })
+      return undefined
+    case 'find': {
+      const name = form.text('name')
+      if (nameKey(name) === '') return { name: t.noName }
+      const isKnown = mails.recipients.some((one) => nameKey(one.name).includes(nameKey(name)))
+      return isKnown ? {} : { name: t.noVoter({ name }) }
+    }
+    case 'returned': {
+      const { server, settings } = mails
+      const text = form.exact('returned')
+      const quoted = [server.from, server.replyTo, ...Object.values(settings.texts[mailing] ?? {})].join('\n')
+      const votersAt = (addresses: ReadonlySet<string>): readonly Recipient[] =>
+        votersWith(mails, mailing, 'handed').filter(({ address = '' }) => addresses.has(addressKey(address)))
+      const voters = votersAt(failedAddresses(text, quoted))
+      if (voters.length > 0) return noteAll(voters, 'returned')
+      return { returned: votersAt(addressesIn(text)).length > 0 ? t.noneFailed : t.noneFound }
+    }
+    default:
+      return undefined
+  }
+}

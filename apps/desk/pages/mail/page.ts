@@ -1,0 +1,145 @@
+/** The overview of an election's e-mails: the voters without an address, and the state of each mailing. */
+
+import { type Html, html, userText } from '../../../office/html.ts'
+import type { Mailing } from '../../../office/mail/text.ts'
+import { textOf } from '../../../office/message.ts'
+import { hasDigits } from '../../model/tasks/digits.ts'
+import { bookOf } from '../../store/mail.ts'
+import { electionPage } from '../elections/election-page.ts'
+import {
+  details,
+  facts,
+  link,
+  linkButton,
+  list,
+  panel,
+  paragraph,
+  remark,
+  rowLink,
+  stack,
+  withDetail,
+  withLink,
+} from '../frame/components.ts'
+import { electionForm, hidden, rowButton } from '../frame/fields.ts'
+import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
+import { outdatedListHtml } from '../voters/outdated-list.ts'
+import { serverFirst } from './parts.ts'
+import { placeOf } from './sending.ts'
+import { isEarly, isInTime, type MailVisit, mailingsOf, obstacleText, visitMail } from './view.ts'
+
+export const mailPage: Page = electionPage({
+  path: 'mail',
+  show: async (request, election) => screenOf(request, await visitMail(request, election)),
+})
+
+/** Maximum number of names in the list of voters without an address. */
+const NAMES_SHOWN = 200
+
+function screenOf(request: PageRequest, mails: MailVisit): Screen {
+  const { texts, work } = request
+  const { election, recipients, record, server } = mails
+  const t = texts.mail
+  const common = {
+    title: t.title,
+  }
+  const obstacle = obstacleText(request, mails)
+  if (obstacle !== undefined) return { ...common, body: panel(obstacle) }
+  const without = recipients.filter(({ address }) => address === undefined)
+  if (without.length === recipients.length) return { ...common, body: panel(t.noAddresses) }
+  const standing = (mailing: Mailing): string => {
+    const { settled, voters } = record.progressOf(mailing)
+    if (work.at(placeOf(mails, mailing))?.state === 'running' || (voters > 0 && !record.isDone(mailing)))
+      return t.progress({ settled, all: voters })
+    if (record.isDone(mailing)) return t.done
+    return isInTime(mails, mailing) || !isEarly(mails) ? t.notSent : t.notYet
+  }
+  return {
+    ...common,
+    body: [
+      outdatedListHtml(texts, election),
+      paragraph(t.story),
+      hasDigits(election.situation) && paragraph(textOf((all) => all.returnCodes.onlyLetters, texts.tag)),
+      server.isTested
+        ? paragraph(
+            withLink(
+              userText(t.through({ host: server.host, from: server.from })),
+              linkTo('mail-server', { election: election.uuid }),
+              t.changeServer,
+            ),
+          )
+        : serverFirst(texts, mails),
+      facts([
+        [t.withAddress, recipients.length - without.length],
+        [t.without, without.length],
+      ]),
+      without.length > 0 &&
+        details(t.withoutNames, [
+          list(
+            without
+              .slice(0, NAMES_SHOWN)
+              .map(({ name, email = '' }) => withDetail(userText(name), userText(email))),
+          ),
+          without.length > NAMES_SHOWN && paragraph(t.more({ count: without.length - NAMES_SHOWN })),
+        ]),
+      list(
+        mailingsOf(election).map((mailing) =>
+          stack([
+            rowLink(placeOf(mails, mailing), t.mailings[mailing].name, standing(mailing)),
+            remark(t.mailings[mailing].about),
+          ]),
+        ),
+        'tasks',
+      ),
+      record.unreached !== 0 &&
+        paragraph(
+          linkButton(
+            linkTo('unreached', { election: election.uuid }),
+            html`${t.unreached}: ${record.unreached}`,
+            'secondary',
+          ),
+        ),
+    ],
+  }
+}
+
+/**
+ * The page that lists voters whose e-mail was refused or has bounced. After phoning or writing to a voter,
+ * the clerk marks the voter as reached.
+ */
+export const unreachedPage: Page = electionPage({
+  path: 'unreached',
+  show: async (request, election) => unreachedScreen(request, await visitMail(request, election)),
+  submit: async (request, election, form) => {
+    const { record } = await visitMail(request, election)
+    const voter = form.text('voter')
+    if (record.failures.has(voter)) await bookOf(election.folder).note({ what: 'reached', voter })
+    return undefined
+  },
+})
+
+function unreachedScreen({ texts }: PageRequest, { election, recipients, record }: MailVisit): Screen {
+  const t = texts.mail
+  const { uuid } = election
+  const rows = recipients.flatMap(({ name, id, voter, address = '' }): readonly Html[] => {
+    const failure = record.failures.get(voter)
+    if (failure === undefined || failure.isReached) return []
+    const { state, mailing } = failure
+    const reason = state.reason === undefined ? undefined : html`: ${userText(state.reason)}`
+    const about = html`${userText(id ?? '')} ${userText(address)}<br>${t.states[state.what]}${reason}`
+    const again = linkTo('mail-voter', { election: uuid, mailing, voter })
+    return [
+      stack([
+        html`<span>${withDetail(userText(name), about)}</span>`,
+        electionForm('unreached', uuid, [
+          hidden('voter', voter),
+          link(again, t.otherAddress, { 'aria-label': t.otherAddressOf({ name }) }),
+          rowButton(t.reached, t.reachedName({ name })),
+        ]),
+      ]),
+    ]
+  })
+  return {
+    title: t.unreached,
+    body: rows.length === 0 ? panel(t.allReached) : [paragraph(t.unreachedStory), list(rows, 'batches')],
+  }
+}

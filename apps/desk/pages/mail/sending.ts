@@ -1,0 +1,185 @@
+/** Sends mailings in the background, and shows their progress. */
+
+import { setTimeout as wait } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
+import { letterLink } from '../../../../client/index.ts'
+import { html } from '../../../office/html.ts'
+import { BUSY_WAIT_MS } from '../../../office/mail/limits.ts'
+import { Codes, type Recipient, registerIn } from '../../../office/mail/recipients.ts'
+import { type Ends, sendMailing } from '../../../office/mail/send.ts'
+import { type Mailing, type MailText, writeMail } from '../../../office/mail/text.ts'
+import { readParticipation } from '../../../office/voters/participation.ts'
+import { loadElection } from '../../model/situation.ts'
+import type { Work } from '../../model/work.ts'
+import { bookOf } from '../../store/mail.ts'
+import { actions, block, linkButton, paragraph } from '../frame/components.ts'
+import { button } from '../frame/fields.ts'
+import { codeOf } from '../frame/problem.ts'
+import { linkTo, type PageRequest, type Screen } from '../page.ts'
+import { mailingForm } from './parts.ts'
+import { withSecret } from './secret.ts'
+import { isReady, isWebPage, type MailVisit, sentTextOf, visitMail } from './view.ts'
+
+/** Returns the URL of a mailing's page. The URL also identifies the background job that sends the mailing. */
+export function placeOf({ election }: MailVisit, mailing: Mailing): string {
+  return linkTo('mailing', { election: election.uuid, mailing })
+}
+
+/** The controls of a running mailing. */
+interface Controls {
+  readonly pause: AbortController
+  /** Set while the mailing waits for a busy mail server. Ends the wait. */
+  retry?: AbortController | undefined
+}
+
+/** The outer map has one entry for each desk. The inner map is keyed by the URL of the mailing's page. */
+const running = new WeakMap<Work, Map<string, Controls>>()
+
+export function pause(work: Work, place: string): void {
+  running.get(work)?.get(place)?.pause.abort()
+}
+
+/** Ends a mailing's wait for a busy mail server. */
+export function tryNow(work: Work, place: string): void {
+  running.get(work)?.get(place)?.retry?.abort()
+}
+
+export interface Order {
+  readonly mailing: Mailing
+  readonly password: string
+  /** If set, the e-mail is resent to this voter only. Otherwise the whole mailing is sent. */
+  readonly only?: Recipient
+}
+
+/** Starts or resumes sending a mailing. If the mail server is busy, the mailing waits and then continues. */
+export async function startSending(request: PageRequest, mails: MailVisit, order: Order): Promise<void> {
+  const { folder, work } = request
+  const { mailing, password, only } = order
+  const place = placeOf(mails, mailing)
+  if (work.at(place)?.state === 'running') return
+  const controls: Controls = { pause: new AbortController() }
+  running.set(work, (running.get(work) ?? new Map<string, Controls>()).set(place, controls))
+  const text = await sentTextOf(request, mails, mailing)
+  await work.begin(place, async (prompter) => {
+    const ends = { pause: controls.pause.signal, stop: prompter.signal() }
+    let current = mails
+    for (;;) {
+      const job = {
+        mailing,
+        book: bookOf(current.election.folder),
+        recipients: only === undefined ? await recipientsOf(request, current, mailing, prompter) : [only],
+        isSingle: only !== undefined,
+        mailTo: await writerOf(current, mailing, text),
+        server: current.server,
+        password,
+      }
+      try {
+        return await withSecret(folder, () => sendMailing(job, ends))
+      } catch (error) {
+        if (codeOf(error) !== 'mail-busy' || job.isSingle) throw error
+        const next = (await waitForServer(controls, ends)) && (await reload(request, mails, mailing))
+        if (!next) throw error
+        current = next
+      }
+    }
+  })
+}
+
+/** Waits before the next attempt. Returns false if the mailing was paused or stopped meanwhile. */
+async function waitForServer(controls: Controls, { pause, stop }: Ends): Promise<boolean> {
+  controls.retry = new AbortController()
+  const signal = AbortSignal.any([pause, stop, controls.retry.signal])
+  await wait(BUSY_WAIT_MS, undefined, { signal }).catch(() => undefined)
+  controls.retry = undefined
+  return !pause.aborted && !stop.aborted
+}
+
+/**
+ * Reads the election and its voters again, because a limit can last a day. Returns undefined if the mailing
+ * must not continue by itself: voting may be over, or the password may belong to another mail server.
+ */
+async function reload(
+  request: PageRequest,
+  before: MailVisit,
+  mailing: Mailing,
+): Promise<MailVisit | undefined> {
+  const election = await loadElection({ ...request, now: Date.now() }, before.election.uuid)
+  if (election === undefined || election.reading.problem !== undefined) return undefined
+  const mails = await visitMail(request, election)
+  return isReady(mails, mailing) && isDeepStrictEqual(mails.server, before.server) ? mails : undefined
+}
+
+/** Returns the recipients of a mailing: all voters, or those who have not voted yet. */
+async function recipientsOf(
+  { network }: PageRequest,
+  { election, recipients }: MailVisit,
+  mailing: Mailing,
+  prompter: Parameters<typeof readParticipation>[3],
+): Promise<readonly Recipient[]> {
+  if (mailing !== 'absent') return recipients
+  const register = await registerIn(election.folder.credentials)
+  const people = await readParticipation(election.uuid, register, network!.options, prompter)
+  const absent = new Set(people.filter(({ way }) => way === 'none').map(({ credential }) => credential))
+  return recipients.filter(({ voter }) => absent.has(voter))
+}
+
+/**
+ * An invisible Unicode character that goes before a voting code in right-to-left text. Without it, the code's
+ * hyphen-separated groups would appear in the wrong order whenever the first group has only digits. The
+ * voting page ignores the character, and the desk's pages leave it out.
+ */
+export const LEFT_TO_RIGHT_MARK = '\u200e'
+const RIGHT_TO_LEFT = /[\p{Script=Arabic}\p{Script=Hebrew}]/u
+
+/**
+ * Returns a function that composes the e-mail for a given voter. Reads the voting codes only if this is the
+ * `codes` mailing.
+ */
+export async function writerOf(
+  mails: MailVisit,
+  mailing: Mailing,
+  text: MailText,
+  falseCode?: string,
+): Promise<(recipient: Recipient) => Promise<MailText>> {
+  const { election, page } = mails
+  if (mailing !== 'codes') return async ({ name }) => writeMail(text, { voter: name })
+  const codes = await Codes.open(election.uuid, election.folder.credentials)
+  const mark = RIGHT_TO_LEFT.test(text.text) ? LEFT_TO_RIGHT_MARK : ''
+  return async (recipient) => {
+    const code = falseCode ?? (await codes.of(recipient))
+    const link = isWebPage(mails) ? letterLink(page, election.uuid, code) : page
+    return writeMail(text, { voter: recipient.name, code: mark + code, link })
+  }
+}
+
+/** Shows a mailing's progress and a button to pause it. Undefined if the mailing is not being sent. */
+export function progressScreen(
+  { texts, work }: PageRequest,
+  mails: MailVisit,
+  mailing: Mailing,
+): Screen | undefined {
+  const place = placeOf(mails, mailing)
+  if (work.at(place)?.state !== 'running') return undefined
+  const t = texts.mail
+  const { settled, voters } = mails.record.progressOf(mailing)
+  const isBusy = running.get(work)?.get(place)?.retry !== undefined
+  return {
+    title: t.sending,
+    isWaiting: true,
+    body: [
+      paragraph(t.sendingStory, { class: 'waiting' }),
+      block({ id: 'progress', 'data-live': true }, [
+        isBusy && paragraph(t.busy),
+        isBusy && mailingForm(mails, mailing, [actions(button(t.tryNow, 'try-now', 'secondary'))]),
+        voters > 0 &&
+          paragraph([
+            html`<label for="bar">${t.handedOver({ settled, all: voters })}</label><br>`,
+            html`<progress id="bar" max="${voters}" value="${settled}"></progress>`,
+          ]),
+      ]),
+      mailingForm(mails, mailing, [
+        actions(button(t.pause, 'pause'), linkButton(place, texts.lookAgain, 'secondary')),
+      ]),
+    ],
+  }
+}

@@ -1,0 +1,269 @@
+/**
+ * The page for the settings of the office's mail server. A test e-mail to the clerk must succeed before any
+ * e-mail goes to voters.
+ */
+
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { OfficeError } from '../../../office/error.ts'
+import type { Html } from '../../../office/html.ts'
+import { addressIn } from '../../../office/mail/addresses.ts'
+import { isTenant } from '../../../office/mail/grants.ts'
+import { MAILS_PER_MINUTE_MAX } from '../../../office/mail/limits.ts'
+import { exposesToken, MailConnection, type MailServer } from '../../../office/mail/server.ts'
+import { versionOf } from '../../store/json-file.ts'
+import { type ServerSettings, serverFile } from '../../store/mail.ts'
+import { type Form, isOutdated } from '../forms.ts'
+import { actions, block, details, linkButton, panel, paragraph, stack } from '../frame/components.ts'
+import { button, choices, electionFileForm, type Field, field, hidden } from '../frame/fields.ts'
+import { workingScreen, workReport } from '../frame/working.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+import {
+  missingSecret,
+  rememberSecret,
+  SIGN_INS,
+  secretField,
+  secretFrom,
+  signInOf,
+  withSecret,
+} from './secret.ts'
+
+/**
+ * The page for the mail server's settings, which apply to all elections. The query parameter `election` is
+ * only used for the back link.
+ */
+export const mailServerPage: Page = {
+  path: 'mail-server',
+  show: async (request) => {
+    const { election = '', to = '' } = request.query
+    const place = placeOf(election, to)
+    const settings = await serverFile(request.folder).read()
+    return workingScreen(request, place) ?? screenOf(request, election, to, { settings, stored: settings })
+  },
+  submit,
+}
+
+const placeOf = (election: string, to: string): string => linkTo('mail-server', { election, to })
+
+/** The settings to show in the form, and the stored settings. */
+interface Shown {
+  readonly settings: MailServer & { readonly isTested?: boolean }
+  readonly stored: MailServer
+}
+
+function screenOf(
+  request: PageRequest,
+  election: string,
+  to: string,
+  { settings, stored }: Shown,
+  errors: FieldErrors = {},
+): Screen {
+  const { texts, work } = request
+  const t = texts.mailServer
+  const back = linkTo('mail', { election })
+  const place = placeOf(election, to)
+  const hasArrived = to !== '' && work.at(place)?.state === 'done' && settings.isTested === true
+  const editing = stack([
+    paragraph(t.story),
+    electionFileForm('mail-server', election, [
+      hidden('before', versionOf(valuesOf(stored))),
+      fieldsOf(texts, settings, errors),
+      signInFields(request, settings, errors),
+      field(
+        { name: 'to', label: t.to, value: to || settings.replyTo || settings.from, more: ADDRESS },
+        errors,
+      ),
+      actions(button(t.test, 'test')),
+    ]),
+  ])
+  return {
+    title: t.title,
+    back: [back, texts.mail.title],
+    errors,
+    body: hasArrived
+      ? [
+          panel(t.tested({ to }), { dir: 'auto' }),
+          actions(linkButton(back, t.arrived)),
+          details(t.change, editing),
+        ]
+      : [workReport(request, place), editing],
+  }
+}
+
+const ADDRESS = { autocomplete: 'email', inputmode: 'email', spellcheck: 'false' }
+const PLAIN = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }
+
+function fieldsOf(texts: Texts, settings: MailServer, errors: FieldErrors): Html {
+  const t = texts.mailServer
+  const { host, port, encryption, user, from, name, replyTo, pace } = settings
+  const number = { type: 'number', more: { class: 'short', min: 1 } } as const
+  const first: readonly Field[] = [
+    { name: 'host', label: t.host, hint: t.hostHint, value: host, more: PLAIN },
+    { name: 'port', label: t.port, hint: t.portHint, value: `${port}`, ...number },
+  ]
+  const rest: readonly Field[] = [
+    { name: 'from', label: t.from, hint: t.fromHint, value: from, more: ADDRESS },
+    { name: 'name', label: t.name, hint: t.nameHint, value: name },
+    { name: 'replyTo', label: t.replyTo, hint: t.replyToHint, value: replyTo, more: ADDRESS },
+    { name: 'pace', label: t.pace, hint: t.paceHint, value: `${pace}`, ...number },
+    {
+      name: 'user',
+      label: t.user,
+      hint: t.userHint,
+      value: user,
+      more: { ...PLAIN, autocomplete: 'username' },
+    },
+  ]
+  return stack([
+    first.map((one) => field(one, errors)),
+    choices(
+      {
+        name: 'encryption',
+        legend: t.encryption,
+        value: encryption,
+        options: (['starttls', 'tls', 'none'] as const).map((value) => {
+          const { name: text, about: hint } = t.encryptions[value]
+          return { value, text, hint }
+        }),
+      },
+      errors,
+    ),
+    rest.map((one) => field(one, errors)),
+  ])
+}
+
+/** Draws the ways to sign in. The style sheet shows only the fields of the chosen way. */
+function signInFields(request: PageRequest, settings: MailServer, errors: FieldErrors): Html {
+  const t = request.texts.mailServer
+  const microsoft = settings.oauth?.kind === 'microsoft' ? settings.oauth : undefined
+  const ids = (['tenant', 'clientId'] as const).map((name) =>
+    field({ name, label: t[name], value: microsoft?.[name] ?? '', more: PLAIN }, errors),
+  )
+  const names = {
+    password: t.withPassword,
+    microsoft: 'Microsoft 365 (OAuth)',
+    google: 'Google Workspace (OAuth)',
+  }
+  return block({ class: 'part' }, [
+    choices({
+      name: 'signIn',
+      legend: t.signIn,
+      value: signInOf(settings),
+      options: SIGN_INS.map((value) => ({ value, text: names[value] })),
+    }),
+    SIGN_INS.map((signIn) =>
+      block({ 'data-for': signIn }, [
+        signIn === 'microsoft' && ids,
+        secretField(request, settings, signIn, errors),
+      ]),
+    ),
+  ])
+}
+
+async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+  const { texts, folder, work } = request
+  const election = form.text('election')
+  const to = form.text('to')
+  const file = serverFile(folder)
+  const server = settingsFrom(form)
+  const password = await secretFrom(request, server, form)
+  const errors = {
+    ...mistakesOf(texts, server, to),
+    ...(password === undefined && missingSecret(request, server)),
+  }
+  const stored = await file.read()
+  const isLate = isOutdated(form, valuesOf(stored), valuesOf(server))
+  const wrong = isLate ? { '': texts.changedElsewhere, ...errors } : errors
+  if (password === undefined || Object.keys(wrong).length > 0)
+    return screenOf(request, election, to, { settings: server, stored }, wrong)
+  const change = (isTested: boolean): Promise<ServerSettings> =>
+    file.change((before) => ({ ...before, ...server, isTested }))
+  await change(false)
+  rememberSecret(folder, server, password)
+  const place = placeOf(election, to)
+  await work.begin(place, async () => {
+    await sendTest(request, server, password, to)
+    await change(true)
+  })
+  return { goTo: place }
+}
+
+/** Returns the settings in a fixed order, so that they can be compared. */
+function valuesOf({
+  host,
+  port,
+  user,
+  encryption,
+  from,
+  name,
+  replyTo,
+  pace,
+  oauth,
+}: MailServer): readonly unknown[] {
+  return [host, port, user, encryption, from, name, replyTo, pace, oauth ?? null]
+}
+
+function oauthFrom(form: Form): MailServer['oauth'] {
+  const kind = form.text('signIn')
+  if (kind === 'microsoft') return { kind, tenant: form.text('tenant'), clientId: form.text('clientId') }
+  return kind === 'google' ? { kind } : undefined
+}
+
+function settingsFrom(form: Form): MailServer {
+  const oauth = oauthFrom(form)
+  const encryption = form.text('encryption')
+  return {
+    host: form.text('host'),
+    port: Number(form.text('port')),
+    user: form.text('user') || (oauth === undefined ? '' : form.text('from')),
+    oauth,
+    encryption: encryption === 'tls' || encryption === 'none' ? encryption : 'starttls',
+    from: form.text('from'),
+    name: form.text('name').replace(/\p{C}/gu, ' '),
+    replyTo: form.text('replyTo'),
+    pace: Number(form.text('pace')),
+  }
+}
+
+function mistakesOf(texts: Texts, server: MailServer, to: string): FieldErrors {
+  const t = texts.mailServer.faults
+  const { host, port, from, replyTo, pace, oauth } = server
+  const isNumber = (value: number, most: number): boolean =>
+    Number.isInteger(value) && value >= 1 && value <= most
+  const isAddress = (text: string): boolean => addressIn(text) === text
+  return {
+    ...(!/^[\p{L}\p{N}.:-]+$/u.test(host) && { host: t.host }),
+    ...(!isNumber(port, 65_535) && { port: t.port }),
+    ...(!isAddress(from) && { from: t.address }),
+    ...(replyTo !== '' && !isAddress(replyTo) && { replyTo: t.address }),
+    ...(!isNumber(pace, MAILS_PER_MINUTE_MAX) && { pace: t.pace({ most: MAILS_PER_MINUTE_MAX }) }),
+    ...(exposesToken(server) && { encryption: t.encryption }),
+    ...(oauth?.kind === 'microsoft' && !isTenant(oauth.tenant) && { tenant: t.id }),
+    ...(oauth?.kind === 'microsoft' && oauth.clientId === '' && { clientId: t.id }),
+    ...(!isAddress(to) && { to: t.address }),
+  }
+}
+
+async function sendTest(
+  { texts, folder }: PageRequest,
+  server: MailServer,
+  password: string,
+  to: string,
+): Promise<void> {
+  const { testSubject: subject, testText: text } = texts.mailServer
+  const connection = await withSecret(folder, () => MailConnection.open(server, password))
+  try {
+    const outcome = await connection.send(to, { subject, text })
+    if (outcome.what === 'handed') return
+    const code = { refused: 'mail-recipient-refused', later: 'mail-busy' }[outcome.what as string]
+    throw new OfficeError(code ?? 'mail-unreachable', `${server.host}: ${outcome.reason}`)
+  } finally {
+    connection.close()
+  }
+}

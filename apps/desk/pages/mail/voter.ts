@@ -1,0 +1,114 @@
+/**
+ * The page that resends a mailing's e-mail to one voter. The text stays the same, but the clerk can enter a
+ * new address.
+ */
+
+import { userText } from '../../../office/html.ts'
+import { addressIn } from '../../../office/mail/addresses.ts'
+import type { Recipient } from '../../../office/mail/recipients.ts'
+import type { Mailing } from '../../../office/mail/text.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { bookOf } from '../../store/mail.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import { actions, facts, panel } from '../frame/components.ts'
+import { button, electionFileForm, field, hidden } from '../frame/fields.ts'
+import { finalNote } from '../frame/final.ts'
+import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
+import { serverFirst } from './parts.ts'
+import { askForSecret, missingSecret, rememberSecret, secretFrom } from './secret.ts'
+import { placeOf, progressScreen, startSending } from './sending.ts'
+import { isReady, type MailVisit, mailingOf, visitMail } from './view.ts'
+
+export const mailVoterPage: Page = electionPage({
+  path: 'mail-voter',
+  show: async (request, election) => {
+    const { mailing = '', voter = '' } = request.query
+    const found = await find(request, election, mailing, voter)
+    if (found === undefined) return unknownElection(request)
+    return progressScreen(request, found.mails, found.mailing) ?? screenOf(request, found)
+  },
+  submit,
+})
+
+interface Found {
+  readonly mails: MailVisit
+  readonly mailing: Mailing
+  readonly recipient: Recipient
+}
+
+/**
+ * Finds a voter in the register. Returns undefined if the voter or the mailing is unknown. The caller must
+ * then stop, because a mailing without a specific recipient goes to all voters.
+ */
+async function find(
+  request: PageRequest,
+  election: DeskElection,
+  name: string,
+  voter: string,
+): Promise<Found | undefined> {
+  const [mails, mailing] = [await visitMail(request, election), mailingOf(election, name)]
+  const recipient = mails.recipients.find((one) => one.voter === voter)
+  return mailing === undefined || recipient === undefined ? undefined : { mails, mailing, recipient }
+}
+
+function screenOf(
+  request: PageRequest,
+  { mails, mailing, recipient }: Found,
+  errors: FieldErrors = {},
+  typed = recipient.address ?? recipient.email ?? '',
+): Screen {
+  const { texts } = request
+  const t = texts.mail
+  const { record, server } = mails
+  const { name, id, voter } = recipient
+  const more = { inputmode: 'email', spellcheck: 'false', autocomplete: 'off' }
+  return {
+    title: t.one,
+    back: [placeOf(mails, mailing), t.mailings[mailing].name],
+    errors,
+    body: [
+      facts([
+        [texts.voters.name, userText(name)],
+        id !== undefined && [texts.voters.id, userText(id)],
+        [t.mailings[mailing].name, t.states[record.stateOf(mailing, voter).what]],
+      ]),
+      !server.isTested
+        ? serverFirst(texts, mails)
+        : !isReady(mails, mailing)
+          ? panel(t.notReady)
+          : electionFileForm('mail-voter', mails.election.uuid, [
+              hidden('mailing', mailing),
+              hidden('voter', voter),
+              field({ name: 'address', label: t.address, hint: t.addressHint, value: typed, more }, errors),
+              askForSecret(request, server, errors),
+              finalNote(texts),
+              actions(button(t.sendTo({ name }))),
+            ]),
+    ],
+  }
+}
+
+async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+  const { texts, folder, work } = request
+  const found = await find(request, election, form.text('mailing'), form.text('voter'))
+  if (found === undefined) return unknownElection(request)
+  const { mails, mailing, recipient } = found
+  const { voter } = recipient
+  const place = placeOf(mails, mailing)
+  if (!isReady(mails, mailing) || work.at(place)?.state === 'running') return { goTo: place }
+  const typed = form.text('address')
+  const address = addressIn(typed)
+  const password = await secretFrom(request, mails.server, form)
+  const errors = {
+    ...(address === undefined && { address: texts.mail.badAddress }),
+    ...(password === undefined && missingSecret(request, mails.server)),
+  }
+  if (address === undefined || password === undefined) return screenOf(request, found, errors, typed)
+  rememberSecret(folder, mails.server, password)
+  const book = bookOf(mails.election.folder)
+  if (address !== recipient.address) await book.note({ what: 'address', voter, address })
+  await book.note({ what: 'waiting', mailing, voter })
+  await startSending(request, mails, { mailing, password, only: { ...recipient, address } })
+  return { goTo: place }
+}

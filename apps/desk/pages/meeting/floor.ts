@@ -1,0 +1,168 @@
+/** Draws the motion on the floor, and the buttons with which a registrar takes it to its next stage. */
+
+import {
+  isOnFloor,
+  type Motion,
+  type Proceedings,
+  readDescription,
+  recordFigures,
+  turnoutOf,
+} from '../../../../client/index.ts'
+import {
+  cancellationOf,
+  companionOf,
+  hasSignedRoll,
+  openRequests,
+  provisionsOf,
+  supportersOf,
+} from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { html, userText } from '../../../office/html.ts'
+import { requestsFor } from '../../../office/meeting/acts.ts'
+import { unusualTerms } from '../../../office/meeting/drafts.ts'
+import { type MotionRolls, motionRoll } from '../../../office/meeting/rolls.ts'
+import { foundersOf, namesOf } from '../../../office/names.ts'
+import { proseHtml } from '../../../office/report/drawing.ts'
+import { standingOf } from '../../../office/voters/roll-transactions.ts'
+import { draftWords, questionsHtml } from '../draft/preview.ts'
+import {
+  actions,
+  block,
+  type Content,
+  details,
+  lead,
+  panel,
+  paragraph,
+  remark,
+  reminder,
+  sheet,
+} from '../frame/components.ts'
+import { button, electionForm, hidden } from '../frame/fields.ts'
+import { finalNote } from '../frame/final.ts'
+import { formatOf } from '../frame/format.ts'
+import type { PageRequest } from '../page.ts'
+import { resultHtml } from '../results/tables.ts'
+
+/** Marks a button that works only after a moment, so that the chair cannot swap a motion under a click. */
+const PAUSES = { 'data-pauses': true }
+
+/** Draws the wording as the network has it, or the verdict. */
+export async function motionHtml(texts: Texts, { record, stage }: Motion): Promise<Content> {
+  if (stage === 'decided') return resultHtml(texts, recordFigures(record))
+  const { text } = readDescription(record.draft.description)
+  const reason = cancellationOf(record)?.request.reason
+  const wording = sheet([
+    text !== '' && proseHtml(text),
+    questionsHtml(await draftWords(texts), record.draft.questions, companionOf(record).rules),
+  ])
+  // After the signing, the wording is folded, so that turnout and buttons fit on a laptop's screen.
+  return [
+    stage === 'unsigned' ? wording : details(userText(record.draft.questions[0]!.question), wording),
+    reason !== undefined && paragraph(userText(reason)),
+  ]
+}
+
+/** Draws the turnout, which the page updates without reloading. */
+export function turnoutHtml(texts: Texts, { record, stage }: Motion): Content {
+  if (stage !== 'open' && stage !== 'counting') return undefined
+  const { roll = 0, voters } = turnoutOf(recordFigures(record))
+  const { number } = formatOf(texts)
+  const voted = texts.meeting.voted({ voted: number(voters.sum), all: number(roll) })
+  const bar = html`<progress max="${roll}" value="${Number(voters.sum)}" aria-label="${voted}"></progress>`
+  return block({ id: 'turnout', 'data-live': true }, [lead(voted), paragraph(bar)])
+}
+
+/** Names the registrars who ask to open, close or cancel the motion, with their reasons. */
+export async function requestsHtml(
+  { texts, network }: PageRequest,
+  { record, time }: Motion,
+): Promise<Content> {
+  const requests = openRequests(record, time)
+  if (requests.length === 0) return undefined
+  const offices = (await network!.offices()).value ?? foundersOf(network!.trust)
+  return requests.map((pending) => {
+    const {
+      change: { kind },
+      reason,
+    } = pending.request
+    if (kind !== 'open' && kind !== 'close' && kind !== 'cancel') return undefined
+    const keys = supportersOf(pending).map((signer) => record.draft.registrars[signer]!)
+    const names = formatOf(texts).names(namesOf(offices, 'registrar', keys))
+    return panel(html`<strong>${texts.meeting.asks[kind]({ names })}</strong> (${userText(reason)})`)
+  })
+}
+
+/** A registrar in front of a motion. */
+export interface Floor {
+  readonly texts: Texts
+  readonly meeting: Proceedings
+  readonly motion: Motion
+  readonly registrar: Uint8Array
+  readonly rolls: MotionRolls
+}
+
+export function buttonsHtml(floor: Floor): Content {
+  const { texts, motion, registrar } = floor
+  if (!isOnFloor(motion)) return undefined
+  const t = texts.meeting
+  const cancelling = (reason: string): Content =>
+    formOf(floor, [
+      hidden('reason', reason),
+      finalNote(texts, 'signed', t.cancelStory),
+      actions(button(t.cancel, 'cancel', 'secondary')),
+    ])
+  const {
+    signed,
+    unsigned: [asked],
+  } = requestsFor(motion.record, 'cancel', registrar, motion.time)
+  return [
+    nextStep(floor),
+    asked === undefined
+      ? signed.length === 0 && details(t.cancel, cancelling(t.reasons.cancelled))
+      : cancelling(asked.reason),
+  ]
+}
+
+function formOf({ meeting, motion }: Floor, content: Content): Content {
+  const { uuid } = meeting.roster.record.draft
+  return electionForm('meeting', uuid, [hidden('number', `${motion.number}`), content])
+}
+
+function nextStep(floor: Floor): Content {
+  const { texts, meeting, motion, registrar, rolls } = floor
+  const t = texts.meeting
+  const { record, number, stage, time } = motion
+  const waiting = paragraph(t.waits, { class: 'waiting' })
+  const offer = (kind: 'open' | 'close'): Content => {
+    const { signed, unsigned } = requestsFor(record, kind, registrar, time)
+    return signed.length > 0 && unsigned.length === 0
+      ? waiting
+      : formOf(floor, [
+          unsigned[0] && hidden('reason', unsigned[0].reason),
+          kind === 'close' && finalNote(texts, 'signed'),
+          actions(button(t[kind], kind)),
+        ])
+  }
+  const roll = motionRoll(rolls, meeting.roster.record, number)
+  const standing = standingOf(record, roll)
+  const outdated =
+    record.roll !== undefined && standing?.accepted !== true && reminder(texts.errors['motion-outdated'])
+  if (stage === 'open') {
+    const count = provisionsOf(record).closing?.leastVoters ?? 0
+    return [outdated, record.voted < count ? remark(t.tooFew({ count })) : offer('close')]
+  }
+  if (unusualTerms(meeting.roster.record, motion).length > 0) return reminder(texts.errors['motion-unusual'])
+  if (stage !== 'unsigned') return outdated || offer('open')
+  if (hasSignedRoll(record, registrar, roll.hash, [])) return waiting
+  const isLast = (standing?.signers.length ?? 0) + 1 >= record.draft.registrarThreshold
+  return [
+    paragraph(t.checked({ count: roll.voters })),
+    formOf(
+      floor,
+      actions(
+        button(t.sign, 'sign', undefined, PAUSES),
+        isLast && button(t.signAndOpen, 'open', 'secondary', PAUSES),
+      ),
+    ),
+  ]
+}

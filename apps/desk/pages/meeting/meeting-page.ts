@@ -1,0 +1,67 @@
+/** The shared wrapper of the pages about a meeting. Their address names the roster, as `election`. */
+
+import type { Proceedings } from '../../../../client/index.ts'
+import { closingOf, seriesIdIn } from '../../../../core/ledger/index.ts'
+import { unknownElection } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import { facts } from '../frame/components.ts'
+import { formatOf } from '../frame/format.ts'
+import { problemHtml } from '../frame/problem.ts'
+import { about, electionZone } from '../frame/subject.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse, type Redirect } from '../page.ts'
+
+export function meetingPage(
+  path: string,
+  show: (request: PageRequest, meeting: Proceedings) => Promise<PageResponse>,
+  submit: (request: PageRequest, meeting: Proceedings, form: Form) => Promise<PageResponse>,
+): Page {
+  return {
+    path,
+    show: (request) => withMeeting(request, request.query.election ?? '', show),
+    submit: (request, form) =>
+      withMeeting(request, form.text('election'), (local, meeting) => submit(local, meeting, form)),
+  }
+}
+
+async function withMeeting(
+  request: PageRequest,
+  uuid: string,
+  use: (request: PageRequest, meeting: Proceedings) => Promise<PageResponse>,
+): Promise<PageResponse> {
+  const id = seriesIdIn(uuid)
+  if (id === undefined) return unknownElection(request)
+  const { value, problem } = await request.network!.meeting(id)
+  if (value === undefined) return { title: request.texts.problem, body: problemHtml(request.texts, problem) }
+  const { record } = value.roster
+  if (record.roll === undefined) return { goTo: linkIn(value, 'election') }
+  const subject = {
+    name: record.draft.name,
+    timeZone: await electionZone(request, record.draft.uuid, record),
+  }
+  return about(request, subject, async (local) => {
+    const answer = await use(local, value)
+    if (!('body' in answer)) return answer
+    const end = facts([[local.texts.meeting.closes.label, formatOf(local.texts).time(closingOf(record))]])
+    return { ...answer, body: [answer.body, end] }
+  })
+}
+
+/** Returns the address of a page about the meeting or its roster. */
+export function linkIn(
+  { roster }: Proceedings,
+  path: string,
+  more: Readonly<Record<string, string | number>> = {},
+): string {
+  return linkTo(path, { election: roster.record.draft.uuid, ...more })
+}
+
+/** Starts an act in the background, and leads to the meeting's page, which shows how it ends. */
+export async function acting(
+  { work, network }: PageRequest,
+  meeting: Proceedings,
+  act: () => Promise<unknown>,
+): Promise<Redirect> {
+  const goTo = linkIn(meeting, 'meeting')
+  await work.begin(goTo, () => act().finally(() => network!.forget(meeting.id)))
+  return { goTo }
+}

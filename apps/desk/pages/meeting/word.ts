@@ -1,0 +1,166 @@
+/** The page on which the chair words a motion or a choice of persons, or rewords the one on the floor. */
+
+import { isOnFloor, type Proceedings } from '../../../../client/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { wholeIn } from '../../../office/drafts/shares.ts'
+import { OfficeError } from '../../../office/error.ts'
+import { putMotion, requestOnMotion, signMotion } from '../../../office/meeting/acts.ts'
+import { motionDraft, type Wording, writtenQuestion } from '../../../office/meeting/drafts.ts'
+import { nameKey } from '../../../office/voters/names.ts'
+import { linesOf, NO_DRAFT } from '../../store/draft.ts'
+import { mistakesInRules } from '../draft/rule-mistakes.ts'
+import { shareFields, shareFrom } from '../draft/share-fields.ts'
+import type { Form } from '../forms.ts'
+import { actions, largePanel, panel } from '../frame/components.ts'
+import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import { problemHtml } from '../frame/problem.ts'
+import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
+import { markedName } from '../practice/mark.ts'
+import { acting, linkIn, meetingPage } from './meeting-page.ts'
+import { keptFor, rollsOf, seatOf } from './seat.ts'
+
+export const motionPage: Page = meetingPage('motion', show, submit)
+
+/** The names under which `mistakesInRules` reports the fields of the first question. */
+const [MAJORITY, NEEDS, SEATS] = ['majority-1-1', 'needs-1', 'places-1'] as const
+
+async function show(request: PageRequest, meeting: Proceedings): Promise<PageResponse> {
+  const { keys, worded } = keptFor(request, meeting)
+  if (keys.administrator === undefined) return { goTo: linkIn(meeting, 'meeting') }
+  const { kind } = request.query
+  const empty = {
+    question: '',
+    answers: [],
+    quorum: worded?.quorum,
+    seats: kind === 'persons' ? 1 : undefined,
+  }
+  return screenOf(request, meeting, kind === 'again' ? (worded ?? empty) : empty)
+}
+
+function screenOf(
+  { texts }: PageRequest,
+  meeting: Proceedings,
+  wording: Wording,
+  errors: FieldErrors = {},
+): Screen {
+  const { meeting: t, decision, draft } = texts
+  const { question, description = '', answers, seats, majority: written, quorum } = wording
+  const number = meeting.motions.length + 1
+  const rule =
+    seats === undefined
+      ? shareFields(texts, { kind: 'majority', name: MAJORITY, label: decision.majority, written }, errors)
+      : [
+          field(
+            {
+              name: 'candidates',
+              label: t.candidates,
+              hint: draft.groupNamesHint,
+              value: answers.join('\n'),
+              lines: 5,
+            },
+            errors,
+          ),
+          field(
+            {
+              name: SEATS,
+              label: draft.counted.seats,
+              value: `${seats}`,
+              type: 'number',
+              more: { class: 'short' },
+            },
+            errors,
+          ),
+          shareFields(
+            texts,
+            { kind: 'optionalMajority', name: NEEDS, label: decision.needs, written },
+            errors,
+          ),
+        ]
+  return {
+    title: t.motion({ number }),
+    back: [linkIn(meeting, 'meeting'), texts.back],
+    errors,
+    body: electionForm('motion', meeting.roster.record.draft.uuid, [
+      meeting.motions.filter(isOnFloor).map((earlier) => panel(t.replaces({ number: earlier.number }))),
+      hidden('number', `${number}`),
+      field({ name: 'question', label: draft.questionText, value: question, lines: 2 }, errors),
+      field({
+        name: 'description',
+        label: draft.description,
+        hint: draft.descriptionHint,
+        value: description,
+        lines: 2,
+      }),
+      rule,
+      shareFields(texts, { kind: 'quorum', name: 'quorum', label: decision.quorum, written: quorum }, errors),
+      actions(button(t.put)),
+    ]),
+  }
+}
+
+function wordingFrom(form: Form, request: PageRequest): Wording {
+  const { texts } = request
+  const common = {
+    question: markedName(request, linesOf(form.text('question')).join(' ')),
+    description: form.text('description'),
+    quorum: shareFrom(form, 'quorum'),
+  }
+  if (!form.names.includes(SEATS))
+    return {
+      ...common,
+      answers: [...texts.draft.yesNo, texts.meeting.abstain],
+      majority: shareFrom(form, MAJORITY),
+    }
+  const seats = wholeIn(form.text(SEATS)) ?? 0
+  return { ...common, answers: linesOf(form.text('candidates')), seats, majority: shareFrom(form, NEEDS) }
+}
+
+function mistakesIn(wording: Wording, texts: Texts): FieldErrors {
+  const { question, answers, seats = 1, quorum } = wording
+  const isShort = answers.length < seats || new Set(answers.map(nameKey)).size < answers.length
+  return {
+    ...(question === '' && { question: texts.draft.mistakes.questions }),
+    ...(isShort && { candidates: texts.meeting.fewCandidates }),
+    ...mistakesInRules(
+      { ...NO_DRAFT, uuid: '', timeZone: '', questions: [writtenQuestion(wording)], quorum },
+      texts,
+    ),
+  }
+}
+
+async function submit(request: PageRequest, meeting: Proceedings, form: Form): Promise<PageResponse> {
+  const { texts } = request
+  const wording = wordingFrom(form, request)
+  const errors = mistakesIn(wording, texts)
+  if (Object.keys(errors).length > 0) return screenOf(request, meeting, wording, errors)
+  try {
+    motionDraft(meeting, wording)
+  } catch (error) {
+    const screen = screenOf(request, meeting, wording)
+    return { ...screen, body: [largePanel(problemHtml(texts, error)), screen.body] }
+  }
+  return acting(request, meeting, () => put(request, meeting, wording, Number(form.text('number'))))
+}
+
+/** Drafts the motion. A chair who is also a registrar signs it, and signs the cancellation of the earlier one. */
+async function put(
+  request: PageRequest,
+  meeting: Proceedings,
+  wording: Wording,
+  number: number,
+): Promise<void> {
+  const chair = await seatOf(request, meeting, 'administrator')
+  if (number !== chair.meeting.motions.length + 1)
+    throw new OfficeError('motion-moved-on', `motion ${number} has been worded already`)
+  const kept = keptFor(request, meeting)
+  kept.worded = wording
+  const reason = request.texts.meeting.reasons.reworded
+  const motion = await putMotion(chair, motionDraft(chair.meeting, wording), reason)
+  const key = kept.keys.registrar
+  if (key === undefined) return
+  const seat = { ...chair, key }
+  for (const { record } of chair.meeting.motions.filter(isOnFloor))
+    if (record.roll !== undefined) await requestOnMotion(seat, record, 'cancel', reason)
+  const rolls = await rollsOf(request, meeting)
+  if (rolls !== undefined) await signMotion(seat, rolls, motion)
+}

@@ -1,0 +1,175 @@
+/**
+ * The desk's first screen. It offers the practice, an invitation, or a network by its web address or genesis
+ * file. The desk then checks that the network's id matches the id that the clerk has on paper.
+ */
+
+import { parsePageAddress } from '../../../../client/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
+import { mismatchOf } from '../../../office/founding/dictation.ts'
+import { html } from '../../../office/html.ts'
+import { readSite } from '../../../office/site.ts'
+import { idText } from '../../../office/text.ts'
+import type { Form } from '../forms.ts'
+import { actions, details, facts, heading, linkButton, paragraph, remark } from '../frame/components.ts'
+import { button, field, fileForm } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import { codeOf } from '../frame/problem.ts'
+import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
+import { entranceForm } from '../practice/entrance.ts'
+import { risksHtml } from './risks.ts'
+
+export const networkPage: Page = { path: 'network', needsNoNetwork: true, show, submit }
+
+async function show(request: PageRequest): Promise<Screen> {
+  return request.network === undefined ? choosing(request, {}) : chosen(request)
+}
+
+async function choosing(request: PageRequest, errors: FieldErrors, form?: Form): Promise<Screen> {
+  const { texts } = request
+  const t = texts.network
+  const typed = (name: string): { readonly value: string } => ({ value: form?.text(name) ?? '' })
+  const more = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }
+  return {
+    title: t.title,
+    errors,
+    body: [
+      heading(texts.practice.newHere),
+      await entranceForm(request),
+      heading(texts.practice.real),
+      paragraph(texts.practice.realStory),
+      paragraph(linkButton('invitation', texts.practice.invited, 'secondary')),
+      heading(texts.practice.uninvited),
+      fileForm('network', [
+        field(
+          {
+            name: 'address',
+            label: t.address,
+            hint: t.addressHint,
+            ...typed('address'),
+            more: { ...more, inputmode: 'url' },
+          },
+          errors,
+        ),
+        details(
+          t.orFile,
+          field({ name: 'genesis', label: t.orFile, hint: t.orFileHint, type: 'file' }, errors),
+          errors.genesis !== undefined,
+        ),
+        field(
+          {
+            name: 'id',
+            label: t.id,
+            hint: t.idHint,
+            lines: 2,
+            ...typed('id'),
+            more: { ...more, class: 'id' },
+          },
+          errors,
+        ),
+        actions(button(t.find, undefined, 'secondary')),
+      ]),
+    ],
+  }
+}
+
+async function chosen(request: PageRequest): Promise<Screen> {
+  const { texts, network, folder, now } = request
+  const t = texts.network
+  const { trust, options } = network!
+  const [reading, risks] = await Promise.all([network!.offices(), risksHtml(texts, network!)])
+  const parties = reading.value?.next ?? trust.genesis
+  const names = (all: readonly { readonly name: string }[]): string => {
+    const own = all.map(({ name }) => name)
+    return formatOf(texts).names(own)
+  }
+  return {
+    title: t.title,
+    body: [
+      reading.value &&
+        reading.problem === undefined &&
+        paragraph(t.reachable({ time: formatOf(texts).recentTime(reading.value.time, now) })),
+      risks,
+      facts([
+        [t.name, trust.genesis.network],
+        [t.validators, names(parties.validators)],
+        [t.administrators, names(parties.administrators)],
+        [t.registrars, names(parties.registrars)],
+        [
+          t.peers,
+          options.peer === undefined
+            ? t.peersOfGenesis
+            : html`<bdi dir="ltr">${options.peer.join(', ')}</bdi>`,
+        ],
+        [t.idName, html`<span class="exact id">${idText(trust.networkId)}</span>`],
+      ]),
+      !trust.genesis.practice && [
+        remark(t.otherStory),
+        heading(texts.practice.title),
+        await entranceForm(request),
+      ],
+      details(
+        texts.details,
+        paragraph(html`${texts.folder} <bdi dir="ltr" class="exact">${folder.path}</bdi>`),
+      ),
+    ],
+  }
+}
+
+async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+  if (request.network !== undefined) return { goTo: 'network' }
+  const { texts, folder } = request
+  const t = texts.network
+  const wrong = (errors: FieldErrors): Promise<Screen> => choosing(request, errors, form)
+  const file = await form.file('genesis')
+  const address = form.text('address')
+  const typed = form.text('id')
+  const empty = {
+    ...(file === undefined && address === '' && { address: t.nothingChosen }),
+    ...(typed === '' && { id: t.noId }),
+  }
+  if (Object.keys(empty).length > 0) return wrong(empty)
+  const found = await find(file?.bytes, address)
+  const siteErrors: Readonly<Record<string, string>> = t.siteErrors
+  if ('code' in found) return wrong({ address: siteErrors[found.code] ?? texts.errors.unknown })
+  const place = file === undefined ? 'address' : 'genesis'
+  const parsed = parseGenesis(found.genesis)
+  if (!parsed.ok) return wrong({ [place]: t.genesisInvalid })
+  if (parsed.value.practice) return wrong({ [place]: texts.practice.notReal })
+  const mismatch = mismatchOf(typed, toHex(networkIdOf(found.genesis)))
+  if (mismatch !== undefined)
+    return wrong({ id: 'count' in mismatch ? t.idLength(mismatch) : t.otherNetwork(mismatch) })
+  const { genesis, ...settings } = found
+  await folder.setNetwork(genesis, settings)
+  return { goTo: 'keys' }
+}
+
+interface Found {
+  readonly genesis: Uint8Array
+  readonly peers: string[]
+  readonly page: string[]
+  readonly contact?: string
+}
+
+/**
+ * Reads the network's details from a genesis file or a website. If both are given, the genesis comes from the
+ * file, and the website supplies only addresses and contact details.
+ */
+async function find(
+  file: Uint8Array | undefined,
+  address: string,
+): Promise<Found | { readonly code: string }> {
+  if (address === '') return { genesis: file!, peers: [], page: [] }
+  try {
+    const { genesis, peers, address: page, office } = await readSite(address, new AbortController().signal)
+    const contact = [office?.name, office?.telephone, office?.email].filter((one) => one !== undefined)
+    return {
+      genesis: file ?? genesis,
+      peers: [...peers],
+      page: parsePageAddress(page).ok ? [page] : [],
+      ...(contact.length > 0 && { contact: contact.join(', ') }),
+    }
+  } catch (error) {
+    return { code: codeOf(error) ?? 'unknown' }
+  }
+}

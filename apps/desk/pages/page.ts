@@ -1,0 +1,91 @@
+/**
+ * Defines the types for the desk's pages. `pages.ts` lists all pages, the server calls them, and `frame/`
+ * wraps their content in an HTML document.
+ */
+
+import type { NetworkCache } from '../model/network-cache.ts'
+import type { Practice } from '../model/practice/practice.ts'
+import type { Work } from '../model/work.ts'
+import type { DeskFolder } from '../store/folder.ts'
+import type { Form } from './forms.ts'
+import type { Content } from './frame/components.ts'
+import type { LocalTexts } from './frame/format.ts'
+
+/** One request for a page, with everything that the page needs to answer it. */
+export interface PageRequest {
+  readonly texts: LocalTexts
+  readonly folder: DeskFolder
+  /** The network of this desk; undefined until the clerk has chosen it. */
+  readonly network: NetworkCache | undefined
+  readonly work: Work
+  readonly practice: Practice
+  /** The base address of the desk's pages, such as `http://127.0.0.1:4711/Xm3q/`. */
+  readonly address: string
+  /** The query parameters of the request's URL. */
+  readonly query: Readonly<Record<string, string | undefined>>
+  /** The current time, in milliseconds since 1970. */
+  readonly now: number
+  /** Closes the desk once the response to this request has been sent. */
+  readonly close: () => void
+}
+
+/** The election, poll or meeting that a page is about. */
+export interface Subject {
+  /** Empty if the draft has no name yet. */
+  readonly name: string
+  readonly timeZone: string
+}
+
+/** A page to show. */
+export interface Screen {
+  /** The text for both the document's title and the page's heading. */
+  readonly title: string
+  readonly body: Content
+  readonly subject?: Subject | undefined
+  /** The errors in the submitted form. */
+  readonly errors?: FieldErrors
+  /** The URL and the text of the back link at the top of the page. */
+  readonly back?: readonly [string, string]
+  /** Whether the page shows the progress of background work, and must reload when that work ends. */
+  readonly isWaiting?: boolean
+}
+
+/** The errors in a form. Maps a field's name to its error message. The key `''` stands for the whole form. */
+export type FieldErrors = Readonly<Record<string, string>>
+
+/** A file that the browser shows or saves. */
+export interface Download {
+  readonly content: Uint8Array | string | AsyncIterable<Uint8Array>
+  readonly type: string
+  /** The file name under which the browser saves the content; undefined to show the content instead. */
+  readonly saveAs?: string
+  /** A content security policy that replaces the desk's default policy. */
+  readonly policy?: string
+}
+
+/** A redirection to another page. */
+export interface Redirect {
+  readonly goTo: string
+}
+
+export type PageResponse = Screen | Redirect | Download
+
+export interface Page {
+  /** The page's path below the desk's base address, such as `draft` or `vote/drafts.json`. */
+  readonly path: string
+  /** Whether the page works before the clerk has chosen a network. */
+  readonly needsNoNetwork?: boolean
+  /** Draws the page, without changing any data. */
+  readonly show: (request: PageRequest) => Promise<PageResponse>
+  /**
+   * Handles a submitted form. Redirects on success, so that reloading the page does not submit the form
+   * again.
+   */
+  readonly submit?: (request: PageRequest, form: Form) => Promise<PageResponse>
+}
+
+/** Returns the relative address of a page of the desk. */
+export function linkTo(path: string, query: Readonly<Record<string, string | number>> = {}): string {
+  const parameters = new URLSearchParams(Object.entries(query).map(([name, value]) => [name, String(value)]))
+  return parameters.size === 0 ? path : `${path}?${parameters}`
+}

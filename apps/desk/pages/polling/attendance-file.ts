@@ -1,0 +1,83 @@
+/**
+ * Stores the list of people who have voted, in two files. `who-voted.xlsx` holds the names. `attendance.json`
+ * holds the reason for making the list, and the day on which the list must be deleted.
+ */
+
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as z from 'zod'
+import { moveDurably } from '../../../../node/file-system.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { deletePrivate } from '../../../office/voters/forget.ts'
+import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import type { DeskFolder } from '../../store/folder.ts'
+import { JsonFile } from '../../store/json-file.ts'
+
+/** The content of `attendance.json`. This file contains no names, and is kept when the list is deleted. */
+export interface Attendance {
+  readonly version: 1
+  /** The law or rule that requires the list. */
+  readonly reason: string
+  /** The day on which the list must be deleted, such as `2027-06-14`. Empty if no list has been made yet. */
+  readonly until: string
+  /** When the clerk deleted the list, in milliseconds since 1970. */
+  readonly deletedAt?: number | undefined
+}
+
+const SCHEMA = z.looseObject({
+  version: z.literal(1),
+  reason: z.string().default(''),
+  until: z.string().default(''),
+  deletedAt: z.int().optional(),
+}) as z.ZodType<Attendance>
+
+type Folder = Pick<ElectionFolder, 'path'>
+
+export function attendanceFile({ path }: Folder): JsonFile<Attendance> {
+  return new JsonFile(join(path, 'attendance.json'), SCHEMA, { version: 1 })
+}
+
+/** Returns the path of `who-voted.xlsx`, whether or not the file exists. */
+export function attendancePath({ path }: Folder): string {
+  return join(path, 'who-voted.xlsx')
+}
+
+/** Returns the day on which the list must be deleted; undefined if there is no list. */
+export async function attendanceUntil(folder: Folder): Promise<string | undefined> {
+  if (!(await exists(attendancePath(folder)))) return undefined
+  return (await attendanceFile(folder).read()).until
+}
+
+/**
+ * Creates the list. Calls `write` with a temporary path, and gives the file its final name only once it is
+ * complete.
+ */
+export async function makeAttendance(
+  folder: Folder,
+  about: Pick<Attendance, 'reason' | 'until'>,
+  write: (path: string) => Promise<unknown>,
+): Promise<void> {
+  // Store the day of deletion first, because a list without that day would never be deleted.
+  await attendanceFile(folder).change((before) => ({ ...before, ...about, deletedAt: undefined }))
+  const draft = join(folder.path, 'who-voted.new.xlsx')
+  await rm(draft, { force: true })
+  await write(draft)
+  await moveDurably(draft, attendancePath(folder))
+}
+
+export async function deleteAttendance(folder: Folder, now: number): Promise<void> {
+  await deletePrivate([attendancePath(folder)])
+  await attendanceFile(folder).change((before) => ({ ...before, deletedAt: now }))
+}
+
+/** Whether a list is due for deletion. `until` is the day on which it must be deleted. */
+export function isDue(until: string, now: number): boolean {
+  return now >= Date.parse(until)
+}
+
+/** Returns the uuids of the elections whose attendance list (`who-voted.xlsx`) is due for deletion. */
+export async function dueLists(desk: DeskFolder, now: number): Promise<readonly string[]> {
+  const uuids = await electionsIn(desk)
+  const days = await Promise.all(uuids.map((uuid) => attendanceUntil(new ElectionFolder(desk, uuid))))
+  return uuids.filter((_, i) => days[i] !== undefined && isDue(days[i], now))
+}

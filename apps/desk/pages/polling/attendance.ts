@@ -1,0 +1,217 @@
+/**
+ * The page for the list of people who have voted. The law requires such a list for some elections. Only a
+ * registrar can make the list. The clerk must give a reason for making it, and set a day for deleting it. The
+ * desk reminds the clerk on that day.
+ */
+
+import { hasCountBegun } from '../../../../core/ledger/index.ts'
+import { LANGUAGES } from '../../../locales/index.ts'
+import { type Html, html, pageHead, userText } from '../../../office/html.ts'
+import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
+import { readList } from '../../../office/reading/read.ts'
+import { BASE_STYLE } from '../../../office/report/style.ts'
+import { writeAttendance } from '../../../office/voters/attendance.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
+import { isPassphrase } from '../../store/keys.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import {
+  actions,
+  facts,
+  linkButton,
+  NEW_TAB,
+  panel,
+  paragraph,
+  reminder,
+  stack,
+  table,
+} from '../frame/components.ts'
+import { button, electionForm, field, passphraseField } from '../frame/fields.ts'
+import { finalNote } from '../frame/final.ts'
+import { formatOf } from '../frame/format.ts'
+import { workReport } from '../frame/working.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+import { contestDay } from '../results/journal.ts'
+import {
+  attendanceFile,
+  attendanceUntil,
+  deleteAttendance,
+  isDue,
+  makeAttendance,
+} from './attendance-file.ts'
+import { registerOf } from './people.ts'
+
+export const attendancePage: Page = electionPage({
+  path: 'attendance',
+  show: screenOf,
+  actions: { destroy },
+  submit: make,
+})
+
+/**
+ * Downloads the list of people who have voted as a spreadsheet. With the parameter `print`, shows the list
+ * for printing.
+ */
+export const attendanceFilePage: Page = electionPage({
+  path: 'attendance-file',
+  show: async (request, election) => {
+    const { query, folder: desk } = request
+    if ((await attendanceUntil(election.folder)) === undefined) return unknownElection(request)
+    const content = await desk.read(VOTERS_BYTES_MAX, 'elections', election.uuid, 'who-voted.xlsx')
+    if (query.print === undefined)
+      return {
+        content,
+        type: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+        saveAs: 'who-voted.xlsx',
+      }
+    return {
+      content: await printed(request, election, content),
+      type: 'text/html; charset=utf-8',
+      policy: "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'",
+    }
+  },
+})
+
+const PRINT_STYLE = `${BASE_STYLE}@page { margin: 18mm 16mm }
+h1 { font-size: 16pt } table { width: 100%; border-collapse: collapse }
+th, td { text-align: start; padding: .3em .7em .3em 0; border-bottom: .5pt solid #999;
+  overflow-wrap: anywhere }
+thead th { border-bottom: 1pt solid #111 } tr { break-inside: avoid }
+`
+
+async function printed(
+  { texts }: PageRequest,
+  { name, folder }: DeskElection,
+  list: Uint8Array,
+): Promise<string> {
+  const t = texts.attendance
+  const read = readList(list)
+  const [head, ...rows] = read.ok ? (read.value.sheets[0]?.rows ?? []) : []
+  const { reason, until } = await attendanceFile(folder).read()
+  const columns = head?.cells ?? []
+  const content = stack([
+    html`<h1>${t.title}: ${userText(name)}</h1>`,
+    paragraph(html`${t.reason}: ${userText(reason)}`),
+    paragraph(html`<strong>${t.deleteOn({ day: formatOf(texts).day(until) })}</strong>`),
+    table({ columns, rows: rows.map(({ cells }) => columns.map((_, i) => userText(cells[i] ?? ''))) }),
+  ])
+  const { direction } = LANGUAGES[texts.tag]
+  return html`${pageHead({ language: texts.tag, direction, title: t.title, style: PRINT_STYLE })}
+<body><main>${content}</main></body></html>
+`.text
+}
+
+async function screenOf(
+  request: PageRequest,
+  election: DeskElection,
+  errors: FieldErrors = {},
+  form?: Form,
+): Promise<Screen> {
+  const { texts } = request
+  const { uuid, folder, situation } = election
+  const t = texts.attendance
+  const common = { title: t.title, errors }
+  const report = workReport(request, linkTo('attendance', { election: uuid }))
+  const until = await attendanceUntil(folder)
+  if (until !== undefined) return { ...common, body: [report, await madeHtml(request, election, until)] }
+  const record = situation.election?.record
+  if (record === undefined || !hasCountBegun(record)) return { ...common, body: panel(t.notYet) }
+  const { deletedAt } = await attendanceFile(folder).read()
+  const gone =
+    deletedAt === undefined ? undefined : paragraph(t.deletedOn({ time: formatOf(texts).time(deletedAt) }))
+  if (!isRegistrar(situation) || (await registerOf(election)) === undefined)
+    return { ...common, body: [gone, panel(t.noRegister)] }
+  return {
+    ...common,
+    body: [
+      report,
+      gone,
+      paragraph(t.story),
+      panel(t.danger),
+      electionForm('attendance', uuid, [
+        field(
+          { name: 'reason', label: t.reasonField, hint: t.reasonHint, value: form?.text('reason') ?? '' },
+          errors,
+        ),
+        field(
+          {
+            name: 'until',
+            label: t.untilField,
+            hint: t.untilHint,
+            type: 'date',
+            value: form?.text('until') ?? contestDay({ version: 1, destroyed: {} }, record),
+          },
+          errors,
+        ),
+        passphraseField(texts, 'registrar', errors, 'never'),
+        actions(button(t.make, 'make')),
+      ]),
+    ],
+  }
+}
+
+async function madeHtml(
+  { texts, now }: PageRequest,
+  { uuid, folder }: DeskElection,
+  until: string,
+): Promise<Html> {
+  const t = texts.attendance
+  const { reason } = await attendanceFile(folder).read()
+  const day = formatOf(texts).day(until)
+  return stack([
+    isDue(until, now) && reminder(t.isDue),
+    facts([
+      [t.reason, userText(reason)],
+      [t.until, day],
+    ]),
+    paragraph(
+      stack([
+        linkButton(linkTo('attendance-file', { election: uuid, print: 1 }), t.print, 'secondary', NEW_TAB),
+        linkButton(linkTo('attendance-file', { election: uuid }), t.save, 'secondary'),
+      ]),
+    ),
+    paragraph(t.copies),
+    electionForm('attendance', uuid, [
+      finalNote(texts),
+      actions(button(t.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary')),
+    ]),
+  ])
+}
+
+async function destroy({ now }: PageRequest, { folder }: DeskElection): Promise<undefined> {
+  if ((await attendanceUntil(folder)) !== undefined) await deleteAttendance(folder, now)
+}
+
+async function make(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+  const { texts, folder: desk, network, work, now } = request
+  const { uuid, folder, situation } = election
+  const t = texts.attendance
+  const place = linkTo('attendance', { election: uuid })
+  const isThere = (await attendanceUntil(folder)) !== undefined
+  const register = await registerOf(election)
+  const mayMake = hasCountBegun(situation.election?.record) && isRegistrar(situation)
+  if (isThere || register === undefined || !mayMake) return { goTo: place }
+  const [reason, until] = [form.text('reason'), form.text('until')]
+  const errors = {
+    ...(reason === '' && { reason: t.noReason }),
+    ...((!/^\d{4}-\d\d-\d\d$/.test(until) || !(Date.parse(until) > now)) && { until: t.noDay }),
+    ...(!(await isPassphrase(desk, 'registrar', form.exact('passphrase'))) && {
+      passphrase: texts.errors['passphrase-wrong'],
+    }),
+  } as FieldErrors
+  if (Object.keys(errors).length > 0) return screenOf(request, election, errors, form)
+  await work.begin(place, (prompter) =>
+    makeAttendance(folder, { reason, until }, (out) =>
+      writeAttendance(uuid, { ...network!.options, register, out }, prompter, t.table),
+    ),
+  )
+  return { goTo: place }
+}

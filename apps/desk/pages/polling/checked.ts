@@ -1,0 +1,111 @@
+/**
+ * Decides whether this desk can verify who owns a credential before it strikes the credential off. The desk
+ * can verify the owner in two cases:
+ * - Its own register lists the credential under the same name.
+ * - It has itself scanned the code on the voter's phone (`paper-codes.ts`).
+ *
+ * A scanned code in another registrar's file proves nothing, because the registrar who made the credentials
+ * can forge such a code for any of them.
+ */
+
+import { toHex } from '../../../../core/base/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import type { Person } from '../../../office/voters/directory.ts'
+import { nameKey } from '../../../office/voters/names.ts'
+import { readPaperCode } from '../../../office/voters/paper-codes.ts'
+import { quiet } from '../frame/components.ts'
+import type { KnownVoter } from './search.ts'
+
+/** Returns the voters that this desk cannot check, because their names come only from another registrar. */
+export function uncheckedAmong(
+  voters: readonly KnownVoter[],
+  people: readonly KnownVoter[] = [],
+): readonly KnownVoter[] {
+  const own = new Map(people.map((person) => [person.credential, person]))
+  return voters.filter(({ name, about, credential, code, source }) => {
+    const known = own.get(credential)
+    const isScanned = code !== undefined && source === undefined
+    return !isScanned && (known?.name !== name || known.about !== about)
+  })
+}
+
+/**
+ * Finds the voter who owns the credential in a scanned code. Never matches a ticket (a credential for an
+ * exchange). A voter can hand in the public key of someone else's ticket as their own new credential, so a
+ * matching ticket could point to the wrong person.
+ */
+export function ownerOfCode(people: readonly KnownVoter[], credential: string): KnownVoter | undefined {
+  return people.find((one) => one.credential === credential && !one.isTicket)
+}
+
+/** Maximum number of names that are shown from an imported file. */
+export const NAMES_SHOWN = 8
+
+/**
+ * Checks the lines of another registrar's file against this desk's register. If the desk knows a voter, the
+ * result uses the desk's own name for that voter.
+ *
+ * Verifying a scanned code blocks the desk's only thread. To limit that cost, at most one code is verified
+ * for each credential, and the check stops after `NAMES_SHOWN` contradictions.
+ */
+export function checkLines(
+  texts: Texts,
+  uuid: string,
+  lines: readonly KnownVoter[],
+  people: readonly (KnownVoter & Person)[] = [],
+  absent: readonly Person[] = [],
+): { readonly voters: readonly KnownVoter[]; readonly contradicting: readonly string[] } {
+  const own = new Map(people.map((person) => [person.credential, person]))
+  const names = new Set(people.map(({ name }) => nameKey(name)))
+  const marks = new Set([...people, ...absent].flatMap(marksOf))
+  const voters: KnownVoter[] = []
+  const contradicting: string[] = []
+  const withCode = new Set<string>()
+  for (const line of lines) {
+    if (contradicting.length === NAMES_SHOWN) break
+    const { name, about, credential, code } = line
+    const known = own.get(credential)
+    if (code !== undefined) {
+      if (withCode.has(credential)) continue
+      withCode.add(credential)
+      const read = readPaperCode(code, { uuid, station: about })
+      if (read !== undefined && 'credential' in read && toHex(read.credential) === credential)
+        voters.push(
+          ownerOfCode(known ? [known] : [], credential) ?? {
+            ...line,
+            name: texts.paperCodes.voter({ code: credential.slice(0, 8) }),
+          },
+        )
+      else contradicting.push(name)
+    } else if (known === undefined ? names.has(nameKey(name)) : nameKey(known.name) !== nameKey(name))
+      contradicting.push(name)
+    else if (known !== undefined && meansNamesake(line, known, marks)) contradicting.push(name)
+    else voters.push(known ?? line)
+  }
+  return { voters, contradicting }
+}
+
+/**
+ * Returns up to two strings that identify a person. One combines the name with the voter number, and the
+ * other combines the name with the e-mail address.
+ */
+function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
+  return [id, email].filter((cell) => cell !== '').map((cell) => `${nameKey(name)}\n${nameKey(cell)}`)
+}
+
+/**
+ * Whether an imported line refers to someone other than `holder` (the credential's owner) who has the same
+ * name. The voter number or e-mail address in the line tells the two apart.
+ */
+function meansNamesake({ name, about }: KnownVoter, holder: Person, marks: ReadonlySet<string>): boolean {
+  const told = about.split(', ').flatMap((id) => marksOf({ name, id }))
+  return told.some((mark) => marks.has(mark)) && !marksOf(holder).some((mark) => told.includes(mark))
+}
+
+/** Draws a voter's name, with a mark if this desk could not check the name. */
+export function nameHtml(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
+  const label = code === undefined ? undefined : `${texts.paper.station} `
+  const mark = isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined
+  return html`${userText(name)} ${quiet(html`${label}${userText(about)}`)}${mark}`
+}

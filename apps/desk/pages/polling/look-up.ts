@@ -1,0 +1,215 @@
+/**
+ * Helps the clerk when a voter phones. Shows whether the caller is on the roll, whether the caller's ballot
+ * has arrived, and what the clerk should say.
+ *
+ * This reveals whether a person has voted. So the clerk first selects one person, and the desk asks the
+ * network about that person only. Names are sent in POST requests, to keep them out of the browser's history.
+ */
+
+import { fromHex } from '../../../../core/base/index.ts'
+import {
+  currentCredential,
+  type ElectionRecord,
+  issueOf,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
+import { type Html, userText } from '../../../office/html.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import type { Form } from '../forms.ts'
+import {
+  actions,
+  heading,
+  lead,
+  linkButton,
+  list,
+  panel,
+  paragraph,
+  section,
+  stack,
+  subheading,
+  withDetail,
+} from '../frame/components.ts'
+import { button, electionForm, field } from '../frame/fields.ts'
+import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
+import { callsLink } from '../return-codes/calls.ts'
+import { type BallotBox, boxesOf } from '../series/people.ts'
+import { recordsOf } from '../spares/registers.ts'
+import { caseOf, type VoterCase } from './case.ts'
+import { paperFileOf } from './paper-file.ts'
+import { type DeskElectorate, peopleOf } from './people.ts'
+import { aboutOf, findPeople, type KnownVoter, looksLikeCode } from './search.ts'
+
+/** Maximum number of people that a search shows. */
+export const FOUND_MAX = 20
+
+/** The outcome of a search: either HTML to show, or form errors. */
+interface Help {
+  readonly found?: Html
+  readonly errors?: FieldErrors
+}
+
+/** Draws the search form and its results. */
+export async function helpHtml(request: PageRequest, election: DeskElection, help: Help): Promise<Html> {
+  const t = request.texts.voting
+  const { uuid } = election
+  if ((await peopleOf(election)) === undefined) return stack([heading(t.help), panel(t.noRegister)])
+  return section({ id: 'help', tabindex: '-1' }, [
+    heading(t.help),
+    paragraph(t.helpStory),
+    panel(t.reveals),
+    electionForm('voting#help', uuid, [
+      field(
+        { name: 'name', label: t.name, hint: t.nameHint, type: 'search', more: { autocomplete: 'off' } },
+        help.errors,
+      ),
+      actions(button(t.find, 'find', 'secondary')),
+    ]),
+    help.found,
+  ])
+}
+
+/**
+ * Handles the search form: searches for a name, or shows the state of the selected person.
+ */
+export async function takeHelp(request: PageRequest, election: DeskElection, form: Form): Promise<Help> {
+  const t = request.texts.voting
+  const { people = [], absent = [] } = (await peopleOf(election)) ?? {}
+  const credential = form.text('voter')
+  const chosen = people.find((one) => one.credential === credential)
+  if (chosen !== undefined) return { found: await standingHtml(request, election, chosen) }
+  const name = form.text('name')
+  if (name === '') return { errors: { name: t.noName } }
+  if (looksLikeCode(name)) return { errors: { name: t.isCode } }
+  const found = findPeople(people, name)
+  const others = absentHtml(request, absent, name)
+  if (found.length === 0 && others !== undefined) return { found: others }
+  const spares = sparesLink(request, election)
+  const say = spares ? [t.sayNobody[0]!, request.texts.spares.sayAdd] : t.sayNobody
+  if (found.length === 0) return { found: stack([subheading(t.nobody), sayHtml(request, say), spares]) }
+  const count =
+    found.length > FOUND_MAX
+      ? t.foundMany({ count: found.length, shown: FOUND_MAX })
+      : t.found({ count: found.length })
+  return {
+    found: stack([
+      paragraph(count, { role: 'status' }),
+      electionForm(
+        'voting#help',
+        election.uuid,
+        list(
+          found.slice(0, FOUND_MAX).map((voter) => voterButton(voter)),
+          'rows',
+        ),
+      ),
+      others,
+    ]),
+  }
+}
+
+/**
+ * Draws a note about people who match the search and are on the list of voters, but are in no register.
+ * Without this note, the clerk might mistakenly select another person with the same name.
+ */
+export function absentHtml(
+  { texts }: PageRequest,
+  absent: DeskElectorate['absent'],
+  text: string,
+): Html | undefined {
+  const all = absent.map((voter) => ({ name: voter.name, about: aboutOf(voter) }))
+  const found = findPeople(all, text)
+  if (found.length === 0) return undefined
+  const rows = found.slice(0, FOUND_MAX).map(({ name, about }) => withDetail(userText(name), userText(about)))
+  const more =
+    found.length > FOUND_MAX
+      ? paragraph(texts.voting.foundMany({ count: found.length, shown: FOUND_MAX }))
+      : undefined
+  return stack([panel(texts.paper.absentStory, { role: 'status' }), more, list(rows, 'rows')])
+}
+
+/** Draws a voter's name as a button that chooses this voter. */
+export function voterButton({ name, about, credential }: KnownVoter): Html {
+  return withDetail(
+    button(userText(name), undefined, 'plain', { name: 'voter', value: credential }),
+    userText(about),
+  )
+}
+
+async function standingHtml(request: PageRequest, election: DeskElection, voter: KnownVoter): Promise<Html> {
+  const parts = [subheading(withDetail(userText(voter.name), userText(voter.about)))]
+  for (const box of await boxesOf(request, election))
+    if (box.credentialOf(voter.credential) !== undefined)
+      parts.push(await standingIn(box, request, election, voter))
+  return stack([parts, callsLink(request.texts, election) ?? sparesLink(request, election)])
+}
+
+/** Links to the spare codes, if any are left. */
+function sparesLink({ texts }: PageRequest, election: DeskElection): Html | undefined {
+  if (!recordsOf(election).some(({ changes }) => changes?.unusedSpares.length)) return undefined
+  return paragraph(linkButton(linkTo('spares', { election: election.uuid }), texts.spares.title, 'secondary'))
+}
+
+async function standingIn(
+  box: BallotBox,
+  request: PageRequest,
+  election: DeskElection,
+  voter: KnownVoter,
+): Promise<Html> {
+  const { texts, network } = request
+  const { uuid, folder } = election
+  const t = texts.voting
+  const record = recordsOf(election).find(({ draft }) => draft.uuid === box.uuid)!
+  const current = currentCredential(record, fromHex(box.credentialOf(voter.credential)!)!)
+  const top = box.paper !== undefined && subheading(userText(box.paper))
+  if (current === undefined) return stack([top, lead(texts.spares.removed)])
+  const reading = await network!.voter(box.uuid, current)
+  const hasSpare = issueOf(record, current) !== undefined
+  // Do not fall back to a cached answer, because the voter may have voted since.
+  if (reading.value === undefined || reading.problem !== undefined)
+    return stack([top, panel(texts.errors['no-peer'])])
+  const { waiting, sent } = await paperFileOf(folder).read()
+  const isTicked = [...waiting, ...sent].some(({ credential }) => credential === voter.credential)
+  const standing = caseOf(reading.value, isTicked)
+  return stack([
+    top,
+    lead(t.cases[standing]),
+    standing === 'voted' && provisionsOf(record).returnCodes && paragraph(texts.digits.lookUp.unknown),
+    hasSpare && paragraph(texts.spares.hasSpare),
+    sayHtml(request, adviceFor(request, standing, record, hasSpare)),
+    standing === 'not-voted' &&
+      !hasSpare &&
+      paragraph(linkButton(linkTo('letters', { election: uuid }), t.printAgain, 'secondary')),
+  ])
+}
+
+/** The place of the offer to print a letter again, among the sentences for a person who has not voted. */
+const REPRINT = 3
+/** The place of the offer to vote on paper, among the same sentences. */
+const ON_PAPER = 4
+
+function adviceFor(
+  { texts }: PageRequest,
+  standing: VoterCase,
+  record: ElectionRecord,
+  hasSpare: boolean,
+): readonly string[] {
+  const usual = texts.voting.say[standing]
+  const offer = record.changes?.unusedSpares.length ? [texts.spares.sayReplace] : []
+  const { returnCodes, oneBallot } = provisionsOf(record)
+  // With return codes, a ballot that has arrived may be a cheating page's, and a call must change nothing.
+  // Such a draft need not offer voting on paper, so the clerk does not promise it.
+  const { sayArrived, sayNothing, sayInPerson, sayCallBack } = texts.digits.lookUp
+  if (standing === 'not-voted') {
+    const checks = usual.filter((_, i) => !(hasSpare && i === REPRINT) && !(returnCodes && i === ON_PAPER))
+    return returnCodes ? [sayNothing, sayInPerson, ...checks] : [...checks, ...offer]
+  }
+  if (standing === 'not-on-roll' && returnCodes) return [sayCallBack]
+  if (standing !== 'voted') return usual
+  if (returnCodes) return [sayArrived, sayInPerson]
+  const [again = '', onPaper = '', late = ''] = usual
+  if (oneBallot) return [texts.spares.sayFinal, ...offer, onPaper]
+  return offer.length > 0 ? [again, ...offer, onPaper] : [again, onPaper, late]
+}
+
+function sayHtml({ texts }: PageRequest, sentences: readonly string[]): Html {
+  return stack([paragraph(texts.voting.whatToSay), list(sentences)])
+}

@@ -1,0 +1,145 @@
+/**
+ * The page for scanning codes from voters' phones. A voter shows such a code to give up their credential and
+ * vote on paper instead (`core/election/paper-code.ts`). The scanner types the code into the input field, and
+ * the desk ticks the voter off.
+ *
+ * A voter can make a code for every polling station, and other desks learn that a code was used only when the
+ * voter is struck off. So codes are safe only if a single desk hands out all paper ballots. The desk cannot
+ * check this, so it asks the clerk to confirm it.
+ *
+ * If the desk does not know who owns a code, the owner could also be ticked off by name and so get two
+ * ballots. The desk therefore never mixes the two methods. Once it has accepted a code with an unknown owner,
+ * it refuses names. Once it has accepted a name, it refuses codes with an unknown owner.
+ *
+ * The desk takes no codes in an election with return codes. A cheating page knows the voting code, so it
+ * could make a code and have a ballot struck off after its check numbers matched.
+ */
+
+import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { firstCredential, isUnusedSpare, revocationOf } from '../../../../core/ledger/index.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import { readPaperCode } from '../../../office/voters/paper-codes.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { hasDigits } from '../../model/tasks/digits.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import { actions, link, panel, paragraph } from '../frame/components.ts'
+import { button, choices, electionForm, field } from '../frame/fields.ts'
+import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { ownerOfCode } from './checked.ts'
+import { type PaperFile, paperFileOf, ticked } from './paper-file.ts'
+import { paperPeopleOf } from './people.ts'
+import type { KnownVoter } from './search.ts'
+import { isStrikeable } from './strike.ts'
+
+export const paperCodesPage: Page = electionPage({ path: 'paper-codes', show: screenOf, submit })
+
+/** Draws the link to the page for scanning codes. The link appears on the page about voting on paper. */
+export function paperCodesLink({ texts }: PageRequest, uuid: string): Html {
+  return paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title))
+}
+
+/**
+ * Whether the desk has accepted a scanned code whose owner is not among `people`. Ticking voters off by name
+ * is then unsafe, because any name could belong to that code's owner.
+ */
+export function hasNamelessCodes({ waiting, sent }: PaperFile, people: readonly KnownVoter[]): boolean {
+  return [...waiting, ...sent].some(
+    ({ code, credential }) => code !== undefined && ownerOfCode(people, credential) === undefined,
+  )
+}
+
+function hasNames({ waiting, sent, unclear }: PaperFile): boolean {
+  return unclear.length > 0 || [...waiting, ...sent].some(({ code }) => code === undefined)
+}
+
+async function screenOf(
+  request: PageRequest,
+  { uuid, folder, situation }: DeskElection,
+  errors: FieldErrors = {},
+  { station = '', only = '' } = request.query,
+): Promise<PageResponse> {
+  const t = request.texts.paperCodes
+  const back = linkTo('paper', { election: uuid })
+  if (!isStrikeable(situation) || hasDigits(situation)) return { goTo: back }
+  const { waiting } = await paperFileOf(folder).read()
+  const last = request.query.taken === undefined ? undefined : waiting.at(-1)
+  const weight = last && /^\d+$/.exec(request.query.weight ?? '')?.[0]
+  const options = [
+    { value: 'yes', text: t.only },
+    { value: 'no', text: t.notOnly },
+  ]
+  return {
+    title: t.title,
+    back: [back, request.texts.paper.title],
+    errors,
+    body: [
+      last && panel(html`${t.taken} ${userText(last.name)}`, { role: 'status' }),
+      weight && panel(t.weight({ votes: weight }), { role: 'status' }),
+      paragraph(t.story),
+      panel(t.oneDesk),
+      electionForm('paper-codes', uuid, [
+        choices({ name: 'only', legend: t.onlyQuestion, value: only, options }, errors),
+        field({ name: 'station', label: t.station, hint: t.stationHint, value: station }, errors),
+        field(
+          {
+            name: 'code',
+            label: t.code,
+            hint: t.codeHint,
+            more: { autocomplete: 'off', spellcheck: 'false' },
+          },
+          errors,
+        ),
+        actions(button(t.take)),
+      ]),
+      paragraph(t.ballotThen),
+    ],
+  }
+}
+
+async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+  const { uuid, folder, situation } = election
+  const t = request.texts.paperCodes
+  const station = form.text('station').trim()
+  const only = form.text('only')
+  const refuse = (errors: FieldErrors): Promise<PageResponse> =>
+    screenOf(request, election, errors, { station, only })
+  if (!isStrikeable(situation) || hasDigits(situation)) return { goTo: linkTo('paper', { election: uuid }) }
+  if (only !== 'yes') return refuse({ only: only === 'no' ? t.noCodes : request.texts.paper.noAnswer })
+  if (station === '') return refuse({ station: t.noStation })
+  const read = readPaperCode(form.text('code'), { uuid, station })
+  if (read === undefined) return refuse({ code: t.noCode })
+  if ('fault' in read) return refuse({ code: t.wrong })
+  // Check the roll, because anybody can make a valid code for an invented credential.
+  const { value, problem } = await request.network!.voter(uuid, read.credential)
+  if (value === undefined || problem !== undefined) return refuse({ code: request.texts.errors['no-peer'] })
+  const { record } = situation.election!
+  if (!value.isOnRoll || isUnusedSpare(record, value.place) || revocationOf(record, read.credential))
+    return refuse({ code: t.notOnRoll })
+  if (value.isStruckOff) return refuse({ code: t.again })
+  const credential = toHex(read.credential)
+  const first = toHex(firstCredential(record, read.credential))
+  const known = ownerOfCode((await paperPeopleOf(election)) ?? [], first)
+  // Remove white space. A valid code can contain any amount of it, which could make the exported file
+  // unreadable for the other registrars.
+  const code = form.text('code').replace(/\s+/g, '')
+  const voter = known ?? { name: t.voter({ code: credential.slice(0, 8) }), about: station, credential, code }
+  const hasTickets = record.tickets !== undefined
+  let fault: string | undefined
+  // Check and save in one step, because another window can tick off the same voter at the same moment.
+  await paperFileOf(folder).change((file) => {
+    if (
+      [...file.waiting, ...file.sent].some(
+        (one) => toHex(firstCredential(record, fromHex(one.credential)!)) === first,
+      )
+    )
+      fault = t.again
+    else if (known === undefined && (hasTickets || hasNames(file))) fault = t.afterNames
+    return fault === undefined ? ticked(file, [voter]) : file
+  })
+  if (fault !== undefined) return refuse({ code: fault })
+  // Show the clerk the weight of the scanned credential. The paper ballot must get this weight and not the
+  // voter's own, because the voter might have shown the code of someone who has fewer votes.
+  const weight = record.roll?.isWeighted ? { weight: `${value.weight}` } : {}
+  return { goTo: `${linkTo('paper-codes', { election: uuid, station, only, taken: '1', ...weight })}#code` }
+}

@@ -1,0 +1,179 @@
+/**
+ * Reads and writes `paper.json`, which lists the people that a registrar has ticked off as having voted on
+ * paper. Ticking a voter off is local and can be undone. Striking a voter off is a transaction on the
+ * network, and moves the voter from `waiting` to `sent`.
+ */
+import { createHash } from 'node:crypto'
+import { join } from 'node:path'
+import * as z from 'zod'
+import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
+import type { VoterOptions } from '../../../office/voters/voter-list.ts'
+import { type ElectionFolder, LIST_OPTIONS } from '../../store/election.ts'
+import { JsonFile } from '../../store/json-file.ts'
+import type { KnownVoter } from './search.ts'
+
+/** The content of `paper.json`. */
+export interface PaperFile {
+  readonly version: 1
+  /**
+   * The voters who are ticked off, but whom this registrar has not struck off yet. A voter can have several
+   * lines: one from this desk, and one from each imported file. {@link waitingIn} returns each voter once.
+   */
+  readonly waiting: readonly KnownVoter[]
+  /** The voters that this registrar has struck off. */
+  readonly sent: readonly KnownVoter[]
+  /** The names from imported lists that could not be matched to exactly one voter. */
+  readonly unclear: readonly string[]
+  /** An imported list of people who voted on paper. It stays here while the clerk has not accepted it yet. */
+  readonly offered?: { readonly file: string; readonly options: VoterOptions } | undefined
+  /**
+   * The voters who were not struck off in time and have also voted electronically. Undefined until the clerk
+   * runs this check after voting has closed.
+   */
+  readonly twice?: readonly DoubleVoter[] | undefined
+}
+
+export interface DoubleVoter extends KnownVoter {
+  /** If there are several ballot papers, the names of those on which an electronic ballot counts. */
+  readonly papers?: readonly string[]
+}
+
+const VOTERS = z.array(
+  z.object({
+    name: z.string(),
+    about: z.string(),
+    credential: z.string(),
+    code: z.string().optional(),
+    source: z.string().optional(),
+    isTicket: z.boolean().optional(),
+  }),
+)
+
+const SCHEMA = z.looseObject({
+  version: z.literal(1),
+  waiting: VOTERS.default([]),
+  sent: VOTERS.default([]),
+  unclear: z.array(z.string()).default([]),
+  offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
+  twice: z.array(VOTERS.element.extend({ papers: z.array(z.string()).optional() })).optional(),
+}) as z.ZodType<PaperFile>
+
+export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<PaperFile> {
+  return new JsonFile(join(path, 'paper.json'), SCHEMA, { version: 1 }, VOTERS_BYTES_MAX)
+}
+
+/**
+ * Returns the id of a tick, which is the mark that a voter has voted on paper. The id gets a prefix if the
+ * tick comes from a scanned code, because the code's credential can have the same public key as another
+ * voter's ticket.
+ */
+export function tickOf({ credential, code }: KnownVoter): string {
+  return code === undefined ? credential : `code-${credential}`
+}
+
+/**
+ * Returns a function that says whether a voter is ticked off. A scanned code does not count as a tick for the
+ * owner of a ticket, even if the code and the ticket have the same public key.
+ */
+export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => boolean {
+  const ticks = [...waiting, ...sent]
+  const all = new Set(ticks.map(({ credential }) => credential))
+  const named = new Set(ticks.filter(({ code }) => code === undefined).map(({ credential }) => credential))
+  return ({ credential, isTicket }) => (isTicket ? named : all).has(credential)
+}
+
+/**
+ * Returns a function that maps each line to an id for its voter. Lines with the same `credential` normally
+ * get the same id. But a ticket and a scanned code count as two different voters, even if their `credential`
+ * is the same.
+ */
+function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => string {
+  const tickets = new Set(lines.filter(({ isTicket }) => isTicket).map(({ credential }) => credential))
+  return (line) => (tickets.has(line.credential) ? tickOf(line) : line.credential)
+}
+
+/**
+ * Returns one line for each voter who has yet to be struck off. Uses this desk's own line if there is one,
+ * and otherwise the first imported line.
+ */
+export function waitingIn({ waiting }: PaperFile): readonly KnownVoter[] {
+  const keyOf = voterKeyAmong(waiting)
+  const voters = new Map<string, KnownVoter>()
+  for (const line of waiting)
+    if (line.source === undefined || !voters.has(keyOf(line))) voters.set(keyOf(line), line)
+  return [...voters.values()]
+}
+
+/**
+ * Returns the imported files that add at least one voter to `waiting`. Voters whom this desk has also ticked
+ * off itself do not count.
+ */
+export function sourcesIn({ waiting }: PaperFile): readonly string[] {
+  const keyOf = voterKeyAmong(waiting)
+  const own = new Set(waiting.filter(({ source }) => source === undefined).map(keyOf))
+  return [...new Set(waiting.flatMap((line) => (own.has(keyOf(line)) ? [] : (line.source ?? []))))]
+}
+
+/**
+ * Returns the full SHA-256 of the lines. A shorter hash is unsafe, because another registrar writes the lines
+ * and could search for a collision.
+ */
+export function digestOf(lines: readonly KnownVoter[]): string {
+  return createHash('sha256').update(JSON.stringify(lines)).digest('hex')
+}
+
+/**
+ * Ticks voters off by adding them to `waiting`, unless they are already struck off. A voter gets at most one
+ * line from this desk and one from each imported file. Also removes the names in `found` from `unclear`.
+ */
+export function ticked(
+  file: PaperFile,
+  voters: readonly KnownVoter[],
+  found: readonly string[] = [],
+): PaperFile {
+  const keyOf = voterKeyAmong([...file.sent, ...voters])
+  const struck = new Set(file.sent.map(keyOf))
+  const added = voters.filter((voter) => !struck.has(keyOf(voter))).map(stored)
+  const lines = new Map([...file.waiting, ...added].map((line) => [`${tickOf(line)} ${line.source}`, line]))
+  return {
+    ...file,
+    waiting: [...lines.values()],
+    unclear: file.unclear.filter((name) => !found.includes(name)),
+  }
+}
+
+/** Returns a copy of the voter with only the fields that `paper.json` stores. */
+function stored({ name, about, credential, code, source, isTicket }: KnownVoter): KnownVoter {
+  return {
+    name,
+    about,
+    credential,
+    ...(code !== undefined && { code }),
+    ...(source !== undefined && { source }),
+    ...(isTicket && { isTicket }),
+  }
+}
+
+/**
+ * Removes from `waiting` the voters with the given tick ids ({@link tickOf}). Removes both this desk's own
+ * lines and imported lines for these voters.
+ */
+export function unticked(file: PaperFile, ticks: readonly string[]): PaperFile {
+  const keyOf = voterKeyAmong(file.waiting)
+  const chosen = new Set(ticks)
+  const gone = new Set(file.waiting.filter((line) => chosen.has(tickOf(line))).map(keyOf))
+  return { ...file, waiting: file.waiting.filter((line) => !gone.has(keyOf(line))) }
+}
+
+/**
+ * Removes the lines of one imported file. A voter stays if this desk or another file has also ticked that
+ * voter off.
+ */
+export function withoutSource(file: PaperFile, source: string): PaperFile {
+  return { ...file, waiting: file.waiting.filter((voter) => voter.source !== source) }
+}
+
+/** Records that these voters are struck off, by moving them from `waiting` to `sent`. */
+export function struckOff(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
+  return { ...unticked(file, voters.map(tickOf)), sent: [...file.sent, ...voters] }
+}

@@ -1,0 +1,177 @@
+/**
+ * Imports a polling station's list and ticks off the voters on it. A preview first shows which names match a
+ * voter, and which are unclear.
+ */
+
+import { utf8 } from '../../../../core/base/index.ts'
+import { type Html, type Part, userText } from '../../../office/html.ts'
+import { type Message, textOf } from '../../../office/message.ts'
+import { labelOf } from '../../../office/voters/compare.ts'
+import { type Doubt, matchPaperList, readingDoubtsOf } from '../../../office/voters/paper-list.ts'
+import type { VoterList } from '../../../office/voters/voter-list.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import type { Form } from '../forms.ts'
+import {
+  actions,
+  countedLines,
+  details,
+  facts,
+  panel,
+  paragraph,
+  stack,
+  withDetail,
+} from '../frame/components.ts'
+import { button, electionFileForm, electionForm, field } from '../frame/fields.ts'
+import { seenField, wasSeen } from '../frame/seen.ts'
+import type { FieldErrors, PageRequest, Screen } from '../page.ts'
+import { optionsForm, optionsFrom } from '../voters/choices.ts'
+import { storeList, viewList } from '../voters/list.ts'
+import { refused } from '../voters/page.ts'
+import { type PaperFile, paperFileOf, ticked, tickedIn } from './paper-file.ts'
+import type { DeskElectorate } from './people.ts'
+import type { RegisteredVoter } from './search.ts'
+
+/** The lines of a list, matched with the voters. */
+interface Matches {
+  /** The matched voters, without duplicates. */
+  readonly voters: readonly RegisteredVoter[]
+  /** The lines that do not clearly identify one voter. `name` includes the voter number or address. */
+  readonly unclear: readonly { readonly name: string; readonly doubt: Doubt }[]
+  readonly warnings: readonly Message[]
+}
+
+function matchesOf(electorate: DeskElectorate, list: VoterList | undefined): Matches {
+  const voters = new Set<RegisteredVoter>()
+  const unclear: Matches['unclear'][number][] = []
+  const rows = list === undefined ? [] : matchPaperList(list, electorate)
+  for (const row of rows) {
+    // Treat a line as unclear if its voter number matches a voter but its name does not. The clerk might not
+    // notice the mismatch, because the preview shows only a few names.
+    if ('voter' in row && !row.isRenamed) voters.add(row.voter)
+    else unclear.push({ name: labelOf(row.written), doubt: 'doubt' in row ? row.doubt : 'unknown' })
+  }
+  return { voters: [...voters], unclear, warnings: readingDoubtsOf(rows) }
+}
+
+function doubtText({ paper: t }: PageRequest['texts'], { name, doubt }: Matches['unclear'][number]): string {
+  const texts = {
+    unknown: t.noPerson,
+    several: t.severalPeople,
+    differs: t.otherDetails,
+    absent: t.absentPerson,
+    note: t.likeHeading,
+  }
+  return texts[doubt]({ name })
+}
+
+/** Draws the form that imports a list. */
+export function bringHtml({ texts }: PageRequest, uuid: string, errors: FieldErrors): Html {
+  const t = texts.paper
+  return details(
+    t.byList,
+    [
+      paragraph(t.listStory),
+      electionFileForm('paper', uuid, [
+        field(
+          {
+            name: 'list',
+            label: texts.voters.file,
+            hint: texts.voters.fileHint,
+            type: 'file',
+            more: { accept: '.xlsx,.ods,.csv,.tsv,.txt' },
+          },
+          errors,
+        ),
+        field(
+          { name: 'pasted', label: texts.voters.pasted, hint: texts.voters.pastedHint, lines: 4 },
+          errors,
+        ),
+        actions(button(texts.continue, 'bring', 'secondary')),
+      ]),
+    ],
+    errors.list !== undefined,
+  )
+}
+
+/** Maximum number of matched names, and of unclear names, in the preview. */
+const NAMES_SHOWN = 12
+
+/** Returns the preview of a list that the clerk has not accepted yet. */
+export async function previewScreen(
+  { texts }: PageRequest,
+  { uuid, folder }: DeskElection,
+  electorate: DeskElectorate,
+  paper: PaperFile,
+): Promise<Screen> {
+  const { offered } = paper
+  const t = texts.paper
+  const view = await viewList(folder, offered!)
+  const isTicked = tickedIn(paper)
+  const { voters, unclear, warnings } = matchesOf(electorate, view.list.ok ? view.list.value : undefined)
+  const added = voters.filter((voter) => !isTicked(voter))
+  const some = (all: readonly Part[]): Html => countedLines(all, NAMES_SHOWN)
+  const found = stack([
+    facts([
+      [t.matched, some(added.map(({ name, about }) => withDetail(userText(name), userText(about))))],
+      added.length < voters.length && [t.alreadyTicked, voters.length - added.length],
+      unclear.length > 0 && [t.unclear, some(unclear.map((one) => doubtText(texts, one)))],
+    ]),
+    ...warnings.map((warning) => panel(textOf(warning, texts.tag))),
+    unclear.length > 0 && panel(t.unclearStory),
+    electionForm('paper', uuid, [
+      seenField(offered),
+      actions(button(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take')),
+    ]),
+  ])
+  return {
+    title: t.listTitle,
+    body: [
+      view.list.ok ? found : refused({ texts } as PageRequest, view),
+      optionsForm(texts, uuid, view, offered!.options, !view.list.ok, 'paper'),
+      electionForm('paper', uuid, button(texts.voters.other, 'discard', 'plain')),
+    ],
+  }
+}
+
+/** Handles the forms that import, reread, discard or accept a list. Returns the error messages. */
+export async function takeList(
+  { texts }: PageRequest,
+  { folder }: DeskElection,
+  electorate: DeskElectorate,
+  form: Form,
+): Promise<FieldErrors> {
+  const paper = paperFileOf(folder)
+  const { offered } = await paper.read()
+  const offer = (next: PaperFile['offered']): Promise<unknown> =>
+    paper.change((before) => ({ ...before, offered: next }))
+  switch (form.text('does')) {
+    case 'bring': {
+      const file = await form.file('list')
+      const pasted = form.text('pasted')
+      if (file === undefined && pasted === '') return { list: texts.voters.nothing }
+      const name = await storeList(folder, file?.name ?? '', file?.bytes ?? utf8(pasted), 'paper')
+      await offer({ file: name, options: {} })
+      break
+    }
+    case 'read':
+      if (offered !== undefined) await offer({ ...offered, options: optionsFrom(form) })
+      break
+    case 'discard':
+      await offer(undefined)
+      break
+    case 'take': {
+      // If another window has changed the list meanwhile, show the preview again instead of accepting it.
+      if (offered === undefined || !wasSeen(form, offered)) break
+      const { list } = await viewList(folder, offered)
+      if (!list.ok) break
+      const { voters, unclear } = matchesOf(electorate, list.value)
+      const names = unclear.map(({ name }) => name)
+      await paper.change((before) => ({
+        ...ticked(before, voters),
+        unclear: [...new Set([...before.unclear, ...names])],
+        offered: undefined,
+      }))
+    }
+  }
+  return {}
+}

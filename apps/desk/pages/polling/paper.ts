@@ -1,0 +1,327 @@
+/**
+ * The page about voting on paper. The clerk ticks voters off here, by name or by importing a list. The
+ * ticked-off voters are collected and later struck off together (`strike.ts`).
+ */
+
+import { closingOf, hasCountBegun, isDraft, isVoid, undecidedStrikes } from '../../../../core/ledger/index.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { hasDigits } from '../../model/tasks/digits.ts'
+import { logsIn } from '../../model/tasks/enrolment.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { otherListHtml } from '../enrolment/agreement.ts'
+import type { Form } from '../forms.ts'
+import {
+  actions,
+  attributesOf,
+  facts,
+  heading,
+  link,
+  linkButton,
+  list,
+  panel,
+  paragraph,
+  quiet,
+  remark,
+  section,
+  stack,
+} from '../frame/components.ts'
+import { button, electionForm, field, hidden, rowButton } from '../frame/fields.ts'
+import { formatOf, leftText } from '../frame/format.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+import { comparingOf } from '../voters/compare.ts'
+import { nameHtml, uncheckedAmong } from './checked.ts'
+import { lateHtml, lookForTwice } from './late.ts'
+import { absentHtml, FOUND_MAX, voterButton } from './look-up.ts'
+import { othersHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
+import { hasNamelessCodes, paperCodesLink } from './paper-codes.ts'
+import {
+  type PaperFile,
+  paperFileOf,
+  sourcesIn,
+  ticked,
+  tickedIn,
+  tickOf,
+  unticked,
+  waitingIn,
+  withoutSource,
+} from './paper-file.ts'
+import { bringHtml, previewScreen, takeList } from './paper-list.ts'
+import { type DeskElectorate, paperElectorateOf } from './people.ts'
+import { findPeople, looksLikeCode, type RegisteredVoter } from './search.ts'
+import { rankingsHtml } from './strike.ts'
+
+/**
+ * How many minutes earlier than electronic voting the voting on paper should end. This leaves time to tick
+ * off the last voters, and for a second registrar to strike them off.
+ */
+const MARGIN_MINUTES = 30
+/** How long the page shows a countdown before voting closes. */
+const COUNTDOWN_MS = 48 * 3_600_000
+/** Maximum number of recently ticked voters that the page shows. */
+const LATEST = 5
+
+/** The pages whose background work strikes off or looks up voters. */
+const WORKING_PAGES = ['strike', 'paper']
+
+export const paperPage: Page = electionPage({
+  path: 'paper',
+  show: screenOf,
+  submit,
+  waitsFor: WORKING_PAGES,
+})
+
+function isWorking({ work }: PageRequest, uuid: string): boolean {
+  return WORKING_PAGES.some((path) => work.at(linkTo(path, { election: uuid }))?.state === 'running')
+}
+
+/** The outcome of a submitted form: either search results or form errors. */
+interface FormResult {
+  readonly found?: Html
+  readonly errors?: FieldErrors
+}
+
+async function screenOf(
+  request: PageRequest,
+  election: DeskElection,
+  outcome: FormResult = {},
+): Promise<Screen> {
+  const { texts, now } = request
+  const { uuid, reading, situation, folder } = election
+  const { errors = {} } = outcome
+  const t = texts.paper
+  const common = { title: t.title, errors }
+  const record = reading.value?.record
+  if (record === undefined) return { ...common, body: panel(texts.errors['no-peer']) }
+  if (isDraft(record) || isVoid(record))
+    return { ...common, body: panel(texts.elections.obstacles['not-ready']) }
+  if (!isRegistrar(situation)) return { ...common, body: panel(t.notRegistrar) }
+  const file = await paperFileOf(folder).read()
+  if (hasCountBegun(record)) return { ...common, body: await lateHtml(request, election, record, file) }
+  const electorate = await paperElectorateOf(election)
+  if (electorate !== undefined && file.offered !== undefined)
+    return previewScreen(request, election, electorate, file)
+  const people = electorate?.people
+  const closesAt = record.course?.heldUntil ?? closingOf(record)
+  const left = closesAt - now
+  const undecided = undecidedStrikes(record)
+  return {
+    ...common,
+    body: [
+      reading.problem &&
+        panel(texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })),
+      paragraph(t.story),
+      rankingsHtml(texts, record),
+      left < COUNTDOWN_MS &&
+        facts([[t.left, html`<span${attributesOf({ 'data-until': closesAt })}>${leftText(left)}</span>`]]),
+      remark(t.margin({ minutes: MARGIN_MINUTES })),
+      file.sent.length < undecided && panel(t.youAreAwaited({ count: undecided })),
+      await otherListHtml(request, election),
+      people === undefined
+        ? await noRegisterHtml(request, election)
+        : [
+            searchHtml(request, uuid, outcome),
+            unclearHtml(request, uuid, file),
+            bringHtml(request, uuid, errors),
+          ],
+      (people === undefined || record.draft.registrars.length > 1) && takeOverHtml(request, uuid, errors),
+      election.papers === undefined &&
+        !hasDigits(situation) &&
+        (people === undefined || logsIn(situation)) &&
+        paperCodesLink(request, uuid),
+      waitingHtml(request, uuid, file, people),
+      sourcesHtml(request, uuid, file),
+      othersHtml(request, election, record, file),
+    ],
+  }
+}
+
+/**
+ * Says that this desk has no register to check names against. If the clerk can still import a register, links
+ * to the page for doing so.
+ */
+async function noRegisterHtml({ texts }: PageRequest, election: DeskElection): Promise<Html> {
+  const compare = paragraph(link(linkTo('compare', { election: election.uuid }), texts.compare.keep))
+  const canKeep = (await comparingOf(election)) === 'keep'
+  return stack([panel(texts.paper.noRegister), canKeep && compare])
+}
+
+function searchHtml({ texts }: PageRequest, uuid: string, { found, errors }: FormResult): Html {
+  const t = texts.paper
+  return section({ id: 'tick', tabindex: '-1' }, [
+    heading(t.tick),
+    electionForm('paper#tick', uuid, [
+      field(
+        {
+          name: 'name',
+          label: texts.voting.name,
+          hint: texts.voting.nameHint,
+          type: 'search',
+          more: { autocomplete: 'off' },
+        },
+        errors,
+      ),
+      actions(button(t.find, 'find')),
+    ]),
+    found,
+  ])
+}
+
+/** Lists the unclear names from imported lists, so that the clerk can search for each name. */
+function unclearHtml({ texts }: PageRequest, uuid: string, { unclear }: PaperFile): Html | undefined {
+  if (unclear.length === 0) return undefined
+  const t = texts.paper
+  return stack([
+    heading(t.stillUnclear),
+    paragraph(t.stillUnclearStory),
+    list(
+      unclear.map((name) =>
+        stack([
+          userText(name),
+          electionForm('paper#tick', uuid, [
+            hidden('name', bareName(name)),
+            hidden('unclear', name),
+            rowButton(t.find, t.lookFor({ name }), 'find'),
+            rowButton(t.dropShort, t.drop({ name }), 'drop'),
+          ]),
+        ]),
+      ),
+      'batches',
+    ),
+  ])
+}
+
+/**
+ * Removes the voter number or address from a voter's label, so that a search finds all people with that name.
+ */
+function bareName(label: string): string {
+  return label.replace(/ \([^()]*\)$/, '')
+}
+
+function waitingHtml(
+  { texts }: PageRequest,
+  uuid: string,
+  file: PaperFile,
+  people: readonly RegisteredVoter[] | undefined,
+): Html {
+  const t = texts.paper
+  const { sent } = file
+  const waiting = waitingIn(file)
+  const latest = waiting.slice(-LATEST).toReversed()
+  const unchecked = uncheckedAmong(latest, people)
+  const rows = latest.map((voter) => {
+    const untick = rowButton(t.untick, t.untickName({ name: voter.name }), 'untick')
+    return stack([
+      html`<span>${nameHtml(texts, voter, unchecked.includes(voter))}</span>`,
+      electionForm('paper', uuid, [hidden('voter', tickOf(voter)), untick]),
+    ])
+  })
+  const onlyLatest = waiting.length > LATEST ? paragraph(t.latest({ count: LATEST })) : undefined
+  const tickedOff = stack([
+    paragraph(t.notStruck),
+    paragraph(linkButton(linkTo('strike', { election: uuid }), t.goOn({ count: waiting.length }))),
+    onlyLatest,
+    list(rows, 'batches'),
+  ])
+  return section({ id: 'waiting', tabindex: '-1' }, [
+    heading(waiting.length === 0 ? t.nobodyWaiting : t.waiting({ count: waiting.length })),
+    sent.length > 0 && paragraph(t.struck({ count: sent.length })),
+    waiting.length > 0 && tickedOff,
+  ])
+}
+
+async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+  const { uuid, folder, situation } = election
+  const goTo = linkTo('paper', { election: uuid })
+  const record = situation.election?.record
+  if (record === undefined || !isRegistrar(situation)) return { goTo }
+  const does = form.text('does')
+  if (hasCountBegun(record)) {
+    if (does === 'twice') await lookForTwice(request, election, record)
+    return { goTo }
+  }
+  const paper = paperFileOf(folder)
+  const electorate = (await paperElectorateOf(election)) ?? { people: [], absent: [] }
+  const { people } = electorate
+  // Once the desk has accepted a scanned code whose owner it does not know, the clerk can no longer tick
+  // voters off by name. Unclear names from an imported list are an exception, because those voters have
+  // already received a paper ballot and must be struck off.
+  const isBarred = (file: PaperFile): boolean => form.text('unclear') === '' && hasNamelessCodes(file, people)
+  const barred = { errors: { name: request.texts.paperCodes.afterCodes } }
+  if (does === 'find' && isBarred(await paper.read())) return screenOf(request, election, barred)
+  if (does === 'find') return screenOf(request, election, await find(request, election, electorate, form))
+  // A tick cannot be removed while voters are being struck off.
+  if (does.startsWith('untick') && isWorking(request, uuid)) return { goTo }
+  if (does === 'untick') await paper.change((file) => unticked(file, [form.text('voter')]))
+  else if (does === 'untick-file') await paper.change((file) => withoutSource(file, form.text('source')))
+  else if (does === 'drop') await paper.change((file) => ticked(file, [], [form.text('unclear')]))
+  else if (form.text('voter') !== '') {
+    const chosen = people.filter(({ credential }) => credential === form.text('voter'))
+    const after = await paper.change((file) =>
+      isBarred(file) ? file : ticked(file, chosen, [form.text('unclear')]),
+    )
+    if (isBarred(after)) return screenOf(request, election, barred)
+    // Focus the search field for the next voter.
+    return { goTo: `${goTo}#name` }
+  } else {
+    const errors =
+      does === 'take-over'
+        ? await takeOver(request, election, electorate, form)
+        : await takeList(request, election, electorate, form)
+    if (Object.keys(errors).length > 0) return screenOf(request, election, { errors })
+  }
+  return { goTo }
+}
+
+/** Searches for people by name, so that the clerk can select the right person and tick that person off. */
+async function find(
+  request: PageRequest,
+  { uuid, folder }: DeskElection,
+  { people, absent }: DeskElectorate,
+  form: Form,
+): Promise<FormResult> {
+  const { texts } = request
+  const t = texts.paper
+  const name = form.text('name')
+  if (name === '') return { errors: { name: texts.voting.noName } }
+  if (looksLikeCode(name)) return { errors: { name: texts.voting.isCode } }
+  const found = findPeople(people, name)
+  const others = absentHtml(request, absent, name)
+  if (found.length === 0) return others === undefined ? { errors: { name: t.nobody } } : { found: others }
+  const file = await paperFileOf(folder).read()
+  const isTicked = tickedIn(file)
+  // If a voter is ticked off only in another registrar's file, let the clerk tick the voter off here too. The
+  // imported tick would vanish if the clerk removed that file.
+  const files = sourcesIn(file)
+  const sources = new Map(waitingIn(file).map((voter) => [tickOf(voter), voter.source]))
+  const rows = found.slice(0, FOUND_MAX).map((voter) => {
+    if (voter.revoked === 'removed')
+      return html`${userText(voter.name)} ${quiet(userText(voter.about))} ${texts.spares.removed}`
+    if (!isTicked(voter)) return voterButton(voter)
+    const mark = html`<strong>${t.isTicked}</strong>`
+    const source = sources.get(tickOf(voter))
+    if (source !== undefined) return html`${voterButton(voter)} ${mark} ${sourceHtml(texts, files, source)}`
+    return html`${userText(voter.name)} ${quiet(userText(voter.about))} ${mark}`
+  })
+  const count =
+    found.length > FOUND_MAX
+      ? texts.voting.foundMany({ count: found.length, shown: FOUND_MAX })
+      : t.found({ count: found.length })
+  return {
+    found: stack([
+      paragraph(count, { role: 'status' }),
+      found.every(({ revoked }) => revoked === 'removed')
+        ? list(rows, 'rows')
+        : electionForm('paper', uuid, [hidden('unclear', form.text('unclear')), list(rows, 'rows')]),
+      others,
+    ]),
+  }
+}

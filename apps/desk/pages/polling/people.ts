@@ -1,0 +1,141 @@
+/**
+ * Reads the voters that this desk knows. The register gives each voter's public credential. The list of
+ * voters adds details that distinguish people with the same name.
+ */
+
+import { join } from 'node:path'
+import { present, toHex } from '../../../../core/base/index.ts'
+import { isVoterChange, madeChanges } from '../../../../core/ledger/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { lastRead } from '../../../office/last-read.ts'
+import { loadBook, revokedPeople } from '../../../office/spares/book.ts'
+import { ADDED_FILE } from '../../../office/spares/lines.ts'
+import { personKey } from '../../../office/voters/directory.ts'
+import { registersIn } from '../../../office/voters/forget.ts'
+import { enrolledBeside, missingBeside } from '../../../office/voters/missing.ts'
+import { type Electorate, electorateOf, electorateWithMissing } from '../../../office/voters/paper-list.ts'
+import { readRegister } from '../../../office/voters/register.ts'
+import type { Voter } from '../../../office/voters/voter-list.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { countedIn, registerPath } from '../enrolment/counted.ts'
+import { acceptedRegisters } from '../enrolment/registers.ts'
+import { knownRegisters, recordsOf } from '../spares/registers.ts'
+import { keptRegister } from '../voters/kept-register.ts'
+import { viewList } from '../voters/list.ts'
+import { aboutOf, type RegisteredVoter } from './search.ts'
+
+/**
+ * The voters that this desk knows. `people` are in one of the desk's registers. `absent` are on the list of
+ * voters, but in no register.
+ */
+export type DeskElectorate = Electorate<RegisteredVoter>
+
+/** Caches the voters of the election that was read last. A register never changes, but it can be deleted. */
+const last = lastRead<DeskElectorate>()
+
+/**
+ * Returns the path of the register. Returns undefined if the register is at another desk or has been deleted,
+ * or if the roll that the network has accepted is not this desk's roll.
+ */
+export async function registerOf({ folder, situation }: DeskElection): Promise<string | undefined> {
+  const accepted = situation.election?.record.roll
+  if (accepted === undefined || toHex(accepted.hash) !== situation.files.roll) return undefined
+  return (await registersIn(folder.credentials))[0]
+}
+
+/**
+ * Reads the register's voters, in the order of the list of voters. Undefined if {@link registerOf} finds no
+ * register.
+ */
+export async function peopleOf(election: DeskElection): Promise<DeskElectorate | undefined> {
+  const register = await registerOf(election)
+  return peopleIn(election, new Map(register === undefined ? [] : [[election.uuid, register]]))
+}
+
+/**
+ * Reads the voters that this desk can strike off. They come from the desk's own register, or from the copy of
+ * a register that the desk stored when it signed another registrar's roll.
+ *
+ * If the election's roll was produced by exchanges, the voters come from the registers of the exchanges that
+ * were held. A voter's `credential` field then holds the voter's ticket, because the registrars do not know
+ * which credential the voter handed in with that ticket. An exchange's register is used only if it matches
+ * the roll that the network has accepted for that exchange.
+ */
+export async function paperElectorateOf(election: DeskElection): Promise<DeskElectorate | undefined> {
+  const own = (await registerOf(election)) ?? (await keptRegister(election))
+  if (own !== undefined) return peopleIn(election, new Map([[election.uuid, own]]))
+  const hasExchanges = (election.situation.exchanges ?? []).length > 0
+  return peopleIn(election, hasExchanges ? await acceptedRegisters(election) : new Map(), true)
+}
+
+/** Like {@link paperElectorateOf}, but returns only the people who are in a register. */
+export async function paperPeopleOf(election: DeskElection): Promise<readonly RegisteredVoter[] | undefined> {
+  return (await paperElectorateOf(election))?.people
+}
+
+/** Reads the people in the given registers. `registers` maps election uuids to the registers' paths. */
+async function peopleIn(
+  election: DeskElection,
+  registers: ReadonlyMap<string, string>,
+  isTicket = false,
+): Promise<DeskElectorate | undefined> {
+  if (registers.size === 0) {
+    last.forget()
+    return undefined
+  }
+  const paths = [...registers.values()]
+  const cancelled = election.papers?.cancelled.map(({ record }) => record) ?? []
+  const changes = [...cancelled, ...recordsOf(election)]
+    .flatMap(madeChanges)
+    .filter(({ request }) => isVoterChange(request.change))
+  const notes = join(paths[0]!, '..', ADDED_FILE)
+  const read = async (): Promise<DeskElectorate> => {
+    const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
+    const book = changes.length === 0 ? undefined : await loadBook(await knownRegisters(election, paths[0]!))
+    const revoked = book && revokedPeople(book)
+    if (book)
+      registered.push(book.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
+    const list = await listOf(election)
+    const { people, absent } =
+      list.length > 0
+        ? electorateOf(registered.flat(), list)
+        : electorateWithMissing(registered.flat(), await othersOf(election, registers).catch(() => []))
+    const voters = people.map(({ credentialOf, isSecret: _, ...person }) => ({
+      ...person,
+      about: aboutOf({ ...person, others: person.listed?.others ?? [] }),
+      credential: toHex(credentialOf()),
+      ...present({ revoked: revoked?.get(personKey(person)) }),
+      ...(isTicket && { isTicket }),
+    }))
+    return { people: voters, absent }
+  }
+  return last.read((await exists(notes)) ? [...paths, notes] : paths, read, [
+    election.journal.voters,
+    changes.length,
+  ])
+}
+
+/**
+ * Reads the voters who are in none of the given registers. Such voters are listed in separate files next to
+ * each register. A stored copy of a register has no such files, so this function also looks next to the
+ * original registers in the `enrolment` folder.
+ */
+async function othersOf(
+  { folder }: DeskElection,
+  registers: ReadonlyMap<string, string>,
+): Promise<readonly Voter[]> {
+  const counted = await countedIn(folder)
+  const rolls = counted?.rolls.filter(({ election }) => registers.has(election)) ?? []
+  const paths = [...registers.values(), ...rolls.map((roll) => registerPath(folder, counted!, roll))]
+  return [...(await missingBeside(paths)), ...(await enrolledBeside(paths))]
+}
+
+/**
+ * Reads the list of voters that the clerk has accepted. Returns an empty array if the list's file has been
+ * deleted.
+ */
+async function listOf({ folder, journal }: DeskElection): Promise<readonly Voter[]> {
+  if (journal.voters === undefined) return []
+  const view = await viewList(folder, journal.voters).catch(() => undefined)
+  return view?.list.ok ? view.list.value.voters : []
+}

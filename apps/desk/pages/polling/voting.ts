@@ -1,0 +1,109 @@
+/**
+ * The page that the clerk sees while voting is open. It shows the turnout, a text for the website, and help
+ * for voters whose code does not work.
+ */
+
+import {
+  closingOf,
+  hasCountBegun,
+  isDraft,
+  isVoid,
+  openingOf,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
+import { type Html, html } from '../../../office/html.ts'
+import { publicText, votersTexts } from '../../languages.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { isReturnKeyDue } from '../../model/tasks/digits.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { facts, link, panel, paragraph, stack } from '../frame/components.ts'
+import { readyText } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import { textLanguageForm } from '../frame/language.ts'
+import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { callsLink } from '../return-codes/calls.ts'
+import { paperLinks, seriesOfPaper } from '../series/parts.ts'
+import { helpHtml, takeHelp } from './look-up.ts'
+import { registerOf } from './people.ts'
+import { turnoutOf, turnoutText } from './turnout.ts'
+
+export const votingPage: Page = electionPage({
+  path: 'voting',
+  show: screenOf,
+  submit: async (request, election, form) =>
+    screenOf(request, election, await takeHelp(request, election, form)),
+})
+
+async function screenOf(
+  request: PageRequest,
+  election: DeskElection,
+  help: { readonly found?: Html; readonly errors?: FieldErrors } = {},
+): Promise<PageResponse> {
+  const { texts, now } = request
+  const { uuid, reading, situation } = election
+  const t = texts.voting
+  const common = { title: t.title, errors: help.errors ?? {} }
+  const { value } = reading
+  if (value === undefined) return { ...common, body: panel(texts.errors['no-peer']) }
+  const status = statusOf(value.record)
+  if (status === 'cancelled' || status === 'on-hold') return { goTo: linkTo('election', { election: uuid }) }
+  if (isDraft(value.record) || isVoid(value.record))
+    return {
+      ...common,
+      body: panel(texts.elections.obstacles[isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready']),
+    }
+  const isOver = hasCountBegun(value.record)
+  const mayList = isOver && isRegistrar(situation) && (await registerOf(election)) !== undefined
+  return {
+    ...common,
+    ...(isOver && { title: texts.paper.lateTitle }),
+    body: [
+      reading.problem &&
+        panel(texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })),
+      election.papers
+        ? paperLinks(texts, election.papers, 'voting', (one) => turnoutText(texts, turnoutOf(one)))
+        : await turnoutHtml(request, election, value),
+      callsLink(texts, election),
+      !isOver && seriesOfPaper(value.record) === undefined && (await helpHtml(request, election, help)),
+      (mayList || situation.files.attendance !== undefined) &&
+        paragraph(link(linkTo('attendance', { election: uuid }), texts.attendance.title)),
+    ],
+  }
+}
+
+/** Draws the turnout, and a text about it for the website. */
+async function turnoutHtml(
+  request: PageRequest,
+  { uuid, journal }: DeskElection,
+  { record, time }: NonNullable<DeskElection['reading']['value']>,
+): Promise<Html> {
+  const { texts, folder } = request
+  const t = texts.voting
+  const { name } = record.draft
+  const [opensAt, closesAt] = [openingOf(record), closingOf(record)]
+  const figures = turnoutOf(record)
+  const { electronic, paper } = figures
+  const until = formatOf(texts).time(closesAt)
+  const [page = ''] = (await folder.settings.read()).page
+  const isComing = statusOf(record) === 'frozen'
+  const own = await votersTexts(request, journal.letters)
+  const news = { election: name, until: formatOf(own).time(closesAt), page, hasPage: page !== '' }
+  const text = isComing
+    ? own.voting.newsBefore({ ...news, from: formatOf(own).time(opensAt) })
+    : hasCountBegun(record)
+      ? own.voting.newsAfter({ election: name, share: turnoutText(own, figures) })
+      : own.voting.news({ ...news, share: turnoutText(own, figures), time: formatOf(own).time(time) })
+  return stack([
+    facts([
+      isComing
+        ? [t.begins, formatOf(texts).time(opensAt)]
+        : [t.voted, html`<strong>${turnoutText(texts, figures)}</strong>`],
+      paper > 0 && [t.electronic, formatOf(texts).number(electronic)],
+      paper > 0 && [t.paper, formatOf(texts).number(paper)],
+      [hasCountBegun(record) ? t.ended : t.ends, until],
+    ]),
+    readyText(texts, 'news', t.newsLabel, publicText(request, own, text)),
+    textLanguageForm(texts, own, { page: 'voting', id: 'news', query: { election: uuid } }),
+  ])
+}

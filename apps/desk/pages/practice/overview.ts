@@ -1,0 +1,158 @@
+/** The first page of the practice. For each election, it leads from the clerk's own ballot to the result. */
+import { letterLink } from '../../../../client/index.ts'
+import {
+  type ElectionRecord,
+  faultOfChange,
+  hasResult,
+  isRoster,
+  isUnderWay,
+  isVoid,
+  statusOf,
+  takesBallots,
+} from '../../../../core/ledger/index.ts'
+import { requestChanges } from '../../../office/changes/requests.ts'
+import { orFail } from '../../../office/error.ts'
+import { type Html, userText } from '../../../office/html.ts'
+import { withOffice } from '../../../office/offices.ts'
+import type { Prompter } from '../../../office/prompter.ts'
+import { FINALITY_TIMEOUT_S } from '../../limits.ts'
+import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'
+import { codeHolders, neighboursVote } from '../../model/practice/neighbours.ts'
+import { holdSample } from '../../model/practice/sample.ts'
+import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import { signingOptions } from '../../store/keys.ts'
+import {
+  actions,
+  block,
+  type Content,
+  heading,
+  link,
+  linkButton,
+  list,
+  NEW_TAB,
+  paragraph,
+  remark,
+  section,
+  subheading,
+} from '../frame/components.ts'
+import { button, electionForm, postForm } from '../frame/fields.ts'
+import { workingScreen, workReport } from '../frame/working.ts'
+import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
+import { turnoutOf } from '../polling/turnout.ts'
+
+export const OVERVIEW = 'overview'
+
+export const overviewPage: Page = {
+  path: OVERVIEW,
+  show: async (request) => workingScreen(request, OVERVIEW) ?? screenOf(request),
+  submit: async (request, form) => {
+    const { work, folder } = request
+    const [does, uuid] = [form.text('does'), form.text('election')]
+    if (does === 'sample') await beginSample(request)
+    if (does === 'neighbours')
+      await work.begin(OVERVIEW, () => neighboursVote(request, new ElectionFolder(folder, uuid)))
+    if (does === 'close') await work.begin(OVERVIEW, (prompter) => closeAndCount(request, uuid, prompter))
+    return { goTo: OVERVIEW }
+  },
+}
+
+/** Starts the work on a new sample election, whose progress this page shows. */
+export function beginSample(request: PageRequest): Promise<void> {
+  return request.work.begin(OVERVIEW, (prompter) => holdSample(request, prompter))
+}
+
+async function screenOf(request: PageRequest): Promise<Screen> {
+  const { texts, folder, network } = request
+  const t = texts.practice
+  const readings = await Promise.all((await electionsIn(folder)).map((uuid) => network!.election(uuid)))
+  const records = readings
+    .flatMap(({ value }) => value?.record ?? [])
+    .filter((one) => !isVoid(one))
+    .sort((one, other) => other.draft.opensAt - one.draft.opensAt)
+  const version = records.map(statusOf).join()
+  return {
+    title: t.title,
+    body: [
+      workReport(request, OVERVIEW),
+      block(
+        { id: 'elections', 'data-follows': OVERVIEW, 'data-version': version },
+        await Promise.all(records.map((record) => electionSection(request, record))),
+      ),
+      heading(t.more),
+      list([
+        link('new', t.own),
+        link('sample-voters', t.voters),
+        link('../try', t.afresh),
+        link('../elections', t.leave),
+      ]),
+      postForm(OVERVIEW, actions(button(t.another, 'sample', 'secondary'))),
+    ],
+  }
+}
+
+/** Draws one election: how many people have voted, and the clerk's next step. */
+export async function electionSection(request: PageRequest, record: ElectionRecord): Promise<Html> {
+  const t = request.texts.practice
+  const { draft } = record
+  const { electronic, paper } = turnoutOf(record)
+  const election = draft.uuid
+  const [page = ''] = (await request.folder.settings.read()).page
+  return section({}, [
+    heading(userText(draft.name)),
+    // Only the motions of a meeting take ballots.
+    !isRoster(record) &&
+      paragraph(t.voted({ count: electronic + paper }), { id: `voted-${election}`, 'data-live': true }),
+    takesBallots(record) && (await votingStep(request, record, page)),
+    isUnderWay(record) && closingStep(request, record),
+    hasResult(record) && paragraph(linkButton(linkTo('result', { election }), t.result)),
+    list([
+      link(linkTo('election', { election }), t.tasks),
+      link(`${page}results.html#${election}`, t.observe, NEW_TAB),
+    ]),
+  ])
+}
+
+async function votingStep(
+  { texts, folder: desk }: PageRequest,
+  { draft, voted }: ElectionRecord,
+  page: string,
+): Promise<Content> {
+  const t = texts.practice
+  const { uuid } = draft
+  const folder = new ElectionFolder(desk, uuid)
+  const [own, ...neighbours] = await codeHolders(folder)
+  if (own === undefined) return undefined
+  const { letters } = await folder.journal.read()
+  return [
+    subheading(t.first),
+    paragraph(t.voteStory({ name: own.name })),
+    actions(
+      linkButton(letterLink(page, uuid, own.credential), t.vote, 'primary', NEW_TAB),
+      letters &&
+        linkButton(linkTo('letters-file', { election: uuid, letter: 0 }), t.letter, 'secondary', NEW_TAB),
+      voted < Math.min(neighbours.length, NEIGHBOURS_MAX) &&
+        electionForm(OVERVIEW, uuid, button(t.neighbours, 'neighbours', 'secondary')),
+    ),
+  ]
+}
+
+function closingStep({ texts: { practice: t }, now }: PageRequest, record: ElectionRecord): Content {
+  if (faultOfChange(record, { kind: 'close' }, now) !== undefined) return remark(t.cannotClose)
+  return electionForm(OVERVIEW, record.draft.uuid, [
+    subheading(t.second),
+    paragraph(t.closeStory),
+    actions(button(t.close, 'close', 'secondary')),
+  ])
+}
+
+async function closeAndCount(request: PageRequest, uuid: string, prompter: Prompter): Promise<void> {
+  await withOffice('registrar', signingOptions(request, 'registrar'), prompter, async (connection, key) => {
+    const { client } = connection
+    const { record } = orFail(await client.election(uuid))
+    const wish = { record, change: { kind: 'close' } } as const
+    if (isUnderWay(record))
+      await requestChanges(connection, [wish], request.texts.practice.title, key, FINALITY_TIMEOUT_S)
+    orFail(await client.waitFor(uuid, hasResult, FINALITY_TIMEOUT_S * 1000))
+  })
+  request.network!.forget(uuid)
+}

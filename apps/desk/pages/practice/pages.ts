@@ -1,0 +1,44 @@
+/** The pages and texts in which the practice differs from the real desk. */
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { sampleVoters } from '../../model/practice/town.ts'
+import { paragraph } from '../frame/components.ts'
+import { PAGES } from '../index.ts'
+import type { Page } from '../page.ts'
+import { overviewPage } from './overview.ts'
+
+/** The pages that take or give out keys and cards, or choose a network. */
+const WITHHELD = ['keys', 'key', 'key-file', 'card', 'backup', 'invitation', 'reply', 'reply-file', 'try']
+
+export const PRACTICE_PAGES: readonly Page[] = [
+  ...PAGES.filter(({ path }) => !WITHHELD.includes(path)),
+  overviewPage,
+  {
+    path: 'keys',
+    show: async ({ texts }) => ({ title: texts.keys.title, body: paragraph(texts.practice.keys) }),
+  },
+  {
+    path: 'sample-voters',
+    show: async () => ({
+      content: sampleVoters(),
+      type: 'text/csv; charset=utf-8',
+      saveAs: 'practice-voters.csv',
+    }),
+  },
+]
+
+/** Adds the advice that applies only in the practice: on passphrases, dates and letters. */
+export function practiceTexts(texts: Texts): Texts {
+  const { meeting, draft, letters } = texts
+  const { passphraseHint, datesHint, lettersHint } = texts.practice
+  return {
+    ...texts,
+    passphraseHint,
+    meeting: { ...meeting, unlockHint: () => passphraseHint },
+    draft: {
+      ...draft,
+      ownClocks: (place) => `${draft.ownClocks(place)} ${datesHint}`,
+      otherClocks: (place) => `${draft.otherClocks(place)} ${datesHint}`,
+    },
+    letters: { ...letters, story: `${letters.story} ${lettersHint}` },
+  }
+}

@@ -1,0 +1,84 @@
+/** Collects an election's files for the town's archive. All these files are public. */
+import { createReadStream } from 'node:fs'
+import { stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { toHex, utf8 } from '../../../../core/base/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { companionPath } from '../../../office/audit/companion.ts'
+import { proofsPath } from '../../../office/audit/proofs.ts'
+import { ZIP_BYTES_MAX } from '../../../office/limits.ts'
+import { type ZippedFile, zipOf } from '../../../office/zip.ts'
+import { type DeskElection, rollHash } from '../../model/situation.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import type { PageRequest } from '../page.ts'
+import { checkedFigures } from './journal.ts'
+import { resultTable } from './tables.ts'
+
+/** Returns the paths of the public record and the report. */
+export function recordFiles({ path }: ElectionFolder): { readonly report: string; readonly archive: string } {
+  return { report: join(path, 'report.html'), archive: join(path, 'election.bel') }
+}
+
+export const KEPT = ['record', 'proofs', 'companion', 'report', 'table', 'roll', 'network'] as const
+export type KeptId = (typeof KEPT)[number]
+
+export interface KeptFile extends ZippedFile {
+  readonly id: KeptId
+  readonly bytes: number
+}
+
+/**
+ * Returns the existing files that belong in the town's archive. The record and the report exist only after a
+ * recount.
+ */
+export async function keptFiles(
+  { texts, folder: desk }: PageRequest,
+  { folder, reading }: DeskElection,
+): Promise<readonly KeptFile[]> {
+  const { report, archive } = recordFiles(folder)
+  const table =
+    reading.value && (await resultTable(texts, await checkedFigures(folder, reading.value.record)))
+  const accepted = reading.value?.record.roll
+  const roll = accepted && (await rollFile(folder, toHex(accepted.hash)))
+  const files: readonly (KeptFile | undefined)[] = await Promise.all([
+    onDisk('record', 'election.bel', archive),
+    onDisk('proofs', 'election.proofs', proofsPath(archive)),
+    onDisk('companion', 'election.companion', companionPath(archive)),
+    onDisk('report', 'report.html', report),
+    table && { id: 'table' as const, name: 'result.xlsx', bytes: table.length, content: [table] },
+    roll === undefined ? undefined : onDisk('roll', 'roll.json', roll),
+    onDisk('network', 'genesis.json', desk.genesisPath),
+  ])
+  return files.filter((file) => file !== undefined)
+}
+
+/**
+ * Finds the file that contains the roll with this hash. The hash must be checked, because the desk may have
+ * stored a roll that was never accepted.
+ */
+async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
+  for (const file of [join(path, 'credentials/roll.json'), join(path, 'roll-of-others.json')])
+    if ((await exists(file)) && (await rollHash(file, hash)) === hash) return file
+  return undefined
+}
+
+async function onDisk(id: KeptId, name: string, path: string): Promise<KeptFile | undefined> {
+  const about = await stat(path).catch(() => undefined)
+  // The file is opened only when its content is read.
+  const content = { [Symbol.asyncIterator]: () => createReadStream(path)[Symbol.asyncIterator]() }
+  return about && { id, name, bytes: about.size, content }
+}
+
+/**
+ * Returns the files that go into the zip. Leaves out the public record if the total size would exceed the
+ * limit for a zip file.
+ */
+export function zippedFiles(files: readonly KeptFile[]): readonly KeptFile[] {
+  const bytes = files.reduce((sum, file) => sum + file.bytes, 0)
+  return bytes <= ZIP_BYTES_MAX ? files : files.filter(({ id }) => id !== 'record')
+}
+
+/** Packs the files into a zip, and adds `story` as `README.txt`. */
+export function zipWith(story: string, files: readonly KeptFile[]): AsyncIterable<Uint8Array> {
+  return zipOf([{ name: 'README.txt', content: [utf8(story)] }, ...zippedFiles(files)])
+}

@@ -1,0 +1,333 @@
+/**
+ * The pages on which the clerk archives an election's public files and deletes the private ones. Only the
+ * voting codes can be deleted before the voting is over.
+ */
+
+import { isoTime } from '../../../../core/base/index.ts'
+import { closingOf, type ElectionRecord, isBeforeCount, isVoid } from '../../../../core/ledger/index.ts'
+import { type Html, html } from '../../../office/html.ts'
+import { deletePrivate } from '../../../office/voters/forget.ts'
+import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
+import { letters } from '../../model/tasks/before.ts'
+import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { PLACES, type PlaceId } from '../../store/places.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import {
+  actions,
+  heading,
+  link,
+  linkButton,
+  list,
+  panel,
+  paragraph,
+  stack,
+  subheading,
+  withDetailBelow,
+} from '../frame/components.ts'
+import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import { finalNote } from '../frame/final.ts'
+import { formatOf } from '../frame/format.ts'
+import { workReport } from '../frame/working.ts'
+import { isPastMeeting } from '../meeting/entries.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+import { paperLinks } from '../series/parts.ts'
+import { sharedCodesHtml } from '../voters/shared-codes.ts'
+import { type Afterwards, afterwardsFile, contestDay, isCurrent, placesLeft } from './journal.ts'
+import { KEPT, type KeptFile, type KeptId, keptFiles, zippedFiles, zipWith } from './kept.ts'
+import { recordHtml } from './result.ts'
+
+export const putAwayPage: Page = electionPage({
+  path: 'put-away',
+  show: screenOf,
+  actions: {
+    archived: ({ now }, election) => remember(election, { archivedAt: now }),
+    undo: (_, election) => remember(election, { archivedAt: undefined }),
+    until: setContestDay,
+  },
+})
+
+/** Downloads one of the files for the town's archive, or a zip of all these files. */
+export const keptPage: Page = electionPage({
+  path: 'kept',
+  show: async (request, election) => {
+    const { query } = request
+    const record = election.reading.value?.record
+    if (record?.result === undefined) return unknownElection(request)
+    const files = await keptFiles(request, election)
+    const day = isoTime(closingOf(record)).slice(0, 10)
+    if (query.file === 'all')
+      return {
+        content: zipWith((await readMeOf(request, election, record)).replaceAll('\n', '\r\n'), files),
+        type: 'application/zip',
+        saveAs: `election-${day}.zip`,
+      }
+    const file = files.find(({ id }) => id === query.file)
+    if (file === undefined) return unknownElection(request)
+    const { content, name } = file
+    return query.open === undefined || file.id !== 'report'
+      ? { content: piecesOf(content), type: 'application/octet-stream', saveAs: name }
+      : { content: piecesOf(content), type: 'text/html; charset=utf-8', policy: REPORT_POLICY }
+  },
+})
+
+/** Describes the files of the zip. If the recount has found a fault, names the fault instead. */
+async function readMeOf(
+  { texts }: PageRequest,
+  { folder }: DeskElection,
+  record: ElectionRecord,
+): Promise<string> {
+  const { result, putAway } = texts.afterwards
+  const problem = (await afterwardsFile(folder).read()).record?.problem
+  if (problem !== undefined) return [result.isNotSound, result.isNotSoundStory, problem].join('\n\n')
+  return putAway.readMe({ election: record.draft.name, ended: formatOf(texts).time(closingOf(record)) })
+}
+
+/**
+ * The content security policy that a report is served with. The report also embeds its own, stricter policy,
+ * which allows only the report's stylesheet, identified by its hash.
+ */
+export const REPORT_POLICY =
+  "default-src 'none'; style-src 'unsafe-inline'; img-src data:; form-action 'none'; frame-ancestors 'none'"
+
+async function* piecesOf(content: KeptFile['content']): AsyncGenerator<Uint8Array> {
+  yield* content
+}
+
+/**
+ * The page that asks the clerk to confirm the deletion of a group of private files, and says what will be
+ * lost.
+ */
+export const destroyPage: Page = electionPage({
+  path: 'destroy',
+  show: async (request, election) => {
+    const id = placeIn(request.query.what)
+    return id === undefined ? unknownElection(request) : asking(request, election, id)
+  },
+  submit: destroy,
+})
+
+function placeIn(text: string | undefined): PlaceId | undefined {
+  return (Object.keys(PLACES) as readonly PlaceId[]).find((id) => id === text)
+}
+
+/** Whether voting is over. From then on, the voting codes and the lists of voters may be deleted. */
+function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
+  return record !== undefined && !isBeforeCount(record)
+}
+
+/**
+ * Whether a group of files may be deleted. The codes may go as soon as all voters have theirs, and the
+ * trustees have the key of the return codes, which is deleted with them.
+ */
+function mayDelete({ reading, situation }: DeskElection, id: PlaceId): boolean {
+  if (isOver(reading.value?.record)) return true
+  return id === 'codes' && letters(situation)?.state === 'done' && withoutReturnKey(situation).length === 0
+}
+
+/** Whether people have voted or could vote, even if the election was cancelled afterwards. */
+function mayBeContested(record: ElectionRecord): boolean {
+  return !isVoid(record) || record.ballots > 0 || isPastMeeting(record)
+}
+
+/** Returns the day from which a group of private files can be deleted, such as `2027-06-14`. */
+async function dayOf(id: PlaceId, folder: ElectionFolder, record: ElectionRecord): Promise<string> {
+  const own = await PLACES[id].until?.(folder)
+  if (own !== undefined && own !== '') return own
+  if (mayBeContested(record) && PLACES[id].isEvidence)
+    return contestDay(await afterwardsFile(folder).read(), record)
+  const end = isVoid(record) ? (record.course?.cancelledAt ?? record.draft.opensAt) : closingOf(record)
+  return isoTime(end).slice(0, 10)
+}
+
+async function screenOf(
+  request: PageRequest,
+  election: DeskElection,
+  errors: FieldErrors = {},
+): Promise<Screen> {
+  const { texts } = request
+  const { uuid, reading, folder } = election
+  const t = texts.afterwards.putAway
+  const record = reading.value?.record
+  const common = { title: t.title, errors }
+  if (!isOver(record)) return { ...common, body: panel(stillNeeded(request, election)) }
+  const after = await afterwardsFile(folder).read()
+  return {
+    ...common,
+    body: [
+      workReport(request, linkTo('put-away', { election: uuid })),
+      record.result !== undefined && [heading(t.keep), await keeping(request, election, record, after)],
+      election.papers && paperLinks(texts, election.papers, 'put-away', () => t.keep),
+      heading(t.destroy),
+      await destroying(request, election, record, after, errors),
+    ],
+  }
+}
+
+function stillNeeded(request: PageRequest, election: DeskElection): string {
+  const { texts } = request
+  const record = election.reading.value?.record
+  return record === undefined
+    ? whyNoRecord(request, election)
+    : texts.afterwards.putAway.stillNeeded({ until: formatOf(texts).time(closingOf(record)) })
+}
+
+async function keeping(
+  request: PageRequest,
+  election: DeskElection,
+  record: ElectionRecord,
+  after: Afterwards,
+): Promise<Html> {
+  const { texts } = request
+  const { uuid } = election
+  const t = texts.afterwards.putAway
+  if (!isCurrent(after, record))
+    return stack([paragraph(t.recountFirst), recordHtml(request, uuid, record, after)])
+  const files = await keptFiles(request, election)
+  const zipped = zippedFiles(files)
+  const row = (id: KeptId): Html | undefined => {
+    const file = files.find((one) => one.id === id)
+    return (
+      file &&
+      withDetailBelow(
+        link(linkTo('kept', { election: uuid, file: id }), t.kept[id].name),
+        html`${t.kept[id].story} (${formatOf(texts).size(file.bytes)})`,
+      )
+    )
+  }
+  const isArchived = after.archivedAt !== undefined
+  return stack([
+    after.record?.problem === undefined ? paragraph(t.keepStory) : recordHtml(request, uuid, record, after),
+    list([...KEPT.map(row), withDetailBelow(link('keys', t.keys), t.keysStory)], 'rows'),
+    zipped.length < files.length && panel(t.tooLarge),
+    paragraph(linkButton(linkTo('kept', { election: uuid, file: 'all' }), t.saveAll)),
+    electionForm('put-away', uuid, [
+      isArchived
+        ? paragraph(t.archivedOn({ time: formatOf(texts).time(after.archivedAt) }))
+        : paragraph(t.archivedStory),
+      isArchived ? button(t.notArchived, 'undo', 'plain') : button(t.archived, 'archived', 'secondary'),
+    ]),
+  ])
+}
+
+async function destroying(
+  request: PageRequest,
+  { uuid, folder }: DeskElection,
+  record: ElectionRecord,
+  after: Afterwards,
+  errors: FieldErrors,
+): Promise<Html> {
+  const { texts } = request
+  const t = texts.afterwards.putAway
+  const left = await placesLeft(folder)
+  const rows = (Object.keys(PLACES) as readonly PlaceId[]).map(async (id) => {
+    const name = texts.afterwards.places[id].name
+    const deletedAt = after.destroyed[id]
+    if (left.includes(id))
+      return withDetailBelow(
+        link(linkTo('destroy', { election: uuid, what: id }), name),
+        t.from({ day: formatOf(texts).day(await dayOf(id, folder, record)) }),
+      )
+    return deletedAt === undefined
+      ? undefined
+      : withDetailBelow(name, t.deletedOn({ time: formatOf(texts).time(deletedAt) }))
+  })
+  return stack([
+    paragraph(left.length === 0 ? t.nothingLeft : t.destroyStory),
+    list(await Promise.all(rows), 'rows'),
+    !left.includes('codes') && (await sharedCodesHtml(request, folder)),
+    left.some((id) => PLACES[id].isEvidence) &&
+      mayBeContested(record) &&
+      electionForm('put-away', uuid, [
+        field(
+          {
+            name: 'until',
+            label: t.contest,
+            hint: t.contestHint,
+            type: 'date',
+            value: contestDay(after, record),
+          },
+          errors,
+        ),
+        actions(button(texts.save, 'until', 'secondary')),
+      ]),
+    subheading(t.elsewhere),
+    list(t.elsewhereList),
+  ])
+}
+
+async function remember({ folder }: DeskElection, changes: Partial<Afterwards>): Promise<undefined> {
+  await afterwardsFile(folder).change((after) => ({ ...after, ...changes }))
+}
+
+async function setContestDay(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): Promise<PageResponse | undefined> {
+  const until = form.text('until')
+  if (!/^\d{4}-\d\d-\d\d$/.test(until) || Number.isNaN(Date.parse(until)))
+    return screenOf(request, election, { until: request.texts.afterwards.putAway.noDay })
+  return remember(election, { contestUntil: until })
+}
+
+async function asking(request: PageRequest, election: DeskElection, id: PlaceId): Promise<Screen> {
+  const { uuid, folder, reading } = election
+  const { texts, now } = request
+  const t = texts.afterwards.putAway
+  const place = texts.afterwards.places[id]
+  const record = reading.value?.record
+  const back = [linkTo('put-away', { election: uuid }), t.title] as const
+  const common = { title: place.name, ...(isOver(record) && { back }) }
+  if (!mayDelete(election, id)) {
+    const isKeyNeeded = id === 'codes' && withoutReturnKey(election.situation).length > 0
+    return { ...common, body: panel(isKeyNeeded ? texts.digits.key.first : stillNeeded(request, election)) }
+  }
+  const day = await dayOf(id, folder, record!)
+  return {
+    ...common,
+    body: [
+      finalNote(texts, 'now', html`${t.forGood} ${place.loss}`),
+      isOver(record)
+        ? now < Date.parse(day) && panel(t.early({ day: formatOf(texts).day(day) }))
+        : panel(texts.letters.beforeDeleting),
+      id === 'codes' && hasDigits(election.situation) && paragraph(texts.digits.deletion),
+      id === 'codes' && (await sharedCodesHtml(request, folder)),
+      electionForm('destroy', uuid, [hidden('what', id), actions(button(place.destroy))]),
+    ],
+  }
+}
+
+/**
+ * Deletes a group of private files. If the desk is killed partway through, the page offers to delete the
+ * remaining files the next time it is shown.
+ */
+async function destroy(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+  const id = placeIn(form.text('what'))
+  if (id === undefined) return unknownElection(request)
+  const { uuid, folder, reading } = election
+  if (!mayDelete(election, id)) return asking(request, election, id)
+  const note = (): Promise<unknown> =>
+    afterwardsFile(folder).change((after) => ({
+      ...after,
+      destroyed: { ...after.destroyed, [id]: request.now },
+    }))
+  // Record the time of deletion first, because the desk may be killed partway through. If recording fails,
+  // for example because the disk is full, try again after deleting.
+  const isNoted = await note().then(
+    () => true,
+    () => false,
+  )
+  await PLACES[id].destroy?.(folder, request.now)
+  await deletePrivate(await PLACES[id].find(folder.path))
+  if (!isNoted) await note()
+  return { goTo: linkTo(isOver(reading.value?.record) ? 'put-away' : 'letters', { election: uuid }) }
+}

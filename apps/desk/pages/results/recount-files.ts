@@ -1,0 +1,64 @@
+/** Offers the files with which other programs can count rankings, grades and budgets again. */
+import type { Figures } from '../../../../client/index.ts'
+import { type DecidedQuestion, decide } from '../../../../client/verdict/index.ts'
+import { utf8 } from '../../../../core/base/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { KINDS } from '../../../office/counting/kinds.ts'
+import { ballotsBlt, ballotsCsv } from '../../../office/counting/write.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import { budgetFile, isBudget } from '../../../office/records/budget-file.ts'
+import { link, list, paragraph, stack } from '../frame/components.ts'
+import type { PageResponse } from '../page.ts'
+
+interface RecountFile {
+  readonly name: string
+  readonly question: string
+  readonly write: () => string
+}
+
+/** Lists the files as links; undefined if there are none. `addressOf` gets the name of a file. */
+export function recountFilesHtml(
+  texts: Texts,
+  figures: Figures,
+  addressOf: (name: string) => string,
+): Html | undefined {
+  const links = recountFiles(figures).map(
+    ({ name, question }) => html`${link(addressOf(name), name)} (${userText(question)})`,
+  )
+  return links.length === 0
+    ? undefined
+    : stack([paragraph(texts.afterwards.result.otherPrograms), list(links)])
+}
+
+/** Returns the download of a file; undefined if the result has no file of this name. */
+export function recountDownload(figures: Figures, name: string | undefined): PageResponse | undefined {
+  if (name === undefined) return undefined
+  const file = recountFiles(figures).find((one) => one.name === name)
+  return file && { content: utf8(file.write()), type: 'application/octet-stream', saveAs: file.name }
+}
+
+function recountFiles(figures: Figures): readonly RecountFile[] {
+  return decide(figures).questions.flatMap((one, i) =>
+    Object.entries(writersOf(one, figures)).map(([ending, write]) => ({
+      name: `question-${i + 1}.${ending}`,
+      question: one.question.question,
+      write,
+    })),
+  )
+}
+
+/**
+ * Returns the writers of a question's files, by their endings. A question without a verdict has none, because
+ * another program would name winners from them.
+ */
+function writersOf(one: DecidedQuestion, figures: Figures): Readonly<Record<string, RecountFile['write']>> {
+  const { verdict } = one
+  const title = one.question.question
+  if (one.kind === 'numbers') {
+    if (verdict.kind !== 'count') return {}
+    const content = { ...verdict.counted, ballots: one.ballots, title }
+    const isRanked = KINDS[content.method] === 'places'
+    return { ...(isRanked && { blt: () => ballotsBlt(content)! }), csv: () => ballotsCsv(content) }
+  }
+  return isBudget(one) && verdict.kind === 'budget' ? { pb: () => budgetFile(one, figures) } : {}
+}

@@ -1,0 +1,180 @@
+/**
+ * The result page. It shows the result tables, a text for announcing the result, and the desk's recount of
+ * the public record. Until there is a result, the page lists the trustees who still have to decrypt.
+ */
+
+import { factorProofsOf } from '../../../../client/index.ts'
+import { isNumbers } from '../../../../core/election/index.ts'
+import { agreedTotals, closingOf, type ElectionRecord, votersOnPaper } from '../../../../core/ledger/index.ts'
+import { makePrivateDirectory } from '../../../office/files.ts'
+import { type Html, html } from '../../../office/html.ts'
+import { withNetwork } from '../../../office/network.ts'
+import { keepRecord } from '../../../office/report/certified.ts'
+import { publicText, votersTexts } from '../../languages.ts'
+import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
+import { areTotalsDue } from '../../model/tasks/after.ts'
+import { tasksOf } from '../../model/tasks/index.ts'
+import { loneWarnings } from '../elections/custody.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { awaitedHtml } from '../elections/tasks-page.ts'
+import {
+  actions,
+  details,
+  heading,
+  link,
+  linkButton,
+  NEW_TAB,
+  panel,
+  paragraph,
+  section,
+  stack,
+  subheading,
+} from '../frame/components.ts'
+import { button, electionForm, readyText } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import { textLanguageForm } from '../frame/language.ts'
+import { workReport } from '../frame/working.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { callsOf } from '../return-codes/calls.ts'
+import { type Afterwards, afterwardsFile, checkedFigures, isCurrent, stateOf } from './journal.ts'
+import { recordFiles } from './kept.ts'
+import { recountDownload, recountFilesHtml } from './recount-files.ts'
+import { noticeText, resultHtml } from './tables.ts'
+
+export const resultPage: Page = electionPage({ path: 'result', show, submit })
+
+async function show(request: PageRequest, election: DeskElection): Promise<PageResponse> {
+  const { texts } = request
+  const { uuid, reading, situation, folder } = election
+  const t = texts.afterwards.result
+  const record = reading.value?.record
+  const common = {
+    title: t.title,
+  }
+  if (record === undefined) return { ...common, body: panel(whyNoRecord(request, election)) }
+  if (record.result === undefined) {
+    const task = tasksOf(situation).find(({ id }) => id === 'result')
+    const why = task?.obstacle === undefined ? t.notYet : texts.elections.obstacles[task.obstacle]
+    return {
+      ...common,
+      body: [panel(why), task && awaitedHtml(request, election, task)],
+    }
+  }
+  const after = await afterwardsFile(folder).read()
+  const { page } = await request.folder.settings.read()
+  const own = await votersTexts(request, election.journal.letters)
+  const totals = tasksOf(situation).find(({ id }) => id === 'totals')
+  const agreed = agreedTotals(record)
+  const struck = votersOnPaper(record)
+  const figures = await checkedFigures(folder, record)
+  const download = recountDownload(figures, request.query.file)
+  if (download !== undefined) return download
+  const isPaperMissing = totals !== undefined && totals.state !== 'done'
+  const whyMissing = areTotalsDue(record, situation) ? t.paperMissing : t.paperNotAgreed
+  const totalsLink = link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals)
+  const notice = await noticeText(own, figures, formatOf(own).time(closingOf(record)), page[0])
+  const warnings = await loneWarnings(request, own, [reading.value!])
+  return {
+    ...common,
+    body: [
+      workReport(request, linkTo('result', { election: uuid })),
+      isPaperMissing && panel(html`${whyMissing} ${totalsLink}`),
+      agreed !== undefined &&
+        agreed.ballots !== struck &&
+        panel(texts.paperTotals.otherNumber({ ballots: agreed.ballots, struck })),
+      await resultHtml(texts, figures),
+      paragraph(linkButton(linkTo('kept', { election: uuid, file: 'table' }), t.saveTable, 'secondary')),
+      heading(t.recount),
+      recordHtml(request, uuid, record, after),
+      recountFilesHtml(texts, figures, (file) => linkTo('result', { election: uuid, file })),
+      heading(t.announce),
+      readyText(texts, 'notice', t.notice, publicText(request, own, [notice, ...warnings].join('\n\n'))),
+      textLanguageForm(texts, own, { page: 'result', id: 'notice', query: { election: uuid } }),
+      actions(linkButton(linkTo('put-away', { election: uuid }), texts.elections.tasks['put-away'])),
+    ],
+  }
+}
+
+/** Offers to fetch and recount the public record, or says how the recount ended. */
+export function recordHtml(
+  { texts }: PageRequest,
+  uuid: string,
+  record: ElectionRecord,
+  after: Afterwards,
+): Html {
+  const t = texts.afterwards.result
+  const kept = after.record
+  const number = formatOf(texts).number(record.ballots - (record.paper?.leftOut ?? 0))
+  const recounting = (text: string, kind?: 'secondary'): Html =>
+    electionForm('result', uuid, actions(button(text, 'recount', kind)))
+  if (kept === undefined || !isCurrent(after, record))
+    return stack([
+      paragraph(kept === undefined ? t.recountStory : t.recountAgain),
+      recounting(t.recountNow({ ballots: number })),
+    ])
+  const proven = factorProofsOf(record)?.proofs.length ?? 0
+  // Without factor proofs (docs/protocol.md), a single trustee could falsify decrypted rankings and grades.
+  // Votes that are simply added up are not affected.
+  const isUnproven = proven < record.decryptions.length && record.draft.questions.some(isNumbers)
+  const saving = (file: string, text: string): Html =>
+    paragraph(linkButton(linkTo('kept', { election: uuid, file }), text, 'secondary'))
+  const links = stack([
+    paragraph(
+      linkButton(
+        linkTo('kept', { election: uuid, file: 'report', open: 'yes' }),
+        t.openReport,
+        'secondary',
+        NEW_TAB,
+      ),
+    ),
+    saving('record', t.saveRecord),
+    proven > 0 && saving('proofs', t.saveProofs),
+    record.companion !== undefined && saving('companion', t.saveCompanion),
+  ])
+  const verdict = (isUnproven ? t.isUnproven : t.isSound)({ ballots: formatOf(texts).number(kept.ballots) })
+  if (kept.problem === undefined)
+    return stack([
+      panel(verdict),
+      links,
+      kept.language !== texts.tag && recounting(t.inThisLanguage, 'secondary'),
+    ])
+  return stack([
+    section({ class: 'mistakes' }, [
+      subheading(t.isNotSound),
+      paragraph(t.isNotSoundStory),
+      details(texts.details, paragraph(kept.problem, { lang: 'en', class: 'exact' })),
+    ]),
+    links,
+    recounting(t.recountNow({ ballots: number }), 'secondary'),
+  ])
+}
+
+async function submit(request: PageRequest, election: DeskElection): Promise<PageResponse> {
+  const { network, work } = request
+  const { uuid, reading, folder } = election
+  const goTo = linkTo('result', { election: uuid })
+  if (reading.value?.record.result === undefined) return { goTo }
+  await work.begin(goTo, async (prompter) => {
+    // The election's folder does not exist yet if this desk was not involved in the election.
+    await makePrivateDirectory(folder.path)
+    const calls = await callsOf(election)
+    const { chain, board, problem } = await withNetwork(network!.options, prompter, (connection) =>
+      keepRecord(uuid, recordFiles(folder), connection, prompter, request.texts.tag, calls),
+    )
+    const record = {
+      state: stateOf(chain.records.read.record),
+      ballots: board?.audit.ballots ?? 0,
+      problem,
+      language: request.texts.tag,
+      calls,
+    }
+    await afterwardsFile(folder).change((after) => {
+      // After corrected paper totals or further calls, the files in the town's archive are out of date.
+      const archivedAt = isCurrent(after, chain.records.read.record) ? after.archivedAt : undefined
+      return { ...after, record, archivedAt }
+    })
+    // The recount may have fetched a newer record than the cached one.
+    network!.forget(uuid)
+  })
+  return { goTo }
+}

@@ -1,0 +1,161 @@
+/** Draws the result of an election or a poll: as tables on a page, as a workbook, and as a public notice. */
+
+import type { CountPart } from '../../../../client/counting/index.ts'
+import { drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
+import {
+  type Amounts,
+  type Figures,
+  inChoiceOrder,
+  lacksPaperTotals,
+  type ResultTurnout,
+  rowName,
+} from '../../../../client/index.ts'
+import {
+  type Decision,
+  decide,
+  type ResultView,
+  resultView,
+  turnoutShare,
+  type VotesTable,
+} from '../../../../client/verdict/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import { resultSheet } from '../../../office/records/result-sheet.ts'
+import { drawingHtml } from '../../../office/report/drawing.ts'
+import { isolated } from '../../../office/report/words.ts'
+import { workbook } from '../../../office/spreadsheet.ts'
+import { heading } from '../frame/components.ts'
+import { formatOf } from '../frame/format.ts'
+
+async function viewOf(texts: Texts, decision: Decision, name: (name: string) => string): Promise<ResultView> {
+  return resultView(decision, { ...(await loadVerdictTexts(texts.tag)), format: formatOf(texts), name })
+}
+
+/** Draws each question's verdict and figures, and then the turnout. */
+export async function resultHtml(texts: Texts, figures: Figures): Promise<Html> {
+  const view = await viewOf(texts, decide(figures), isolated)
+  const questions = view.questions.map(
+    (one) => html`<h2>${userText(one.question)}</h2>${drawingHtml(drawQuestion(one))}`,
+  )
+  return html`${questions}${heading(texts.afterwards.result.turnout)}${drawingHtml(paragraphs(view.turnout))}`
+}
+
+/** Removes direction marks and line breaks, so that a name cannot pose as another line of the result. */
+export function oneLine(text: string): string {
+  return text.replace(/\p{Bidi_Control}/gu, '').replace(/[\n\v\f\r\x85\u2028\u2029]+/g, ' ')
+}
+
+/**
+ * Returns two labelled rows for the workbook: the number of ballots, and the number of people who voted.
+ */
+function peopleOf(texts: Texts, { ballots, voters }: ResultTurnout): readonly (readonly [string, Amounts])[] {
+  const t = texts.afterwards.result
+  return [
+    [t.ballots, ballots],
+    [t.voted, voters],
+  ]
+}
+
+/** Returns a warning if the result does not include the paper ballots. */
+function paperNotes(texts: Texts, figures: Figures): readonly string[] {
+  return lacksPaperTotals(figures) ? [texts.afterwards.result.noticeWithoutPaper] : []
+}
+
+/**
+ * Returns the result as an .xlsx file, with one sheet to read and one to calculate with. `notes` are warnings
+ * about missing votes, and come last in both.
+ */
+export async function resultTable(
+  texts: Texts,
+  figures: Figures,
+  notes: readonly string[] = paperNotes(texts, figures),
+): Promise<Uint8Array> {
+  const t = texts.afterwards.result
+  const decision = decide(figures)
+  const { turnout } = decision
+  const view = await viewOf(texts, decision, oneLine)
+  const cells = ({ electronic, paper, sum }: Amounts): readonly (string | number)[] => [
+    Number(electronic),
+    paper === undefined ? '' : Number(paper),
+    Number(sum),
+  ]
+  const votes = decision.questions.flatMap((one, i) => {
+    const { question, headline } = view.questions[i]!
+    if (one.kind === 'numbers') return headline.map((line) => [question, line, '', '', ''])
+    return inChoiceOrder(one.rows).map((row) => [
+      question,
+      rowName(row, texts.paperTotals.blank),
+      ...cells(row),
+    ])
+  })
+  const { eligible = 0 } = turnout
+  const { share, offRoll } = turnoutShare(decision, formatOf(texts))
+  // With voters who are not on the roll, the share does not follow from the rows above it.
+  const sentences = offRoll > 0n ? [...view.turnout, ...notes] : notes
+  return workbook(
+    [t.question, t.answer, t.electronic, t.paper, t.sum],
+    [
+      ...votes,
+      ...peopleOf(texts, turnout).map(([name, amounts]) => ['', name, ...cells(amounts)]),
+      ['', t.voters, '', '', eligible],
+      ['', t.turnout, '', '', share],
+      ...sentences.map((sentence) => [sentence, '', '', '', '']),
+    ],
+    decision.isTallied
+      ? resultSheet(t.title, figures, { ...view, turnout: [...view.turnout, ...notes] })
+      : undefined,
+  )
+}
+
+/**
+ * Returns a short text for the notice board and newspapers. `page` is the address of the voters' page; the
+ * text links to the observers' page on the same site.
+ */
+export async function noticeText(
+  texts: Texts,
+  figures: Figures,
+  ended: string,
+  page?: string,
+): Promise<string> {
+  const t = texts.afterwards.result
+  const decision = decide(figures)
+  const view = await viewOf(texts, decision, oneLine)
+  const questions = view.questions.map(({ question, headline, reasons, table, details }, i) => {
+    const isCounted = decision.questions[i]!.verdict.kind === 'count'
+    const count = isCounted ? details.flatMap(countLines) : []
+    const votes = table === undefined ? [] : noticeLines(texts, table, decision.columns.length - 1)
+    return [question, ...headline, ...reasons, ...votes, ...count].map(oneLine).join('\n')
+  })
+  return [
+    ...(figures.organiser === undefined ? [] : [oneLine(figures.organiser.name)]),
+    t.noticeBegin({ election: oneLine(figures.name), ended }),
+    ...paperNotes(texts, figures),
+    ...questions,
+    view.turnout.join('\n'),
+    t.noticeEnd,
+    ...(page === undefined ? [] : [t.noticeRecount({ address: new URL('results.html', page).href })]),
+  ].join('\n\n')
+}
+
+/** Writes a part of the count of rankings or grades as lines. A picture only repeats a table. */
+function countLines(part: CountPart): readonly string[] {
+  if (part.kind === 'text') return part.lines
+  if (part.kind !== 'table') return []
+  return [part.caption, ...[part.head, ...part.rows].map((cells) => `  ${cells.join(' | ')}`)]
+}
+
+/**
+ * Writes a table as lines such as `Ada: 12 (Share: 40.0%, elected)`. `sum` is the column of all votes; the
+ * columns before it are left out. Candidates are indented below their list.
+ */
+function noticeLines(texts: Texts, { columns, rows, notes }: VotesTable, sum: number): readonly string[] {
+  const lines = rows.map(({ kind, name, cells, mark }) => {
+    const more = cells.flatMap((cell, i) => (i > sum && cell !== '' ? [`${columns[i]}: ${cell}`] : []))
+    if (mark !== undefined) more.push(mark)
+    const margin = kind === 'candidate' ? '    ' : '  '
+    const line = `${margin}${name}: ${cells[sum]}`
+    return more.length === 0 ? line : `${line} (${formatOf(texts).names(more)})`
+  })
+  return [...lines, ...notes]
+}

@@ -1,0 +1,234 @@
+/** Draws and checks the form in which the first or the second person types the paper totals. */
+
+import { arePositions } from '../../../../client/counting/index.ts'
+import { statedMethod } from '../../../../core/election/internal.ts'
+import type { PaperTotals } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html, listed, userText } from '../../../office/html.ts'
+import { PAPER_FAULTS_MAX } from '../../../office/limits.ts'
+import {
+  ballotParts,
+  ballotsIn,
+  kindOf,
+  labelParts,
+  type Row,
+} from '../../../office/records/paper-figures.ts'
+import { doubtsAbout } from '../../../office/records/paper-standing.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { versionOf } from '../../store/json-file.ts'
+import {
+  actions,
+  block,
+  type Content,
+  details,
+  type Fact,
+  facts,
+  heading,
+  largePanel,
+  list,
+  paragraph,
+  remark,
+  stack,
+  withDetailBelow,
+} from '../frame/components.ts'
+import { button, electionForm, field, fieldGroup, hidden } from '../frame/fields.ts'
+import { seenField } from '../frame/seen.ts'
+import type { FieldErrors, PageRequest } from '../page.ts'
+import { broughtHtml, type Counting } from './totals-parts.ts'
+import { type Cells, differencesTable, placeOf } from './totals-tables.ts'
+import {
+  type Fields,
+  numberIn,
+  numbersIn,
+  personOf,
+  progressOf,
+  type Ranked,
+  rankedLeft,
+  rankedOf,
+  rowsLeft,
+  takesFiles,
+  totalsOf,
+} from './typed.ts'
+import { boxesOf, hasSingleDigits, labelsOf, lineDifferences, linesIn, storedLines } from './typed-lines.ts'
+
+/** Draws the form with what this person has typed so far. It omits all on which the two people agree. */
+export function typing(
+  { texts }: PageRequest,
+  { uuid }: DeskElection,
+  counting: Counting,
+  errors: FieldErrors,
+): Html {
+  const t = texts.paperTotals
+  const { sheet, typed } = counting
+  const person = personOf(typed)
+  const rows = rowsLeft(sheet, typed)
+  const left = rankedLeft(sheet, typed)
+  const fields = typed.drafts?.[person] ?? {}
+  const fieldOf = (row: Row): Html => {
+    const label = labelParts(sheet, row, t).join()
+    // Turn off autocomplete, so that the browser does not suggest what the other person typed.
+    const more = { class: 'short', inputmode: 'numeric', autocomplete: 'off' }
+    return block(
+      { class: 'count' },
+      field({ name: row.key, label, value: fields[row.key] ?? '', more }, errors),
+    )
+  }
+  const groups = sheet.questions.map(({ question }, i) => {
+    const lines = left.filter(({ index }) => index === i).map((one) => linesField(texts, one, fields, errors))
+    const content = [...lines, ...rows.filter((row) => row.question === i).map(fieldOf)]
+    return content.length > 0 && fieldGroup(html`<strong>${userText(question)}</strong>`, content)
+  })
+  const isLong = left.length > 0
+  const isCorrecting = isLong && typed.compared !== undefined
+  const done = button(t[`${person}Done`], 'type')
+  const form = [
+    seenField(progressOf(typed)),
+    hidden('version', versionOf(fields)),
+    rows.filter(({ question }) => question === undefined).map(fieldOf),
+    groups,
+    actions(done, isLong && button(texts.save, 'save', 'secondary')),
+    isLong &&
+      paragraph('', { role: 'status', id: 'saving', 'data-saved': t.saved, 'data-unsaved': t.unsaved }),
+    takesFiles(sheet, typed) && fileFields(texts, rankedOf(sheet), errors),
+  ]
+  return stack([
+    disagreement(texts, counting),
+    isCorrecting ? heading(t[`${person}Person`]) : paragraph(t[`${person}Story`]),
+    sheet.isWeighted && paragraph(t.byWeight),
+    broughtHtml(texts, counting),
+    electionForm('totals', uuid, form, {
+      autocomplete: 'off',
+      enctype: 'multipart/form-data',
+      'data-saves': isLong && 'saving',
+    }),
+  ])
+}
+
+/** Draws the field for the ballots of a ranked or graded question, below an example with its answers. */
+function linesField(texts: Texts, { key, question }: Ranked, fields: Fields, errors: FieldErrors): Html {
+  const t = texts.paperTotals
+  const kind = kindOf(question) ?? 'places'
+  // This example cannot be misread as a list of answers in the order of preference.
+  const places = question.answers.length > 2 ? [2, 0, 1] : [0, 1]
+  const start = kind === 'marks' ? [1, 0, 1] : places
+  const example = question.answers.map((_, i) => start[i] ?? 0)
+  const labels = labelsOf(question)
+  const boxes = boxesOf(example, labels)
+  const shown = (line: string, meaning: Html | string): Fact => [
+    html`<code dir="ltr">${line}</code>`,
+    meaning,
+  ]
+  const grades = (statedMethod(question)?.grades ?? []).map((grade, i) =>
+    grade === labels[i] ? grade : `${labels[i]} = ${grade}`,
+  )
+  const more = { autocomplete: 'off', spellcheck: 'false' }
+  return stack([
+    paragraph(t.linesStory({ kind })),
+    list(question.answers.map(userText)),
+    grades.length > 0 && paragraph(listed(grades)),
+    facts([
+      shown(boxes, listed(ballotParts(question, example, t.blank))),
+      hasSingleDigits(question) && shown(boxes.replaceAll(' ', ''), t.sameBallot),
+      shown(`12 x ${boxes}`, t.twelveBallots),
+      shown('-', t.blank),
+    ]),
+    remark(t.asWritten),
+    field({ name: key, label: t.ballotLines, value: fields[key] ?? '', lines: 12, more }, errors),
+    paragraph(t.onLines({ count: 1, lines: '1' }), { class: 'quiet', 'data-line-of': key, hidden: true }),
+  ])
+}
+
+/** Returns the name of the field for a question's ballot file. */
+export function fileKey({ index }: Ranked): string {
+  return `file-${index + 1}`
+}
+
+function fileFields({ paperTotals: t }: Texts, ranked: readonly Ranked[], errors: FieldErrors): Html {
+  const fields = ranked.map((one) =>
+    field({ name: fileKey(one), label: one.question.question, type: 'file' }, errors),
+  )
+  const isOpen = ranked.some((one) => fileKey(one) in errors)
+  return details(
+    t.fromFile,
+    [paragraph(t.fileStory), fields, actions(button(t.readFile, 'save', 'secondary'))],
+    isOpen,
+  )
+}
+
+/** Names the numbers and ballots on which the two people disagreed. */
+function disagreement(texts: Texts, { sheet, typed }: Counting): Content {
+  const t = texts.paperTotals
+  const { compared, settled } = typed
+  // Release 0.5 stored only the settled numbers.
+  if (compared === undefined && (sheet.hasDetails || Object.keys(settled).length === 0)) return undefined
+  const places = rowsLeft(sheet, typed).map((row) => placeOf(texts, sheet, row))
+  const tables = rankedLeft(sheet, typed).map(({ key, question }) => {
+    const differences = lineDifferences(question, compared?.first?.[key] ?? '', compared?.second?.[key] ?? '')
+    const rows = differences.map(({ numbers, people }): Cells => {
+      const label = withDetailBelow(
+        listed(ballotParts(question, numbers, t.blank)),
+        userText(boxesOf(numbers, labelsOf(question))),
+      )
+      const cells = people.map(({ count, lines }) =>
+        count === 0 ? 0 : withDetailBelow(count, t.onLines({ count: lines.length, lines: lines.join(', ') })),
+      )
+      return [label, ...cells]
+    })
+    return differencesTable(texts, [userText(question.question), t.firstPerson, t.secondPerson], rows)
+  })
+  return [
+    places.length > 0 && largePanel([paragraph(t.differ), list(places)]),
+    tables.length > 0 && largePanel([paragraph(t.linesDiffer), tables]),
+  ]
+}
+
+/** Returns error messages for what one person has typed, if it is unreadable or impossible. */
+export function mistakesIn(texts: Texts, counting: Counting, fields: Fields): FieldErrors {
+  const t = texts.paperTotals
+  const { sheet, typed } = counting
+  const errors: Record<string, string> = {}
+  for (const { key } of rowsLeft(sheet, typed))
+    if (numberIn(fields[key] ?? '') === undefined) errors[key] = t.noNumber
+  for (const { key, question } of rankedLeft(sheet, typed)) {
+    const unread = linesIn(question, fields[key] ?? '').filter(({ pile }) => pile === undefined)
+    const named = unread.slice(0, PAPER_FAULTS_MAX).map(({ line, text }) => t.unreadLine({ line, text }))
+    const count = question.answers.length
+    const labels = labelsOf(question)
+    const needs = arePositions(labels)
+      ? t.lineNeeds({ count })
+      : t.lineNeedsGrades({ count, grades: labels.join(' ') })
+    if (named.length > 0) errors[key] = [...named, needs].join(' ')
+  }
+  if (Object.keys(errors).length > 0) return errors
+  const settled = { ...typed.settled, ...numbersIn(sheet, typed, fields) }
+  const piles = { ...typed.piles }
+  for (const { key, question } of rankedLeft(sheet, typed))
+    piles[key] = storedLines(question, fields[key] ?? '')
+  return impossibleIn(texts, counting, totalsOf(sheet, { settled, piles })!)
+}
+
+function impossibleIn(
+  { paperTotals: t }: Texts,
+  { record, sheet, typed }: Counting,
+  totals: PaperTotals,
+): FieldErrors {
+  const rows = rowsLeft(sheet, typed)
+  const left = rankedLeft(sheet, typed)
+  const keyOf = (question?: number): string =>
+    (left.find(({ index }) => index === question) ?? rows.find((row) => row.question === question))?.key ?? ''
+  const found = doubtsAbout(record, totals).flatMap((doubt) => {
+    if (doubt.kind === 'over-roll') return [[keyOf(), t.overRoll]]
+    if (doubt.kind === 'wrong-weight' || doubt.kind === 'too-large') return [[keyOf(), t.doubts[doubt.kind]]]
+    if (doubt.kind !== 'impossible' && doubt.kind !== 'unbalanced') return []
+    const { kind, question } = doubt
+    if (!rankedOf(sheet).some(({ index }) => index === question)) return [[keyOf(question), t.doubts[kind]]]
+    const { numbers, invalid } = totals.details!
+    const sums = {
+      entered: ballotsIn(numbers[question]!),
+      invalid: Number(invalid[question]),
+      ballots: totals.ballots,
+    }
+    return [[keyOf(question), t.otherSum(sums)]]
+  })
+  return Object.fromEntries(found)
+}

@@ -1,0 +1,83 @@
+/** Draws the totals of the paper ballots, and the differences between two counts. */
+import type { PaperTotals } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html, listed, type Part, userText } from '../../../office/html.ts'
+import { PAPER_DIFFERENCES_MAX } from '../../../office/limits.ts'
+import {
+  type CountingSheet,
+  differencesOf,
+  figuresOf,
+  labelParts,
+  type Row,
+} from '../../../office/records/paper-figures.ts'
+import { paragraph, stack } from '../frame/components.ts'
+import { formatOf } from '../frame/format.ts'
+
+/** A row's label and its numbers. */
+export type Cells = readonly [label: Part, ...numbers: readonly Part[]]
+
+/** Draws a table whose first column has the labels. */
+export function numbersTable([first, ...columns]: Cells, rows: readonly Cells[]): Html {
+  const heads = columns.map((name) => html`<th scope="col" class="number">${name}</th>`)
+  const body = rows.map(([label, ...numbers]) => {
+    const cells = numbers.map((number) => html`<td class="number">${number}</td>`)
+    return html`<tr><th scope="row">${label}</th>${cells}</tr>`
+  })
+  return html`<table><thead><tr><th scope="col">${first}</th>${heads}</tr></thead>
+<tbody>${stack(body)}</tbody></table>`
+}
+
+/** Draws the first differences as a table, and says how many more there are. */
+export function differencesTable(texts: Texts, columns: Cells, rows: readonly Cells[]): Html {
+  const count = rows.length - PAPER_DIFFERENCES_MAX
+  return stack([
+    numbersTable(columns, rows.slice(0, PAPER_DIFFERENCES_MAX)),
+    count > 0 && paragraph(texts.paperTotals.moreDifferences({ count })),
+  ])
+}
+
+/** Returns the label of a row, preceded by the text of its question. */
+export function placeOf(texts: Texts, sheet: CountingSheet, row: Row): Html {
+  const question = sheet.questions[row.question ?? -1]
+  const label = listed(labelParts(sheet, row, texts.paperTotals))
+  return question === undefined ? label : html`${userText(question.question)} ${label}`
+}
+
+function valueText(texts: Texts, value: bigint | undefined): string {
+  return value === undefined ? texts.paperTotals.notStated : formatOf(texts).number(value)
+}
+
+/** Draws every figure of the totals, in the order in which clerks type them in. */
+export function totalsHtml(texts: Texts, sheet: CountingSheet, totals: PaperTotals): Html {
+  const t = texts.paperTotals
+  const figures = figuresOf(sheet, totals)
+  const cellsOf = (question: number | undefined): readonly Cells[] =>
+    figures
+      .filter((figure) => figure.question === question)
+      .map((figure) => [listed(labelParts(sheet, figure, t)), valueText(texts, figure.value)])
+  return stack([
+    cellsOf(undefined).map(([label, value]) => paragraph(html`${label}: <strong>${value}</strong>`)),
+    sheet.questions.map(({ question }, i) => {
+      const rows = cellsOf(i)
+      return rows.length > 0 && numbersTable([userText(question), t.onPaper], rows)
+    }),
+  ])
+}
+
+/** Draws the figures in which the totals of the registrar `name` differ from this desk's. */
+export function differencesHtml(
+  texts: Texts,
+  sheet: CountingSheet,
+  own: PaperTotals,
+  other: PaperTotals,
+  name: string,
+): Html {
+  const t = texts.paperTotals
+  const rows = differencesOf(sheet, own, other).map(
+    (row): Cells => [placeOf(texts, sheet, row), valueText(texts, row.value), valueText(texts, row.other)],
+  )
+  return stack([
+    paragraph(t.otherTotals({ registrar: name })),
+    differencesTable(texts, [t.onPaper, t.you, userText(name)], rows),
+  ])
+}

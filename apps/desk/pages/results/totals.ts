@@ -1,0 +1,221 @@
+/**
+ * The page for the totals of the paper ballots. Two people type the totals independently, and then the
+ * registrar signs them. All registrars must state the same totals.
+ */
+
+import { companionOf } from '../../../../core/ledger/index.ts'
+import { userText } from '../../../office/html.ts'
+import { statePaperTotals } from '../../../office/records/paper-count.ts'
+import { sheetOf } from '../../../office/records/paper-figures.ts'
+import { readPaperRankings } from '../../../office/records/paper-files.ts'
+import { fateOf, lastTotals } from '../../../office/records/paper-standing.ts'
+import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
+import { tasksOf } from '../../model/tasks/index.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
+import { versionOf } from '../../store/json-file.ts'
+import { isPassphrase, signingOptions } from '../../store/keys.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { awaitedHtml } from '../elections/tasks-page.ts'
+import type { Form } from '../forms.ts'
+import { lead, panel } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
+import { wasSeen } from '../frame/seen.ts'
+import { workReport } from '../frame/working.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+import { fileKey, mistakesIn, typing } from './totals-form.ts'
+import { type Counting, signing, standing } from './totals-parts.ts'
+import {
+  type BroughtFile,
+  type Fields,
+  personOf,
+  progressOf,
+  rankedLeft,
+  rankedOf,
+  restarted,
+  rowsLeft,
+  stepOf,
+  type Typed,
+  takeFields,
+  takesFiles,
+  totalsOf,
+  typedFile,
+  withDraft,
+} from './typed.ts'
+import { linesOf } from './typed-lines.ts'
+
+export const totalsPage: Page = electionPage({
+  path: 'totals',
+  show: screenOf,
+  actions: { restart, sign, quietly },
+  submit: takeTyped,
+})
+
+async function countingOf({ folder, situation }: DeskElection): Promise<Counting | undefined> {
+  const { registrar, election } = situation
+  const task = tasksOf(situation).find(({ id }) => id === 'totals')
+  if (task === undefined || task.state === 'blocked' || !isRegistrar(situation)) return undefined
+  const typed = await typedFile(folder).read()
+  const { record } = election!
+  const stated = lastTotals(record, registrar!)
+  const overruled = stated && fateOf(record, stated) === 'overruled' ? stated.number : undefined
+  const sheet = sheetOf(record)
+  return {
+    record,
+    sheet,
+    registrar: registrar!,
+    typed,
+    step: stepOf(sheet, typed, stated?.totals, overruled),
+  }
+}
+
+async function screenOf(
+  request: PageRequest,
+  election: DeskElection,
+  errors: FieldErrors = {},
+): Promise<Screen> {
+  const { texts } = request
+  const { uuid, situation } = election
+  const t = texts.paperTotals
+  const counting = await countingOf(election)
+  if (counting === undefined) {
+    const task = tasksOf(situation).find(({ id }) => id === 'totals')
+    const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
+    const why = election.reading.value === undefined ? whyNoRecord(request, election) : other
+    return {
+      title: t.title,
+      body: [panel(why), task && awaitedHtml(request, election, task)],
+    }
+  }
+  const { step, typed, record } = counting
+  const { series, corrects } = companionOf(record)
+  const isBegun =
+    step !== 'first' || Object.keys({ ...typed.settled, ...typed.piles, ...typed.compared }).length > 0
+  const parts = { first: typing, second: typing, sign: signing, stated: standing }
+  return {
+    title: step === 'second' ? t.secondTitle : t.title,
+    errors,
+    body: [
+      // Wards can have the same question and answers. A corrected copy can be a ward's paper, too.
+      (series ?? corrects) !== undefined && lead(userText(record.draft.name)),
+      workReport(request, linkTo('totals', { election: uuid })),
+      parts[step](request, election, counting, errors),
+      isBegun && electionForm('totals', uuid, button(t.restart, 'restart', 'plain')),
+    ],
+  }
+}
+
+async function restart(_visit: PageRequest, election: DeskElection): Promise<undefined> {
+  const counting = await countingOf(election)
+  if (counting === undefined) return
+  const after = lastTotals(counting.record, counting.registrar)?.number
+  await typedFile(election.folder).change((typed) => restarted(typed, after))
+}
+
+/**
+ * Returns this registrar's progress with the paper totals. Undefined if another window has changed the typed
+ * numbers since the form was drawn.
+ */
+async function countingSeen(election: DeskElection, form: Form): Promise<Counting | undefined> {
+  const counting = await countingOf(election)
+  return counting && wasSeen(form, progressOf(counting.typed)) ? counting : undefined
+}
+
+/** Changes the typed totals, unless another window has taken a step since the form was drawn. */
+function changeSeen({ folder }: DeskElection, form: Form, update: (typed: Typed) => Typed): Promise<Typed> {
+  return typedFile(folder).change((now) => (wasSeen(form, progressOf(now)) ? update(now) : now))
+}
+
+function fieldsOf({ sheet, typed }: Counting, form: Form): Fields {
+  const open = [...rowsLeft(sheet, typed), ...rankedLeft(sheet, typed)]
+  return Object.fromEntries(open.map(({ key }) => [key, form.exact(key)]))
+}
+
+/** Saves the form while a person types. The answer has no version if another window has saved since. */
+async function quietly(_visit: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+  const counting = await countingSeen(election, form)
+  const draftVersion = (typed: Typed): string => versionOf(typed.drafts?.[personOf(typed)] ?? {})
+  let version: string | undefined
+  if (counting !== undefined)
+    await changeSeen(election, form, (now) => {
+      if (draftVersion(now) !== form.text('version')) return now
+      const next = withDraft(now, fieldsOf(counting, form))
+      version = draftVersion(next)
+      return next
+    })
+  return { content: JSON.stringify({ version }), type: 'application/json' }
+}
+
+/** Saves the form. Then reads its files if it has any, or ends the person's turn. */
+async function takeTyped(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): Promise<PageResponse | undefined> {
+  const counting = await countingSeen(election, form)
+  if (counting?.step !== 'first' && counting?.step !== 'second') return undefined
+  const fields = fieldsOf(counting, form)
+  const { refused, piles, files } = await filesIn(request, counting, form)
+  const hasFiles = Object.keys(files).length > 0
+  const isDone = form.text('does') !== 'save' && !hasFiles && Object.keys(refused).length === 0
+  const errors = isDone ? mistakesIn(request.texts, counting, fields) : refused
+  const isRight = Object.keys(errors).length === 0
+  await changeSeen(election, form, (now) => {
+    if (isDone && isRight) return takeFields(counting.sheet, now, fields)
+    const saved = withDraft(now, fields)
+    return hasFiles
+      ? { ...saved, piles: { ...now.piles, ...piles }, files: { ...now.files, ...files } }
+      : saved
+  })
+  return isRight ? undefined : screenOf(request, election, errors)
+}
+
+/** Reads the ballot files of a form. */
+async function filesIn(
+  { texts }: PageRequest,
+  { record, sheet, typed }: Counting,
+  form: Form,
+): Promise<Required<Pick<Typed, 'piles' | 'files'>> & { readonly refused: FieldErrors }> {
+  const refused: Record<string, string> = {}
+  const piles: Record<string, string> = {}
+  const files: Record<string, BroughtFile> = {}
+  for (const ranked of takesFiles(sheet, typed) ? rankedOf(sheet) : []) {
+    const file = await form.file(fileKey(ranked))
+    if (file === undefined) continue
+    const read = readPaperRankings(file.bytes, record, ranked.index)
+    if (read.ok) {
+      const { spoiled, account, warnings } = read.value
+      piles[ranked.key] = linesOf(read.value.piles)
+      files[ranked.key] = { name: file.name, spoiled, account: [...warnings, ...account] }
+    } else refused[fileKey(ranked)] = texts.paperTotals.fileRefused({ reason: read.error.detail })
+  }
+  return { refused, piles, files }
+}
+
+async function sign(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): Promise<PageResponse | undefined> {
+  const { texts, network, work } = request
+  const { uuid } = election
+  const counting = await countingSeen(election, form)
+  if (counting?.step !== 'sign') return undefined
+  const passphrase = form.exact('passphrase')
+  if (!(await isPassphrase(request.folder, 'registrar', passphrase)))
+    return screenOf(request, election, { passphrase: texts.errors['passphrase-wrong'] })
+  const totals = totalsOf(counting.sheet, counting.typed)!
+  const options = signingOptions(request, 'registrar')
+  await work.begin(
+    linkTo('totals', { election: uuid }),
+    (prompter) => statePaperTotals(uuid, totals, options, prompter).finally(() => network!.forget(uuid)),
+    passphrase,
+  )
+  return undefined
+}

@@ -1,0 +1,133 @@
+/**
+ * Reads the rankings or grades that a clerk types. Each line is a ballot, with the number of each answer in
+ * the order of the question:
+ *
+ *     2 1 -         the third answer has no number
+ *     21-           the same, if no number needs two digits
+ *     12 x 2 1 -    twelve such ballots
+ *     -             a blank ballot
+ *
+ * People type a grade by its label. Settled piles are stored as lines with the ledger's numbers.
+ */
+
+import { gradeLabels, labelled } from '../../../../client/counting/index.ts'
+import type { NumbersQuestion } from '../../../../core/election/index.ts'
+import { statedMethod } from '../../../../core/election/internal.ts'
+import { type PaperPile, pilesOf } from '../../../../core/ledger/index.ts'
+import { ballotsIn, kindOf } from '../../../office/records/paper-figures.ts'
+import { PAPER_NUMBER_MAX } from '../../../office/records/paper-files.ts'
+
+/** A line that is not empty. `line` counts from 1. */
+export interface TypedLine {
+  readonly line: number
+  readonly text: string
+  /** Undefined if the line cannot be read. */
+  readonly pile: PaperPile | undefined
+}
+
+/** Returns the labels of a question's grades; none if it has no grades. */
+export function labelsOf(question: NumbersQuestion): readonly string[] {
+  return gradeLabels(statedMethod(question)?.grades ?? [])
+}
+
+/** Reads each line that is not empty. */
+export function linesIn(
+  question: NumbersQuestion,
+  typed: string,
+  labels: readonly string[] = labelsOf(question),
+): readonly TypedLine[] {
+  const isCompact = hasSingleDigits(question)
+  return typed.split('\n').flatMap((written, i) => {
+    const text = written.trim()
+    return text === ''
+      ? []
+      : [{ line: i + 1, text, pile: pileIn(text, question.answers.length, isCompact, labels) }]
+  })
+}
+
+/** Whether all valid numbers have one digit, so that a line needs no spaces. */
+export function hasSingleDigits(question: NumbersQuestion): boolean {
+  const { most = 1 } = statedMethod(question)?.settings ?? {}
+  const kind = kindOf(question)
+  if (kind === 'grades') return labelsOf(question).every(({ length }) => length === 1)
+  return kind !== undefined && { places: question.answers.length, points: most, marks: 1 }[kind] <= 9
+}
+
+function pileIn(
+  text: string,
+  answers: number,
+  isCompact: boolean,
+  labels: readonly string[],
+): PaperPile | undefined {
+  // Japanese and Russian keyboards have their own dash and x.
+  const plain = text.normalize('NFKC').replace(/[–−ー]/g, '-')
+  const [prefix = '', times = '1'] = /^([1-9]\d{0,6})\s*[x×*х]\s*/i.exec(plain) ?? []
+  const ballot = plain.slice(prefix.length)
+  const count = Number(times)
+  if (ballot === '-') return { numbers: new Array(answers).fill(0), count }
+  const boxes = isCompact && !/\s/.test(ballot) && answers > 1 ? [...ballot] : ballot.split(/\s+/)
+  const numbers = boxes.map((box) => numberOf(box, labels))
+  return boxes.length === answers && numbers.every((number) => number !== undefined)
+    ? { numbers, count }
+    : undefined
+}
+
+/** Returns the ledger's number for a box. A number that is no label must not become a grade by its position. */
+function numberOf(box: string, labels: readonly string[]): number | undefined {
+  const grade = labelled(labels, box)
+  if (grade > 0) return grade
+  if (!/^(-|\d{1,3})$/.test(box)) return undefined
+  const number = box === '-' ? 0 : Number(box)
+  return number === 0 || (number > labels.length && number <= PAPER_NUMBER_MAX) ? number : undefined
+}
+
+/** Converts the typed lines that can be read into the lines that are stored. */
+export function storedLines(question: NumbersQuestion, typed: string): string {
+  return linesOf(pilesOf(linesIn(question, typed).flatMap(({ pile }) => pile ?? [])))
+}
+
+/** Returns the piles of stored lines, in the ledger's order. */
+export function pilesIn(question: NumbersQuestion, stored: string): readonly PaperPile[] {
+  return pilesOf(linesIn(question, stored, []).flatMap(({ pile }) => pile ?? []))
+}
+
+/** Writes piles as the lines that are stored. */
+export function linesOf(piles: readonly PaperPile[]): string {
+  return piles.map(({ numbers, count }) => `${count} x ${boxesOf(numbers, [])}`).join('\n')
+}
+
+/** Writes one ballot as a line. */
+export function boxesOf(numbers: readonly number[], labels: readonly string[]): string {
+  return numbers.map((number) => (number === 0 ? '-' : (labels[number - 1] ?? number))).join(' ')
+}
+
+/** A ballot that two people have typed a different number of times. */
+export interface LineDifference {
+  readonly numbers: readonly number[]
+  /** How often each person has typed it, and on which lines. */
+  readonly people: readonly { readonly count: number; readonly lines: readonly number[] }[]
+}
+
+/** Compares the lines of two people, whatever their order and piles. */
+export function lineDifferences(
+  question: NumbersQuestion,
+  first: string,
+  second: string,
+): readonly LineDifference[] {
+  const found = new Map<string, { readonly numbers: readonly number[]; readonly typed: TypedLine[][] }>()
+  for (const [person, text] of [first, second].entries())
+    for (const line of linesIn(question, text)) {
+      if (line.pile === undefined) continue
+      const { numbers } = line.pile
+      const entry = found.get(numbers.join()) ?? { numbers, typed: [[], []] }
+      entry.typed[person]!.push(line)
+      found.set(numbers.join(), entry)
+    }
+  return [...found.values()].flatMap(({ numbers, typed }) => {
+    const people = typed.map((own) => ({
+      count: ballotsIn(own.map(({ pile }) => pile!)),
+      lines: own.map(({ line }) => line),
+    }))
+    return people[0]!.count === people[1]!.count ? [] : [{ numbers, people }]
+  })
+}

@@ -1,0 +1,212 @@
+/**
+ * Double entry of the paper totals: two people type in the numbers, one after the other, and neither sees the
+ * other's input. A number is settled when both have typed the same value. If the values differ, both must
+ * count and type that number again.
+ *
+ * The ballots of a ranked or graded question are settled when both people's lines make the same piles, or
+ * when they come from a file. Each person's lines are kept, so a difference needs only a correction.
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import { isNumbers, type NumbersQuestion } from '../../../../core/election/index.ts'
+import { areSameTotals, type PaperTotals } from '../../../../core/ledger/index.ts'
+import { plainSigns, wholeNumberIn } from '../../../office/reading/numbers.ts'
+import { type CountingSheet, type Row, rowsOf } from '../../../office/records/paper-figures.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { JsonFile, versionOf } from '../../store/json-file.ts'
+import { lineDifferences, pilesIn, storedLines } from './typed-lines.ts'
+
+/** The texts in the fields of the form, by `Row.key` or `Ranked.key`. */
+export type Fields = Readonly<Record<string, string>>
+
+export type Person = 'first' | 'second'
+type Drafts = Readonly<Partial<Record<Person, Fields>>>
+
+/** Says how a ballot file was read. */
+export interface BroughtFile {
+  readonly name: string
+  readonly spoiled: number
+  readonly account: readonly string[]
+}
+
+/** The typed numbers, by `Row.key`. */
+export type Numbers = Readonly<Record<string, number>>
+
+/** The content of `totals.json`. */
+export interface Typed {
+  readonly version: 1
+  /** The numbers on which both people agree. */
+  readonly settled: Numbers
+  /** The numbers that the first person typed. Undefined while it is still the first person's turn. */
+  readonly first?: Numbers | undefined
+  /** The settled ballots of each ranked or graded question, as lines. */
+  readonly piles?: Fields
+  /** The files that `piles` came from. */
+  readonly files?: Readonly<Record<string, BroughtFile>>
+  /** The fields as each person left them. */
+  readonly drafts?: Drafts
+  /** The lines of both people when they were last compared. */
+  readonly compared?: Drafts
+  /** Whether the clerk has started over, in order to replace totals that this registrar signed earlier. */
+  readonly isAgain: boolean
+  /**
+   * The sequence number of this registrar's latest signed totals at the moment when the clerk started over.
+   */
+  readonly after?: number | undefined
+}
+
+const NUMBERS = z.record(z.string(), z.int().min(0))
+const FIELDS = z.record(z.string(), z.string())
+const DRAFTS = z.object({ first: FIELDS.optional(), second: FIELDS.optional() })
+const BROUGHT = z.object({ name: z.string(), spoiled: z.int(), account: z.array(z.string()) })
+const TYPED = z.looseObject({
+  version: z.literal(1),
+  settled: NUMBERS.default({}),
+  first: NUMBERS.optional(),
+  piles: FIELDS.optional(),
+  files: z.record(z.string(), BROUGHT).optional(),
+  drafts: DRAFTS.optional(),
+  compared: DRAFTS.optional(),
+  isAgain: z.boolean().default(false),
+  after: z.int().optional(),
+}) as z.ZodType<Typed>
+
+export function typedFile({ path }: ElectionFolder): JsonFile<Typed> {
+  return new JsonFile(join(path, 'totals.json'), TYPED, { version: 1 })
+}
+
+/** Returns a hash that changes with each step, but not while a person types. */
+export function progressOf(typed: Typed): string {
+  return versionOf({ ...typed, drafts: undefined })
+}
+
+/** Returns the person whose turn it is. */
+export function personOf({ first }: Typed): Person {
+  return first === undefined ? 'first' : 'second'
+}
+
+/** A ranked or graded question, and the name of the field for its lines. */
+export interface Ranked {
+  readonly key: string
+  readonly index: number
+  readonly question: NumbersQuestion
+}
+
+const LINES = 'lines-'
+
+/** Returns the questions whose ballots belong to the totals. */
+export function rankedOf({ questions, hasDetails }: CountingSheet): readonly Ranked[] {
+  return questions.flatMap((question, index) =>
+    hasDetails && isNumbers(question) ? [{ key: `${LINES}${index + 1}`, index, question }] : [],
+  )
+}
+
+type Settled = Pick<Typed, 'settled' | 'piles'>
+
+/** Returns the questions whose ballots people still have to type. */
+export function rankedLeft(sheet: CountingSheet, { piles }: Settled): readonly Ranked[] {
+  return rankedOf(sheet).filter(({ key }) => piles?.[key] === undefined)
+}
+
+/** Returns the rows that people still have to type. */
+export function rowsLeft(sheet: CountingSheet, { settled }: Settled): readonly Row[] {
+  return rowsOf(sheet).filter(({ key }) => settled[key] === undefined)
+}
+
+/** Whether files can still be brought. Both people's numbers must be checked against them. */
+export function takesFiles(sheet: CountingSheet, { first, compared }: Typed): boolean {
+  return rankedOf(sheet).length > 0 && first === undefined && compared === undefined
+}
+
+/** Stores the unfinished fields of the person whose turn it is. */
+export function withDraft(typed: Typed, fields: Fields): Typed {
+  const person = personOf(typed)
+  return { ...typed, drafts: { ...typed.drafts, [person]: { ...typed.drafts?.[person], ...fields } } }
+}
+
+function onlyLines({ drafts }: Typed): Required<Drafts> {
+  const linesAmong = (fields: Fields = {}): Fields =>
+    Object.fromEntries(Object.entries(fields).filter(([key]) => key.startsWith(LINES)))
+  return { first: linesAmong(drafts?.first), second: linesAmong(drafts?.second) }
+}
+
+/**
+ * Starts over, but keeps the lines. After totals were signed, the second person types theirs again, so that a
+ * correction is checked independently.
+ */
+export function restarted(typed: Typed, after: number | undefined): Typed {
+  const lines = onlyLines(typed)
+  const drafts = after === typed.after ? lines : { first: lines.first }
+  return { version: 1, settled: {}, drafts, isAgain: true, after }
+}
+
+/** Returns the numbers of the open rows, from fields without mistakes. */
+export function numbersIn(sheet: CountingSheet, typed: Typed, fields: Fields): Numbers {
+  return Object.fromEntries(rowsLeft(sheet, typed).map(({ key }) => [key, numberIn(fields[key]!)!]))
+}
+
+/** Ends a person's turn. After the second person, settles the numbers and ballots on which both agree. */
+export function takeFields(sheet: CountingSheet, typed: Typed, fields: Fields): Typed {
+  const { first } = typed
+  const numbers = numbersIn(sheet, typed, fields)
+  const drafts = onlyLines(withDraft(typed, fields))
+  if (first === undefined) return { ...typed, drafts, first: numbers }
+  const same = Object.entries(numbers).filter(([key, number]) => first[key] === number)
+  const piles = { ...typed.piles }
+  for (const { key, question } of rankedLeft(sheet, typed)) {
+    const lines = drafts.first[key] ?? ''
+    if (lineDifferences(question, lines, fields[key]!).length === 0) piles[key] = storedLines(question, lines)
+  }
+  const settled = { ...typed.settled, ...Object.fromEntries(same) }
+  return { ...typed, first: undefined, settled, piles, drafts, compared: drafts }
+}
+
+/** Returns the totals; undefined if a number or the ballots of a question are missing. */
+export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | undefined {
+  if (rowsLeft(sheet, typed).length > 0 || rankedLeft(sheet, typed).length > 0) return undefined
+  const { settled, piles = {} } = typed
+  const rows = rowsOf(sheet)
+  const valuesOf = (kind: Row['kind']): readonly (readonly bigint[])[] =>
+    sheet.questions.map((_, i) =>
+      rows.filter((row) => row.kind === kind && row.question === i).map(({ key }) => BigInt(settled[key]!)),
+    )
+  const totals = { ballots: settled.ballots!, counts: valuesOf('votes') }
+  if (!sheet.hasDetails) return totals
+  const numbers = sheet.questions.map((question, i) =>
+    isNumbers(question) ? pilesIn(question, piles[`${LINES}${i + 1}`]!) : [],
+  )
+  const weight = BigInt(settled.weight ?? totals.ballots)
+  return { ...totals, details: { weight, invalid: valuesOf('invalid').flat(), numbers } }
+}
+
+/** The next step on the page of totals. */
+export type Step = Person | 'sign' | 'stated'
+
+/**
+ * Returns the next step. `stated` holds the totals that this registrar signed most recently.
+ *
+ * `overruled` is set if the registrars later agreed on different totals; its value is the sequence number of
+ * `stated`. The registrar can then sign the same totals again, but only after both people have retyped the
+ * numbers.
+ */
+export function stepOf(
+  sheet: CountingSheet,
+  typed: Typed,
+  stated: PaperTotals | undefined,
+  overruled?: number,
+): Step {
+  const totals = totalsOf(sheet, typed)
+  if (totals !== undefined) {
+    if (stated === undefined || !areSameTotals(stated, totals)) return 'sign'
+    return overruled !== undefined && typed.after === overruled ? 'sign' : 'stated'
+  }
+  const isBegun = typed.first !== undefined || Object.keys(typed.settled).length > 0
+  if (stated !== undefined && !typed.isAgain && !isBegun) return 'stated'
+  return personOf(typed)
+}
+
+/** Parses a typed whole number of up to ten digits. A dot or a comma is a typing mistake here. */
+export function numberIn(text: string): number | undefined {
+  const number = /[.,]/.test(plainSigns(text)) ? undefined : wholeNumberIn(text)
+  return number !== undefined && number < 10n ** 10n ? Number(number) : undefined
+}

@@ -1,0 +1,98 @@
+/**
+ * The page for a voter whose check numbers are wrong or missing: what to say on the telephone, what to do at
+ * the counter, and the count of such calls.
+ *
+ * A call never removes a ballot. A cheating page sees each vote, so its author could pose as a voter to have
+ * an unwanted ballot removed. The count has no names and no times, because a complaint can reveal the vote.
+ */
+import { closingOf, type ElectionRecord, isBeforeClosing } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { Html } from '../../../office/html.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { hasDigits, printsDigits } from '../../model/tasks/digits.ts'
+import { tasksOf } from '../../model/tasks/index.ts'
+import { type Action, electionPage } from '../elections/election-page.ts'
+import { actions, heading, lead, linkButton, list, panel, paragraph, stack } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { afterwardsFile } from '../results/journal.ts'
+import { seriesOfPaper } from '../series/parts.ts'
+import { recordsOf } from '../spares/registers.ts'
+
+const PATH = 'calls'
+
+export const callsPage: Page = electionPage({
+  path: PATH,
+  show,
+  actions: { count: counting(1), undo: counting(-1) },
+})
+
+/** Links to this page; undefined if the election has no return codes. */
+export function callsLink({ digits }: Texts, { uuid, situation }: DeskElection): Html | undefined {
+  if (!hasDigits(situation)) return undefined
+  return paragraph(linkButton(linkTo(PATH, { election: uuid }), digits.calls.title, 'secondary'))
+}
+
+/**
+ * Returns the number of calls for the report. Voters call the printer, so another desk that has counted none
+ * states no number. Calls about several ballot papers are only in their joint report.
+ */
+export async function callsOf({ folder, situation }: DeskElection): Promise<number | undefined> {
+  if (seriesOfPaper(situation.election?.record) !== undefined) return undefined
+  const { calls } = await afterwardsFile(folder).read()
+  return calls ?? (printsDigits(situation) ? 0 : undefined)
+}
+
+async function show({ texts }: PageRequest, election: DeskElection): Promise<PageResponse> {
+  const { uuid, folder, situation } = election
+  if (!hasDigits(situation)) return { goTo: linkTo('election', { election: uuid }) }
+  const t = texts.digits.calls
+  const { calls = 0 } = await afterwardsFile(folder).read()
+  const running = recordsOf(election).filter(isBeforeClosing)
+  const until = running.length > 0 && formatOf(texts).time(Math.min(...running.map(closingOf)))
+  const canTest = tasksOf(situation).some(({ id, state }) => id === 'return-key' && state === 'done')
+  return {
+    title: t.title,
+    body: [
+      panel(t.rule),
+      paragraph(texts.voting.whatToSay),
+      list([...t.say, ...(until ? [t.sayTryAgain, t.sayCome({ until })] : [t.sayOver])]),
+      until &&
+        canTest &&
+        electionForm('return-key', uuid, actions(button(texts.digits.key.test, 'test', 'secondary'))),
+      heading(t.counting, { id: 'count' }),
+      lead(t.counted({ count: formatOf(texts).number(calls) })),
+      electionForm(
+        PATH,
+        uuid,
+        actions(button(t.count, 'count'), calls > 0 && button(t.undo, 'undo', 'plain')),
+      ),
+      paragraph(t.countStory),
+      until && counterHtml(texts, uuid, running),
+    ],
+  }
+}
+
+function counterHtml(texts: Texts, uuid: string, records: readonly ElectionRecord[]): Html {
+  const t = texts.digits.calls
+  const hasSpares = records.some(({ changes }) => changes?.unusedSpares.length)
+  const to = (path: string, text: string): Html =>
+    linkButton(linkTo(path, { election: uuid }), text, 'secondary')
+  return stack([
+    heading(t.counter),
+    list([t.identity, hasSpares ? t.spare : t.noSpare, t.paper]),
+    actions(hasSpares && to('spares', texts.spares.title), to('paper', texts.paper.title)),
+  ])
+}
+
+function counting(step: 1 | -1): Action {
+  return async (_, { uuid, folder, situation }) => {
+    if (!hasDigits(situation)) return undefined
+    await afterwardsFile(folder).change((after) => ({
+      ...after,
+      calls: Math.max(0, (after.calls ?? 0) + step),
+    }))
+    return { goTo: `${linkTo(PATH, { election: uuid })}#count` }
+  }
+}

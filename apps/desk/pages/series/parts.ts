@@ -1,0 +1,65 @@
+/** The parts that the pages of an election get if it has several ballot papers. */
+import type { PaperSeries } from '../../../../core/election/rules/index.ts'
+import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html, listed, type Part, userText } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
+import { type Allotment, audienceOf } from '../../../office/series/allot.ts'
+import type { CertifiedPapers } from '../../../office/series/papers.ts'
+import { type Content, heading, list, panel, paragraph, rowLink, stack, table } from '../frame/components.ts'
+import { linkTo } from '../page.ts'
+
+/** Returns the id of the series if an election is one of its ballot papers. */
+export function seriesOfPaper(record: ElectionRecord | undefined): string | undefined {
+  const member = record && membershipOf(record)
+  return member?.series.kind === 'papers' ? member.id : undefined
+}
+
+function audienceHtml({ papers: t }: Texts, series: PaperSeries, paper: number): Part {
+  const audience = audienceOf(series, paper)
+  return audience === undefined
+    ? t.everybody
+    : html`${userText(audience.column)} = ${listed(audience.values)}`
+}
+
+/** Draws the content of each paper below its number and its voters. */
+export function eachPaperHtml(texts: Texts, series: PaperSeries, contents: readonly Content[]): Html {
+  return stack(
+    contents.map((content, i) => [
+      heading(texts.papers.numbered({ number: i + 1, count: contents.length })),
+      paragraph(html`${texts.papers.audience}: <strong>${audienceHtml(texts, series, i)}</strong>`),
+      content,
+    ]),
+  )
+}
+
+/** Shows how many voters of a list get each paper, and what is wrong or doubtful about that. */
+export function allotmentHtml(
+  texts: Texts,
+  series: PaperSeries,
+  { places, faults, doubts }: Allotment,
+): Html {
+  const t = texts.papers
+  const rows = places.map((own, i) => [
+    userText(series.papers[i]!),
+    audienceHtml(texts, series, i),
+    own.length,
+  ])
+  return stack([
+    rows.length > 0 && table({ caption: t.title, columns: [t.name, t.audience, texts.voters.count], rows }),
+    [...faults, ...doubts].map((message) => panel(textOf(message, texts.tag))),
+  ])
+}
+
+/** Links to the page `path` of each paper. */
+export function paperLinks(
+  texts: Texts,
+  { papers }: CertifiedPapers,
+  path: string,
+  about: (record: ElectionRecord) => Part,
+): Html {
+  const rows = papers.map(({ record }) =>
+    rowLink(linkTo(path, { election: record.draft.uuid }), userText(record.draft.name), about(record)),
+  )
+  return stack([heading(texts.papers.title), list(rows, 'tasks')])
+}

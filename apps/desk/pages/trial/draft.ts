@@ -1,0 +1,99 @@
+/**
+ * Converts a draft into the election that the voters' page shows in a trial run. Missing parts get
+ * placeholders.
+ */
+import { methodOf, shownQuestion } from '../../../../client/index.ts'
+import type { AnyQuestion } from '../../../../core/election/index.ts'
+import { faultOfLines } from '../../../../core/election/return-codes/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { isYes } from '../../../office/drafts/provisions.ts'
+import { type RuledQuestions, splitRule } from '../../../office/drafts/rules.ts'
+import { readTime } from '../../../office/reading/times.ts'
+import type { TrialElection, TrialQuestion } from '../../../pages/index.ts'
+import {
+  accessOf,
+  answersOf,
+  type DraftAnswer,
+  type DraftContent,
+  type DraftQuestion,
+  finishedQuestions,
+  namesOf,
+  profileOf,
+  withAnswers,
+} from '../../store/draft.ts'
+import { groupNames } from '../draft/groups.ts'
+
+/**
+ * The dummy voting code for trial runs. It looks like a real code, so that people can practise typing one.
+ */
+export const TRIAL_CODE = 'TRiAL-7nKw4p-Hx9Qd-m3VbYe'
+
+const DAY_MS = 86_400_000
+
+export function trialElection(draft: DraftContent, now: number, texts: Texts): TrialElection {
+  const { uuid, name, description, questions, opensAt, closesAt, timeZone } = draft
+  const [group] = groupNames(draft)
+  const title = name || texts.elections.unnamed
+  const timeOf = (text: string): number => {
+    const time = readTime(text, now, timeZone)
+    // Replace a missing date with midnight a week from now. Without rounding to midnight, the date would
+    // differ on each request, and the preview would treat the draft as changed.
+    return time.ok ? time.value : (Math.floor(now / DAY_MS) + 7) * DAY_MS
+  }
+  const read = questions.map((one, i) => readUnfinished(one, i, texts))
+  const asked = read.flatMap((one) => one.questions)
+  // The trial can show check numbers only for questions that can have them.
+  const hasDigits = isYes(draft.returnCodes) && faultOfLines(asked) === undefined
+  return {
+    uuid,
+    description,
+    name: group === undefined ? title : `${title}: ${group}`,
+    questions: asked.map(trialQuestion),
+    ...trialRules(draft, read),
+    opensAt: timeOf(opensAt),
+    closesAt: timeOf(closesAt),
+    ...(draft.oneBallot === true && { provisions: { oneBallot: true } }),
+    ...(hasDigits && { provisions: { oneBallot: true, returnCodes: true } }),
+    hasKeys: accessOf(draft) !== 'letters',
+  }
+}
+
+/** Reads one question with placeholders for its missing texts. Leaves out its rule while that is wrong. */
+function readUnfinished(one: DraftQuestion, i: number, { draft: t }: Texts): RuledQuestions {
+  const question = one.question || t.questionOf({ number: i + 1 })
+  const named = (answers: readonly DraftAnswer[], list = ''): readonly DraftAnswer[] => {
+    const names = namesOf(answers).map((name, k) => name || t.answer({ number: `${list}${k + 1}` }))
+    return distinct(names).map((name, k) => {
+      const { candidates } = profileOf(answers[k]!)
+      return candidates ? { name, candidates: named(candidates, `${k + 1}.`) } : name
+    })
+  }
+  const filled = withAnswers({ ...one, question }, named(answersOf(one)))
+  const read = finishedQuestions({ questions: [filled] })
+  return read.questions.length > 0
+    ? read
+    : finishedQuestions({ questions: [splitRule(filled).question as DraftQuestion] })
+}
+
+/** Joins the rules of the questions with the draft's quorum, which is left out while it is wrong. */
+function trialRules(draft: DraftContent, read: readonly RuledQuestions[]): Pick<TrialElection, 'rules'> {
+  const placeholder = { question: '?', answers: ['?'], blank: false, min: 1, max: 1 }
+  const { rules } = finishedQuestions({ ...draft, questions: [placeholder] })
+  if (rules === undefined && read.every((one) => one.rules === undefined)) return {}
+  const questions = read.flatMap(
+    (one) => one.rules?.questions ?? one.questions.map(() => ({ kind: 'none' }) as const),
+  )
+  return { rules: { ...rules, questions } }
+}
+
+/** Returns a question as voters will see it, with its counting method if it has one. */
+export function trialQuestion(question: AnyQuestion): TrialQuestion {
+  const shown = shownQuestion(question)
+  const method = methodOf(shown)
+  return method === undefined ? shown : { ...shown, method }
+}
+
+/** Appends a number to repeated answers, because two answers may be equal while the clerk types. */
+function distinct(answers: readonly string[]): readonly string[] {
+  return answers.map((answer, k) => (answers.indexOf(answer) < k ? `${answer} ${k + 1}` : answer))
+}

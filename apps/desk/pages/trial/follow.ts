@@ -1,0 +1,44 @@
+/**
+ * Keeps the preview beside a draft's form up to date, and makes it show the question that the clerk is
+ * editing.
+ */
+import type { PreviewNews } from '../../../pages/index.ts'
+
+/**
+ * Connects a form with the preview on the same page, if there is one. The preview updates on the form's
+ * `saved` event.
+ */
+export function followForm(form: HTMLFormElement): void {
+  // The `clocks` paragraph names the saved time zone, so remove it when the clerk chooses another zone.
+  document
+    .getElementById('zone')
+    ?.addEventListener('change', () => document.getElementById('clocks')?.remove())
+  const frame = document.querySelector<HTMLIFrameElement>('iframe[data-previews]')
+  if (frame === null) return
+  const tell = (news: PreviewNews): void => frame.contentWindow?.postMessage(news, location.origin)
+  let shown = placeOf(document.activeElement)
+  const tellPlace = (): void => tell(shown === undefined ? {} : { place: shown })
+  // The preview may be ready before this script runs. If it is not, it sends a message when it is.
+  tellPlace()
+  addEventListener('message', ({ source }) => {
+    if (source === frame.contentWindow) tellPlace()
+  })
+  form.addEventListener('saved', () => tell({}))
+  form.addEventListener('focusin', ({ target }) => {
+    const place = placeOf(target)
+    if (place === undefined || place === shown) return
+    shown = place
+    tell({ place })
+  })
+}
+
+/**
+ * Returns the index of the question that a form field belongs to. Returns -1 if the field belongs to the
+ * start page, and undefined for a button that moves nothing.
+ */
+function placeOf(element: EventTarget | null): number | undefined {
+  const { id, name = '' } = (element ?? {}) as Partial<HTMLInputElement>
+  const [, number] = /^[A-Za-z-]+-(\d+)/.exec(id || name) ?? []
+  if (number !== undefined) return Number(number) - 1
+  return name === '' || name === 'does' ? undefined : -1
+}

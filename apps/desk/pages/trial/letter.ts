@@ -1,0 +1,67 @@
+/**
+ * Serves a sample letter for a made-up voter. The letter is marked as a trial. Its QR code opens the draft on
+ * the voters' page that this desk serves.
+ */
+
+import type { Question } from '../../../../core/election/index.ts'
+import { orFail } from '../../../office/error.ts'
+import { letterDate, readLanguage, timeWriter } from '../../../office/letters/language.ts'
+import { templateIn } from '../../../office/letters/letters.ts'
+import { loadOrganiser, ORGANISER } from '../../../office/letters/organiser.ts'
+import { LETTERS_END, type LetterContent, letter, lettersHead } from '../../../office/letters/page.ts'
+import { readTemplate, withoutLinesOf } from '../../../office/letters/template.ts'
+import { readPages } from '../../../office/letters/voters-page.ts'
+import { announcedEnd } from '../../../office/local-time.ts'
+import { votersTexts } from '../../languages.ts'
+import type { Journal } from '../../store/election.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { lettersFile } from '../letters/ready.ts'
+import type { Page, PageRequest } from '../page.ts'
+import { TRIAL_CODE, trialElection } from './draft.ts'
+import { VOTERS_PAGE } from './voters-page.ts'
+
+export const trialLetterPage: Page = electionPage({
+  path: 'trial-letter',
+  show: async (request, election) => {
+    const { folder, journal } = election
+    const draft = await folder.draft.read()
+    const texts = await votersTexts(request, journal.letters)
+    const content = await contentOf(
+      { ...request, texts },
+      journal,
+      trialElection(draft, request.now, texts),
+      draft.timeZone,
+    )
+    const voter = { name: texts.trial.voter, credential: TRIAL_CODE }
+    const organiser = await loadOrganiser(ORGANISER.safeParse(draft.organiser).data, folder.path)
+    const headed = { ...content, head: { ...organiser, date: letterDate(content.language, draft.timeZone) } }
+    return lettersFile([lettersHead(headed, 1), letter(headed, voter), LETTERS_END], 'self')
+  },
+})
+
+async function contentOf(
+  { texts, folder, address }: PageRequest,
+  { letters }: Journal,
+  { uuid, name, questions, opensAt, closesAt, provisions }: ReturnType<typeof trialElection>,
+  timeZone: string,
+): Promise<LetterContent> {
+  const language = readLanguage(texts.tag, provisions)
+  const contact = letters?.contact || (await folder.settings.read()).contact
+  const template = orFail(readTemplate(templateIn(language, 'page')))
+  const writeTime = timeWriter(language, timeZone)
+  return {
+    language,
+    uuid,
+    election: name,
+    where: '',
+    template: contact === '' ? withoutLinesOf(template, 'contact') : template,
+    opens: writeTime(opensAt),
+    closes: writeTime(announcedEnd(closesAt, timeZone)),
+    pages: readPages([`${address}${VOTERS_PAGE}`]),
+    ...(contact !== '' && { contact }),
+    ...(provisions?.returnCodes && {
+      back: { papers: [{ name, questions: questions as readonly Question[] }] },
+    }),
+    trial: texts.trial.mark,
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * The page for a draft's trial run. People vote with the letter of a made-up voter. The clerk then either
+ * confirms that the trial went well or changes the draft.
+ */
+
+import { letterLink } from '../../../../client/index.ts'
+import { html } from '../../../office/html.ts'
+import { votersTexts } from '../../languages.ts'
+import { accessOf } from '../../store/draft.ts'
+import { mistakesOf } from '../draft/mistakes.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { actions, heading, lead, linkButton, NEW_TAB, paragraph, remark, stack } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
+import { textLanguageForm } from '../frame/language.ts'
+import { linkTo, type Page } from '../page.ts'
+import { TRIAL_CODE } from './draft.ts'
+import { markTried } from './record.ts'
+import { VOTERS_PAGE } from './voters-page.ts'
+
+export const trialPage: Page = electionPage({
+  path: 'trial',
+  show: async (request, election) => {
+    const { texts, now, address } = request
+    const t = texts.trial
+    const { uuid, folder, reading, poll } = election
+    const tasks = linkTo('election', { election: uuid })
+    if (reading.value !== undefined || poll !== undefined) return { goTo: tasks }
+    const change = linkTo('draft', { election: uuid })
+    const draft = await folder.draft.read()
+    if (Object.keys(mistakesOf(draft, now, texts)).length > 0) return { goTo: change }
+    const own = await votersTexts(request, election.journal.letters)
+    const letter = linkTo('trial-letter', { election: uuid, language: own.tag })
+    const voting = letterLink(`${address}${VOTERS_PAGE}`, uuid, TRIAL_CODE)
+    const beginning =
+      accessOf(draft) === 'letters'
+        ? stack([
+            lead(t.story),
+            paragraph(t.storyOfOthers),
+            actions(
+              linkButton(voting, t.vote, 'primary', NEW_TAB),
+              linkButton(letter, t.print, 'secondary', NEW_TAB),
+            ),
+            textLanguageForm(texts, own, { page: 'trial', id: 'letter', query: { election: uuid } }),
+            html`<iframe id="letter" class="letter" title="${t.letter}" src="${letter}"></iframe>`,
+            remark(t.letterStory),
+          ])
+        : stack([
+            lead(t.storyOfKeys),
+            paragraph(t.storyOfOthers),
+            actions(linkButton(voting, t.voteWithKey, 'primary', NEW_TAB)),
+          ])
+    return {
+      title: t.title,
+      body: [
+        beginning,
+        heading(t.after),
+        electionForm('trial', uuid, actions(button(t.done), linkButton(change, t.change, 'secondary'))),
+      ],
+    }
+  },
+  submit: async (_, election) => {
+    await markTried(election.folder, await election.folder.draft.read())
+    return { goTo: linkTo('election', { election: election.uuid }) }
+  },
+})

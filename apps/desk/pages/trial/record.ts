@@ -1,0 +1,51 @@
+/**
+ * Stores in `checks.json` which version of a draft was tried, and who proof-read it. If the questions change,
+ * the trial must be repeated.
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import type { DraftContent } from '../../store/draft.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { JsonFile, versionOf } from '../../store/json-file.ts'
+
+interface Checks {
+  readonly version: 1
+  /** The hash of the draft's name, questions and rules at the last trial; empty if there was none. */
+  readonly tried: string
+  /** The name of the person who proof-read the draft; empty if there was none. */
+  readonly proofreader: string
+}
+
+const CHECKS: z.ZodType<Checks> = z.looseObject({
+  version: z.literal(1),
+  tried: z.string().default(''),
+  proofreader: z.string().default(''),
+})
+
+function checksOf({ path }: ElectionFolder): JsonFile<Checks> {
+  return new JsonFile(join(path, 'checks.json'), CHECKS, { version: 1 })
+}
+
+/** Returns the version of a draft's texts. Dates are left out, so they can change without a new trial. */
+function textsOf({ name, description, questions, quorum }: DraftContent): string {
+  return versionOf([name, description, questions, ...(quorum === undefined ? [] : [quorum])])
+}
+
+/** Whether people have tried the draft as it is now. */
+export async function isTried(folder: ElectionFolder, draft: DraftContent): Promise<boolean> {
+  return (await checksOf(folder).read()).tried === textsOf(draft)
+}
+
+/** Remembers that people have tried the draft. */
+export async function markTried(folder: ElectionFolder, draft: DraftContent): Promise<void> {
+  await checksOf(folder).change((checks) => ({ ...checks, tried: textsOf(draft) }))
+}
+
+/** Returns the name of the draft's proof-reader; empty if there is none. */
+export async function proofreaderOf(folder: ElectionFolder): Promise<string> {
+  return (await checksOf(folder).read()).proofreader
+}
+
+export async function keepProofreader(folder: ElectionFolder, proofreader: string): Promise<void> {
+  await checksOf(folder).change((checks) => ({ ...checks, proofreader }))
+}

@@ -1,0 +1,138 @@
+/**
+ * Serves the trial version of the voters' page (`vote/`) and the data that it loads. Only the desk's own
+ * pages may embed it in a frame.
+ */
+
+import { fileAmong } from '../../../../core/election/files/index.ts'
+import { pollIdIn } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html } from '../../../office/html.ts'
+import type { TrialFile } from '../../../pages/index.ts'
+import { languageOf } from '../../languages.ts'
+import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import { documentDownload, draftLook } from '../appearance/shown.ts'
+import { heading, linkButton, paragraph, remark, section } from '../frame/components.ts'
+import { linkTo, type Page, type PageRequest } from '../page.ts'
+import { TRIAL_CODE, trialElection } from './draft.ts'
+
+/** The folder of the page, relative to the other pages of the desk. */
+export const VOTERS_PAGE = 'vote/'
+
+/**
+ * The content security policy. Like that of the real voters' page, it allows WebAssembly, which speeds up
+ * encryption.
+ */
+const POLICY = [
+  "default-src 'none'",
+  "script-src 'self' 'wasm-unsafe-eval'",
+  "style-src 'self'",
+  "img-src 'self'",
+  "connect-src 'self'",
+  "base-uri 'none'",
+  "form-action 'none'",
+  "frame-ancestors 'self'",
+  "require-trusted-types-for 'script'",
+  "trusted-types 'none'",
+].join('; ')
+
+export const votersTrialPage: Page = {
+  path: VOTERS_PAGE,
+  show: async ({ texts }) => ({
+    content: documentOf(texts, html`<noscript>${paragraph(texts.trial.needsScript)}</noscript>`, 'voters.js'),
+    type: 'text/html; charset=utf-8',
+    policy: POLICY,
+  }),
+}
+
+/** A placeholder for the results page. The voters' page links to it, but a trial has no results. */
+export const trialResultsPage: Page = {
+  path: `${VOTERS_PAGE}results.html`,
+  show: async ({ texts, query: { election } }) => {
+    const { noResults, noResultsStory } = texts.trial
+    const back = linkTo('./', election === undefined ? {} : { election })
+    const content = [paragraph(noResultsStory), paragraph(linkButton(back, texts.back))]
+    return {
+      content: documentOf(texts, html`<main><h1>${noResults}</h1>${content}</main>`),
+      type: 'text/html; charset=utf-8',
+      policy: POLICY,
+    }
+  },
+}
+
+function documentOf(texts: Texts, body: Html, script?: string): string {
+  const program = script && html`<script type="module" src="../${script}"></script>`
+  return html`<!DOCTYPE html>
+<html${languageOf(texts)}>
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>${texts.trial.mark}</title>
+<link rel="icon" href="../icon.svg">
+<link rel="stylesheet" href="../voters.css">
+${program}
+</head>
+<body data-mark="${texts.trial.mark}">
+${body}
+</body>
+</html>
+`.text
+}
+
+/** Serves the requested draft, or all drafts of this desk, to the voters' page. */
+export const trialDraftsPage: Page = {
+  path: `${VOTERS_PAGE}drafts.json`,
+  show: async (request) => {
+    const { folder, query } = request
+    const uuids = query.election === undefined ? await electionsIn(folder) : [query.election]
+    const all = await Promise.all(uuids.map((uuid) => readDraft(request, uuid)))
+    const { contact } = await folder.settings.read()
+    const file: TrialFile = {
+      elections: all.flat(),
+      code: TRIAL_CODE,
+      ...(contact !== '' && { office: { name: contact } }),
+    }
+    return { content: JSON.stringify(file), type: 'application/json' }
+  },
+}
+
+async function readDraft({ folder, now, texts }: PageRequest, uuid: string): Promise<TrialFile['elections']> {
+  const election = new ElectionFolder(folder, uuid)
+  // Published drafts have no trial run. Neither do the groups of a poll, because their folders are only
+  // created when the poll is published.
+  if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return []
+  if ((await election.journal.read()).isPublishing) return []
+  const draft = await election.draft.read()
+  const trial = trialElection(draft, now, texts)
+  const { appearance } = await draftLook(election, draft)
+  // The trial leaves out a question that it cannot read. The pictures would then stand at other answers.
+  return [appearance && trial.questions.length === draft.questions.length ? { ...trial, appearance } : trial]
+}
+
+/** Serve the files of a draft as the network will. */
+export const trialFilePages: readonly Page[] = (['logo', 'booklet', 'document'] as const).map((kind) => ({
+  path: `${VOTERS_PAGE}${kind}`,
+  show: async ({ folder, query }) => {
+    const election = new ElectionFolder(folder, query.election ?? '')
+    const question = Number(query.question)
+    const { appearance = {}, files } = await draftLook(election, await election.draft.read())
+    const { organiser, booklet, questions } = appearance
+    const references = { logo: organiser?.logo, booklet, document: questions?.[question]?.document?.file }
+    const content = fileAmong(files, references[kind])
+    if (content === undefined) return { goTo: linkTo('draft', { election: election.uuid }) }
+    return kind === 'document'
+      ? documentDownload(content, question)
+      : { content, type: 'application/octet-stream' }
+  },
+}))
+
+/** Draws the preview beside the form of a draft. */
+export function previewFrame(texts: Texts, uuid: string): Html {
+  const t = texts.trial
+  const address = linkTo(VOTERS_PAGE, { election: uuid })
+  return section({ class: 'preview', 'aria-labelledby': 'preview' }, [
+    heading(t.preview, { id: 'preview' }),
+    remark(t.previewStory),
+    html`<iframe title="${t.preview}" src="${address}" data-previews></iframe>`,
+  ])
+}

@@ -1,0 +1,133 @@
+/**
+ * Manages an election's sets of voting codes. A registrar makes a new set each time it replaces its roll.
+ * Another registrar can republish an earlier roll, so the desk keeps every set until a roll is accepted. The
+ * set in use is in `credentials/`. The election's journal records which list of voters each set was made
+ * from.
+ */
+
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { Turns, toHex } from '../../../../core/base/index.ts'
+import { moveDurably } from '../../../../node/file-system.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { readText } from '../../../office/files.ts'
+import { ROLL_BYTES_MAX } from '../../../office/limits.ts'
+import { readRoll } from '../../../office/voters/roll.ts'
+import { isRollOf } from '../../../office/voters/roll-forms.ts'
+import type { ElectionFolder, StoredList } from '../../store/election.ts'
+import { versionOf } from '../../store/json-file.ts'
+import { useAddresses } from './newer-addresses.ts'
+
+/**
+ * How many digits of a roll's hash go into the directory name of a set of codes. The hash is shortened
+ * because Windows limits the length of paths.
+ */
+const NAME_DIGITS = 16
+
+/** Serialises all changes, because a page can call `settleCodes` while a roll is being replaced. */
+const turns = new Turns()
+
+/**
+ * Makes `voters` the election's list of voters. Existing codes stay linked to the list from which they were
+ * made.
+ */
+export function useList(folder: ElectionFolder, voters: StoredList): Promise<void> {
+  return turns.take(async () => {
+    const { voters: earlier } = await folder.journal.read()
+    const hash = await hashInUse(folder)
+    if (hash !== undefined && earlier !== undefined) await noteSet(folder, hash, earlier)
+    await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
+  })
+}
+
+/** Stores the codes in `directory` as a set that is not in use yet. `hash` is the hash of the codes' roll. */
+export function keepCodes(
+  folder: ElectionFolder,
+  directory: string,
+  hash: string,
+  voters: StoredList,
+): Promise<void> {
+  return turns.take(async () => {
+    await noteSet(folder, hash, voters)
+    await moveDurably(directory, directoryOf(folder, hash))
+  })
+}
+
+/** Switches to the stored set of codes whose roll has this hash, and to that set's list of voters. */
+export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
+  return turns.take(() => switchTo(folder, hash))
+}
+
+/**
+ * Switches to the set of codes that belongs to the accepted roll, and deletes the other sets. Also copies the
+ * voters' addresses from the newest list of voters into the chosen set. If no set matches the accepted roll,
+ * nothing is deleted, because that roll may still contain credentials from one of the sets.
+ */
+export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
+  return turns.take(async () => {
+    const { codeSets: lists, voters: newest } = await folder.journal.read()
+    if (lists === undefined) return
+    const accepted = await setOf(folder, acceptedHash)
+    if (accepted === undefined) return
+    // Copy the addresses before `switchTo`, which replaces the newest list in the journal.
+    if (newest !== undefined && versionOf(newest) !== versionOf(lists[accepted])) {
+      const aside = directoryOf(folder, accepted)
+      await useAddresses(folder, (await exists(aside)) ? aside : folder.credentials, newest)
+      await folder.journal.change((before) => ({ ...before, newerVoters: newest }))
+    }
+    await switchTo(folder, accepted)
+    const { codeSets = {} } = await folder.journal.read()
+    for (const hash of Object.keys(codeSets))
+      await rm(directoryOf(folder, hash), { recursive: true, force: true })
+    // Drop `comparedLists` too. The desk must use the list from which it made the codes, even if the clerk
+    // has since compared the same roll with a different list.
+    await folder.journal.change((before) => ({ ...before, codeSets: undefined, comparedLists: undefined }))
+  })
+}
+
+/** Finds the set of codes for the accepted roll, whether or not that roll omits weights of 1. */
+async function setOf(folder: ElectionFolder, acceptedHash: string): Promise<string | undefined> {
+  for (const hash of Object.keys((await folder.journal.read()).codeSets ?? {})) {
+    const aside = join(directoryOf(folder, hash), 'roll.json')
+    const roll = (await exists(aside)) ? aside : await folder.roll()
+    const text = roll === undefined ? '' : await readText(roll, ROLL_BYTES_MAX)
+    if (isRollOf(text, hash) && isRollOf(text, acceptedHash)) return hash
+  }
+  return undefined
+}
+
+/**
+ * Switches to a stored set of codes. Does nothing if there is no such set. An interrupted call can be
+ * repeated.
+ */
+async function switchTo(folder: ElectionFolder, hash: string): Promise<void> {
+  const { codeSets, voters: listInUse } = await folder.journal.read()
+  const voters = codeSets?.[hash]
+  if (voters === undefined) return
+  if (await exists(directoryOf(folder, hash))) {
+    await setAside(folder, listInUse ?? voters)
+    await moveDurably(directoryOf(folder, hash), folder.credentials)
+  }
+  await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
+}
+
+async function setAside(folder: ElectionFolder, voters: StoredList): Promise<void> {
+  const hash = await hashInUse(folder)
+  if (hash === undefined) return
+  await noteSet(folder, hash, voters)
+  await moveDurably(folder.credentials, directoryOf(folder, hash))
+}
+
+async function hashInUse(folder: ElectionFolder): Promise<string | undefined> {
+  const roll = await folder.roll()
+  return roll && toHex((await readRoll(roll)).hash)
+}
+
+/** Records which list of voters a set of codes was made from, unless that is already recorded. */
+async function noteSet({ journal }: ElectionFolder, hash: string, voters: StoredList): Promise<void> {
+  await journal.change((before) => ({ ...before, codeSets: { [hash]: voters, ...before.codeSets } }))
+}
+
+function directoryOf({ path }: ElectionFolder, hash: string): string {
+  return join(path, `credentials.roll-${hash.slice(0, NAME_DIGITS)}`)
+}

@@ -1,0 +1,95 @@
+/**
+ * Stores the register that belongs to another registrar's roll. The stored register uses the names from this
+ * desk's own list of voters, and its file name contains the roll's hash. People who vote on paper are checked
+ * against this register before they are struck off.
+ */
+
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { toHex } from '../../../../core/base/index.ts'
+import { moveDurably } from '../../../../node/file-system.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { OfficeError } from '../../../office/error.ts'
+import { writeTable } from '../../../office/spreadsheet.ts'
+import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../../office/voters/compare.ts'
+import { readingsOf } from '../../../office/voters/directory.ts'
+import { type Registered, readRegister } from '../../../office/voters/register.ts'
+import type { Voter } from '../../../office/voters/voter-list.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import type { ElectionFolder, StoredList } from '../../store/election.ts'
+import { noteComparedList } from './compared-list.ts'
+
+/** Returns the path at which the register of a roll is kept. */
+export function keptPath({ path }: Pick<ElectionFolder, 'path'>, rollHash: Uint8Array): string {
+  return join(path, `register-${toHex(rollHash)}.csv`)
+}
+
+/**
+ * Stores the register of a roll. If one is already stored, it is overwritten only if `replaces` is set.
+ * Without `replaces`, the new register is refused if it gives any voter a different credential.
+ */
+export async function keepRegister(
+  folder: ElectionFolder,
+  rollHash: Uint8Array,
+  voters: readonly ComparedVoter[],
+  replaces = false,
+): Promise<void> {
+  const path = keptPath(folder, rollHash)
+  if (!replaces && (await exists(path))) return requireSame(path, voters)
+  const draft = join(folder.path, 'register-new.csv')
+  await rm(draft, { force: true })
+  const rows = voters.map(({ name, credential, id = '', email = '' }) => [name, credential, id, email])
+  await writeTable(draft, ['name', 'credential', 'number', 'email'], rows, 0o600)
+  await moveDurably(draft, path)
+}
+
+async function requireSame(path: string, voters: readonly ComparedVoter[]): Promise<void> {
+  const find = finderOf(voters)
+  const given = new Set(voters.map(({ credential }) => credential))
+  const changed = (await readRegister('', path)).filter((kept) => {
+    const credential = toHex(kept.credentialOf())
+    const now = find(kept)
+    return now === undefined ? given.has(credential) : now.credential !== credential
+  })
+  if (changed.length > 0)
+    throw new OfficeError(
+      'register-unfit',
+      'you have already compared this roll with another register, and the first one stays. ' +
+        `It has other credentials for ${quotedNames(changed.map(labelOf))}`,
+    )
+}
+
+/** Returns the path of the accepted roll's stored register, or undefined if there is none. */
+export async function keptRegister({ folder, situation }: DeskElection): Promise<string | undefined> {
+  const accepted = situation.election?.record.roll
+  const path = accepted && keptPath(folder, accepted.hash)
+  return path !== undefined && (await exists(path)) ? path : undefined
+}
+
+/**
+ * Handles a list of voters that the clerk imports after the roll was accepted. The new list replaces the list
+ * that was compared with the roll, but only if it has exactly the same people as the stored register, with
+ * the same voter numbers and e-mail addresses. Without this check, the registrar who made the codes could
+ * pass off a false list as a correction.
+ */
+export async function adoptIfFitting(
+  election: DeskElection,
+  list: StoredList,
+  voters: readonly Voter[],
+): Promise<void> {
+  const register = await keptRegister(election)
+  const accepted = election.situation.election?.record.roll
+  if (register === undefined || accepted === undefined) return
+  const find = finderOf(voters)
+  const people = await readRegister(election.uuid, register)
+  const isOnList = (person: Registered): boolean => {
+    const voter = find(person)
+    return voter !== undefined && readingsOf(voter).some((one) => marksOf(one) === marksOf(person))
+  }
+  if (voters.length === people.length && people.every(isOnList))
+    await noteComparedList(election.folder, accepted.hash, list, true)
+}
+
+function marksOf({ id = '', email = '' }: Pick<Voter, 'id' | 'email'>): string {
+  return JSON.stringify([id, email.toLowerCase()])
+}

@@ -1,0 +1,109 @@
+/** Stores, reads and compares the lists of voters that the clerk imports into an election's folder. */
+
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { Result } from '../../../../core/base/index.ts'
+import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files.ts'
+import { lastRead } from '../../../office/last-read.ts'
+import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
+import { DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from '../../../office/reading/code-pages.ts'
+import { readList } from '../../../office/reading/read.ts'
+import type { Sheet } from '../../../office/reading/table.ts'
+import { nameKey } from '../../../office/voters/names.ts'
+import {
+  readVoterList,
+  type Voter,
+  type VoterList,
+  type VoterOptions,
+  type VoterRefusal,
+} from '../../../office/voters/voter-list.ts'
+import type { ElectionFolder, StoredList } from '../../store/election.ts'
+
+/** A parsed list, with the other sheets and encodings that the clerk can choose. */
+export interface ListView {
+  readonly list: Result<VoterList, VoterRefusal>
+  /** The sheets that contain text. Empty if the file cannot be read. */
+  readonly sheets: readonly Sheet[]
+  /**
+   * The first cell with a non-ASCII character, decoded in each encoding that fits the file. Empty for Unicode
+   * files.
+   */
+  readonly spellings: readonly { readonly encoding: string; readonly text: string }[]
+}
+
+/** Stores a new list and returns its file name, which begins with `kind`. Earlier lists are kept. */
+export async function storeList(
+  { path }: ElectionFolder,
+  name: string,
+  content: Uint8Array,
+  kind: 'voters' | 'paper' = 'voters',
+): Promise<string> {
+  const ending = /\.(?:xlsx|ods|csv|tsv|txt)$/i.exec(name)?.[0].toLowerCase() ?? '.csv'
+  await makePrivateDirectory(path)
+  const pattern = new RegExp(`^${kind}-(\\d+)\\.`)
+  const numbers = (await readdir(path)).map((one) => Number(pattern.exec(one)?.[1] ?? 0))
+  const file = `${kind}-${Math.max(0, ...numbers) + 1}${ending}`
+  await writeNewFile(join(path, file), content, 0o600)
+  return file
+}
+
+/** Caches the last list, because a long one takes seconds to read. */
+const last = lastRead<ListView>()
+
+export function viewList(
+  { path }: ElectionFolder,
+  list: StoredList | Omit<StoredList, 'voters'>,
+): Promise<ListView> {
+  const { file } = list
+  // Only a list that the clerk has accepted has a number of voters.
+  const options = { ...list.options, isInUse: 'voters' in list }
+  return last.read([join(path, file)], () => viewFile(join(path, file), options), options)
+}
+
+async function viewFile(path: string, options: VoterOptions): Promise<ListView> {
+  const bytes = await readInput(path, VOTERS_BYTES_MAX)
+  const list = readVoterList(bytes, options)
+  const read = readList(bytes, options)
+  const isUnicode = read.ok && read.value.encoding === undefined
+  return { list, sheets: read.ok ? read.value.sheets : [], spellings: isUnicode ? [] : spellingsOf(bytes) }
+}
+
+/**
+ * Decodes the first cell with a non-ASCII character in every encoding, and keeps one encoding for each
+ * distinct result.
+ */
+function spellingsOf(bytes: Uint8Array): ListView['spellings'] {
+  const found = new Map<string, string>()
+  for (const { name: encoding } of [...SINGLE_BYTE_PAGES, ...DOUBLE_BYTE_PAGES]) {
+    const read = readList(bytes, { encoding })
+    const cells = read.ok ? read.value.sheets.flatMap(({ rows }) => rows.flatMap((row) => row.cells)) : []
+    const text = cells.find((cell) => /[^\0-\x7f]/.test(cell))
+    if (text !== undefined && !/[\p{C}\ufffd]/u.test(text) && !found.has(text)) found.set(text, encoding)
+  }
+  return [...found].map(([text, encoding]) => ({ text, encoding }))
+}
+
+/** The differences between two lists. */
+export interface Differences {
+  readonly added: readonly string[]
+  readonly removed: readonly string[]
+  /** The names of the voters whose weight has changed. */
+  readonly changed: readonly string[]
+}
+
+/**
+ * Compares two lists. Two entries are the same person if their names match and their voter numbers match. For
+ * an entry without a voter number, the e-mail address is used instead.
+ */
+export function differencesOf(before: readonly Voter[], after: readonly Voter[]): Differences {
+  const keyOf = ({ name, id, email }: Voter): string => `${nameKey(name)}\n${nameKey(id ?? email ?? '')}`
+  const [old, now] = [before, after].map((list) => new Map(list.map((voter) => [keyOf(voter), voter])))
+  const names = (list: readonly Voter[]): readonly string[] => list.map(({ name }) => name)
+  return {
+    added: names(after.filter((voter) => !old!.has(keyOf(voter)))),
+    removed: names(before.filter((voter) => !now!.has(keyOf(voter)))),
+    changed: names(
+      after.filter((voter) => (old!.get(keyOf(voter))?.weight ?? voter.weight) !== voter.weight),
+    ),
+  }
+}

@@ -1,0 +1,125 @@
+/** Copies the addresses from a newer list of voters to the voting codes that were made from an older list. */
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { moveDurably } from '../../../../node/file-system.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { readBytesAs } from '../../../office/files.ts'
+import { addressColumns, letterAddress } from '../../../office/letters/address.ts'
+import { CREDENTIALS_BYTES_MAX, VOTERS_BYTES_MAX } from '../../../office/limits.ts'
+import { kindOf } from '../../../office/reading/headings.ts'
+import { writeTable } from '../../../office/spreadsheet.ts'
+import { tableOf, type VoterTable } from '../../../office/voters/credentials.ts'
+import { readHolders } from '../../../office/voters/credentials-file.ts'
+import { nameKey } from '../../../office/voters/names.ts'
+import { readVoterList, type Voter } from '../../../office/voters/voter-list.ts'
+import type { ElectionFolder, StoredList } from '../../store/election.ts'
+
+type Named = Pick<Voter, 'name'>
+
+/**
+ * Updates the voters' addresses in `directory` from `list`. Postal addresses go into `credentials.csv`.
+ * E-mail addresses go into `register-for-mails.csv`, because changing `register.csv` would break its seal.
+ * Names, voter numbers, weights and codes stay the same. It is safe to repeat the call.
+ */
+export async function useAddresses(
+  folder: ElectionFolder,
+  directory: string,
+  list: StoredList,
+): Promise<void> {
+  const read = (bytes: Uint8Array) => readVoterList(bytes, { ...list.options, isInUse: true })
+  const table = tableOf(await readBytesAs(join(folder.path, list.file), VOTERS_BYTES_MAX, read))
+  // The name of this temporary file is chosen so that a leftover copy is deleted together with the codes.
+  const draft = `${folder.credentials}.new-addresses.csv`
+  const rewrite = async (from: string, to: string, newer: VoterTable): Promise<void> => {
+    if (!(await exists(join(directory, from)))) return
+    await rm(draft, { force: true })
+    await writeMerged(join(directory, from), newer, draft)
+    await moveDurably(draft, join(directory, to))
+  }
+  await rewrite('credentials.csv', 'credentials.csv', table)
+  await rewrite('register.csv', 'register-for-mails.csv', { ...table, otherColumns: [] })
+}
+
+/**
+ * Reads the people from the file at `path`, updates their details from `table`, and writes them to `out`. A
+ * person who is not found in `table` keeps their old e-mail and postal address, and their old values in the
+ * columns that both lists share. If `table` has no postal addresses, all people keep their old ones.
+ */
+async function writeMerged(path: string, table: VoterTable, out: string): Promise<void> {
+  const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
+  const columns = Object.keys(holders[0]?.columns ?? {})
+  const kept = columns.filter((one) => ['weight', 'voting link'].includes(one) || kindOf(one) === 'id')
+  const newer = usableColumns(columns, table.otherColumns).filter((one) => !kept.includes(one))
+  const sources = oldAddressSources(columns, newer)
+  const others = [...new Set([...newer, ...sources.keys()])].filter((one) => !kept.includes(one))
+  const keepsOld = keepsOldAddresses(columns, table.otherColumns)
+  const matches = matchesOf(holders, table.voters)
+  const rows = holders.map((holder) => {
+    const [voter, cells] = [matches.get(holder), holder.columns]
+    const cellOf = (heading: string): string | undefined =>
+      voter === undefined || (keepsOld && sources.has(heading))
+        ? cells[sources.get(heading) ?? heading]
+        : voter.others?.[table.otherColumns.indexOf(heading)]
+    return [
+      holder.name,
+      holder.credential,
+      ...kept.map((one) => cells[one] ?? ''),
+      (voter ?? holder).email ?? '',
+      ...others.map((one) => cellOf(one) ?? ''),
+    ]
+  })
+  const heading = ['name', 'credential', ...kept, table.headings.email ?? 'email']
+  await writeTable(out, [...heading, ...others], rows, 0o600)
+}
+
+/** Whether all people keep their old postal address, because only the older list has columns for one. */
+export function keepsOldAddresses(older: readonly string[], newer: readonly string[]): boolean {
+  return addressColumns(older) !== undefined && addressColumns(newer) === undefined
+}
+
+/**
+ * Returns the newer list's columns, but no parts of an incomplete address that would mix with the old one.
+ */
+function usableColumns(older: readonly string[], newer: readonly string[]): readonly string[] {
+  if (!keepsOldAddresses(older, newer)) return newer
+  const parts = new Set(addressColumns([...newer, ...older])?.values())
+  return newer.filter((heading) => !parts.has(heading))
+}
+
+/**
+ * Maps headings of the merged file to the old columns that hold the same part of an address. A part keeps its
+ * old heading if the newer list has no column for it.
+ */
+function oldAddressSources(older: readonly string[], newer: readonly string[]): ReadonlyMap<string, string> {
+  const merged = addressColumns([...newer, ...older])
+  return new Map(
+    [...(letterAddress(older) ?? [])].map(([part, heading]) => [merged?.get(part) ?? heading, heading]),
+  )
+}
+
+/**
+ * Matches people across two lists by name, if the name is unique in both lists. Voter numbers cannot
+ * distinguish people who share a name, because in some lists they are only line numbers.
+ */
+export function matchesOf<T extends Named>(
+  before: readonly T[],
+  after: readonly Voter[],
+): ReadonlyMap<T, Voter> {
+  const matches = new Map<T, Voter>()
+  const newer = byUniqueName(after)
+  for (const [name, person] of byUniqueName(before)) {
+    const voter = newer.get(name)
+    if (person && voter) matches.set(person, voter)
+  }
+  return matches
+}
+
+/** Indexes people by name. A name that several people share maps to undefined. */
+function byUniqueName<T extends Named>(people: readonly T[]): ReadonlyMap<string, T | undefined> {
+  const found = new Map<string, T | undefined>()
+  for (const person of people) {
+    const key = nameKey(person.name)
+    found.set(key, found.has(key) ? undefined : person)
+  }
+  return found
+}

@@ -1,0 +1,359 @@
+/**
+ * The page that imports the list of voters. It shows how the desk reads the file, asks about unclear parts,
+ * and uses the list only after the clerk agrees.
+ */
+
+import { join } from 'node:path'
+import type { Refusal } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import { exists } from '../../../../node/home/home.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { weightsWithoutExchange } from '../../../office/exchange/weights.ts'
+import { type Html, html, type Part, userText } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
+import { optionOf } from '../../../office/reading/unclear.ts'
+import { allot } from '../../../office/series/allot.ts'
+import { doubtsOf, postalDoubtsOf } from '../../../office/voters/doubts.ts'
+import { mayFixRegister } from '../../../office/voters/fixed-registers.ts'
+import type { VoterList } from '../../../office/voters/voter-list.ts'
+import { weightReport, weightWarning } from '../../../office/voters/weight-report.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { isCosigned, mayReplaceRoll, type Situation } from '../../model/tasks/index.ts'
+import { isPassphrase } from '../../store/keys.ts'
+import { type Action, electionPage } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import {
+  actions,
+  details,
+  type Fact,
+  facts,
+  largePanel,
+  lead,
+  linkButton,
+  panel,
+  paragraph,
+  stack,
+  table,
+} from '../frame/components.ts'
+import { button, electionFileForm, electionForm, field, passphraseField } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import { reasonHtml } from '../frame/reason.ts'
+import { seenField, wasSeen } from '../frame/seen.ts'
+import { workReport } from '../frame/working.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+import { allotmentHtml } from '../series/parts.ts'
+import { optionsForm, optionsFrom } from './choices.ts'
+import { useList } from './code-sets.ts'
+import { adoptIfFitting } from './kept-register.ts'
+import { differencesOf, type ListView, storeList, viewList } from './list.ts'
+import { offer, offerVersion } from './offer.ts'
+import { outdatedPeopleHtml } from './outdated-list.ts'
+import { replaceRoll } from './replace.ts'
+import { tableLinks } from './table.ts'
+
+export const votersPage: Page = electionPage({
+  path: 'voters',
+  show: screenOf,
+  actions: {
+    bring: unlessFixed(bring),
+    read: unlessFixed(readAgain),
+    discard: unlessFixed((_, election) => offer(election, undefined)),
+    submit: unlessFixed(accept),
+  },
+})
+
+async function screenOf(
+  request: PageRequest,
+  election: DeskElection,
+  errors: FieldErrors = {},
+): Promise<Screen> {
+  const { texts } = request
+  const { uuid, journal, folder } = election
+  const t = texts.voters
+  const { offered, voters } = journal
+  const report = workReport(request, linkTo('voters', { election: uuid }))
+  if (offered !== undefined && !isFixed(election)) {
+    const view = await viewList(folder, offered)
+    const earlier = voters && (await viewList(folder, voters)).list
+    const before = earlier?.ok ? earlier.value : undefined
+    const shownList = view.list.ok
+      ? await understood(request, election, view.list.value, errors, before)
+      : refused(request, view)
+    const options = optionsForm(texts, uuid, view, offered.options, !view.list.ok)
+    const other = electionForm('voters', uuid, button(t.other, 'discard', view.list.ok ? 'plain' : undefined))
+    return {
+      title: t.isRight,
+      errors,
+      body: [
+        report,
+        shownList,
+        // Reading again uses the desk's copy. So after a refusal, first offer to choose the corrected file.
+        view.list.ok ? [options, other] : [other, options],
+      ],
+    }
+  }
+  if (voters === undefined) return { title: t.title, errors, body: bringing(request, uuid, errors) }
+  if (!(await exists(join(folder.path, voters.file))))
+    return { title: t.title, errors, body: panel(texts.elections.obstacles['no-voters']) }
+  const { list } = await viewList(folder, voters)
+  // A registrar that has made no codes may change its list of voters even after a roll is accepted. Until
+  // voting opens, it can compare the new list with that roll's register.
+  const record = election.reading.value?.record
+  const areMade = isFixed(election) || (record?.roll !== undefined && !mayFixRegister(record))
+  return {
+    title: t.title,
+    errors,
+    body: [
+      report,
+      lead(t.taken({ count: voters.voters })),
+      list.ok && (await outdatedPeopleHtml(texts, election, list.value)),
+      list.ok && [firstRows(request, list.value), tableLinks(texts, uuid, list.value)],
+      areMade
+        ? panel(t.isFixed)
+        : [
+            actions(linkButton(linkTo('election', { election: uuid }), texts.continue)),
+            details(t.replace, bringing(request, uuid, errors)),
+          ],
+    ],
+  }
+}
+
+/** Whether this desk has made voting codes that can no longer be replaced. */
+function isFixed({ situation }: DeskElection): boolean {
+  return situation.files.roll !== undefined && !mayReplaceRoll(situation)
+}
+
+function bringing({ texts }: PageRequest, uuid: string, errors: FieldErrors): Html {
+  const t = texts.voters
+  return electionFileForm('voters', uuid, [
+    paragraph(t.story),
+    field(
+      {
+        name: 'list',
+        label: t.file,
+        hint: t.fileHint,
+        type: 'file',
+        more: { accept: '.xlsx,.ods,.csv,.tsv,.txt' },
+      },
+      errors,
+    ),
+    field({ name: 'pasted', label: t.pasted, hint: t.pastedHint, lines: 4 }, errors),
+    actions(button(texts.continue, 'bring')),
+  ])
+}
+
+/**
+ * Explains why the list cannot be read. Shows either a question that the clerk must answer or an error in the
+ * file.
+ */
+export function refused({ texts }: PageRequest, { list }: ListView): Html {
+  if (list.ok) return html``
+  const option = optionOf(list.error)
+  if (option !== undefined) return panel(texts.voters.questions[option])
+  const { wrong, faults } = texts.voters
+  const exact = paragraph(html`${list.error.detail}.`, { lang: 'en', dir: 'ltr' })
+  const fault = 'fault' in list.error ? list.error.fault : undefined
+  if (fault === undefined)
+    return largePanel([paragraph(wrong), reasonHtml(texts, paragraph(reasonOf(texts, list.error)), exact)])
+  const lines = fault.lines.join(', ')
+  return largePanel([
+    paragraph(wrong),
+    paragraph(faults[fault.kind]({ line: lines, lines, name: fault.name })),
+    details(texts.details, exact),
+  ])
+}
+
+const REASONS: Readonly<Record<string, keyof Texts['reasons']['list']>> = {
+  'file-unreadable': 'unreadable',
+  'file-too-large': 'tooLarge',
+  'csv-malformed': 'malformed',
+}
+
+/** Returns a translated description of a list's fault, with the line number if the refusal gives one. */
+function reasonOf(texts: Texts, { code, detail }: Refusal): string {
+  const reason = texts.reasons.list[REASONS[code] ?? 'other']
+  const [, number] = /^line (\d+)\b/.exec(detail) ?? []
+  return number === undefined ? reason : `${texts.voters.line({ number })} ${reason}`
+}
+
+/** Maximum number of rows and of names that the page shows. */
+const ROWS_SHOWN = 6
+const NAMES_SHOWN = 8
+
+async function understood(
+  request: PageRequest,
+  election: DeskElection,
+  list: VoterList,
+  errors: FieldErrors,
+  earlier?: VoterList,
+): Promise<Html> {
+  const { texts } = request
+  const t = texts.voters
+  const { voters, leftOut, layout, isWeighted } = list
+  const votes = voters.reduce((sum, { weight }) => sum + weight, 0n)
+  const foreignNames = [
+    ...new Set(voters.map(({ name }) => name).filter((name) => /[^\0-\x7f]/.test(name))),
+  ].slice(0, 3)
+  const warning = isWeighted ? weightWarning(weightReport(voters.map(({ weight }) => weight))) : undefined
+  const exchanges = (election.situation.exchanges ?? []).flatMap(
+    ({ record }) => exchangeIn(record.draft.questions) ?? [],
+  )
+  const left = weightsWithoutExchange(exchanges, voters)
+  const series = election.papers?.series
+  const allotment = series && allot(series, list)
+  const differences = earlier && differencesOf(earlier.voters, voters)
+  const some = (names: readonly string[]): Part =>
+    names.length === 0
+      ? 0
+      : [
+          names.length,
+          ': ',
+          formatOf(texts).names(names.slice(0, NAMES_SHOWN)),
+          names.length > NAMES_SHOWN ? ', …' : '',
+        ]
+  return stack([
+    facts([
+      [t.count, voters.length],
+      isWeighted && [t.votes, votes],
+      layout.sheet.name !== undefined && [t.sheet, layout.sheet.name],
+      leftOut.length > 0 && [
+        t.leftOut,
+        leftOut
+          .slice(0, NAMES_SHOWN)
+          .map(({ line, text }) => html`${t.line({ number: line })} ${userText(text)}<br>`),
+      ],
+      ...(['added', 'removed', 'changed'] as const).map(
+        (kind): Fact | false => differences !== undefined && [t[kind], some(differences[kind])],
+      ),
+    ]),
+    firstRows(request, list),
+    tableLinks(texts, election.uuid, list, true),
+    foreignNames.length > 0 && panel(t.spelling({ names: formatOf(texts).names(foreignNames) })),
+    [...doubtsOf(list), ...postalDoubtsOf(list)].map((doubt) => panel(textOf(doubt, texts.tag))),
+    warning !== undefined && panel(textOf(warning, texts.tag)),
+    left.length > 0 && panel(texts.enrolment.noExchange({ votes: left.join(', ') })),
+    allotment && allotmentHtml(texts, series, allotment),
+    !allotment?.faults.length &&
+      electionForm('voters', election.uuid, [
+        seenField(await offerVersion(election)),
+        taking(request, election, voters.length, errors),
+      ]),
+  ])
+}
+
+/**
+ * Whether accepting a new list of voters replaces the codes and their roll. A roll that another registrar has
+ * signed cannot be replaced.
+ */
+function replacesRoll(situation: Situation): boolean {
+  return mayReplaceRoll(situation) && !isCosigned(situation)
+}
+
+/**
+ * Draws the button that accepts the list. If the list replaces a roll, also asks for the registrar's
+ * passphrase.
+ */
+function taking({ texts }: PageRequest, election: DeskElection, count: number, errors: FieldErrors): Html {
+  if (!replacesRoll(election.situation)) return actions(button(texts.voters.take({ count }), 'take'))
+  if (!election.isShownWhole) return stack([election.custody])
+  return stack([
+    panel(texts.codes.replaces),
+    election.custody,
+    passphraseField(texts, 'registrar', errors, 'signed', texts.final.list),
+    actions(button(texts.codes.make({ count }), 'take')),
+  ])
+}
+
+/** Draws the first and the last voters, in the columns that the desk has recognised. */
+function firstRows({ texts }: PageRequest, { voters, isWeighted, layout }: VoterList): Html {
+  const t = texts.voters
+  const { id, email } = layout.columns
+  const half = ROWS_SHOWN / 2
+  const present = (cells: readonly (Part | false)[]): readonly Part[] =>
+    cells.filter((cell) => cell !== false)
+  const cellsOf = (voter: VoterList['voters'][number]): readonly Part[] =>
+    present([
+      userText(voter.name),
+      isWeighted && voter.weight,
+      id !== undefined && userText(voter.id ?? ''),
+      email !== undefined && userText(voter.email ?? ''),
+    ])
+  return table({
+    caption: t.title,
+    columns: present([
+      t.name,
+      isWeighted && t.votes,
+      id !== undefined && t.id,
+      email !== undefined && t.email,
+    ]),
+    rows:
+      voters.length <= ROWS_SHOWN
+        ? voters.map(cellsOf)
+        : [...voters.slice(0, half).map(cellsOf), 'gap', ...voters.slice(-half).map(cellsOf)],
+  })
+}
+
+/**
+ * Wraps an action so that it is ignored if the list of voters can no longer change, or while a roll is being
+ * replaced.
+ */
+function unlessFixed(action: Action): Action {
+  return async (request, election, form) => {
+    const isBusy = request.work.at(linkTo('voters', { election: election.uuid }))?.state === 'running'
+    return isFixed(election) || isBusy ? undefined : action(request, election, form)
+  }
+}
+
+async function bring(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): Promise<PageResponse | undefined> {
+  const file = await form.file('list')
+  const pasted = form.text('pasted')
+  if (file === undefined && pasted === '')
+    return screenOf(request, election, { list: request.texts.voters.nothing })
+  const name = await storeList(election.folder, file?.name ?? '', file?.bytes ?? utf8(pasted))
+  return offer(election, { file: name, options: {} })
+}
+
+async function readAgain(_visit: PageRequest, election: DeskElection, form: Form): Promise<undefined> {
+  const { offered } = election.journal
+  if (offered !== undefined) await offer(election, { ...offered, options: optionsFrom(form) })
+}
+
+/**
+ * Accepts the list that the clerk has seen. If the list has since been changed in another window, shows the
+ * list again instead.
+ */
+async function accept(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+  const { uuid, folder, journal, situation } = election
+  const { offered } = journal
+  const goTo = linkTo('voters', { election: uuid })
+  if (offered === undefined || !wasSeen(form, await offerVersion(election))) return { goTo }
+  const { list } = await viewList(folder, offered)
+  if (!list.ok) return { goTo }
+  if (election.papers && allot(election.papers.series, list.value).faults.length > 0) return { goTo }
+  const voters = { ...offered, voters: list.value.voters.length }
+  if (!replacesRoll(situation)) {
+    await adoptIfFitting(election, voters, list.value.voters)
+    await useList(folder, voters)
+    return { goTo }
+  }
+  const passphrase = form.exact('passphrase')
+  if (!(await isPassphrase(request.folder, 'registrar', passphrase)))
+    return screenOf(request, election, { passphrase: request.texts.errors['passphrase-wrong'] })
+  // Store the list first. If the roll cannot be replaced, the clerk will need the new list to check another
+  // registrar's roll.
+  await useList(folder, voters)
+  await request.work.begin(goTo, (prompter) => replaceRoll(request, election, voters, prompter), passphrase)
+  return { goTo }
+}

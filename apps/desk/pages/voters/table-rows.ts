@@ -1,0 +1,154 @@
+/**
+ * Works out the doubts about each voter, and each voter's state at this desk.
+ *
+ * No state shows who has voted electronically: that list needs a stated reason (`polling/attendance.ts`).
+ * Reminders are left out too, because one of them goes only to people who have not voted.
+ */
+import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
+import type { MailRecord } from '../../../office/mail/record.ts'
+import { type Doubt, doubtsByVoter } from '../../../office/voters/doubts.ts'
+import type { Voter, VoterList } from '../../../office/voters/voter-list.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { logsIn } from '../../model/tasks/enrolment.ts'
+import { bookOf } from '../../store/mail.ts'
+import { paperFileOf, tickedIn } from '../polling/paper-file.ts'
+import { paperElectorateOf, registerOf } from '../polling/people.ts'
+import { type RegisteredVoter, searchKey } from '../polling/search.ts'
+
+export type State =
+  | 'noCode'
+  | 'unsigned'
+  | 'code'
+  | 'enrolled'
+  | 'unlisted'
+  | 'printed'
+  | 'unprinted'
+  | 'mailed'
+  | 'mailFailed'
+  | 'ticked'
+  | 'struck'
+  | 'replaced'
+  | 'removed'
+
+export interface VoterRow {
+  readonly voter: Omit<Voter, 'weight'> & { readonly weight?: bigint }
+  /** The line in the imported file; undefined for a person who is only in the register. */
+  readonly line?: number | undefined
+  /** All cells, prepared for searching. */
+  readonly key: string
+  readonly doubts: readonly Doubt[]
+  readonly states: readonly State[]
+}
+
+const prepared = new WeakMap<VoterList, readonly VoterRow[]>()
+
+/** Returns the rows of a list without states. */
+export function listRows(list: VoterList): readonly VoterRow[] {
+  const rows =
+    prepared.get(list) ??
+    doubtsByVoter(list).map((doubts, i) => rowOf(list.voters[i]!, doubts, list.lines[i]))
+  prepared.set(list, rows)
+  return rows
+}
+
+function rowOf(voter: VoterRow['voter'], doubts: readonly Doubt[], line?: number): VoterRow {
+  const { name, id, email, others = [] } = voter
+  return { voter, line, doubts, states: [], key: searchKey([name, id, email, ...others].join(';')) }
+}
+
+/** Returns the rows of the accepted list with their states, and then the people who are only in the register. */
+export async function rowsWithStates(election: DeskElection, list: VoterList): Promise<readonly VoterRow[]> {
+  const { people } = (await paperElectorateOf(election)) ?? {}
+  if (people === undefined) {
+    const states = commonStates(election)
+    return listRows(list).map((row) => ({ ...row, states }))
+  }
+  const mails = await bookOf(election.folder).read()
+  const statesOf = await stateFinder(election, mails)
+  const matches = matchesOf(people, list)
+  const listed = listRows(list).map((row, place): VoterRow => {
+    const person = matches[place]
+    if (person === undefined) return { ...row, states: ['noCode'] }
+    return { ...withEmail(row, mails.addresses.get(person.credential)), states: statesOf(person, place) }
+  })
+  const others = people
+    .filter((person) => person.listed === undefined)
+    .map((person): VoterRow => ({ ...rowOf(person, []), states: ['unlisted', ...statesOf(person)] }))
+  return [...listed, ...others]
+}
+
+type Matches = readonly (RegisteredVoter | undefined)[]
+const matched = new WeakMap<readonly RegisteredVoter[], Matches>()
+
+/** Finds each voter of the list in the register. The desk reads `people` anew when the list changes. */
+function matchesOf(people: readonly RegisteredVoter[], { voters }: VoterList): Matches {
+  if (!matched.has(people)) {
+    const byVoter = new Map(people.map((person) => [person.listed && identityOf(person.listed), person]))
+    matched.set(
+      people,
+      voters.map((voter) => byVoter.get(identityOf(voter))),
+    )
+  }
+  return matched.get(people)!
+}
+
+function identityOf({ name, id, email }: VoterRow['voter']): string {
+  return `${name}\n${id}\n${email}`
+}
+
+/** Returns the state of all voters while this desk has no register of an accepted roll. Empty if unknown. */
+function commonStates({ situation, journal }: DeskElection): readonly State[] {
+  const { election, files } = situation
+  if (election === undefined || election.record.roll !== undefined || logsIn(situation)) return []
+  if (files.roll === undefined) return election.record.rolls.length === 0 ? ['noCode'] : []
+  const source = journal.codeSets?.[files.roll] ?? journal.voters
+  return source?.file === journal.voters?.file ? ['unsigned'] : []
+}
+
+/** Puts an address that the clerk has corrected in the place of the list's. */
+function withEmail(row: VoterRow, email: string | undefined): VoterRow {
+  if (email === undefined || email === row.voter.email) return row
+  return rowOf(
+    { ...row.voter, email },
+    row.doubts.filter((doubt) => !doubt.endsWith('Email')),
+    row.line,
+  )
+}
+
+/** Returns a function that finds a person's states. `place` is the person's index in the list. */
+async function stateFinder(
+  election: DeskElection,
+  mails: MailRecord,
+): Promise<(person: RegisteredVoter, place?: number) => readonly State[]> {
+  const paper = await paperFileOf(election.folder).read()
+  const [isTicked, isStruck] = [tickedIn(paper), tickedIn({ ...paper, waiting: [] })]
+  const hasLetters = (await registerOf(election)) !== undefined
+  const printed = new Set(election.journal.printed)
+  const access = logsIn(election.situation) ? 'enrolled' : 'code'
+  return (person, place) => {
+    const states: State[] = [person.revoked ?? access]
+    if (hasLetters && place !== undefined && person.revoked === undefined)
+      states.push(printed.has(Math.floor(place / LETTERS_IN_FILE_MAX) + 1) ? 'printed' : 'unprinted')
+    const sent = (['notice', 'codes'] as const).map(
+      (mailing) => mails.stateOf(mailing, person.credential).what,
+    )
+    if (sent.includes('handed')) states.push('mailed')
+    if (sent.includes('refused') || sent.includes('returned')) states.push('mailFailed')
+    if (isTicked(person)) states.push(isStruck(person) ? 'struck' : 'ticked')
+    return states
+  }
+}
+
+/** A doubt, a state, or `doubtful` for any doubt. */
+export type Mark = Doubt | State | 'doubtful'
+
+export function marksOf({ doubts, states }: VoterRow): readonly Mark[] {
+  return doubts.length === 0 ? states : ['doubtful', ...doubts, ...states]
+}
+
+/** Counts the voters with each mark that occurs. */
+export function countMarks(rows: readonly VoterRow[]): ReadonlyMap<Mark, number> {
+  const counts = new Map<Mark, number>()
+  for (const row of rows) for (const mark of marksOf(row)) counts.set(mark, (counts.get(mark) ?? 0) + 1)
+  return counts
+}

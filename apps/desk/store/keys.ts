@@ -1,0 +1,148 @@
+/**
+ * Manages the keys of the clerk's offices. An office is a role in the network: administrator or registrar.
+ */
+
+import { join } from 'node:path'
+import type { CertifiedGenesis } from '../../../client/index.ts'
+import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { createDirectory } from '../../../node/file-system.ts'
+import { decodeCard, type OfficeCard } from '../../../node/home/card.ts'
+import { exists } from '../../../node/home/home.ts'
+import { MAX_CARD_BYTES } from '../../../node/home/limits.ts'
+import { loadKey } from '../../../node/keys/keys.ts'
+import type { Protection } from '../../../node/keys/keystore.ts'
+import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
+import { ofFile } from '../../office/error.ts'
+import { readInput } from '../../office/files.ts'
+import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/keys.ts'
+import type { NetworkOptions } from '../../office/network.ts'
+import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import type { NetworkCache } from '../model/network-cache.ts'
+import type { DeskFolder } from './folder.ts'
+
+export const OFFICES = ['administrator', 'registrar'] as const
+export type DeskOffice = (typeof OFFICES)[number]
+
+/** An office whose key is on this desk. */
+export interface HeldOffice {
+  readonly office: DeskOffice
+  readonly name: string
+  readonly publicKey: Uint8Array
+  /** Whether the desk has checked a backup copy of the key file. */
+  readonly isBackedUp: boolean
+}
+
+export function keyPath({ path }: DeskFolder, office: DeskOffice): string {
+  return join(path, 'keys', office, `${office}.key`)
+}
+
+/**
+ * Returns the options that the functions in `apps/office` need to sign a transaction and wait until it is
+ * final.
+ */
+export function signingOptions(
+  { folder, network }: { readonly folder: DeskFolder; readonly network: NetworkCache | undefined },
+  office: DeskOffice,
+): NetworkOptions & { readonly key: string; readonly timeout: number } {
+  return { ...network!.options, key: keyPath(folder, office), timeout: FINALITY_TIMEOUT_S }
+}
+
+/** Returns the offices whose keys are stored on this desk. */
+export async function heldOffices(folder: DeskFolder): Promise<readonly HeldOffice[]> {
+  const genesis = (await folder.trust())?.genesis
+  // Practice keys have no card, and need no backup.
+  if (genesis?.practice)
+    return OFFICES.map((office) => ({ office, ...genesis[`${office}s`][0]!, isBackedUp: true }))
+  const { backups } = await folder.settings.read()
+  const held = OFFICES.map(async (office): Promise<readonly HeldOffice[]> => {
+    const path = keyPath(folder, office)
+    const cardPath = cardFileOf(path)
+    if (!(await exists(path))) return []
+    const { name, publicKey } = ofFile(cardPath, decodeCard(await readInput(cardPath, MAX_CARD_BYTES)))
+    const isBackedUp = backups[office] === toHex(sha256(await readInput(path, MAX_KEY_FILE_BYTES)))
+    return [{ office, name, publicKey: fromHex(publicKey)!, isBackedUp }]
+  })
+  return (await Promise.all(held)).flat()
+}
+
+/** Creates the key of an office. Fails if there is one already. */
+export function createKey(folder: DeskFolder, card: KeyHolder, protection: Protection): Promise<void> {
+  return inNewDirectory(folder, card.office, async (path) => {
+    await createOfficeKey(path, card, protection)
+  })
+}
+
+/** Stores a key that the clerk imports, encrypted with the passphrase. */
+export function storeKey(
+  folder: DeskFolder,
+  holder: KeyHolder,
+  key: Uint8Array,
+  protection: Protection,
+): Promise<void> {
+  return inNewDirectory(folder, holder.office, async (path) => {
+    await saveOfficeKey(path, key, holder, protection)
+  })
+}
+
+type KeyHolder = Pick<OfficeCard, 'name'> & { readonly office: DeskOffice }
+
+/**
+ * Creates the key file and its public card in a new directory, so that either both files exist or neither.
+ */
+async function inNewDirectory(
+  { path }: DeskFolder,
+  office: DeskOffice,
+  fill: (key: string) => Promise<void>,
+): Promise<void> {
+  await createDirectory(join(path, 'keys', office), 'file-exists', (draft) =>
+    fill(join(draft, `${office}.key`)),
+  )
+}
+
+/**
+ * Whether a passphrase decrypts an office's key. A wrong passphrase gives false, and any other error is
+ * thrown.
+ */
+export async function isPassphrase(
+  folder: DeskFolder,
+  office: DeskOffice,
+  passphrase: string,
+): Promise<boolean> {
+  try {
+    await loadKey(keyPath(folder, office), office, async () => passphrase)
+    return true
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'passphrase-wrong') return false
+    throw error
+  }
+}
+
+/**
+ * Checks that `copy` equals one of this desk's key files, records the backup, and returns the key's office.
+ * Returns undefined if no key file matches.
+ */
+export async function showBackup(folder: DeskFolder, copy: Uint8Array): Promise<DeskOffice | undefined> {
+  for (const { office } of await heldOffices(folder)) {
+    if (!equalBytes(copy, await readInput(keyPath(folder, office), MAX_KEY_FILE_BYTES))) continue
+    await folder.settings.change((settings) => ({
+      ...settings,
+      backups: { ...settings.backups, [office]: toHex(sha256(copy)) },
+    }))
+    return office
+  }
+  return undefined
+}
+
+/**
+ * Returns the name that the network lists for a key in the given office; undefined if the key does not hold
+ * that office.
+ */
+export function nameInNetwork(
+  { next }: Pick<CertifiedGenesis, 'next'>,
+  office: DeskOffice,
+  publicKey: Uint8Array,
+): string | undefined {
+  const holders = office === 'administrator' ? next.administrators : next.registrars
+  return holders.find((party) => equalBytes(party.publicKey, publicKey))?.name
+}

@@ -1,0 +1,82 @@
+/**
+ * Stores the data about e-mails in these files:
+ * - `mail-server.json`: the settings of the office's mail server. Its secret is kept only in memory.
+ * - `mail.json`, one per election: the texts of the e-mails.
+ * - `mail.jsonl`, one per election: the log of all e-mails.
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import { exists } from '../../../node/home/home.ts'
+import { MailBook } from '../../office/mail/book.ts'
+import { OAUTH } from '../../office/mail/grants.ts'
+import { MAILS_PER_MINUTE } from '../../office/mail/limits.ts'
+import { readRecipients, registerIn } from '../../office/mail/recipients.ts'
+import type { MailServer } from '../../office/mail/server.ts'
+import { MAILINGS, type Mailing, type MailText } from '../../office/mail/text.ts'
+import type { MailsSent } from '../model/tasks/task.ts'
+import type { ElectionFolder } from './election.ts'
+import type { DeskFolder } from './folder.ts'
+import { JsonFile } from './json-file.ts'
+
+export interface ServerSettings extends MailServer {
+  readonly version: 1
+  /** Whether the server has accepted a test e-mail with these settings. */
+  readonly isTested: boolean
+}
+
+const SERVER = z.looseObject({
+  version: z.literal(1),
+  host: z.string().default(''),
+  port: z.int().default(587),
+  encryption: z.enum(['starttls', 'tls', 'none']).default('starttls'),
+  user: z.string().default(''),
+  oauth: OAUTH.optional(),
+  from: z.string().default(''),
+  name: z.string().default(''),
+  replyTo: z.string().default(''),
+  pace: z.int().default(MAILS_PER_MINUTE),
+  isTested: z.boolean().default(false),
+}) as z.ZodType<ServerSettings>
+
+export function serverFile({ path }: DeskFolder): JsonFile<ServerSettings> {
+  return new JsonFile(join(path, 'mail-server.json'), SERVER, { version: 1 })
+}
+
+/** The content of `mail.json`. */
+export interface MailSettings {
+  readonly version: 1
+  readonly texts: Readonly<Partial<Record<Mailing, MailText>>>
+  /** The mailings whose warning the clerk has accepted. */
+  readonly agreed: readonly Mailing[]
+}
+
+const TEXT = z.object({ subject: z.string(), text: z.string() })
+const SETTINGS = z.looseObject({
+  version: z.literal(1),
+  texts: z.partialRecord(z.enum(MAILINGS), TEXT).default({}),
+  agreed: z.array(z.enum(MAILINGS)).default([]),
+}) as z.ZodType<MailSettings>
+
+export function mailFile({ path }: ElectionFolder): JsonFile<MailSettings> {
+  return new JsonFile(join(path, 'mail.json'), SETTINGS, { version: 1 })
+}
+
+export function bookOf({ path }: ElectionFolder): MailBook {
+  return MailBook.at(join(path, 'mail.jsonl'))
+}
+
+/** Summarises the sent e-mails for the list of tasks. */
+export async function mailsSent(folder: ElectionFolder): Promise<MailsSent> {
+  const record = await bookOf(folder).read()
+  const hasCodes = record.isDone('codes') && (await exists(await registerIn(folder.credentials)))
+  return {
+    hasReplacedLetters:
+      hasCodes &&
+      (await readRecipients(folder.credentials, record.addresses)).every(
+        ({ voter }) => record.stateOf('codes', voter).what === 'handed',
+      ),
+    isAnnounced: record.isDone('notice') || record.isDone('codes'),
+    isReminded: record.isDone('reminder') || record.isDone('absent'),
+    unreached: record.unreached,
+  }
+}

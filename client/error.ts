@@ -1,5 +1,5 @@
 /** Defines `PsephosError`, the client's only error class, and its error codes. */
-import type { Refusal, Result } from '../core/base/index.ts'
+import { ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
 
 /** Machine-readable cause of a {@link PsephosError}; `message` has the explanation for people. */
 export type PsephosErrorCode =
@@ -125,4 +125,14 @@ export function errorOf({ code, detail }: ClientError): PsephosError {
 export function orThrow<T>(result: Result<T, ClientError>): T {
   if (!result.ok) throw errorOf(result.error)
   return result.value
+}
+
+/** Awaits `answer`. If it rejects with a {@link PsephosError}, returns that error as a value. */
+export async function asResult<T>(answer: Promise<T>): Promise<Result<T, ClientError>> {
+  try {
+    return ok(await answer)
+  } catch (error) {
+    if (error instanceof PsephosError) return refuse(error.code, error.message)
+    throw error
+  }
 }

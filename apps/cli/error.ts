@@ -17,7 +17,13 @@ export interface Failure {
 }
 
 /** The names of the error classes that carry a stable code and a message meant for users. */
-const KNOWN: ReadonlySet<string> = new Set(['OfficeError', 'NodeError', 'StorageError', 'NetworkError'])
+const KNOWN: ReadonlySet<string> = new Set([
+  'OfficeError',
+  'PsephosError',
+  'NodeError',
+  'StorageError',
+  'NetworkError',
+])
 
 /**
  * The errors that restarting a daemon may fix. The daemon then exits with 75, which tells a supervisor to

@@ -40,6 +40,8 @@ export const LOCK_WRITING_MS = 500
 export const MEETING_FRESH_MS = 200
 /** Maximum number of elections whose logo and booklet stay in memory. Each has up to 2 MB. */
 export const LOOKS_KEPT_MAX = 128
+/** How long a passphrase unlocks the keys: for a few steps in a row, but not for a lunch break. */
+export const KEYS_OPEN_MS: number = 15 * 60_000
 /** How long keys stay unlocked for a meeting. */
 export const UNLOCKED_MS: number = 4 * 3_600_000
 /** Maximum number of records in which the list of elections looks for requests. Each is one read. */

@@ -18,6 +18,7 @@ import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { isAsset, readAsset } from './assets.ts'
 import { languageOf, textsFor } from './languages.ts'
 import { FORM_BYTES_MAX } from './limits.ts'
+import { Keyring } from './model/keyring.ts'
 import { NetworkCache } from './model/network-cache.ts'
 import { PRACTICE, Practice } from './model/practice/practice.ts'
 import { Work } from './model/work.ts'
@@ -25,6 +26,7 @@ import { readForm } from './pages/forms.ts'
 import { link, linkButton, paragraph } from './pages/frame/components.ts'
 import { documentOf, type Layout } from './pages/frame/document.ts'
 import { problemHtml, problemText } from './pages/frame/problem.ts'
+import { PLAN_FIELD } from './pages/frame/signing.ts'
 import { PAGES } from './pages/index.ts'
 import { networkNotices } from './pages/invitation/notices.ts'
 import type { Page, PageRequest, PageResponse, Screen } from './pages/page.ts'
@@ -245,6 +247,7 @@ const SHARED_PAGES: readonly string[] = ['close', 'language']
 /** Returns the function that answers the requests for pages. */
 function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply) => Promise<void> {
   const { folder, work, connection, practice, session, close } = service
+  const keyring = new Keyring(folder)
   return async (http, reply) => {
     const [, place, ...parts] = http.url.replace(/[?#].*$/s, '').split('/')
     const isPractice = parts[0] === PRACTICE
@@ -253,7 +256,9 @@ function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply
     const asset = isAsset(path) ? await readAsset(path) : undefined
     if (asset !== undefined) return void (await reply.type(asset.type).send(asset.content))
     const isReal = !isPractice || SHARED_PAGES.includes(path)
-    const desk = isReal ? { folder, work, network: await connection.current() } : await practice.desk()
+    const desk = isReal
+      ? { folder, work, keyring, network: await connection.current() }
+      : await practice.desk()
     if (desk === undefined) return void (await reply.redirect(`/${session.place}/try`, 303))
     const pages = isReal ? PAGES : PRACTICE_PAGES
     const page = place === session.place ? pages.find((one) => one.path === path) : undefined
@@ -320,7 +325,10 @@ async function answerOf(
   if (request.network === undefined && page.needsNoNetwork !== true) return { goTo: 'network' }
   if (http.method !== 'POST' || page.submit === undefined) return page.show(request)
   const type = http.headers['content-type'] ?? ''
-  return page.submit(request, await readForm(new Uint8Array((http.body as Buffer | undefined) ?? []), type))
+  const form = await readForm(new Uint8Array((http.body as Buffer | undefined) ?? []), type)
+  // A signature needs the plan of the present state.
+  if (form.names.includes(PLAN_FIELD)) request.network?.forgetAll()
+  return page.submit(request, form)
 }
 
 /** Returns the page for an unexpected error. */
@@ -332,7 +340,7 @@ function failure({ texts }: PageRequest, error: unknown): Screen {
 }
 
 async function layoutOf(
-  { texts, network, folder, now }: PageRequest,
+  { texts, network, folder, keyring, now }: PageRequest,
   path: string,
   place: string,
 ): Promise<Layout> {
@@ -342,6 +350,7 @@ async function layoutOf(
     place,
     now,
     isPractice: network?.trust.genesis.practice === true,
+    unlockedUntil: keyring.until,
     silentSince: network?.silentSince,
     network: network && (network.trust.genesis.network || toHex(network.trust.networkId).slice(0, 8)),
     // Ignore a damaged key here, so that the "keys" page can still be drawn and can report the damage.

@@ -17,7 +17,7 @@ import {
 import { provisionsOf } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/keys/keys.ts'
 import { systemRandom } from '../../node/random.ts'
-import { OfficeError, orFail, usageError } from '../office/error.ts'
+import { OfficeError, usageError } from '../office/error.ts'
 import { requireFree, writeNewFile } from '../office/files.ts'
 import { textOf } from '../office/message.ts'
 import { nameOf } from '../office/names.ts'
@@ -61,7 +61,7 @@ export async function createEnrolmentKey(
   const wanted = text === undefined ? undefined : readTime(text, Date.now(), undefined)
   if (wanted?.ok === false) throw usageError(`--until: ${wanted.error.detail}`)
   return withOffice('registrar', options, prompter, async ({ client, trust }, signingKey, genesis) => {
-    const { record } = orFail(await client.election(election))
+    const { record } = await client.election(election)
     if (provisionsOf(record).returnCodes)
       throw new OfficeError(
         'only-letters',

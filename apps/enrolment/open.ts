@@ -4,13 +4,13 @@
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Trust } from '../../client/index.ts'
+import { asResult, type Trust } from '../../client/index.ts'
 import { toHex, unicodeText } from '../../core/base/index.ts'
 import { statusOf } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/keys/keys.ts'
 import type { Logger } from '../../node/log.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
-import { interrupted, OfficeError, orFail } from '../office/error.ts'
+import { interrupted, isFailure, OfficeError, orFail } from '../office/error.ts'
 import { makePrivateDirectory, readBytesAs } from '../office/files.ts'
 import { readVoterList, type VoterList } from '../office/index.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
@@ -138,7 +138,7 @@ export async function openEnrolmentServer(
     askNetwork(settings, files, prompter, ({ client }) => use(client))
   const ask = async (): Promise<boolean> => {
     const read = await askNetwork(settings, files, prompter, ({ client }) =>
-      client.election(settings.election),
+      asResult(client.election(settings.election)),
     )
     return statusOf(orFail(read).record) === 'cancelled'
   }
@@ -181,7 +181,7 @@ async function factsFor(
   const kept = await keptFacts(data, election)
   for (let isTold = false; ; isTold = true) {
     const facts = await ask().catch((error: unknown) => {
-      const isCancelled = error instanceof OfficeError && error.code === 'election-cancelled'
+      const isCancelled = isFailure(error, 'election-cancelled')
       if (kept === undefined || isCancelled) throw error
       logger.warn('no node of the network answers; the desk opens with what it knew before')
       return kept

@@ -31,3 +31,12 @@ export function interrupted(error: unknown): never {
   if (!(error instanceof Error && error.name === 'AbortError')) throw error
   throw new OfficeError('interrupted', 'stopped on request before it was done')
 }
+
+/**
+ * Whether the office or the client has thrown `error`, with one of `codes` if any are given. Compares the name,
+ * so that a command without a network need not load the client.
+ */
+export function isFailure(error: unknown, ...codes: readonly string[]): error is OfficeError {
+  const isOurs = error instanceof OfficeError || (error instanceof Error && error.name === 'PsephosError')
+  return isOurs && (codes.length === 0 || codes.includes((error as OfficeError).code))
+}

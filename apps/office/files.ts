@@ -6,7 +6,7 @@ import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
 import { concatAll, type Refusal, type Result } from '../../core/base/index.ts'
 import { type Draft, writeAtomically, writeInPlace } from '../../node/file-system.ts'
-import { OfficeError, ofFile } from './error.ts'
+import { isFailure, OfficeError, ofFile } from './error.ts'
 import { readTextBytes } from './reading/text.ts'
 
 /**
@@ -35,7 +35,7 @@ export async function readInput(
     }
     return concatAll(pieces)
   } catch (error) {
-    throw error instanceof OfficeError ? error : unreadable(path, error)
+    throw isFailure(error) ? error : unreadable(path, error)
   } finally {
     await file.close()
   }

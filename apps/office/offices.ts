@@ -9,9 +9,9 @@ import { publicKeyOf } from '../../core/crypto/index.ts'
 import type { Party } from '../../core/ledger/index.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { refusePracticeKey } from '../../node/keys/practice.ts'
-import { OfficeError, orFail } from './error.ts'
+import { OfficeError } from './error.ts'
 import { type Connection, type NetworkOptions, withNetwork } from './network.ts'
-import type { Prompter } from './prompter.ts'
+import type { Prompter, Reporter } from './prompter.ts'
 
 export interface OfficeOptions extends NetworkOptions {
   readonly key: string
@@ -24,26 +24,52 @@ export interface SigningKey {
   readonly privateKey: Uint8Array
 }
 
-type SigningOffice = 'administrator' | 'registrar'
+export type SigningOffice = 'administrator' | 'registrar'
+
+/** What the office needs to sign a plan, and to wait until it is final. */
+export interface Session extends Connection {
+  readonly key: SigningKey
+  readonly genesis: CertifiedGenesis
+  readonly timeoutS: number
+  readonly reporter: Reporter
+}
+
+/** An open key of an office, and the file that errors name. */
+interface OfficeKey {
+  readonly office: SigningOffice
+  readonly privateKey: Uint8Array
+  readonly path: string
+}
 
 /**
- * Loads the key that the options specify, connects, and runs `use`. Accepts the key of a former registrar,
- * because an election keeps the registrars named in its draft. Refuses the key of a former administrator.
+ * Checks that the network knows a key in its office. Accepts the key of a former registrar, because an election
+ * keeps the registrars named in its draft. Refuses the key of a former administrator.
  */
+export async function openSession(
+  connection: Connection,
+  { office, privateKey, path }: OfficeKey,
+  waiting: Pick<Session, 'timeoutS' | 'reporter'>,
+): Promise<Session> {
+  if (!connection.trust.genesis.practice) refusePracticeKey(privateKey)
+  const genesis = await connection.client.genesis()
+  const parties = office === 'registrar' ? genesis.everyone(office) : genesis.next.administrators
+  const { publicKey } = holderOf(privateKey, path, parties, office)
+  return { ...connection, ...waiting, genesis, key: { publicKey, privateKey } }
+}
+
+/** Loads the key that the options specify, connects, and runs `use`. */
 export async function withOffice<T>(
   office: SigningOffice,
   options: OfficeOptions,
   prompter: Prompter,
-  use: (connection: Connection, signingKey: SigningKey, genesis: CertifiedGenesis) => Promise<T>,
+  use: (session: Session, signingKey: SigningKey, genesis: CertifiedGenesis) => Promise<T>,
 ): Promise<T> {
   // Decrypt the key first, so that a wrong passphrase is reported before any peer is contacted.
   const privateKey = await loadKey(options.key, office, prompter.passphrase(options.key))
   return withNetwork(options, prompter, async (connection) => {
-    if (!connection.trust.genesis.practice) refusePracticeKey(privateKey)
-    const genesis = orFail(await connection.client.genesis())
-    const parties = office === 'registrar' ? genesis.everyone(office) : genesis.next.administrators
-    const { publicKey } = holderOf(privateKey, options.key, parties, office)
-    return use(connection, { publicKey, privateKey }, genesis)
+    const key = { office, privateKey, path: options.key }
+    const session = await openSession(connection, key, { timeoutS: options.timeout, reporter: prompter })
+    return use(session, session.key, session.genesis)
   })
 }
 

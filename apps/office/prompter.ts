@@ -7,13 +7,18 @@ import { PROGRESS_INTERVAL_MS } from '../../node/chain/limits.ts'
 import type { AskPassphrase } from '../../node/keys/keys.ts'
 import type { Message } from './message.ts'
 
-export interface Prompter {
+export interface Reporter {
   /** Reports progress. `share` is the fraction of the work that is done, from 0 to 1, if it is known. */
   progress(line: string, share?: number): void
   /**
    * Shows a warning. `line` is in English, and the optional `message` gives the same warning in any language.
    */
   warn(line: string, message?: Message): void
+  /** Returns a signal that is aborted when the user cancels the work. */
+  signal(): AbortSignal
+}
+
+export interface Prompter extends Reporter {
   /** Describes an action that cannot be undone, and returns whether the user agrees to it. */
   agrees(what: string): Promise<boolean>
   /**
@@ -26,8 +31,6 @@ export interface Prompter {
    * keys in ./home`.
    */
   passphrase(of: string): AskPassphrase
-  /** Returns a signal that is aborted when the user cancels the work. */
-  signal(): AbortSignal
 }
 
 /**
@@ -49,10 +52,10 @@ export function slowProgress(
  * Returns a prompter for one step of a larger task. The step's progress is scaled to the range `from` to `to`
  * of the whole task.
  */
-export function partOf(prompter: Prompter, from: number, to: number): Prompter {
+export function partOf<R extends Reporter>(prompter: R, from: number, to: number): R {
   return {
     ...prompter,
-    progress: (line, share) =>
+    progress: (line: string, share?: number) =>
       prompter.progress(line, share === undefined ? undefined : from + share * (to - from)),
   }
 }

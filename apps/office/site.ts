@@ -5,7 +5,7 @@
 import { parsePageAddress } from '../../client/index.ts'
 import { isWebAddress } from '../../network/index.ts'
 import { GENESIS_FILE, parseSite, SITE_FILE, type Site } from '../../node/web/index.ts'
-import { OfficeError, orFail } from './error.ts'
+import { isFailure, OfficeError, orFail } from './error.ts'
 import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from './limits.ts'
 
 /** A site's description of its network. It must not be trusted until a person has checked the network id. */
@@ -69,7 +69,7 @@ async function fetchFile(url: URL, bytesMax: number, signal: AbortSignal): Promi
     }
     return new Uint8Array(Buffer.concat(pieces))
   } catch (error) {
-    if (error instanceof OfficeError) throw error
+    if (isFailure(error)) throw error
     throw new OfficeError(
       'site-unreachable',
       `${url.host} does not answer; check the address and this machine's connection to the internet`,

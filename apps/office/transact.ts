@@ -1,6 +1,6 @@
 /** Sends transactions and waits until they are final. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { type CertifiedElection, fateOf } from '../../client/index.ts'
+import { asResult, type CertifiedElection, fateOf } from '../../client/index.ts'
 import type { ElectionRecord, Transaction } from '../../core/ledger/index.ts'
 import { OfficeError, orFail } from './error.ts'
 import { LOOK_INTERVAL_MS, PROPAGATION_MS } from './limits.ts'
@@ -37,7 +37,7 @@ export async function send(
 ): Promise<void> {
   let waiting = transactions.map((transaction) => ({ transaction, takers: new Set<string>() }))
   for (let attempt = 1; ; attempt++) {
-    const submitted = await client.submit(waiting.map(({ transaction }) => transaction))
+    const submitted = await asResult(client.submit(waiting.map(({ transaction }) => transaction)))
     if (!submitted.ok && waiting.every(({ takers }) => takers.size > 0)) return
     const submissions = orFail(submitted)
     waiting = waiting.filter(({ takers }, i) => {
@@ -71,7 +71,7 @@ export async function sendAndWait(
   timeoutS: number,
 ): Promise<CertifiedElection> {
   await send(connection, transactions)
-  return orFail(await connection.client.waitFor(uuid, isDone, timeoutS * 1000))
+  return await connection.client.waitFor(uuid, isDone, timeoutS * 1000)
 }
 
 /**

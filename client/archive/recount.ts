@@ -11,6 +11,7 @@
 import { ok, reasonOf, refuse } from '../../core/base/index.ts'
 import { encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
 import type { Client } from '../client.ts'
+import { asResult } from '../error.ts'
 import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS } from '../limits.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { type CheckShuffle, Count, type CountVerifier, type TallyCheck } from './count.ts'
@@ -54,7 +55,7 @@ export function createRecount(source: RecountSource): Recount {
   const recount = recountOfArchives(source)
   const piece = async (id: Uint8Array): Promise<Uint8Array> => {
     for (let asked = 0; asked < PIECE_QUESTIONS; asked++) {
-      const found = await source.client.transaction(id)
+      const found = await asResult(source.client.transaction(id))
       if (found.ok && found.value?.kind === 'mixingPiece') return found.value.content
     }
     throw new Error('no peer shows a piece of a shuffle')

@@ -7,6 +7,7 @@ import type { AnyBallot } from '../../core/election/index.ts'
 import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../core/ledger/index.ts'
 import { encodeIds, type PeerName, type Transport } from '../../network/index.ts'
 import type { Client } from '../client.ts'
+import { asResult } from '../error.ts'
 import { REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
 import { collect } from '../request.ts'
 
@@ -55,7 +56,7 @@ async function fetchOne(
 ): Promise<AnyBallot | undefined> {
   for (let tries = 0; tries < REPLACED_TRIES; tries++) {
     signal.throwIfAborted()
-    const found = await client.transaction(id)
+    const found = await asResult(client.transaction(id))
     if (found.ok && found.value?.kind === 'ballot') return found.value.ballot
   }
   return undefined

@@ -3,3 +3,4 @@
  * client.
  */
 export { createFormat, type Format } from './format.ts'
+export { type Notice, placeNotices } from './notices.ts'

@@ -15,7 +15,7 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import type { Client } from '../client.ts'
-import type { ClientError } from '../error.ts'
+import { asResult, type ClientError } from '../error.ts'
 import type { CertifiedElection } from '../types.ts'
 
 /** A meeting as far as it has come. */
@@ -51,7 +51,7 @@ export async function followMeeting(
   id: string,
   before?: Proceedings,
 ): Promise<Result<Proceedings, ClientError>> {
-  const roster = isSeriesId(id) ? await client.election(memberUuid(id, 0)) : undefined
+  const roster = isSeriesId(id) ? await asResult(client.election(memberUuid(id, 0))) : undefined
   if (roster?.ok === false) return roster
   if (roster === undefined || !isRoster(roster.value.record))
     return { ok: false, error: { code: 'unknown-election', detail: `"${id}" is not the id of a meeting` } }
@@ -62,7 +62,7 @@ export async function followMeeting(
   for (const [i, uuid] of uuids.entries()) {
     const known = motions[i]
     if (known !== undefined && hasEnded(known.record)) continue
-    const read = await client.election(uuid)
+    const read = await asResult(client.election(uuid))
     if (!read.ok && read.error.code === 'unknown-election') break
     if (!read.ok) return read
     if (known !== undefined && read.value.height < known.height) continue

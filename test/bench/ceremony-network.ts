@@ -4,7 +4,6 @@
  * this machine's cores.
  */
 
-import { orFail } from '../../apps/office/error.ts'
 import { sendAndWait } from '../../apps/office/transact.ts'
 import { createClientBoard } from '../../apps/office/trustee/client-board.ts'
 import { quorum } from '../../consensus/index.ts'
@@ -67,7 +66,7 @@ export async function ceremonyOnDaemons(size: number): Promise<number> {
       try {
         const isDone = (_: unknown, { step }: { readonly step: string }): boolean =>
           step === 'done' || failure !== undefined
-        const { ceremony } = orFail(await connection.client.waitFor(draft.uuid, isDone, TIMEOUT_MS))
+        const { ceremony } = await connection.client.waitFor(draft.uuid, isDone, TIMEOUT_MS)
         if (failure !== undefined) throw failure
         if (ceremony.members.length !== size)
           throw new Error('a trustee was left out: the machine is too busy')

@@ -9,7 +9,6 @@ import { type DaemonToStart, startDaemons } from '../../apps/cli/demo/daemons.ts
 import { steadyClock } from '../../apps/cli/load/load.ts'
 import { reachTakers } from '../../apps/cli/load/offer.ts'
 import { type Load, type LoadOutcome, runLoad } from '../../apps/cli/load/run.ts'
-import { orFail } from '../../apps/office/error.ts'
 import { type Connection, withClient } from '../../apps/office/network.ts'
 import { quorum, statementBytes } from '../../consensus/index.ts'
 import { unwrap } from '../../core/base/index.ts'
@@ -114,7 +113,7 @@ export async function cast(
   const { client, transport, trust, network } = daemons
   const addresses = network.nodes.map(({ address }) => address)
   const takers = await reachTakers(transport, addresses, DESK)
-  const { height } = orFail(await client.elections())
+  const { height } = await client.elections()
   const { blockIntervalMs } = trust.genesis.parameters
   return runLoad(
     { ...load, settle: SETTLE_S },

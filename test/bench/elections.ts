@@ -12,7 +12,6 @@
  */
 import { availableParallelism } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { orFail } from '../../apps/office/error.ts'
 import { send } from '../../apps/office/transact.ts'
 import { assert } from '../../core/base/index.ts'
 import type { RollEntry } from '../../core/election/index.ts'
@@ -128,7 +127,7 @@ export async function prepare(
     isThere: (record: ElectionRecord) => boolean,
   ): Promise<void> => {
     await send(daemons, transactions)
-    for (const uuid of uuids) orFail(await daemons.client.waitFor(uuid, isThere, TIMEOUT_MS))
+    for (const uuid of uuids) await daemons.client.waitFor(uuid, isThere, TIMEOUT_MS)
   }
   const began = performance.now()
   const { cpuMs } = await costsOf(daemons.pids, async () => {
@@ -164,7 +163,7 @@ export async function reach(
   let told = ''
   for (;;) {
     const phases = new Map<string, number>()
-    for (const { uuid, phase } of orFail(await client.elections()).elections)
+    for (const { uuid, phase } of (await client.elections()).elections)
       if (ours.has(uuid)) phases.set(phase, (phases.get(phase) ?? 0) + 1)
     const text = [...phases].map(([phase, count]) => `${count} ${phase}`).join(', ')
     if (text !== told) progress(text)
@@ -184,7 +183,7 @@ async function vote(
 ): Promise<void> {
   const ballots = []
   for (const uuid of uuids) {
-    const election = choiceElectionOf(orFail(await daemons.client.election(uuid)).record)
+    const election = choiceElectionOf((await daemons.client.election(uuid)).record)
     assert(election !== undefined, 'a frozen election')
     for (let voter = 0; voter < voters; voter++)
       ballots.push(offer(election, aBallot(election, voter, [[votesYes(voter) ? 1 : 0]])))
@@ -211,7 +210,7 @@ async function tally(
   const seconds = (Date.now() - closesAt) / 1000
   const yes = Array.from({ length: voters }, (_, voter) => votesYes(voter)).filter(Boolean).length
   for (const uuid of uuids) {
-    const { record } = orFail(await daemons.client.election(uuid))
+    const { record } = await daemons.client.election(uuid)
     if (record.result?.[0]?.[0] !== BigInt(yes)) throw new Error(`election ${uuid} has a wrong result`)
   }
   const note = `from the closing until all ${uuids.length} results were there, each as counted in the clear`

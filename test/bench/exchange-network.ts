@@ -10,7 +10,6 @@
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { exchangeDrafts } from '../../apps/office/drafts/exchange-drafts.ts'
-import { orFail } from '../../apps/office/error.ts'
 import { rollHash } from '../../apps/office/exchange/credentials.ts'
 import { toHex } from '../../core/base/index.ts'
 import { GENERATOR, IDENTITY } from '../../core/crypto/index.ts'
@@ -93,7 +92,7 @@ async function draft(
  */
 async function handIn(daemons: Daemons, uuid: string, tickets: readonly Uint8Array[]): Promise<number> {
   const hasKey = ({ electionHash }: ElectionRecord): boolean => electionHash !== undefined
-  const { record } = orFail(await daemons.client.waitFor(uuid, hasKey, 1000 * TIMEOUT_S))
+  const { record } = await daemons.client.waitFor(uuid, hasKey, 1000 * TIMEOUT_S)
   let credential = IDENTITY
   const ballots = await ballotsWithPoints(electionOf(record)!, tickets, () => {
     credential = credential.add(GENERATOR)

@@ -14,7 +14,6 @@
  */
 import { availableParallelism } from 'node:os'
 import { ballotsNeeded, type LoadOutcome } from '../../apps/cli/load/run.ts'
-import { orFail } from '../../apps/office/error.ts'
 import { assert, unwrap } from '../../core/base/index.ts'
 import { arithmetic } from '../../core/crypto/index.ts'
 import { encodeAnyBallot, type SentBallot, verifySentBallots } from '../../core/election/index.ts'
@@ -120,7 +119,7 @@ async function verifiedPerSecond(
   { client, network }: Daemons,
   ballots: readonly OfferedTransaction[],
 ): Promise<number> {
-  const election = choiceElectionOf(orFail(await client.election(network.uuid)).record)
+  const election = choiceElectionOf((await client.election(network.uuid)).record)
   assert(election !== undefined, 'an open election')
   const some = ballots.slice(0, VERIFIED).map(({ bytes, accelerator }): SentBallot => {
     const transaction = unwrap(decodeTransaction(bytes))

@@ -6,7 +6,6 @@
 import { writeFile } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { orFail } from '../../apps/office/error.ts'
 import { saveOfficeKey } from '../../apps/office/keys.ts'
 import { send } from '../../apps/office/transact.ts'
 import { pointRefusals } from '../../core/crypto/index.ts'
@@ -54,7 +53,7 @@ async function drafted(daemons: Daemons): Promise<string> {
   const draft = draftFor(daemons, { opensAt, closesAt: opensAt + HOUR_MS })
   const body = { kind: 'draft', draft, administrator: keyOf('administrator 1') } as const
   await send(daemons, [signed(daemons.trust.networkId, body, 'administrator 1')])
-  orFail(await daemons.client.waitFor(draft.uuid, () => true, HOUR_MS))
+  await daemons.client.waitFor(draft.uuid, () => true, HOUR_MS)
   return draft.uuid
 }
 

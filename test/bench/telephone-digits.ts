@@ -4,7 +4,7 @@
  * includes the time that the page needs to learn that.
  */
 import { setTimeout } from 'node:timers/promises'
-import { assert, unwrap } from '../../core/base/index.ts'
+import { assert } from '../../core/base/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { withDigitsTown } from '../browser/vote/digits-town.ts'
 import { DRAFT, type Offices } from '../e2e/town.ts'
@@ -50,7 +50,7 @@ export function run(report: Report): Promise<void> {
 async function lastMomentWithout({ client }: Offices, uuid: string, count: number): Promise<number> {
   for (let last = 0; ; await setTimeout(POLL_MS)) {
     const askedAt = performance.timeOrigin + performance.now()
-    if (unwrap(await client.electionWithoutVotes(uuid)).record.voted >= count) return last
+    if ((await client.electionWithoutVotes(uuid)).record.voted >= count) return last
     last = askedAt
   }
 }

@@ -9,7 +9,6 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { type RunningDesk, startDesk } from '../../apps/desk/index.ts'
 import { saveOfficeKey } from '../../apps/office/keys.ts'
-import { unwrap } from '../../core/base/index.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { requireBuild } from '../e2e/processes.ts'
 import type { Prepared } from '../e2e/town.ts'
@@ -82,8 +81,7 @@ describe('two registrars while people vote', () => {
       try {
         const election = await openAtPresent(town, skipTo, 5)
         const { uuid, credentials } = election
-        for (const credential of credentials.slice(0, 2))
-          unwrap(await town.client.vote(uuid, credential, [[1, 0]]))
+        for (const credential of credentials.slice(0, 2)) await town.client.vote(uuid, credential, [[1, 0]])
         desks.push(await aDesk(town, 0, election), await aDesk(town, 1, election))
 
         const first = await open(browser, desks[0]!)
@@ -117,7 +115,7 @@ describe('two registrars while people vote', () => {
         await second.getByRole('button', { name: 'Import' }).press('Enter')
         await strike(second, false)
 
-        const { paper, voted } = unwrap(await town.client.election(uuid)).record
+        const { paper, voted } = (await town.client.election(uuid)).record
         assert.deepEqual([paper?.struck, paper?.withdrawn, voted], [2, 1, 1])
       } finally {
         await browser.close()

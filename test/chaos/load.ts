@@ -4,6 +4,7 @@
  * remembered, reported final or not.
  */
 import { setTimeout as wait } from 'node:timers/promises'
+import { asResult } from '../../client/index.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
 import {
   ballotId,
@@ -132,12 +133,12 @@ export class Load {
         sleep: (ms) => wait(ms, undefined, { signal }).then(() => undefined),
       },
     )
-    const cast = await client
-      .vote(election.uuid, credential, [answers], RECEIPT_MS)
-      .catch((error: unknown) => ({
+    const cast = await asResult(client.vote(election.uuid, credential, [answers], RECEIPT_MS)).catch(
+      (error: unknown) => ({
         ok: false as const,
         error: { code: signal.aborted ? 'ended' : String(error) },
-      }))
+      }),
+    )
     if (cast.ok) {
       this.#casts.push({ ...fact, tracker: cast.value.tracker, finalAt: Date.now() })
       return undefined

@@ -4,6 +4,7 @@
  */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { asResult } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { readArchive, tracker } from '../../core/election/index.ts'
@@ -40,7 +41,7 @@ export async function reachVerdict(world: World): Promise<Verdict> {
   let result: readonly number[] | undefined
   let voted = 0
   await world.until('the election is tallied', async () => {
-    const read = await offices.client.election(uuid)
+    const read = await asResult(offices.client.election(uuid))
     if (!read.ok || read.value.record.phase !== 'tallied') return false
     const [question = []] = read.value.record.result ?? []
     result = question.map(Number)

@@ -7,7 +7,6 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { quorum } from '../../consensus/index.ts'
-import { unwrap } from '../../core/base/index.ts'
 import { choiceElectionOf } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import { aRoll, DRAFT, draft, type Offices, someOffices } from '../e2e/town.ts'
@@ -210,7 +209,7 @@ export async function openWorld(options: WorldOptions, onWorld: (world: World) =
   const closesAt = Date.now() + closesInMs
   const uuid = await draft(offices, { ...DRAFT, opensAt: at(opensInMs), closesAt: at(closesInMs) })
   const { credentials } = await aRoll(offices, uuid, VOTERS)
-  const { record } = unwrap(await offices.client.waitFor(uuid, ({ phase }) => phase === 'open', PATIENCE_MS))
+  const { record } = await offices.client.waitFor(uuid, ({ phase }) => phase === 'open', PATIENCE_MS)
   const election = choiceElectionOf(record)
   assert.ok(election !== undefined, 'an open election has a key')
   const load = new Load({ offices, election, credentials, dice: dice.fork('load') })

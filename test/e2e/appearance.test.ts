@@ -2,7 +2,6 @@
 import { strict as assert } from 'node:assert'
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap } from '../../core/base/index.ts'
 import { MAX_DOCUMENT_BYTES } from '../../core/election/rules/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
@@ -37,14 +36,12 @@ describe('an election with files @long', () => {
         await town.start(3)
         const { credentials } = await aRoll(town, uuid, 3)
         await untilFrozen(town, uuid)
-        const { opensAt, closesAt } = unwrap(await town.client.election(uuid)).record.draft
+        const { opensAt, closesAt } = (await town.client.election(uuid)).record.draft
         skipTo(opensAt)
-        unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS))
-        unwrap(await town.client.vote(uuid, credentials[0]!, [Array(31).fill(0).with(7, 1)], MAX_WAIT_MS))
+        await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS)
+        await town.client.vote(uuid, credentials[0]!, [Array(31).fill(0).with(7, 1)], MAX_WAIT_MS)
         skipTo(closesAt)
-        const { height } = unwrap(
-          await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS),
-        )
+        const { height } = await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)
         await until(
           'the late node has the result',
           async () => (await statusOf(town.homes[3]!)).height >= height || undefined,

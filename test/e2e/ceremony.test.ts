@@ -7,6 +7,7 @@ import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { asResult } from '../../client/index.ts'
 import { fromHex, unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
 import { allTrustees, type Ceremony, type CeremonyStep, networkIdOf } from '../../core/ledger/index.ts'
@@ -99,7 +100,7 @@ async function compareWithSeeds(
   uuid: string,
   alone: Readonly<Record<string, string>>,
 ): Promise<void> {
-  const { record, ceremony } = unwrap(await town.client.election(uuid))
+  const { record, ceremony } = await town.client.election(uuid)
   const names = allTrustees(record.draft).map(({ name }) => name)
   const seeds = new Map<string, Uint8Array>()
   for (const name of names) {
@@ -156,7 +157,7 @@ async function killAtEachStep(town: Town, uuid: string, alone: readonly Alone[])
 
 /** The certified ceremony, once it has reached a step or somebody was left out. */
 async function ceremonyAt(town: Town, uuid: string, step: CeremonyStep): Promise<Ceremony | undefined> {
-  const read = await town.client.election(uuid)
+  const read = await asResult(town.client.election(uuid))
   if (!read.ok) return undefined
   const { record, ceremony } = read.value
   assert.notEqual(record.phase, 'abandoned', `${record.reason}; the step was ${ceremony.step}`)
@@ -180,7 +181,7 @@ async function hasCaughtUp(town: Town, place: number): Promise<void> {
  */
 async function check(town: Town, uuid: string, kills: readonly Kill[]): Promise<void> {
   const isReady = ({ phase }: { readonly phase: string }): boolean => phase !== 'draft'
-  const { record, ceremony } = unwrap(await town.client.waitFor(uuid, isReady, MAX_WAIT_MS))
+  const { record, ceremony } = await town.client.waitFor(uuid, isReady, MAX_WAIT_MS)
   const names = allTrustees(record.draft).map(({ name }) => name)
   const missed = ceremony.faults.map(({ place, kind }) => `${names[place]} ${kind}`)
   const excused = kills.map(({ step, name }) => `${name} no-${step.slice(0, -1)}`)
@@ -195,7 +196,9 @@ async function check(town: Town, uuid: string, kills: readonly Kill[]): Promise<
 }
 
 async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> {
-  const casts = credentials.map((credential) => town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS))
+  const casts = credentials.map((credential) =>
+    asResult(town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS)),
+  )
   for (const cast of await Promise.all(casts)) unwrap(cast)
 }
 
@@ -203,7 +206,7 @@ async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> 
 async function finish(town: Town, uuid: string, skipTo: SkipTo): Promise<void> {
   const record = await skipToResult(town, uuid, skipTo)
   assert.deepEqual(record.result, [[2n, 0n]])
-  const { archive } = unwrap(await town.client.export(uuid))
+  const { archive } = await town.client.export(uuid)
   const audit = auditArchive(archive)
   assert.ok(audit.ok, JSON.stringify(audit.checks.filter(({ ok }) => !ok)))
   if (has(BELENIOS_TOOL)) assert.deepEqual(officialRefusals(archive, uuid), [])

@@ -7,7 +7,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { startDesk } from '../../apps/desk/index.ts'
-import { toHex, unwrap } from '../../core/base/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aBrowser, type Browser, PASSPHRASE } from '../support/desk/desk.ts'
@@ -22,7 +22,7 @@ async function hold(town: Town, skipTo: SkipTo): Promise<Prepared> {
   const election = await anOpenElection(town, 3)
   const { uuid, credentials } = election
   for (const credential of credentials.slice(0, 2))
-    unwrap(await town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS))
+    await town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS)
   const list = join(town.directory, 'paper.csv')
   writeFileSync(list, 'voter 2\n')
   const register = join(town.directory, `letters-${uuid}`, 'register.csv')
@@ -59,7 +59,7 @@ describe("a registrar's desk after the vote @long", () => {
         const { uuid: election } = await hold(town, skipTo)
         const own = join(folder, 'elections', election)
         cpSync(join(town.directory, `letters-${election}`), join(own, 'credentials'), { recursive: true })
-        unwrap(await town.client.waitFor(election, ({ phase }) => phase === 'tallied', MAX_WAIT_MS))
+        await town.client.waitFor(election, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)
 
         await type(browser, election)
         const both = await type(browser, election)

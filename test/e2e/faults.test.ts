@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
+import { asResult } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { auditArchive, readArchive, tracker } from '../../core/election/index.ts'
@@ -49,7 +50,7 @@ async function vote(
   yes: boolean,
 ) {
   const answers = [yes ? [1, 0] : [0, 1]]
-  const cast = unwrap(await town.client.vote(uuid, credentials[voter] ?? '', answers, MAX_WAIT_MS))
+  const cast = await town.client.vote(uuid, credentials[voter] ?? '', answers, MAX_WAIT_MS)
   reported.set(cast.tracker, { voter, yes })
 }
 
@@ -90,7 +91,7 @@ async function loseTwo(town: Town, election: Prepared, reported: Reported): Prom
   await wait(500)
   const before = await statusOf(survivor)
   const { uuid, credentials } = election
-  const cast = await town.client.vote(uuid, credentials[4] ?? '', [[1, 0]], SILENCE_MS)
+  const cast = await asResult(town.client.vote(uuid, credentials[4] ?? '', [[1, 0]], SILENCE_MS))
   assert.ok(!cast.ok, 'nothing can be final without a quorum')
   assert.equal(cast.error.code, 'not-final-in-time')
   const after = await statusOf(survivor)
@@ -106,8 +107,8 @@ async function loseTwo(town: Town, election: Prepared, reported: Reported): Prom
 
 /** Waits for the result, and compares archive, audit and official tool with what was reported. */
 async function finish(town: Town, { uuid }: Prepared, reported: Reported): Promise<void> {
-  const { record } = unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS))
-  const { archive } = unwrap(await town.client.export(uuid))
+  const { record } = await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)
+  const { archive } = await town.client.export(uuid)
   const audit = auditArchive(archive)
   assert.ok(audit.ok, JSON.stringify(audit.checks.filter(({ ok }) => !ok)))
   const onBoard = new Set(unwrap(readArchive(archive)).entries.map(({ json }) => tracker(sha256(json))))

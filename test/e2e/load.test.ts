@@ -9,7 +9,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Fates, WindowFigures } from '../../apps/cli/load/book.ts'
 import type { Share } from '../../apps/cli/load/offer.ts'
-import { unwrap } from '../../core/base/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild } from './processes.ts'
 import { anOpenElection, aTown, type Prepared, type Town } from './town.ts'
@@ -64,7 +63,7 @@ describe('a load on two validators @long', () => {
     assert.ok((fromHandingIn.max ?? 0) <= (fromDue.max ?? 0))
     assert.equal(report.peers.length, 2)
     for (const { peer, taken } of report.peers) assert.ok(taken > 0, `${peer} took some`)
-    const { record } = unwrap(await town.client.election(election.uuid))
+    const { record } = await town.client.election(election.uuid)
     assert.equal(record.ballots, 80)
   })
 

@@ -6,7 +6,8 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
 import { runCommandLine } from '../../apps/cli/run.ts'
-import { toHex, unwrap } from '../../core/base/index.ts'
+import { asResult } from '../../client/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import { auditArchive, credentialSecret, publicCredential } from '../../core/election/index.ts'
 import type { Phase } from '../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
@@ -111,7 +112,7 @@ export async function draftExchanged(
   const made = await psephosJson<{ election: string; exchanges: readonly { uuid: string }[] }>(args)
   assert.equal(made.exchanges.length, 1)
   const { uuid } = made.exchanges[0]!
-  unwrap(await town.client.waitFor(uuid, (_, { step }) => step === 'done', times.enrolled * 1000))
+  await town.client.waitFor(uuid, (_, { step }) => step === 'done', times.enrolled * 1000)
   return { uuid: made.election, exchange: uuid, startedAt, times }
 }
 
@@ -243,7 +244,7 @@ export async function signRoll({ registrars, home }: LogInOffice, uuid: string, 
 
 /** Waits until an election has come to this phase, or is abandoned. */
 export async function settled({ town }: LogInOffice, uuid: string, phase: Phase): Promise<Phase> {
-  const read = await town.client.waitFor(uuid, (record) => record.phase === phase, 2 * MAX_WAIT_MS)
+  const read = await asResult(town.client.waitFor(uuid, (record) => record.phase === phase, 2 * MAX_WAIT_MS))
   if (!read.ok) assert.match(read.error.detail, /abandoned/)
   return read.ok ? phase : 'abandoned'
 }
@@ -258,14 +259,14 @@ export async function checkArchives(
   credentials: readonly string[],
 ): Promise<void> {
   const archives = await Promise.all(
-    [uuid, exchange].map(async (one) => unwrap(await town.client.export(one)).archive),
+    [uuid, exchange].map(async (one) => (await town.client.export(one)).archive),
   )
   for (const [i, one] of [uuid, exchange].entries()) {
     assert.deepEqual(officialRefusals(archives[i]!, one), [])
     assert.ok(auditArchive(archives[i]!).ok)
   }
   const yes = Math.ceil(voters.length / 2)
-  const { record } = unwrap(await town.client.election(uuid))
+  const { record } = await town.client.election(uuid)
   assert.deepEqual(record.result, [[BigInt(yes), BigInt(voters.length - yes)]])
   const boards = archives.map((archive) => Buffer.from(archive).toString('latin1'))
   for (const credential of credentials) {

@@ -8,7 +8,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Entry } from '../../client/index.ts'
-import { unwrap } from '../../core/base/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import type { LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
@@ -68,7 +67,7 @@ async function holdElection(office: LogInOffice, skipTo: SkipTo): Promise<void> 
     await signRoll(office, exchange, await rollOfTickets(office, election, desks.slice(0, 2)))
     await untilFrozen(town, exchange)
     skipToSecond(TIMES.exchange[0])
-    unwrap(await town.client.waitFor(exchange, ({ voted }) => voted === VOTERS.length, MAX_WAIT_MS))
+    await town.client.waitFor(exchange, ({ voted }) => voted === VOTERS.length, MAX_WAIT_MS)
     skipToSecond(TIMES.exchange[1])
     assert.equal(await settled(office, exchange, 'tallied'), 'tallied')
     const out = office.path(`roll-${uuid}`)

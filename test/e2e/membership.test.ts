@@ -4,6 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
+import { asResult } from '../../client/index.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { reservePorts } from './ports.ts'
 import { type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
@@ -90,9 +91,9 @@ describe('institutions that join and leave @long', () => {
           ['node-2', 'node-3', 'node-4', 'The theatre'],
         )
         await vote(3)
-        const { record } = await town.client
-          .election(uuid)
-          .then((read) => (read.ok ? read.value : assert.fail()))
+        const { record } = await asResult(town.client.election(uuid)).then((read) =>
+          read.ok ? read.value : assert.fail(),
+        )
         assert.equal(record.voted, 4)
         const present = await validators()
         assert.deepEqual(present.slice(0, 3), founders.slice(1))

@@ -7,7 +7,6 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { unwrap } from '../../core/base/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { reservePorts } from './ports.ts'
 import {
@@ -106,7 +105,7 @@ describe('without a vote @long', () => {
 
   it('T28 a node follows and serves everything from a genesis file and one address', async () => {
     const { uuid, credentials } = await anOpenElection(town, 2)
-    unwrap(await town.client.vote(uuid, credentials[0] ?? '', [[1, 0]], MAX_WAIT_MS))
+    await town.client.vote(uuid, credentials[0] ?? '', [[1, 0]], MAX_WAIT_MS)
     const home = join(directory, 'observer')
     const observer = await firstStart(town, home)
     await serves(town, home, uuid, join(directory, 'archive.bel'))
@@ -148,7 +147,7 @@ async function serves(town: Town, home: string, uuid: string, out: string): Prom
 /** The addresses of the other validators are in the genesis file. */
 async function outlivesItsPeer(town: Town, home: string, credential: string, uuid: string): Promise<void> {
   await town.kill(0)
-  unwrap(await town.client.vote(uuid, credential, [[0, 1]], MAX_WAIT_MS))
+  await town.client.vote(uuid, credential, [[0, 1]], MAX_WAIT_MS)
   await reaches(home, town.homes[1] ?? '')
 }
 

@@ -8,7 +8,6 @@ import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } f
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { unwrap } from '../../core/base/index.ts'
 import { aTownWithPages } from '../browser/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
@@ -39,7 +38,7 @@ describe('the web pages of a node @long', () => {
       try {
         const [site = ''] = town.pages
         const { uuid, credentials, closesAt } = await anElectionOpenAtOnce(town, 1, skipTo)
-        unwrap(await town.client.vote(uuid, credentials[0] ?? '', [[1, 0]], MAX_WAIT_MS))
+        await town.client.vote(uuid, credentials[0] ?? '', [[1, 0]], MAX_WAIT_MS)
         skipTo(closesAt)
         const result = await until('the result', async () => {
           const answer = await fetch(`${site}api/elections/${uuid}/result.json`)

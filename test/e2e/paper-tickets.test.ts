@@ -5,7 +5,6 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/internal.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
@@ -20,7 +19,7 @@ async function reaches({ client }: Town, uuid: string, phase: 'open' | 'tallied'
     'frozen',
     ...(phase === 'open' ? [] : ['open', 'sorting', 'decrypting']),
   ]
-  const { record } = unwrap(await client.waitFor(uuid, (now) => !before.includes(now.phase), MAX_WAIT_MS))
+  const { record } = await client.waitFor(uuid, (now) => !before.includes(now.phase), MAX_WAIT_MS)
   assert.equal(record.phase, phase, record.reason)
   return record
 }

@@ -78,7 +78,7 @@ describe('bad input @long', () => {
   })
 
   it('T05 T09 a malformed ballot, and a forged one, handed to a node past the commands', async () => {
-    const { record } = unwrap(await town.client.election(election.uuid))
+    const { record } = await town.client.election(election.uuid)
     const belenios = choiceElectionOf(record)
     assert.ok(belenios !== undefined)
     const secret = credentialSecret(election.uuid, election.credentials[0] ?? '')
@@ -101,7 +101,7 @@ describe('bad input @long', () => {
         ['malformed', 'malformed', 'malformed'],
       )
     }
-    assert.equal(unwrap(await town.client.election(election.uuid)).record.ballots, 0)
+    assert.equal((await town.client.election(election.uuid)).record.ballots, 0)
   })
 
   it('a draft with unknown fields, closing before opening, a stranger as administrator', async () => {
@@ -173,7 +173,7 @@ describe('bad input @long', () => {
 
   it('a signature under the roll of an election that was abandoned meanwhile', async () => {
     const uuid = await draft(town, { ...DRAFT, opensAt: '+2s' })
-    unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'abandoned', MAX_WAIT_MS))
+    await town.client.waitFor(uuid, ({ phase }) => phase === 'abandoned', MAX_WAIT_MS)
     const late = ['roll', 'sign', uuid, election.roll, '--key', town.registrarKeys[1], '--home', home]
     await expectRefusal(late, 'refused', /was abandoned: .*; it needs a new draft/)
   })
@@ -232,7 +232,7 @@ describe('bad input @long', () => {
 
     await town.start(0)
     assert.ok((await statusOf(home)).height >= cast.height)
-    const { record } = unwrap(await town.client.election(election.uuid))
+    const { record } = await town.client.election(election.uuid)
     assert.equal(record.ballots, 1)
     const out = join(directory, 'after.bel')
     await psephosJson(['export', election.uuid, '--out', out, '--home', home])

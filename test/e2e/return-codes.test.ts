@@ -3,7 +3,6 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap } from '../../core/base/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { succeeded } from '../support/desk/ballot-papers.ts'
@@ -47,13 +46,13 @@ describe('an election with return codes @long', () => {
         await psephosJson(['credentials', 'letters', codes, ...shown, ...letters, ...home])
         await publish(town, uuid, join(codes, 'roll.json'))
         const { record } = await until('the key ceremony ends', async () => {
-          const read = unwrap(await town.client.election(uuid))
+          const read = await town.client.election(uuid)
           return read.ceremony.step === 'done' ? read : undefined
         })
         await psephosJson(['roll', 'return-key', codes, '--key', town.registrarKeys[0], ...home])
         await psephosJson(['credentials', 'forget', codes, '--yes', ...home])
         skipTo(record.draft.opensAt)
-        unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS))
+        await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS)
         const { returnCodes } = await psephosJson<{ returnCodes: readonly { digits: readonly string[] }[] }>([
           ...['vote', uuid, '--answers', '[[0,1],[0,1,0,1]]', '--keep', path('kept'), ...home],
           ...[

@@ -249,7 +249,7 @@ export async function anOpenElection(
       const uuid = await draft(town, { ...file, opensAt: `+${seconds}s`, ...closing })
       const prepared = await aRoll(town, uuid, voters)
       const isSettled = ({ phase }: ElectionRecord): boolean => phase !== 'draft' && phase !== 'frozen'
-      const { record } = unwrap(await town.client.waitFor(uuid, isSettled, seconds * 1000 + MAX_WAIT_MS))
+      const { record } = await town.client.waitFor(uuid, isSettled, seconds * 1000 + MAX_WAIT_MS)
       if (record.phase === 'open') return { ...prepared, closesAt: record.draft.closesAt }
     } catch (error) {
       if (!LATE.test(String(error))) throw error
@@ -286,7 +286,7 @@ export async function publish(town: Offices, uuid: string, roll: string): Promis
 
 /** Waits until an election has its key and its roll, so that a test may skip to its opening. */
 export async function untilFrozen({ client }: Offices, uuid: string): Promise<void> {
-  unwrap(await client.waitFor(uuid, ({ phase }) => phase === 'frozen', MAX_WAIT_MS))
+  await client.waitFor(uuid, ({ phase }) => phase === 'frozen', MAX_WAIT_MS)
 }
 
 /** Skips to the opening of an election as soon as it has its key and its roll, and waits until it is open. */
@@ -296,8 +296,8 @@ export async function skipToOpening(
   skipTo: (time: number) => unknown,
 ): Promise<void> {
   await untilFrozen(town, uuid)
-  await skipTo(unwrap(await town.client.election(uuid)).record.draft.opensAt)
-  unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS))
+  await skipTo((await town.client.election(uuid)).record.draft.opensAt)
+  await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS)
 }
 
 /** Like {@link anOpenElection}, but skips to the opening, so that the test need not wait. */
@@ -309,7 +309,7 @@ export async function anElectionOpenAtOnce(
   const uuid = await draft(town, { ...DRAFT, opensAt: '+1h', closesAt: '+2h' })
   const prepared = await aRoll(town, uuid, voters)
   await skipToOpening(town, uuid, skipTo)
-  return { ...prepared, closesAt: unwrap(await town.client.election(uuid)).record.draft.closesAt }
+  return { ...prepared, closesAt: (await town.client.election(uuid)).record.draft.closesAt }
 }
 
 /** Skips to the closing of an election, and returns its record as soon as it has a result. */
@@ -318,6 +318,6 @@ export async function skipToResult(
   uuid: string,
   skipTo: (time: number) => unknown,
 ): Promise<ElectionRecord> {
-  await skipTo(unwrap(await client.election(uuid)).record.draft.closesAt)
-  return unwrap(await client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)).record
+  await skipTo((await client.election(uuid)).record.draft.closesAt)
+  return (await client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)).record
 }

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { openLightStore } from '../../client/index.ts'
+import { asResult, openLightStore } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
 import { readHome } from '../../node/index.ts'
@@ -80,7 +80,7 @@ describe('an election whose trustees die @long', () => {
         await skipToOpening(town, uuid, skipTo)
         await vote(town, election)
         await kill(trustees, 'Paper')
-        skipTo(unwrap(await town.client.election(uuid)).record.draft.closesAt)
+        skipTo((await town.client.election(uuid)).record.draft.closesAt)
         await waitForThreshold(town, trustees, uuid)
         await trustees.start('Paper')
         await tally(town, uuid)
@@ -120,7 +120,7 @@ async function checkHome({ client }: Town, { home }: TrusteeHome, uuid: string):
   assert.ok(store.newest().height > 0, 'a restart goes on from there')
   await database.close()
   const { decryptions } = JSON.parse(readFileSync(join(home, 'trustee', 'decrypted.json'), 'utf8'))
-  const { record } = unwrap(await client.election(uuid))
+  const { record } = await client.election(uuid)
   assert.deepEqual(
     decryptions.map((one: { readonly election: string; readonly voters: number }) => [
       one.election,
@@ -152,13 +152,15 @@ async function makeKey(town: Town, trustees: Trustees): Promise<Prepared> {
   })
   const prepared = await aRoll(town, uuid, 2)
   await untilFrozen(town, uuid)
-  assert.deepEqual(unwrap(await town.client.election(uuid)).ceremony.faults, [], 'nobody is left out')
+  assert.deepEqual((await town.client.election(uuid)).ceremony.faults, [], 'nobody is left out')
   await kill(trustees, 'Notary')
   return prepared
 }
 
 async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> {
-  const casts = credentials.map((credential) => town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS))
+  const casts = credentials.map((credential) =>
+    asResult(town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS)),
+  )
   for (const cast of await Promise.all(casts)) unwrap(cast)
 }
 
@@ -168,7 +170,7 @@ async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> 
  */
 async function waitForThreshold(town: Town, { homes }: Trustees, uuid: string): Promise<void> {
   const home = town.homes[0] ?? ''
-  unwrap(await town.client.waitFor(uuid, ({ decryptions }) => decryptions.length === 3, MAX_WAIT_MS))
+  await town.client.waitFor(uuid, ({ decryptions }) => decryptions.length === 3, MAX_WAIT_MS)
   const shown = await psephosJson<Shown>(['election', 'show', uuid, '--home', home])
   assert.equal(shown.phase, 'decrypting')
   assert.deepEqual([shown.ceremony.attempt, shown.ceremony.step, shown.trusteeThreshold], [1, 'done', 3])
@@ -209,16 +211,16 @@ async function waitForThreshold(town: Town, { homes }: Trustees, uuid: string): 
     'a trustee asks the network',
   )
   await expectRefusal(['election', 'result', uuid, '--home', home], 'not-tallied', /of: Paper, Notary/)
-  const later = unwrap(await town.client.election(uuid))
+  const later = await town.client.election(uuid)
   assert.equal(later.record.decryptions.length, 3, 'and nothing goes on without them')
 }
 
 /** The result comes by itself; our audit and the official tool accept the archive. */
 async function tally(town: Town, uuid: string): Promise<void> {
   const isTallied = ({ phase }: { readonly phase: string }): boolean => phase === 'tallied'
-  const { record } = unwrap(await town.client.waitFor(uuid, isTallied, MAX_WAIT_MS))
+  const { record } = await town.client.waitFor(uuid, isTallied, MAX_WAIT_MS)
   assert.deepEqual(record.result, [[2n, 0n]])
-  const { archive } = unwrap(await town.client.export(uuid))
+  const { archive } = await town.client.export(uuid)
   const audit = auditArchive(archive)
   assert.ok(audit.ok, JSON.stringify(audit.checks.filter(({ ok }) => !ok)))
   assert.deepEqual(officialRefusals(archive, uuid), [])

@@ -2,7 +2,6 @@
 import { strict as assert } from 'node:assert'
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap } from '../../core/base/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { ROOT } from '../support/source/source-files.ts'
@@ -52,8 +51,8 @@ describe('a voter who follows the document @long', () => {
     const { roll } = await psephosJson<{ roll: string }>(collect)
     await publish(town, uuid, roll)
     await untilFrozen(town, uuid)
-    skipTo(unwrap(await town.client.election(uuid)).record.draft.opensAt)
-    unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS))
+    skipTo((await town.client.election(uuid)).record.draft.opensAt)
+    await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS)
   }
 
   const followDocument = async (skipTo: SkipTo): Promise<void> => {

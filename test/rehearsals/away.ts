@@ -8,7 +8,6 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
-import { unwrap } from '../../core/base/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { aClerk, type Clerk, close, openDesk, PASSPHRASE, settle } from '../browser/desk/clerk.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
@@ -68,7 +67,7 @@ async function hold(scene: Scene): Promise<void> {
   const bridge = await prepare(scene, BRIDGE, BEGINS, BEGINS + minutes + AFTERWARDS)
   await signElsewhere(scene, bridge)
   const school = await prepare(scene, SCHOOL, minutes + AFTERWARDS, minutes + AFTERWARDS + 10)
-  unwrap(await network.client.waitFor(bridge.uuid, ({ phase }) => phase === 'open', 600_000))
+  await network.client.waitFor(bridge.uuid, ({ phase }) => phase === 'open', 600_000)
   say('people vote; the list of the second election waits for a signature')
   const open = await openTasks(clerk)
   await beginEmails(scene)
@@ -201,7 +200,7 @@ async function afterReturn({ clerk, network }: Scene, open: Page, uuid: string):
   await clerk.type('Passphrase of your key', PASSPHRASE)
   await clerk.click('Strike off 2 voters')
   await clerk.sees('You have struck off 2 voters')
-  const { record } = unwrap(await network.client.election(uuid))
+  const { record } = await network.client.election(uuid)
   assert.equal(record.paper?.named, 2)
   say('the voters on paper are struck off, once')
 }

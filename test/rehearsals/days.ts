@@ -5,7 +5,6 @@
  */
 import { readdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { orFail } from '../../apps/office/error.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { hashNatively } from '../../node/native-hasher.ts'
 import { bytesIn, cast, type Daemons, draftFor, withDaemons } from '../bench/daemons.ts'
@@ -112,7 +111,7 @@ async function live(daemons: Daemons, blocks: number, patience: number): Promise
 
 async function read(daemons: Daemons): Promise<Reading> {
   const { client, pids, network } = daemons
-  const { height } = orFail(await client.elections())
+  const { height } = await client.elections()
   const { now } = await largestMemory(daemons)
   const { home } = network.nodes[0]!
   const data = dirname(dataPaths(home).database)
@@ -146,7 +145,7 @@ async function holdOne(daemons: Daemons, slow: number): Promise<boolean> {
   const seconds = VOTING_S / 3
   const { fates } = await cast(daemons, { ballots, rate: VOTERS / seconds, warmUp: 0, seconds })
   await reach(daemons, [uuid], 'tallied')
-  const { record } = orFail(await daemons.client.election(uuid))
+  const { record } = await daemons.client.election(uuid)
   const yes = BigInt(voters.filter(({ isForIt }) => isForIt).length)
   return fates.finalised === VOTERS && record.result?.[0]?.[0] === yes
 }

@@ -7,7 +7,6 @@ import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate as others } from 'node:timers/promises'
 import { arrayOf, decodeBallotFile, encodeBallotFile } from '../../apps/cli/load/ballot-file.ts'
-import { orFail } from '../../apps/office/error.ts'
 import { replaceFileBy } from '../../apps/office/files.ts'
 import { assert, equalBytes } from '../../core/base/index.ts'
 import { choiceElectionOf } from '../../core/ledger/index.ts'
@@ -47,7 +46,7 @@ export async function ballotsOf(
   { uuid, voters }: { readonly uuid: string; readonly voters: readonly QuickVoter[] },
   folder: string | undefined,
 ): Promise<readonly OfferedTransaction[]> {
-  const { record } = orFail(await client.election(uuid))
+  const { record } = await client.election(uuid)
   const election = choiceElectionOf(record)
   const { electionHash } = record
   assert(election !== undefined && electionHash !== undefined, 'a frozen election has its key')

@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { letterLink } from '../../client/index.ts'
+import { asResult, letterLink } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { type Ballot, createBallot, credentialSecret } from '../../core/election/index.ts'
 import { choiceElectionOf, closingOf, memberUuid, openingOf, seriesIdIn } from '../../core/ledger/index.ts'
@@ -225,7 +225,7 @@ async function open(
   const { network, chair, second, hall } = scene
   const begun = Date.now()
   const clicks = Promise.all([chair.click('Open the vote'), agree(second, 'For opening', 'Open the vote')])
-  const { record } = unwrap(await network.client.waitFor(uuid, ({ phase }) => phase === 'open', PAGE_MS))
+  const { record } = await network.client.waitFor(uuid, ({ phase }) => phase === 'open', PAGE_MS)
   const ballotOf = (member: number): Ballot => {
     const answers = [[0, 1, 2].map((place) => Number(place === choices[member % choices.length]))]
     return unwrap(
@@ -251,7 +251,7 @@ async function count(scene: Scene, uuid: string, { verdict }: Item): Promise<num
   const { network, chair, second, hall } = scene
   const begun = Date.now()
   const [tallied] = await Promise.all([
-    network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', PAGE_MS),
+    asResult(network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', PAGE_MS)),
     chair.click('Close the vote'),
     agree(second, 'For closing', 'Close the vote'),
     hall.waitForFunction(() => document.querySelector('.headline') !== null, undefined, LOOKS),

@@ -9,7 +9,7 @@ import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Browser } from 'playwright-core'
 import { letterLink, verifyReceipt } from '../../client/index.ts'
-import { toHex, unwrap } from '../../core/base/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import { credentialSecret } from '../../core/election/index.ts'
 import { createAnyBallot } from '../../core/election/internal.ts'
 import { electionOf } from '../../core/ledger/index.ts'
@@ -115,7 +115,7 @@ async function vote(
   { size, network, browser }: Scene,
   { uuid, credentials }: Prepared,
 ): Promise<readonly string[]> {
-  const { record } = unwrap(await network.client.election(uuid))
+  const { record } = await network.client.election(uuid)
   const election = electionOf(record)
   assert.ok(election !== undefined, 'an open election has a key')
   const telephones = Math.ceil(TELEPHONES * size.scale)

@@ -7,7 +7,6 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { AuditSummary } from '../../apps/office/audit/timed-audit.ts'
-import { orFail } from '../../apps/office/error.ts'
 import { send } from '../../apps/office/transact.ts'
 import { createUuid } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
@@ -113,7 +112,7 @@ async function hold(scene: Scene): Promise<void> {
   if (Date.now() > opensAt)
     throw new Error('the ballots were ready only after the opening: run it again on an idle machine')
   say(`${numberText(made.length)} ballots are there`)
-  const { record } = orFail(await daemons.client.waitFor(uuid, isIn('open'), TIMEOUT_MS))
+  const { record } = await daemons.client.waitFor(uuid, isIn('open'), TIMEOUT_MS)
   checks.equal('everybody is on the roll', record.roll?.voters, credentials.length)
   const yes = voting.filter(isForIt).length
   checks.print(TITLE, [
@@ -152,10 +151,10 @@ async function publish(
   const administrator = keyOf('administrator 1')
   await send(daemons, [signed(trust.networkId, { kind: 'draft', draft, administrator }, 'administrator 1')])
   say(`the election is drafted, and opens in ${secondsText(untilOpen)}`)
-  orFail(await client.waitFor(uuid, () => true, TIMEOUT_MS))
+  await client.waitFor(uuid, () => true, TIMEOUT_MS)
   const published = await publishRoll(daemons, uuid, credentials)
   say(`the roll is published: ${costText(published)}`)
-  orFail(await client.waitFor(uuid, isIn('frozen', 'open'), TIMEOUT_MS))
+  await client.waitFor(uuid, isIn('frozen', 'open'), TIMEOUT_MS)
   return { roll: published, opensAt, closesAt }
 }
 
@@ -209,7 +208,7 @@ async function vote(
 /** Waits until the trustees have decrypted the result. */
 async function close({ daemons, checks, uuid }: Scene, yes: number, closesAt: number): Promise<Facts> {
   await sleep(Math.max(0, closesAt - Date.now()))
-  const { record } = orFail(await daemons.client.waitFor(uuid, isIn('tallied'), TIMEOUT_MS))
+  const { record } = await daemons.client.waitFor(uuid, isIn('tallied'), TIMEOUT_MS)
   const ms = Date.now() - closesAt
   say('the result is there')
   checks.add('the result was there within five minutes', ms <= TALLY_MS ? undefined : `after ${ms} ms`)

@@ -127,7 +127,7 @@ function run<T>({ homes }: Town, ...args: readonly string[]): Promise<T> {
 
 async function reach({ town, id }: Scene, wanted: Phase): Promise<void> {
   for (const paper of PAPERS.keys())
-    unwrap(await town.client.waitFor(memberUuid(id, paper), ({ phase }) => phase === wanted, PATIENCE_MS))
+    await town.client.waitFor(memberUuid(id, paper), ({ phase }) => phase === wanted, PATIENCE_MS)
   say(`all papers are ${wanted}`)
 }
 
@@ -170,7 +170,7 @@ async function prepare({
 async function vote({ town, id, voters, checks }: Scene, codes: readonly string[]): Promise<number> {
   const ballots: OfferedTransaction[] = []
   for (const [i, paper] of PAPERS.entries()) {
-    const election = choiceElectionOf(unwrap(await town.client.election(memberUuid(id, i))).record)!
+    const election = choiceElectionOf((await town.client.election(memberUuid(id, i))).record)!
     for (const voter of voters.filter((one) => takesPart(one) && gets(one, paper))) {
       const secret = credentialSecret(election.uuid, codes[voter]!)
       const choices = paper.answers.map((_, answer) => Number(answer === choiceOf(voter, i)))
@@ -198,13 +198,13 @@ async function check({ town, id, voters, checks }: Scene): Promise<readonly (rea
     const own = voters.filter((voter) => gets(voter, paper))
     const choices = own.filter((one) => takesPart(one) && !isOnPaper(one)).map((one) => choiceOf(one, i))
     const votes = paper.answers.map((_, answer) => choices.filter((choice) => choice === answer).length)
-    const { record } = unwrap(await town.client.election(memberUuid(id, i)))
+    const { record } = await town.client.election(memberUuid(id, i))
     checks.equal(
       `voters and votes are right: ${paper.name}`,
       [eligibleOf(record)?.voters, result[i]],
       [own.length, [votes]],
     )
-    archives.push(unwrap(await town.client.export(memberUuid(id, i))).archive)
+    archives.push((await town.client.export(memberUuid(id, i))).archive)
   }
   say('all records are exported')
   // The tool stops this process, and with it the connections.

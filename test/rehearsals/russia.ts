@@ -7,7 +7,6 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { orFail } from '../../apps/office/error.ts'
 import { createUuid, type RollEntry } from '../../core/election/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import { hashNatively } from '../../node/native-hasher.ts'
@@ -123,11 +122,11 @@ async function hold(daemons: Daemons, { count, voters, seconds, folder }: Size):
   const yes = BigInt(elections[0]!.roll.filter((_, voter) => isForIt(voter)).length)
   const wrong: string[] = []
   for (const uuid of uuids)
-    if (orFail(await client.election(uuid)).record.result?.[0]?.[0] !== yes) wrong.push(uuid)
+    if ((await client.election(uuid)).record.result?.[0]?.[0] !== yes) wrong.push(uuid)
   checks.equal('every result is right', wrong, [])
   const { peak } = await largestMemory(daemons)
   const archives: Uint8Array[] = []
-  for (const uuid of uuids.slice(0, OFFICIAL)) archives.push(orFail(await client.export(uuid)).archive)
+  for (const uuid of uuids.slice(0, OFFICIAL)) archives.push((await client.export(uuid)).archive)
   // The tool stops this process, and with it the connections.
   for (const [i, archive] of archives.entries()) checks.official(uuids[i]!, archive, uuids[i]!)
   const { fromDue } = window

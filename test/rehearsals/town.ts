@@ -8,7 +8,6 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
-import { unwrap } from '../../core/base/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { aClerk, type Clerk, close, openDesk, PASSPHRASE, settle } from '../browser/desk/clerk.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
@@ -119,10 +118,10 @@ async function hold(scene: Scene): Promise<void> {
   )
   await writeEmails(scene)
   const uuid = new URL(clerk.page.url()).searchParams.get('election') ?? ''
-  unwrap(await network.client.waitFor(uuid, ({ phase }) => phase === 'open', PATIENCE_MS))
+  await network.client.waitFor(uuid, ({ phase }) => phase === 'open', PATIENCE_MS)
   await vote(scene, uuid, codes)
   await strike(scene)
-  unwrap(await network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', PATIENCE_MS))
+  await network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', PATIENCE_MS)
   say('the trustees have opened the sum')
   const yes = Math.floor(scene.paper / 2)
   for (const desk of [clerk, registrar]) {

@@ -120,7 +120,7 @@ async function hold(scene: Scene, eligible: number): Promise<void> {
     await skipTo(election.startedAt + 1000 * TIMES.enrolled)
     await signRoll(office, exchange, await rollOfTickets(office, election, desks.slice(0, 2)))
     await skipToOpening(network, exchange, skipTo)
-    unwrap(await network.client.waitFor(exchange, ({ voted }) => voted === voters.length, MAX_WAIT_MS))
+    await network.client.waitFor(exchange, ({ voted }) => voted === voters.length, MAX_WAIT_MS)
     await skipToResult(network, exchange, skipTo)
     say('the trustees have exchanged the tickets')
     await psephosJson(['roll', 'exchange', uuid, '--out', path('roll'), ...home])
@@ -154,11 +154,11 @@ async function enrol(scene: Scene, { uuid }: Enrolling, desks: readonly OpenDesk
   const addresses = desks.map(({ address }) => address)
   const credentials = await together(voters - telephones, AT_ONCE.people, async (i) => {
     const voter = telephones + i
-    const { credential, nonce, entry } = unwrap(await network.client.prepareLogIn(uuid))
+    const { credential, nonce, entry } = await network.client.prepareLogIn(uuid)
     const door = logInAddress(addresses[voter % addresses.length]!, nonce, network.pages[0]!)
     const { hash } = await logInByForm(door, cardOf(voter))
     const token = hash.replace('#log-in=', '')
-    const { receipts, refusals } = unwrap(await network.client.handIn({ entry, token, desks: addresses }))
+    const { receipts, refusals } = await network.client.handIn({ entry, token, desks: addresses })
     assert.ok(receipts.length > 0, refusals[0]?.message)
     return credential
   })
@@ -174,7 +174,7 @@ async function vote(
 ): Promise<number> {
   const { network } = scene
   say('the vote is open')
-  const election = choiceElectionOf(unwrap(await network.client.election(uuid)).record)
+  const election = choiceElectionOf((await network.client.election(uuid)).record)
   assert.ok(election !== undefined, 'an open election has a key')
   let ballots = 0
   for (const choose of [choiceOf, lastChoiceOf]) {
@@ -219,7 +219,7 @@ async function judge(
   ballots: number,
   eligible: number,
 ): Promise<void> {
-  const { record } = unwrap(await network.client.election(uuid))
+  const { record } = await network.client.election(uuid)
   const voters = office.voters.length
   const all = office.voters.map((_, voter) => lastChoiceOf(voter))
   const counts = PROJECTS.map((_, project) => all.filter((choice) => choice === project).length)
@@ -227,7 +227,7 @@ async function judge(
   checks.equal('the board has every ballot', record.ballots, ballots)
   checks.equal('everybody who enrolled is on the roll', record.roll?.voters, voters)
   const archives = await Promise.all(
-    [uuid, exchange].map(async (one) => unwrap(await network.client.export(one)).archive),
+    [uuid, exchange].map(async (one) => (await network.client.export(one)).archive),
   )
   // The tool stops this process, and with it the connections.
   checks.official('the election', archives[0]!, uuid)

@@ -7,7 +7,7 @@ import { strict as assert } from 'node:assert'
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
-import { letterLink, verifyReceipt } from '../../client/index.ts'
+import { asResult, letterLink, verifyReceipt } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../core/election/index.ts'
 import { choiceElectionOf, type ElectionRecord } from '../../core/ledger/index.ts'
@@ -118,7 +118,7 @@ async function hold(scene: Scene, clerks: readonly Clerk[]): Promise<void> {
   )
   await skipToResult(network, elections[0]!, scene.skipTo)
   for (const { uuid } of communes)
-    unwrap(await network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS))
+    await network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)
   say('the trustees have opened the three sums')
   for (const { clerk, name, onPaper } of communes) {
     await toTasks(clerk, TITLE, name)
@@ -224,7 +224,7 @@ async function vote(
   codes: readonly string[],
 ): Promise<readonly string[]> {
   const isOver = ({ phase }: ElectionRecord): boolean => phase !== 'draft' && phase !== 'frozen'
-  const { record } = unwrap(await network.client.waitFor(uuid, isOver, MAX_WAIT_MS))
+  const { record } = await network.client.waitFor(uuid, isOver, MAX_WAIT_MS)
   const election = choiceElectionOf(record)
   assert.ok(record.phase === 'open' && election !== undefined, `${name} was not ready at the opening`)
   const later = onPaper.flatMap((_, i) => (i % TWICE === 0 ? [atHome.length + i] : []))
@@ -292,7 +292,7 @@ async function strike(
   await clerk.click(`Tick off ${names.length} voters`)
   await strikeTicked(clerk, names.length)
   say(`${name}: ${names.length} voters on paper are struck off`)
-  const late = await network.client.vote(uuid, codes[atHome.length]!, [[0, 0, 1]])
+  const late = await asResult(network.client.vote(uuid, codes[atHome.length]!, [[0, 0, 1]]))
   checks.equal(
     `nobody votes at home after voting on paper: ${name}`,
     late.ok || late.error.code,

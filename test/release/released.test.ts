@@ -5,7 +5,6 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap } from '../../core/base/index.ts'
 import { MAIN, psephosJson, requireBuild } from '../e2e/processes.ts'
 import {
   anElectionOpenAtOnce,
@@ -98,7 +97,7 @@ async function vote(
 }
 
 async function assertTallied({ client }: Town, { uuid }: Prepared): Promise<void> {
-  const { record } = unwrap(await client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS))
+  const { record } = await client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)
   assert.deepEqual(record.result, [[2n, 0n]])
 }
 

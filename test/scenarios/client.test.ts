@@ -1,7 +1,7 @@
 /** Real clients against real nodes: votes, receipts, archives, and what the nodes write down meanwhile. */
 import { strict as assert } from 'node:assert'
 import { Writable } from 'node:stream'
-import { type BoardMark, type Client, verifyReceipt } from '../../client/index.ts'
+import { asResult, type BoardMark, type Client, verifyReceipt } from '../../client/index.ts'
 import { compareBytes, type Refusal, type Result, toBase64, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import {
@@ -69,34 +69,34 @@ async function askEverything(
   { early, trackers }: { readonly early: BoardMark; readonly trackers: readonly string[] },
 ): Promise<void> {
   const ask = async <T>(work: Promise<Result<T, Refusal>>): Promise<T> => accepted(await done(network, work))
-  const { elections } = await ask(client.elections())
+  const { elections } = await ask(asResult(client.elections()))
   assert.deepEqual(
     elections.map(({ uuid: id, phase, ballots, voted }) => [id, phase, ballots, voted]),
     [[uuid, 'tallied', 3, 2]],
   )
-  const now = await ask(client.extends(early))
+  const now = await ask(asResult(client.extends(early)))
   assert.equal(now.ballots, 3)
   const standings = []
   for (const credential of [...CREDENTIALS, createCredential(seededRandom('no voter'))]) {
     const key = publicCredential(credentialSecret(uuid, credential))
-    const standing = await ask(client.voter(uuid, key))
+    const standing = await ask(asResult(client.voter(uuid, key)))
     standings.push(standing.isOnRoll ? (standing.tracker ?? 'none') : 'nobody')
   }
   assert.deepEqual(standings, [trackers[2], trackers[1], 'none', 'nobody'])
   const positions = []
   for (const tracker of [...trackers, 'A'.repeat(43)])
-    positions.push((await ask(client.ballot(uuid, tracker))).position)
+    positions.push((await ask(asResult(client.ballot(uuid, tracker)))).position)
   assert.deepEqual(positions, [0, 1, 2, undefined])
-  assert.deepEqual((await ask(client.result(uuid))).result, [[0n, 2n]])
-  assert.equal((await ask(client.validators())).keys.length, 4)
-  const { acts } = await ask(client.records(uuid))
+  assert.deepEqual((await ask(asResult(client.result(uuid)))).result, [[0n, 2n]])
+  assert.equal((await ask(asResult(client.validators()))).keys.length, 4)
+  const { acts } = await ask(asResult(client.records(uuid)))
   assert.deepEqual(
     ['draft', 'keyMade', 'rollAccepted', 'frozen', 'opened', 'closed', 'tallied'].filter(
       (kind) => acts.filter((act) => act.kind === kind).length !== 1,
     ),
     [],
   )
-  const nothing = await done(network, client.turnout('NoSuchVote1234'))
+  const nothing = await done(network, asResult(client.turnout('NoSuchVote1234')))
   assert.equal(nothing.ok ? '' : nothing.error.code, 'unknown-election')
 }
 
@@ -115,36 +115,38 @@ describe('clients and nodes', () => {
     const readings: string[] = []
     const { uuid } = await anOpenElection(network, rollOf)
     const voter = await aClient(network, 'a voter')
-    const first = accepted(await done(network, voter.vote(uuid, CREDENTIALS[0]!, [[1, 0]], 20_000)))
+    const first = accepted(await done(network, asResult(voter.vote(uuid, CREDENTIALS[0]!, [[1, 0]], 20_000))))
     readings.push(await metrics())
     const trust = { genesis: network.genesis, networkId: network.networkId }
     assert.equal(accepted(verifyReceipt(first.receipt, trust)).counts, true)
-    const halfWay = accepted(await done(network, voter.export(uuid))).archive
+    const halfWay = accepted(await done(network, asResult(voter.export(uuid)))).archive
 
-    const early = accepted(await done(network, voter.turnout(uuid)))
+    const early = accepted(await done(network, asResult(voter.turnout(uuid))))
     assert.deepEqual([early.phase, early.ballots, early.voted, early.roll?.voters], ['open', 1, 1, 3])
-    const tooEarly = await done(network, voter.result(uuid))
+    const tooEarly = await done(network, asResult(voter.result(uuid)))
     assert.equal(tooEarly.ok ? '' : tooEarly.error.code, 'not-tallied')
 
     const other = await aClient(network, 'another voter')
-    const second = accepted(await done(network, other.vote(uuid, CREDENTIALS[1]!, [[0, 1]], 20_000)))
-    const again = accepted(await done(network, voter.vote(uuid, CREDENTIALS[0]!, [[0, 1]], 20_000)))
+    const second = accepted(
+      await done(network, asResult(other.vote(uuid, CREDENTIALS[1]!, [[0, 1]], 20_000))),
+    )
+    const again = accepted(await done(network, asResult(voter.vote(uuid, CREDENTIALS[0]!, [[0, 1]], 20_000))))
     assert.equal(new Set([first.tracker, second.tracker, again.tracker]).size, 3)
     readings.push(await metrics())
     const wrong = await done(
       network,
-      voter.vote(uuid, createCredential(seededRandom('no voter')), [[1, 0]], 5000),
+      asResult(voter.vote(uuid, createCredential(seededRandom('no voter')), [[1, 0]], 5000)),
     )
     assert.equal(wrong.ok ? '' : wrong.error.code, 'unknown-credential')
 
     const isTallied = ({ phase }: { readonly phase: string }): boolean => phase === 'tallied'
-    const { record } = accepted(await done(network, voter.waitFor(uuid, isTallied, 100_000)))
+    const { record } = accepted(await done(network, asResult(voter.waitFor(uuid, isTallied, 100_000))))
     assert.deepEqual(record.result, [[0n, 2n]])
     await askEverything(network, other, uuid, {
       early,
       trackers: [first, second, again].map(({ tracker }) => tracker),
     })
-    const { archive } = accepted(await done(network, other.export(uuid)))
+    const { archive } = accepted(await done(network, asResult(other.export(uuid))))
     readings.push(await metrics())
     const report = network.running.get(0)!.node.diagnostics()
     assert.deepEqual(

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { createClientBoard } from '../../apps/office/trustee/client-board.ts'
 import type { Client } from '../../client/index.ts'
-import { unwrap } from '../../core/base/index.ts'
 import { NetworkError } from '../../network/index.ts'
 import { type Lies, startPeer, viewOf } from '../support/client/certified-peers.ts'
 import { createClient } from '../support/client/client.ts'
@@ -95,12 +94,12 @@ describe('a list with more ended elections than a client reads @long', () => {
 
   it('has the live elections if the only honest peer is of an earlier release, which is read whole only once', async () => {
     const { client, asked } = await aClient(chain, [EARLIER, HIDING])
-    const { elections, omitted } = unwrap(await client.elections())
+    const { elections, omitted } = await client.elections()
     assert.equal(elections[0]?.uuid, uuid)
     assert.equal(elections.length + omitted, ENDED + 1)
     assert.ok(asked.includes(4096))
     asked.length = 0
-    assert.deepEqual(unwrap(await client.elections()).elections, elections)
+    assert.deepEqual((await client.elections()).elections, elections)
     assert.ok(!asked.includes(4096))
   })
 })

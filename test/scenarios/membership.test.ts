@@ -3,6 +3,7 @@
  * fork, no ballot lost, and clients that know nothing but the genesis file follow across every change.
  */
 import { strict as assert } from 'node:assert'
+import { asResult } from '../../client/index.ts'
 import { fromHex } from '../../core/base/index.ts'
 import { genesisAt, governance, isOnBoard, type OfficeChange, type State } from '../../core/ledger/index.ts'
 import { sleep } from '../../node/index.ts'
@@ -115,7 +116,7 @@ describe('a network whose validators change', () => {
       },
     )
     let answered = false
-    const answer = client.election(uuid).finally(() => {
+    const answer = asResult(client.election(uuid)).finally(() => {
       answered = true
     })
     await network.runUntil(() => answered, BLOCKS_MS, 'the answer')

@@ -4,7 +4,7 @@
  * no evidence.
  */
 import { strict as assert } from 'node:assert'
-import type { Client } from '../../client/index.ts'
+import { asResult, type Client } from '../../client/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import { decodeBlock, governance, type Release, transactionId } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
@@ -129,9 +129,11 @@ describe('an upgrade of the protocol', () => {
     const height = leastHeight(network)
     await network.runUntil(() => leastHeight(network) >= height + 3, BLOCKS_MS, 'three blocks with its votes')
     const { transport, ask } = await aClient(network)
-    assert.ok((await ask((client) => client.elections())).ok)
+    assert.ok((await ask((client) => asResult(client.elections()))).ok)
     // The state has dropped the motion, and nodes still find it by the first digits of its id.
-    const alike = await ask((client) => client.motionsLike(stage.motion.with(4, ~stage.motion[4]!), from))
+    const alike = await ask((client) =>
+      asResult(client.motionsLike(stage.motion.with(4, ~stage.motion[4]!), from)),
+    )
     assert.deepEqual(alike, { ok: true, value: [stage.motion] })
     await transport.stop()
     await network.stopAll()

@@ -15,7 +15,6 @@ import { type ExportOptions, exportArchives } from '../../office/audit/export.ts
 import { writeHints } from '../../office/audit/hints.ts'
 import { auditFailure } from '../../office/audit/verify.ts'
 import { courseFields, statusText } from '../../office/changes/course.ts'
-import { orFail } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { pollOf } from '../../office/records/poll-text.ts'
@@ -104,7 +103,7 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
     const parts = series?.records ?? poll?.electorates.map(({ read }) => read.record)
     for (const uuid of parts?.map(({ draft }) => draft.uuid) ?? [id]) {
       context.progress(`looking for the acts of election ${uuid}, and verifying the blocks that have them`)
-      all.push(orFail(await client.records(uuid)))
+      all.push(await client.records(uuid))
     }
     const sum = poll && addFigures(all.map(({ read }) => recordFigures(read.record)))
     const verdict = sum === undefined ? [] : decidedLines(sum)

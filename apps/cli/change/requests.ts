@@ -19,7 +19,7 @@ import {
   waitingRequests,
 } from '../../office/changes/standing.ts'
 import { consequenceLines, outcomeJson, outcomeLines, requestLines } from '../../office/changes/text.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { type OfficeOptions, withOffice } from '../../office/offices.ts'
 import { indent, oneLine } from '../../office/text.ts'
@@ -29,7 +29,7 @@ import { confirmAndSign, report, requireAgreement } from './signing.ts'
 export function runList(id: string, options: NetworkOptions, context: Context): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
     const records = await electionsOf(client, id)
-    const genesis = orFail(await client.genesis())
+    const genesis = await client.genesis()
     context.say(records.map((record) => listText(record, genesis)).join('\n\n'))
     const changes = records.flatMap((record) =>
       madeChanges(record).map(({ request, time }) => ({

@@ -2,7 +2,7 @@
 import type { Client } from '../../../client/index.ts'
 import { isRoster, isSeriesId, seriesIdIn } from '../../../core/ledger/index.ts'
 import { planRequests } from '../../office/changes/requests.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { textOf, warn } from '../../office/message.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { type OfficeOptions, withOffice } from '../../office/offices.ts'
@@ -116,7 +116,7 @@ async function withRegistersOf<T>(
   use: (registers: PapersRegisters) => Promise<T>,
 ): Promise<T> {
   if (isSeriesId(id)) return withPapersRegisters(client, id, files, use)
-  const read = orFail(await client.election(id))
+  const read = await client.election(id)
   if (seriesIdIn(id) !== undefined && !isRoster(read.record))
     throw usageError(`other elections have the same codes; give the id of all, ${seriesIdIn(id)}`)
   if (files.length > 1) throw usageError('give only the register that was made with the codes')

@@ -8,7 +8,7 @@ import { type Client, invalidText } from '../../../client/index.ts'
 import { fromHex } from '../../../core/base/index.ts'
 import { credentialSecret, parseCredential, publicCredential } from '../../../core/election/index.ts'
 import { eligibleOf, isVoid } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
+import { OfficeError } from '../../office/error.ts'
 import { localTime } from '../../office/local-time.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import type { Answers, Context } from '../context.ts'
@@ -29,12 +29,12 @@ export async function runCheck(
   const complaint = complaintText(file, enrolled)
   const point = publicCredential(credentialSecret(uuid, credential.value))
   await withNetwork(options, context, async ({ client }) => {
-    const { record } = orFail(await client.election(uuid))
+    const { record } = await client.election(uuid)
     if (isVoid(record)) throw abandoned(`election ${uuid}`, record.reason)
     if (record.roll === undefined) throw await withoutRoll(client, uuid, enrolled, complaint)
-    const { whyInvalid } = orFail(await client.status(uuid, point))
+    const { whyInvalid } = await client.status(uuid, point)
     if (whyInvalid) throw new OfficeError('code-invalid', invalidText(whyInvalid))
-    const standing = orFail(await client.voter(uuid, point))
+    const standing = await client.voter(uuid, point)
     if (!standing.isOnRoll)
       throw new OfficeError(
         'unknown-credential',
@@ -98,9 +98,9 @@ async function withoutRoll(
     return missing(`the registrars make it after ${localTime(enrolled.closesAt)}; look again then`)
   const tickets = await Promise.all(
     enrolled.entry.tickets.map(async ({ election, credential }) => {
-      const { record } = orFail(await client.election(election))
+      const { record } = await client.election(election)
       const isOnRoll =
-        record.roll !== undefined && orFail(await client.voter(election, fromHex(credential)!)).isOnRoll
+        record.roll !== undefined && (await client.voter(election, fromHex(credential)!)).isOnRoll
       const isHeld = !isVoid(record)
       return { isOnRoll, isHeld, hasRoll: record.roll !== undefined, ...record.draft, reason: record.reason }
     }),

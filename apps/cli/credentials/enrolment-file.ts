@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import type { DeskReceipt, PreparedLogIn } from '../../../client/index.ts'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import { OfficeError, ofFile } from '../../office/error.ts'
+import { isFailure, ofFile } from '../../office/error.ts'
 import { readText, replaceFile } from '../../office/files.ts'
 
 const FILE_BYTES_MAX = 1024 * 1024
@@ -83,7 +83,7 @@ export function enrolmentPath(credential: string): string {
 export async function readEnrolmentFile(credential: string): Promise<EnrolmentFile | undefined> {
   const path = enrolmentPath(credential)
   const text = await readText(path, FILE_BYTES_MAX).catch((error: unknown) => {
-    if (error instanceof OfficeError && error.code === 'file-not-found') return undefined
+    if (isFailure(error, 'file-not-found')) return undefined
     throw error
   })
   return text === undefined ? undefined : ofFile(path, parseEnrolmentFile(text))

@@ -3,8 +3,7 @@
  * credential. Not even the office that printed the letter learns who owns the new credential.
  */
 
-import { PsephosError } from '../../../client/index.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
+import { isFailure, OfficeError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
@@ -34,9 +33,9 @@ export async function runExchange(uuid: string, options: ExchangeOptions, contex
     context,
     async ({ client }) => {
       context.progress('reading the exchange, and making your credential on this machine')
-      const prepared = orFail(await client.prepareExchange(uuid, code))
+      const prepared = await client.prepareExchange(uuid, code)
       const { election, credential, closesAt, wasExchanged } = prepared
-      const { draft } = orFail(await client.election(election)).record
+      const { draft } = (await client.election(election)).record
       await tellCustody(client, election, context)
       if (wasExchanged)
         context.warn(
@@ -65,7 +64,7 @@ export async function runExchange(uuid: string, options: ExchangeOptions, contex
 }
 
 function explained(error: unknown, out: string): unknown {
-  if (!(error instanceof PsephosError || error instanceof OfficeError)) return error
+  if (!isFailure(error)) return error
   return new OfficeError(
     error.code,
     `${error.message}. ${out} has the credential of this try, and it is not known whether it will count: ` +

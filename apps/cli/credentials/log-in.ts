@@ -18,13 +18,12 @@ import {
   doubtsIn,
   type HandedIn,
   logInAddress,
-  PsephosError,
   readDesk,
   registrarsIn,
   takeToken,
 } from '../../../client/index.ts'
 import { reasonOf, toHex } from '../../../core/base/index.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
@@ -150,7 +149,7 @@ async function chooseServer(
       failure = error
     }
   }
-  throw failure instanceof PsephosError ? new OfficeError(failure.code, failure.message) : failure
+  throw failure
 }
 
 function requireOpen({ opensAt, closesAt, contact }: DeskNotice): void {
@@ -174,7 +173,7 @@ async function prepare(
   { progress }: Context,
 ): Promise<EnrolmentFile> {
   progress('reading the election, and making your credential on this machine')
-  const made = orFail(await client.prepareLogIn(election, await earlierEntry(out, election)))
+  const made = await client.prepareLogIn(election, await earlierEntry(out, election))
   await writeNewFile(out, `${made.credential}\n`, 0o600)
   const { nonce, hidesWhoVotes } = made
   const file: EnrolmentFile = {
@@ -217,7 +216,7 @@ async function logInAndHandIn(
       const entry = { entry: JSON.stringify(file.entry), token: result.token, desks: servers }
       await wait(TOKEN_SECOND_MS)
       await markAsSent(options.out, file, address)
-      return orFail(await client.handIn(entry))
+      return await client.handIn(entry)
     }
   } finally {
     redirects.close()
@@ -310,7 +309,7 @@ async function sayWhatNow(
   { election: uuid, out }: LogInOptions,
   context: Context,
 ): Promise<void> {
-  const { draft } = orFail(await client.election(uuid)).record
+  const { draft } = (await client.election(uuid)).record
   const servers = registrarsIn(receipts)
   if (2 * servers <= draft.registrars.length)
     context.warn(

@@ -22,7 +22,7 @@ import { systemRandom } from '../../../node/random.ts'
 import { writeCompanion } from '../../office/audit/companion.ts'
 import { writeProofs } from '../../office/audit/proofs.ts'
 import { checksTable, timedAudit } from '../../office/audit/timed-audit.ts'
-import { OfficeError, ofFile, orFail } from '../../office/error.ts'
+import { isFailure, OfficeError, ofFile } from '../../office/error.ts'
 import { makePrivateDirectory, readBytesAs, writeNewFile } from '../../office/files.ts'
 import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
 import { withClient } from '../../office/network.ts'
@@ -131,9 +131,7 @@ async function runElection(stage: Stage): Promise<DemoOutcome> {
   await writeNewFile(join(directory, 'half-way.bel'), voting.halfWay, 0o644)
   const read = await awaitResult(stage, draft)
   const { record, height } = read
-  const { archive } = await withRetries(stage.context, async () =>
-    orFail(await connection.client.export(draft.uuid)),
-  )
+  const { archive } = await withRetries(stage.context, async () => await connection.client.export(draft.uuid))
   await writeNewFile(join(directory, ARCHIVE_NAME), archive, 0o644)
   await writeProofs(join(directory, ARCHIVE_NAME), proofsFileOf(record))
   await writeCompanion(join(directory, ARCHIVE_NAME), record)
@@ -238,7 +236,7 @@ async function withDirectory(
   try {
     await use(directory)
   } catch (error) {
-    if (error instanceof OfficeError && error.code === 'interrupted') await remove()
+    if (isFailure(error, 'interrupted')) await remove()
     throw error
   }
   await remove()

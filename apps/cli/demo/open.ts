@@ -9,7 +9,7 @@ import { type AnyElection, credentialSecret } from '../../../core/election/index
 import { createAnyBallot } from '../../../core/election/internal.ts'
 import { type ElectionDraft, takesBallots } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
+import { isFailure } from '../../office/error.ts'
 import { resultText } from '../../office/records/result-text.ts'
 import { count } from '../../office/text.ts'
 import { send } from '../../office/transact.ts'
@@ -58,7 +58,7 @@ export async function holdOpenElection(
   const held = await holdInTime(stage, { slowness, openForMs: minutes * 60_000 }, async (draft) => {
     const prepared = await prepareElection(stage, draft.uuid)
     const waitMs = Math.max(0, draft.opensAt - Date.now()) + STEP_TIMEOUT_S * 1000
-    orFail(await connection.client.waitFor(draft.uuid, takesBallots, waitMs))
+    await connection.client.waitFor(draft.uuid, takesBallots, waitMs)
     return { draft, ...prepared }
   })
   const { uuid, closesAt } = held.draft
@@ -79,7 +79,7 @@ export async function holdOpenElection(
     const signal = context.signal()
     if (!signal.aborted) await once(signal, 'abort')
   } catch (error) {
-    if (!(error instanceof OfficeError && error.code === 'interrupted')) throw error
+    if (!isFailure(error, 'interrupted')) throw error
   }
 }
 

@@ -65,9 +65,7 @@ export async function holdInTime<T>(
     try {
       return await hold(draft)
     } catch (error) {
-      const { record } = await withRetries(stage.context, async () =>
-        orFail(await client.election(draft.uuid)),
-      )
+      const { record } = await withRetries(stage.context, async () => await client.election(draft.uuid))
       const wasLate = !isBeforeClosing(record) || Date.now() >= draft.closesAt || isTransient(error)
       if (!wasLate || patience >= PATIENCE_MAX) throw error
       const what = isVoid(record) ? 'its key and roll were ready' : 'all ballots were final'
@@ -131,7 +129,7 @@ export async function prepareElection(
   const [issued] = await Promise.all([publishVoters(stage, uuid), awaitKey(stage, uuid)])
   const isFrozen = ({ electionHash }: ElectionRecord): boolean => electionHash !== undefined
   const { client } = stage.connection
-  const frozen = orFail(await client.waitFor(uuid, isFrozen, STEP_TIMEOUT_S * 1000))
+  const frozen = await client.waitFor(uuid, isFrozen, STEP_TIMEOUT_S * 1000)
   const election = electionOf(frozen.record)
   if (election === undefined) throw new OfficeError('untrusted-answer', 'a frozen election without its key')
   return { election, issued }
@@ -164,7 +162,7 @@ async function awaitKey({ context, connection }: Stage, uuid: string): Promise<v
     tell(ceremony)
     return ceremony.step === 'done'
   }
-  const read = orFail(await connection.client.waitFor(uuid, isDone, STEP_TIMEOUT_S * 1000))
+  const read = await connection.client.waitFor(uuid, isDone, STEP_TIMEOUT_S * 1000)
   context.progress(`ceremony: the key is made; ${thresholdText(read)} can decrypt`)
 }
 

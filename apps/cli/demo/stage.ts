@@ -4,7 +4,7 @@
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import { decodeStatus } from '../../../network/index.ts'
-import { interrupted, OfficeError } from '../../office/error.ts'
+import { interrupted, isFailure, OfficeError } from '../../office/error.ts'
 import type { Connection } from '../../office/network.ts'
 import type { Context } from '../context.ts'
 import type { Testnet } from '../founding/testnet.ts'
@@ -29,7 +29,7 @@ const RETRY_PAUSE_MS = 500
 const TRANSIENT: ReadonlySet<string> = new Set(['no-peer', 'untrusted-answer', 'not-final-in-time', 'busy'])
 
 export function isTransient(error: unknown): boolean {
-  return error instanceof OfficeError && TRANSIENT.has(error.code)
+  return isFailure(error) && TRANSIENT.has(error.code)
 }
 
 /** Repeats `act` while it fails with a transient error, for at most {@link STEP_TIMEOUT_S}. */

@@ -15,7 +15,7 @@ import {
   isUpcoming,
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
+import { OfficeError } from '../../office/error.ts'
 import { send } from '../../office/transact.ts'
 import type { IssuedCredential } from '../../office/voters/credentials.ts'
 import { pause, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
@@ -52,20 +52,21 @@ export async function castBallots(
   const again = await prepareBallots(stage, election, issued, 1, voters.length)
   const hasOpened = (record: ElectionRecord): boolean => !isUpcoming(record)
   const openingMs = Math.max(0, draft.opensAt - Date.now()) + STEP_TIMEOUT_S * 1000
-  orFail(await client.waitFor(uuid, hasOpened, openingMs))
+  await client.waitFor(uuid, hasOpened, openingMs)
   context.progress('open: ballots are accepted')
   await handIn(stage, draft, first, { before: 0, total })
   const choice = voters[last]?.choices[0] ?? []
-  const prepared = await withRetries(context, async () =>
-    orFail(await client.prepare(uuid, issued[last]?.credential ?? '', choice)),
+  const prepared = await withRetries(
+    context,
+    async () => await client.prepare(uuid, issued[last]?.credential ?? '', choice),
   )
   const { receipt } = await withRetries(context, async () => {
     const leftMs = draft.closesAt - Date.now()
     if (leftMs <= 0) throw new OfficeError('not-open', 'the election closed before a ballot was final')
-    return orFail(await prepared.cast(leftMs))
+    return await prepared.cast(leftMs)
   })
   context.progress(`ballots: ${first.length + 1} of ${total} final; one voter has a receipt`)
-  const { archive } = await withRetries(context, async () => orFail(await client.export(uuid)))
+  const { archive } = await withRetries(context, async () => await client.export(uuid))
   await handIn(stage, draft, again, { before: first.length + 1, total })
   return { cast: total, halfWay: archive, receipt }
 }
@@ -74,11 +75,11 @@ export async function awaitResult(stage: Stage, draft: ElectionDraft): Promise<C
   const { context, connection } = stage
   const leftMs = Math.max(0, draft.closesAt - Date.now())
   context.progress(`closing in ${seconds(leftMs)} s`)
-  const closed = orFail(await connection.client.waitFor(draft.uuid, isSorted, leftMs + STEP_TIMEOUT_S * 1000))
+  const closed = await connection.client.waitFor(draft.uuid, isSorted, leftMs + STEP_TIMEOUT_S * 1000)
   const isMixed = closed.record.mixing !== undefined
   const task = isMixed ? 'shuffle and decrypt them' : 'decrypt the sum'
   context.progress(`tally: closed with ${closed.record.ballots} ballots, the trustees ${task}`)
-  const tallied = orFail(await connection.client.waitFor(draft.uuid, hasResult, STEP_TIMEOUT_S * 1000))
+  const tallied = await connection.client.waitFor(draft.uuid, hasResult, STEP_TIMEOUT_S * 1000)
   if (isMixed) context.progress(`tally: shuffled by ${shufflersOf(tallied).join(', ')}`)
   context.progress(`tally: decrypted by ${decryptersOf(tallied).join(', ')}`)
   return tallied
@@ -125,7 +126,7 @@ async function handIn(
   const { client } = connection
   let told = before
   const look = async (): Promise<ElectionRecord> => {
-    const { record } = await withRetries(context, async () => orFail(await client.election(draft.uuid)))
+    const { record } = await withRetries(context, async () => await client.election(draft.uuid))
     if (record.ballots > told) context.progress(`ballots: ${record.ballots} of ${total} final`)
     told = Math.max(told, record.ballots)
     return record

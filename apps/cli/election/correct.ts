@@ -2,7 +2,7 @@
 import { join, parse } from 'node:path'
 import { stringify } from 'yaml'
 import { withdrawnName } from '../../../client/changes/index.ts'
-import { type Client, readDescription } from '../../../client/index.ts'
+import { asResult, type Client, readDescription } from '../../../client/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -23,7 +23,7 @@ import {
   withdrawDrafts,
 } from '../../office/changes/requests.ts'
 import { copyOf, originalOf, pollCopyOf, whyUncorrectable } from '../../office/drafts/copy.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { type OfficeOptions, withOffice } from '../../office/offices.ts'
@@ -110,12 +110,12 @@ export async function runCopy(
   await withNetwork(options, context, async ({ client }) => {
     const poll = await pollOf(client, id)
     if (poll === undefined) await requireWhole(client, id)
-    const reads = poll?.electorates.map(({ read }) => read) ?? [orFail(await client.election(id))]
+    const reads = poll?.electorates.map(({ read }) => read) ?? [await client.election(id)]
     for (const { record } of reads) requireCorrectable(record)
     const { record } = reads[0]!
-    const { next } = orFail(await client.genesis())
+    const { next } = await client.genesis()
     const electorates = poll?.electorates.map(({ name, read }) => ({ name, record: read.record })) ?? []
-    const hasExchange = orFail(await client.exchanges(reads[0]!)).length > 0
+    const hasExchange = (await client.exchanges(reads[0]!)).length > 0
     const copy = {
       ...(poll === undefined ? copyOf(record, next) : pollCopyOf(poll.name, electorates, next)),
       ...(hasExchange && { exchange: true }),
@@ -165,7 +165,7 @@ const NEW_CODES = [
 
 async function isElectorate(client: Client, uuid: string): Promise<boolean> {
   const id = pollIdIn(uuid)
-  return id !== undefined && (await client.poll(id)).ok
+  return id !== undefined && (await asResult(client.poll(id))).ok
 }
 
 async function requireWhole(client: Client, uuid: string): Promise<void> {

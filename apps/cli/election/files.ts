@@ -1,7 +1,6 @@
 /** `psephos election files`: saves an election's logo, pictures and documents, and shows its statements. */
 import { fetchPublished, savePublished } from '../../office/appearance/published.ts'
 import { profileLines } from '../../office/appearance/text.ts'
-import { orFail } from '../../office/error.ts'
 import { requireFree } from '../../office/files.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { oneLine } from '../../office/text.ts'
@@ -15,7 +14,7 @@ export async function runFiles(
   const { out } = options
   await requireFree(out)
   await withNetwork(options, context, async ({ client }) => {
-    const { record } = orFail(await client.election(uuid))
+    const { record } = await client.election(uuid)
     const published = await fetchPublished(client, record)
     const files = await savePublished(out, published)
     for (const [i, profiles] of (published.booklet?.profiles ?? []).entries())

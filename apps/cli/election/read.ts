@@ -3,7 +3,13 @@
  * election, or about a poll with several electorates.
  */
 
-import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../../client/index.ts'
+import {
+  asResult,
+  type CertifiedGenesis,
+  type CertifiedPoll,
+  custodyOf,
+  recordFigures,
+} from '../../../client/index.ts'
 import { decide, POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
@@ -36,9 +42,9 @@ export async function runList(options: NetworkOptions, context: Context): Promis
     options,
     context,
     async ({ client }) => {
-      const list = orFail(await client.elections())
+      const list = await client.elections()
       const exchanges = await checkedExchangesAmong(list, async (uuid) => {
-        const read = await client.election(uuid)
+        const read = await asResult(client.election(uuid))
         return read.ok ? read.value.record.draft.questions : undefined
       })
       return { ...list, exchanges }
@@ -81,10 +87,10 @@ export async function runShow(id: string, options: NetworkOptions, context: Cont
   if (isSeriesId(id)) return runShowPapers(id, options, context)
   await withNetwork(options, context, async ({ client, trust }) => {
     const poll = await pollOf(client, id)
-    const read = poll === undefined ? orFail(await client.election(id)) : undefined
-    const genesis = orFail(await client.genesis())
+    const read = poll === undefined ? await client.election(id) : undefined
+    const genesis = await client.genesis()
     if (poll !== undefined) context.say(pollText(poll), '', ...pollCustody(poll, genesis))
-    const exchanges = read && orFail(await client.exchanges(read))
+    const exchanges = read && (await client.exchanges(read))
     if (read !== undefined) context.say(electionText(read, genesis, exchanges))
     context.end({
       ok: true,
@@ -116,18 +122,18 @@ export async function runResult(id: string, options: ResultOptions, context: Con
   await withNetwork(options, context, async ({ client }) => {
     const poll = await pollOf(client, id)
     if (poll !== undefined) {
-      const genesis = orFail(await client.genesis())
+      const genesis = await client.genesis()
       const sum = talliedFigures(poll)
       const saved =
         file && (await saveResult(file, sum, [resultHeading(sum.questions, POLL_HEADING), ...pollRows(poll)]))
       context.say(pollResultText(poll, genesis), ...(saved === undefined ? [] : ['', saved]))
       return context.end({ ok: true, ...pollResultJson(poll) })
     }
-    const read = await client.result(id)
+    const read = await asResult(client.result(id))
     if (!read.ok && read.error.code === 'not-tallied')
-      throw new OfficeError('not-tallied', whyNoResult(orFail(await client.election(id))))
+      throw new OfficeError('not-tallied', whyNoResult(await client.election(id)))
     const { record, result, height, time } = orFail(read)
-    const genesis = orFail(await client.genesis())
+    const genesis = await client.genesis()
     const paper = agreedTotals(record)
     const beside = paperText(record)
     const figures = recordFigures(record)

@@ -5,23 +5,20 @@
 
 import { type CertifiedGenesis, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
 import { durationText, equalBytes, listText, quorum, toHex, unreachable } from '../../../core/base/index.ts'
-import type {
-  Amendment,
-  Conviction,
-  Measure,
-  OfficeChange,
-  OpenMotion,
-  Party,
-} from '../../../core/ledger/index.ts'
 import {
+  type Amendment,
+  type Conviction,
   changesValidators,
   isSame,
   lastChance,
+  type Measure,
   newestOf,
+  type OfficeChange,
+  type OpenMotion,
+  type Party,
   RELEASE,
   SETTLED_AHEAD,
 } from '../../../core/ledger/index.ts'
-import { orFail } from '../../office/error.ts'
 import { nameOf } from '../../office/names.ts'
 import type { Connection } from '../../office/network.ts'
 import { indent, shellWord } from '../../office/text.ts'
@@ -34,8 +31,8 @@ export interface GovernanceState {
 }
 
 export async function readGovernanceState({ client, trust }: Connection): Promise<GovernanceState> {
-  const { convictions } = orFail(await client.validators())
-  const read = orFail(await client.governance())
+  const { convictions } = await client.validators()
+  const read = await client.governance()
   return { read, genesis: certifiedGenesis(trust.genesis, read), convictions }
 }
 

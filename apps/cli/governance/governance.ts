@@ -6,10 +6,15 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { CertifiedGovernance } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import type { Measure, OpenMotion, TransactionOf } from '../../../core/ledger/index.ts'
-import { isSame, signTransaction } from '../../../core/ledger/index.ts'
+import {
+  isSame,
+  type Measure,
+  type OpenMotion,
+  signTransaction,
+  type TransactionOf,
+} from '../../../core/ledger/index.ts'
 import { openHome } from '../../../node/home/home.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { LOOK_INTERVAL_MS } from '../../office/limits.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
 import type { SigningKey } from '../../office/offices.ts'
@@ -44,7 +49,7 @@ export async function runGovernanceList(options: NetworkOptions, context: Contex
 
 export async function runGovernanceShow(options: NetworkOptions, context: Context): Promise<void> {
   await withNetwork(options, context, async ({ client, trust }) => {
-    const { next, height } = orFail(await client.genesis())
+    const { next, height } = await client.genesis()
     context.say(`${membersText(next)}\n\nCertified at height ${height}.`)
     context.end({ ok: true, height, ...genesisJson(next, trust.networkId) })
   })
@@ -63,7 +68,7 @@ export async function runGovernanceApprove(
   await withValidator(options, context, async (connection, validator, state) => {
     const isNamed = (motion: OpenMotion): boolean => toHex(motion.id).startsWith(id)
     const { decisions, motions } = await lookUntil(
-      async () => orFail(await connection.client.governance()).governance,
+      async () => (await connection.client.governance()).governance,
       (read) => read.motions.some(isNamed),
     )
     const [found, ...others] = motions.filter(isNamed)
@@ -154,7 +159,7 @@ export async function decide(
   context.progress('sent; waiting until it is final')
   const until = performance.now() + timeout * 1000
   for (;;) {
-    const read = orFail(await connection.client.governance())
+    const read = await connection.client.governance()
     const { decisions, motions } = read.governance
     const motion = motions.find((one) => equalBytes(one.id, id))
     const isDecided = hasDecided(read, measure)

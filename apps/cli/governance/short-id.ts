@@ -10,7 +10,7 @@
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import type { OpenMotion } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
+import { OfficeError } from '../../office/error.ts'
 import type { Context } from '../context.ts'
 import { type GovernanceState, proposalLines } from './decisions.ts'
 
@@ -27,7 +27,7 @@ export async function requireMeant(
 ): Promise<void> {
   const id = toHex(motion.id)
   const upTo = Math.max(state.read.height, motion.height)
-  const alike = orFail(await client.motionsLike(motion.id, upTo)).map(toHex)
+  const alike = (await client.motionsLike(motion.id, upTo)).map(toHex)
   if (alike.some((other) => other !== id && other.startsWith(digits)))
     throw new OfficeError(
       'unknown-motion',

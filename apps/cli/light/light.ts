@@ -5,6 +5,7 @@
 import { readdir } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
 import {
+  asResult,
   type CertifiedGenesis,
   type Client,
   FORK_CHARACTERS_MAX,
@@ -22,7 +23,7 @@ import {
 import { durationText, isoTime, toHex } from '../../../core/base/index.ts'
 import { longestRestMs } from '../../../core/ledger/index.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
-import { interrupted, OfficeError, ofFile, orFail } from '../../office/error.ts'
+import { interrupted, isFailure, OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { makePrivateDirectory, readText, writeNewFile } from '../../office/files.ts'
 import { foundersOf, namesOf } from '../../office/names.ts'
 import { type NetworkOptions, networkOf, trustOf, withClient } from '../../office/network.ts'
@@ -50,7 +51,7 @@ export async function runLightSync(options: LightOptions, context: Context): Pro
     tellDoubts(result, longestRestMs(store.at(head.height)?.header.version), now, context)
     // Fetching the validators' names can fail even though the sync has succeeded. The output then uses the
     // names from the original genesis file, and shows the key of any validator that is not in that file.
-    const genesis = await client.genesis()
+    const genesis = await asResult(client.genesis())
     const rows = peers.map(({ peer, height, time }) => [peer, height, durationText(now - time)])
     context.say(
       headText(head, genesis.ok ? genesis.value : foundersOf(trust), now),
@@ -207,7 +208,7 @@ async function keepFork(fork: Fork | undefined, { store }: LightOptions, context
     await writeNewFile(path, forkFile(fork), 0o644)
     context.warn(`the proof of the fork is in ${path}; send it to the institutions of the network`)
   } catch (error) {
-    if (!(error instanceof OfficeError) || error.code !== 'file-exists') throw error
+    if (!isFailure(error, 'file-exists')) throw error
   }
 }
 

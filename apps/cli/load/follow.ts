@@ -1,5 +1,5 @@
 /** Reads the blocks of a chain as they become final. */
-import type { Client, FinalisedBlock } from '../../../client/index.ts'
+import { asResult, type Client, type FinalisedBlock } from '../../../client/index.ts'
 import type { PeerName } from '../../../network/index.ts'
 import { intervalAfter } from '../../../node/agreement/pace.ts'
 import { type Clock, sleep } from '../../../node/clock.ts'
@@ -43,7 +43,7 @@ export async function follow(
   let newsAt = clock.now()
   let next = from
   while (!signal.aborted) {
-    const read = await client.blocks(next, { askedLast: quiet, onAsk, timeoutMs: LOAD_ANSWER_MS })
+    const read = await asResult(client.blocks(next, { askedLast: quiet, onAsk, timeoutMs: LOAD_ANSWER_MS }))
     const noticedAt = clock.now()
     if (!read.ok && read.error.code === 'fork') throw new OfficeError('fork', read.error.detail)
     const blocks = read.ok ? read.value : []

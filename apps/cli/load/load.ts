@@ -2,7 +2,7 @@
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, statusOf, takesBallots } from '../../../core/ledger/index.ts'
 import { type Clock, systemClock } from '../../../node/clock.ts'
-import { OfficeError, ofFile, orFail } from '../../office/error.ts'
+import { OfficeError, ofFile } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
 import { type NetworkOptions, networkOf, withClient } from '../../office/network.ts'
@@ -37,8 +37,8 @@ export async function runLoadRun(uuid: string, options: LoadRunOptions, context:
   const { ballots, ...purpose } = await readBallots(uuid, options)
   const { trust, peers } = await networkOf(options, context)
   const outcome = await withClient(trust, peers, context, async ({ client, transport }) => {
-    const { record, height } = orFail(await client.election(uuid))
-    const { blockIntervalMs } = orFail(await client.genesis()).next.parameters
+    const { record, height } = await client.election(uuid)
+    const { blockIntervalMs } = (await client.genesis()).next.parameters
     requirePurpose(purpose, record, trust.networkId, options)
     const takers = await reachTakers(transport, peers, context)
     context.progress(`load: ${ballots.length} ballots, ${options.rate} a second, over ${takers.length} peers`)

@@ -5,7 +5,7 @@
 import { exchangeIn } from '../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
+import { OfficeError } from '../../office/error.ts'
 import { readBytesAs, writeNewFileOf } from '../../office/files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../office/limits.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
@@ -29,7 +29,7 @@ export async function runLoadPrepare(
   const { out } = options
   const signal = context.signal()
   const { record, purpose } = await withNetwork(options, context, async ({ client, trust }) => {
-    const { record } = orFail(await client.election(uuid))
+    const { record } = await client.election(uuid)
     return { record, purpose: purposeOf(record, trust.networkId) }
   })
   const credentials = await firstCredentials(options)

@@ -1,5 +1,6 @@
 /** Implements the commands that word, sign, open, close, cancel and show the motions of a meeting. */
 import {
+  asResult,
   currentMotion,
   followMeeting,
   type Motion,
@@ -96,7 +97,7 @@ export function runClose(
     if (state !== 'made') return
     context.progress('the closing is signed; waiting for the verdict')
     const { client } = seat.connection
-    const counted = await client.waitFor(record.draft.uuid, hasResult, seat.timeout * 1000)
+    const counted = await asResult(client.waitFor(record.draft.uuid, hasResult, seat.timeout * 1000))
     if (!counted.ok) context.warn(counted.error.detail)
   })
 }

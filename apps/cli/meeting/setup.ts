@@ -28,7 +28,7 @@ export async function runDraft(file: string, options: OfficeOptions, context: Co
   )
   const files = await loadDraftFiles(json, dirname(file))
   const roster = await withOffice('administrator', options, context, async (connection, key, offices) => {
-    const version = versionIn(orFail(await connection.client.governance()))
+    const version = versionIn(await connection.client.governance())
     const administrator = key.publicKey
     const around = {
       genesis: offices.next,

@@ -13,7 +13,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { statusText } from '../../office/changes/course.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { organiserField } from '../../office/letters/organiser.ts'
 import { sheetsField } from '../../office/letters/sheets.ts'
 import { clockTime, localTime } from '../../office/local-time.ts'
@@ -58,7 +58,7 @@ export function runShowPapers(id: string, options: NetworkOptions, context: Cont
         ...standingLines(record).map((line) => `  ${line}`),
       ]),
       '',
-      ...custodyText(custodyOf(papers[0]!, orFail(await client.genesis()))),
+      ...custodyText(custodyOf(papers[0]!, await client.genesis())),
       'psephos election show UUID has the details of a paper.',
     )
     context.end({
@@ -109,7 +109,7 @@ export async function runPapersResult(
         views.push(paper)
         continue
       }
-      const { record } = orFail(await client.result(draft.uuid))
+      const { record } = await client.result(draft.uuid)
       const decision = decide(recordFigures(record))
       context.say(resultText(decision), `\n${ballotsText(record)}`, paperText(record) ?? '')
       views.push({ ...paper, ...resultFields(decision), voted: record.voted })

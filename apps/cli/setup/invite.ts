@@ -2,7 +2,6 @@
 import { toHex } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { genesisPath, readSettings } from '../../../node/home/home.ts'
-import { orFail } from '../../office/error.ts'
 import { readInput, writeNewFile } from '../../office/files.ts'
 import { encodeInvitation } from '../../office/founding/invitation.ts'
 import { GENESIS_BYTES_MAX, INVITATION_PEERS_MAX } from '../../office/limits.ts'
@@ -15,7 +14,7 @@ export async function runInvite(
   context: Context,
 ): Promise<void> {
   await withNetwork({ home }, context, async ({ client, trust }) => {
-    await writeNewFile(out, await invitationOf(home, orFail(await client.genesis()).next), 0o644)
+    await writeNewFile(out, await invitationOf(home, (await client.genesis()).next), 0o644)
     context.say(...invitationLines(home, out, trust.networkId))
     context.end({ ok: true, invitation: out, network: toHex(trust.networkId) })
   })

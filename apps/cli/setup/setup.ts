@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
+import { asResult, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import type { Card, ValidatorCard } from '../../../node/home/card.ts'
@@ -164,7 +164,7 @@ async function askNetwork(home: string, context: Context): Promise<CertifiedGove
   context.progress('asking the network')
   const read = await withNetwork({ home }, { ...context, warn: () => {} }, ({ client }) =>
     lookUntil(
-      () => client.governance(),
+      () => asResult(client.governance()),
       ({ ok }) => ok,
     ),
   )

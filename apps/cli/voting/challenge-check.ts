@@ -9,7 +9,7 @@
 import { type ChallengeContent, type Trust, verifyChallenge } from '../../../client/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import { type Connection, type NetworkOptions, readTrust, withNetwork } from '../../office/network.ts'
 import { indent, oneLine } from '../../office/text.ts'
@@ -92,11 +92,11 @@ async function checkOnline(
   const all: Opened[] = []
   for (const one of texts) {
     const { uuid } = open(one, { trust, commitment })
-    const election = electionOf(orFail(await client.election(uuid)).record)
+    const election = electionOf((await client.election(uuid)).record)
     if (election === undefined)
       throw new OfficeError('not-open', `${one.file}: election ${uuid} has no certified key yet`)
     const opened = open(one, { trust, commitment, election })
-    const counting = orFail(await client.counting(uuid, opened.ballot.credential))
+    const counting = await client.counting(uuid, opened.ballot.credential)
     if (counting !== undefined && shareRandomness(counting, opened.ballot))
       throw new OfficeError(
         'challenge-cast',

@@ -4,10 +4,10 @@
  * from the voting code.
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
-import { type BallotShelf, type Client, type Trust, verifyReceipt } from '../../../client/index.ts'
+import { asResult, type BallotShelf, type Client, type Trust, verifyReceipt } from '../../../client/index.ts'
 import { fromBase64, reasonOf } from '../../../core/base/index.ts'
 import { parseCredential } from '../../../core/election/index.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
+import { isFailure, OfficeError, orFail } from '../../office/error.ts'
 import { readText, writeNewFile } from '../../office/files.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
@@ -106,7 +106,7 @@ interface Check {
 export async function finishEarlier(check: Check, context: Context): Promise<object | undefined> {
   const { client, uuid, openings } = check
   for (const tracker of (await openings.all()).keys()) {
-    if (!orFail(await client.standing(uuid, fromBase64(tracker)!)).counts) continue
+    if (!(await client.standing(uuid, fromBase64(tracker)!)).counts) continue
     context.say(`Your earlier ballot counts, and no other one can. Its tracker:\n\n  ${tracker}`)
     const receipt = await saveReceipt(check, tracker, context)
     return {
@@ -133,11 +133,11 @@ async function saveReceipt(
   try {
     const written = verifyReceipt(await readText(path, RECEIPT_BYTES_MAX).catch(() => ''), trust)
     if (!written.ok || written.value.tracker !== tracker)
-      await writeNewFile(path, orFail(await client.receipt(fromBase64(tracker)!)).receipt, 0o600)
+      await writeNewFile(path, (await client.receipt(fromBase64(tracker)!)).receipt, 0o600)
     context.say(`The receipt can be checked: psephos receipt verify ${path} --genesis FILE`)
     return { receipt: path }
   } catch (error) {
-    if (!(error instanceof OfficeError) || error.code === 'interrupted') throw error
+    if (!isFailure(error) || error.code === 'interrupted') throw error
     context.warn(`no receipt was written (${error.message}); keep the ballot's tracker`)
     return {}
   }
@@ -157,8 +157,8 @@ export async function tellDigits(
   context.progress('asking the trustees for your check numbers')
   try {
     const [digits, read] = await Promise.all([
-      client.returnCodes({ election: uuid, opening, timeoutMs }),
-      client.election(uuid),
+      asResult(client.returnCodes({ election: uuid, opening, timeoutMs })),
+      asResult(client.election(uuid)),
     ])
     const returnCodes = orFail(digits)
     const { questions } = orFail(read).record.draft
@@ -174,7 +174,7 @@ export async function tellDigits(
     await openings.clear().catch((error: unknown) => context.warn(reasonOf(error)))
     return { returnCodes }
   } catch (error) {
-    if (!(error instanceof OfficeError)) throw error
+    if (!isFailure(error)) throw error
     throw new OfficeError(
       error.code,
       `your ballot is final, but no check numbers came (${error.message}). To ask again, repeat ` +

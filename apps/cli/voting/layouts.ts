@@ -1,6 +1,6 @@
 /** Arranges each question's answers and statements for one voter at a terminal. */
 import { plainProse, shownOrder } from '../../../client/drawing/index.ts'
-import { type Client, shownQuestion } from '../../../client/index.ts'
+import { asResult, type Client, shownQuestion } from '../../../client/index.ts'
 import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { questionNotes } from '../../office/appearance/text.ts'
@@ -14,7 +14,7 @@ export async function layoutsOf(
   record: ElectionRecord,
   context: Pick<Context, 'warn'>,
 ): Promise<readonly Layout[]> {
-  const booklet = await client.booklet(record)
+  const booklet = await asResult(client.booklet(record))
   if (!booklet.ok) context.warn(`the statements are not shown: ${oneLine(booklet.error.detail)}`)
   const profiles = booklet.ok ? booklet.value?.profiles : undefined
   const advice = `   To see pictures and documents: psephos election files ${record.draft.uuid} --out DIRECTORY`

@@ -1,6 +1,7 @@
 /** Tells a voter at the terminal how an election differs from an ordinary one, before the ballot is cast. */
 import { courseLines, ENGLISH_CHANGES, originLines, withdrawalLines } from '../../../client/changes/index.ts'
-import type { Client } from '../../../client/index.ts'
+import { asResult, type CertifiedElection, type Client, type ClientError } from '../../../client/index.ts'
+import type { Result } from '../../../core/base/index.ts'
 import { provisionsOf, takesBallots, withdrawalsOf } from '../../../core/ledger/index.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
@@ -10,8 +11,8 @@ export async function tellChanges(
   client: Client,
   uuid: string,
   context: Pick<Context, 'progress'>,
-): ReturnType<Client['election']> {
-  const read = await client.election(uuid)
+): Promise<Result<CertifiedElection, ClientError>> {
+  const read = await asResult(client.election(uuid))
   if (!read.ok || !takesBallots(read.value.record)) return read
   const { record } = read.value
   for (const linesOf of [originLines, courseLines, withdrawalLines])

@@ -4,12 +4,16 @@
  */
 
 import { courseLines, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
-import type { BallotName, ReceiptContent, Standing, Trust } from '../../../client/index.ts'
 import {
+  asResult,
+  type BallotName,
   invalidText,
   isBallotName,
   notOpenText,
   parseBallotName,
+  type ReceiptContent,
+  type Standing,
+  type Trust,
   verifyReceipt,
 } from '../../../client/index.ts'
 import { fromBase64, isoTime, toHex } from '../../../core/base/index.ts'
@@ -39,8 +43,8 @@ export async function runReceiptCheck(
     const receipt = text === undefined ? undefined : orFail(verifyReceipt(text, trust))
     const { uuid, ballotId } = receipt === undefined ? nameOf(fileOrText, trust) : ballotOf(receipt)
     const [standing, election] = await Promise.all([
-      client.standing(uuid, ballotId, receipt?.credential),
-      client.election(uuid),
+      asResult(client.standing(uuid, ballotId, receipt?.credential)),
+      asResult(client.election(uuid)),
     ])
     const proved = orFail(standing)
     const { record } = orFail(election)

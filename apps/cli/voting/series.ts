@@ -1,7 +1,7 @@
 /** `psephos vote SERIES`: lists a voter's ballot papers or motions, and leads through the open ones. */
 import { type Client, invalidText, type OwnPaper } from '../../../client/index.ts'
 import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
@@ -17,7 +17,7 @@ export async function voteInSeries(
   voteIn: ((uuid: string) => Promise<object>) | undefined,
   context: Context,
 ): Promise<object> {
-  const { papers, unready, whyInvalid } = orFail(await client.papers(letter))
+  const { papers, unready, whyInvalid } = await client.papers(letter)
   if (whyInvalid !== undefined) throw new OfficeError('code-invalid', invalidText(whyInvalid))
   if (unready > 0) context.warn('some ballot papers have no roll yet, and may be yours; try again later')
   if (papers.length === 0)

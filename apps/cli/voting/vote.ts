@@ -7,8 +7,16 @@
  */
 
 import { encodeQR } from 'qr'
-import type { CastBallot, CastProgress, Client, PreparedBallot } from '../../../client/index.ts'
-import { ballotName, notOpenText, noVoteText } from '../../../client/index.ts'
+import {
+  asResult,
+  ballotName,
+  type CastBallot,
+  type CastProgress,
+  type Client,
+  notOpenText,
+  noVoteText,
+  type PreparedBallot,
+} from '../../../client/index.ts'
 import { fromBase64 } from '../../../core/base/index.ts'
 import {
   companionOf,
@@ -18,7 +26,7 @@ import {
   seriesIdIn,
 } from '../../../core/ledger/index.ts'
 import { quorumPreview } from '../../office/drafts/preview.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { isFailure, OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText, requireFree, writeNewFile } from '../../office/files.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { tellCustody } from '../../office/records/custody.ts'
@@ -83,7 +91,7 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
 
 /** Whether an election is a corrected copy of the election `linked`, or of a member of that series. */
 async function corrects(client: Client, uuid: string, linked: string): Promise<boolean> {
-  const old = companionOf(orFail(await client.election(uuid)).record).corrects
+  const old = companionOf((await client.election(uuid)).record).corrects
   if (old === undefined) return false
   return old === linked || seriesIdIn(old) === linked || corrects(client, old, linked)
 }
@@ -122,7 +130,7 @@ async function voteOnce(
     return { ...outcome, ...(outcome.tracker && (await tellDigits(check, outcome.tracker, context))) }
   } catch (error) {
     // An earlier ballot of this machine may have become final in the meantime.
-    const isTaken = error instanceof OfficeError && error.code === 'already-voted'
+    const isTaken = isFailure(error, 'already-voted')
     const finished = isTaken ? await finishEarlier(check, context) : undefined
     if (finished === undefined) throw error
     return finished
@@ -199,7 +207,7 @@ async function castIt(
     context.progress(wordsOf(progress))
   }
   try {
-    const cast = await prepared.cast(timeout * 1000, { onProgress, ignoreEarlier })
+    const cast = await asResult(prepared.cast(timeout * 1000, { onProgress, ignoreEarlier }))
     if (!cast.ok && cast.error.code === 'earlier-not-final')
       throw new OfficeError(
         cast.error.code,
@@ -208,7 +216,7 @@ async function castIt(
       )
     return orFail(cast)
   } catch (error) {
-    if (!(error instanceof OfficeError) || error.code !== 'interrupted' || tracker === undefined) throw error
+    if (!isFailure(error, 'interrupted') || tracker === undefined) throw error
     const advice = isOnly
       ? 'Repeat the command: the first ballot that becomes final counts'
       : 'If you vote again, the command first waits until this ballot is final, so that the new one counts'
@@ -229,7 +237,7 @@ async function prepare(
   context: Context,
 ): Promise<PreparedBallot> {
   context.progress('reading the election, and encrypting the ballot on this machine')
-  const prepared = orFail(await client.prepare(vote.uuid, vote.credential, vote.answers))
+  const prepared = await client.prepare(vote.uuid, vote.credential, vote.answers)
   context.progress(`encrypted; this ballot's commitment is ${prepared.commitment}`)
   return prepared
 }
@@ -339,7 +347,7 @@ async function writeReceipt(
     context.say(`The receipt can be checked: psephos receipt verify ${path} --genesis FILE`)
     return { receipt: path }
   } catch (error) {
-    if (!(error instanceof OfficeError)) throw error
+    if (!isFailure(error)) throw error
     const advice = isOnly ? 'keep its tracker' : 'for a receipt, vote again'
     const problem = `the ballot is final, but ${error.message}; ${advice}`
     if (!hasDigits) throw new OfficeError(error.code, problem)

@@ -3,21 +3,31 @@
  * respond, the cache returns the last answer that it received. The connection stays open while the desk runs.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import type {
-  CertifiedElection,
-  CertifiedExchange,
-  CertifiedGenesis,
-  CertifiedGovernance,
-  CertifiedPoll,
-  Client,
-  Trust,
-  VoterStanding,
+import {
+  asResult,
+  type CertifiedElection,
+  type CertifiedExchange,
+  type CertifiedGenesis,
+  type CertifiedGovernance,
+  type CertifiedPoll,
+  type Client,
+  followMeeting,
+  type Proceedings,
+  type Trust,
+  type VoterStanding,
+  validatorPages,
 } from '../../../client/index.ts'
-import { followMeeting, type Proceedings, validatorPages } from '../../../client/index.ts'
 import { type Refusal, type Result, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
-import { type Connection, genesisPeers, type NetworkOptions, openClient } from '../../office/network.ts'
+import {
+  type Connection,
+  genesisPeers,
+  type NetworkOptions,
+  openClient,
+  withClient,
+} from '../../office/network.ts'
+import type { Reporter } from '../../office/prompter.ts'
 import { MEETING_FRESH_MS, READING_FRESH_MS, READING_WAIT_MS, SILENT_WAIT_MS } from '../limits.ts'
 
 /** An answer from the network, with the time at which it was read. */
@@ -81,7 +91,7 @@ export class NetworkCache {
 
   elections(): Promise<Reading<readonly Listed[]>> {
     return this.#read('elections', async (client) => {
-      const all = await client.elections()
+      const all = await asResult(client.elections())
       if (!all.ok) return all
       const { elections, administrators, hasSafeguards } = all.value
       const value = elections.map((one, i) => ({ ...one, administrator: administrators[i]!, hasSafeguards }))
@@ -91,7 +101,7 @@ export class NetworkCache {
 
   election(uuid: string): Promise<Reading<CertifiedElection>> {
     return this.#read(`election ${uuid}`, async (client) => {
-      const election = await client.election(uuid)
+      const election = await asResult(client.election(uuid))
       const isMissing = !election.ok && election.error.code === 'unknown-election'
       return isMissing ? { ok: true, value: undefined } : election
     })
@@ -99,19 +109,23 @@ export class NetworkCache {
 
   /** Reads the exchanges in which voters get credentials for an election. */
   exchanges(election: CertifiedElection): Promise<Reading<readonly CertifiedExchange[]>> {
-    return this.#read(`exchanges ${election.record.draft.uuid}`, (client) => client.exchanges(election))
+    return this.#read(`exchanges ${election.record.draft.uuid}`, (client) =>
+      asResult(client.exchanges(election)),
+    )
   }
 
   /**
    * Reads whether a voter is on the roll, has voted, or is struck off. `credential` is the public credential.
    */
   voter(uuid: string, credential: Uint8Array): Promise<Reading<VoterStanding>> {
-    return this.#read(`voter ${uuid} ${toHex(credential)}`, (client) => client.voter(uuid, credential))
+    return this.#read(`voter ${uuid} ${toHex(credential)}`, (client) =>
+      asResult(client.voter(uuid, credential)),
+    )
   }
 
   /** Reads a poll, in which several electorates vote on the same questions. */
   poll(id: string): Promise<Reading<CertifiedPoll>> {
-    return this.#read(`poll ${id}`, (client) => client.poll(id))
+    return this.#read(`poll ${id}`, (client) => asResult(client.poll(id)))
   }
 
   /** Reads how far a meeting has come. */
@@ -124,7 +138,7 @@ export class NetworkCache {
   /** Reads the network's current validators, administrators and registrars. */
   offices(): Promise<Reading<CertifiedGenesis>> {
     return this.#read('offices', async (client) => {
-      const offices = await client.genesis()
+      const offices = await asResult(client.genesis())
       if (offices.ok) await this.#follow(offices.value.next)
       return offices
     })
@@ -146,7 +160,7 @@ export class NetworkCache {
 
   /** Reads the validators' decisions, such as the protocol version. */
   governance(): Promise<Reading<CertifiedGovernance>> {
-    return this.#read('governance', (client) => client.governance())
+    return this.#read('governance', (client) => asResult(client.governance()))
   }
 
   /** Marks the cached answers about an election as outdated, so that the next read asks the network. */
@@ -157,6 +171,17 @@ export class NetworkCache {
       const { value, readAt } = this.#entries.get(key) ?? {}
       if (readAt !== undefined) this.#entries.set(key, { value, readAt, isOutdated: true })
     }
+  }
+
+  /** Marks all cached answers as outdated. */
+  forgetAll(): void {
+    for (const [key, { value, readAt }] of this.#entries)
+      if (readAt !== undefined) this.#entries.set(key, { value, readAt, isOutdated: true })
+  }
+
+  /** Runs work that sends transactions, on a connection of its own. Later reads ask the network again. */
+  whileSending<T>(reporter: Reporter, send: (connection: Connection) => Promise<T>): Promise<T> {
+    return withClient(this.trust, this.#peers, reporter, send).finally(() => this.forgetAll())
   }
 
   async stop(): Promise<void> {

@@ -18,6 +18,7 @@ import { evidencePage } from './enrolment/agreement.ts'
 import { exchangedPage } from './enrolment/exchanged.ts'
 import { enrolmentPage, missingPage } from './enrolment/page.ts'
 import { languagePage } from './frame/language.ts'
+import { lockPage } from './frame/unlock.ts'
 import { invitationPage } from './invitation/page.ts'
 import { replyFilePage, replyPage } from './invitation/reply.ts'
 import { backupPage, keyFilePage } from './keys/backup.ts'
@@ -120,6 +121,7 @@ export const PAGES: readonly Page[] = [
   languagePage,
   entrancePage,
   closePage,
+  lockPage,
   invitationPage,
   replyPage,
   replyFilePage,

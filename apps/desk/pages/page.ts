@@ -3,6 +3,8 @@
  * wraps their content in an HTML document.
  */
 
+import type { Notice } from '../../../client/format/index.ts'
+import type { Keyring } from '../model/keyring.ts'
 import type { NetworkCache } from '../model/network-cache.ts'
 import type { Practice } from '../model/practice/practice.ts'
 import type { Work } from '../model/work.ts'
@@ -18,6 +20,7 @@ export interface PageRequest {
   /** The network of this desk; undefined until the clerk has chosen it. */
   readonly network: NetworkCache | undefined
   readonly work: Work
+  readonly keyring: Keyring
   readonly practice: Practice
   /** The base address of the desk's pages, such as `http://127.0.0.1:4711/Xm3q/`. */
   readonly address: string
@@ -36,11 +39,15 @@ export interface Subject {
   readonly timeZone: string
 }
 
+export type DeskNotice = Notice<Content>
+
 /** A page to show. */
 export interface Screen {
   /** The text for both the document's title and the page's heading. */
   readonly title: string
   readonly body: Content
+  /** The frame puts the most urgent notice above the body, and the others below it. */
+  readonly notices?: readonly DeskNotice[]
   readonly subject?: Subject | undefined
   /** The errors in the submitted form. */
   readonly errors?: FieldErrors

@@ -11,7 +11,7 @@ import { decodeCard, type OfficeCard } from '../../../node/home/card.ts'
 import { exists } from '../../../node/home/home.ts'
 import { MAX_CARD_BYTES } from '../../../node/home/limits.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
-import type { Protection } from '../../../node/keys/keystore.ts'
+import { normalisePassphrase, type Protection } from '../../../node/keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
 import { ofFile } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
@@ -100,22 +100,26 @@ async function inNewDirectory(
   )
 }
 
-/**
- * Whether a passphrase decrypts an office's key. A wrong passphrase gives false, and any other error is
- * thrown.
- */
+/** Decrypts the key of an office. Returns undefined if the passphrase is wrong. */
+export async function openKey(
+  folder: DeskFolder,
+  office: DeskOffice,
+  passphrase: string,
+): Promise<Uint8Array | undefined> {
+  try {
+    return await loadKey(keyPath(folder, office), office, async () => normalisePassphrase(passphrase))
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'passphrase-wrong') return undefined
+    throw error
+  }
+}
+
 export async function isPassphrase(
   folder: DeskFolder,
   office: DeskOffice,
   passphrase: string,
 ): Promise<boolean> {
-  try {
-    await loadKey(keyPath(folder, office), office, async () => passphrase)
-    return true
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'passphrase-wrong') return false
-    throw error
-  }
+  return (await openKey(folder, office, passphrase)) !== undefined
 }
 
 /**

@@ -11,7 +11,7 @@ import * as z from 'zod'
 import { type DeskKey, deskKeyBytes, isSigned } from '../../../client/index.ts'
 import { reasonOf, toHex, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
-import { OfficeError } from '../../office/error.ts'
+import { isFailure, OfficeError } from '../../office/error.ts'
 import { unreadable, writeNewFileOf } from '../../office/files.ts'
 import { listOf, recordOf } from '../../office/long-lists.ts'
 import type { Book, Kept } from '../entries/book.ts'
@@ -199,7 +199,7 @@ async function* linesOf(path: string): AsyncGenerator<string> {
         if (line.length > EVIDENCE_LINE_MAX) throw invalid(path, 'has a line that is too long')
       }
   } catch (error) {
-    throw error instanceof OfficeError ? error : unreadable(path, error)
+    throw isFailure(error) ? error : unreadable(path, error)
   }
   if (line !== '') yield line
 }

@@ -14,7 +14,6 @@ import { fromHex, fromJson, unwrap } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
 import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
 import type { Logger } from '../../../node/log.ts'
-import { orFail } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files.ts'
 import type { Book } from '../entries/book.ts'
 import { readLoneBallots } from '../evidence/lone-ballots.ts'
@@ -109,7 +108,7 @@ export class BallotSubmitter {
   }
 
   async #cast(client: Client, uuid: string): Promise<void> {
-    const exchange = orFail(await client.turnout(uuid))
+    const exchange = await client.turnout(uuid)
     const { phase } = exchange
     if (isUpcoming(exchange)) return
     const progress = this.#progress.get(uuid) ?? { sent: new Set(), onBoard: new Set(), notOnRoll: new Set() }
@@ -151,7 +150,7 @@ export class BallotSubmitter {
   ): Promise<void> {
     const { sent, onBoard, notOnRoll } = this.#progress.get(uuid)!
     const lookUp = async ({ credential }: HandedTicket): Promise<void> => {
-      const voter = orFail(await client.voter(uuid, fromHex(credential, 32)!))
+      const voter = await client.voter(uuid, fromHex(credential, 32)!)
       if (!voter.isOnRoll) notOnRoll.add(credential)
       else if (voter.tracker !== undefined) onBoard.add(credential)
     }
@@ -166,10 +165,8 @@ export class BallotSubmitter {
 
   async #submit(client: Client, uuid: string, tickets: readonly HandedTicket[]): Promise<void> {
     const { sent } = this.#progress.get(uuid)!
-    const submissions = orFail(
-      await client.submit(
-        tickets.map(({ ballot }) => ({ kind: 'ballot', ballot: unwrap(parseAnyBallot(ballot!)) })),
-      ),
+    const submissions = await client.submit(
+      tickets.map(({ ballot }) => ({ kind: 'ballot', ballot: unwrap(parseAnyBallot(ballot!)) })),
     )
     for (const [i, { credential }] of tickets.entries()) {
       const { takenBy, refusals } = fateOf(submissions, i)

@@ -8,7 +8,7 @@ import * as z from 'zod'
 import type { Client } from '../../../client/index.ts'
 import { fromJson, toHex } from '../../../core/base/index.ts'
 import { cancellationOf, isVoid, membershipOf, provisionsOf } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
+import { OfficeError } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files.ts'
 import { nameOf } from '../../office/names.ts'
 import { preparedExchanges } from '../entries/terms.ts'
@@ -43,7 +43,7 @@ export async function readFacts(
   client: Pick<Client, 'election' | 'exchanges' | 'genesis'>,
   uuid: string,
 ): Promise<ElectionFacts | undefined> {
-  const election = orFail(await client.election(uuid))
+  const election = await client.election(uuid)
   const { draft, reason } = election.record
   const cancelled = cancellationOf(election.record)
   if (cancelled !== undefined)
@@ -59,7 +59,7 @@ export async function readFacts(
       `election ${uuid} has spare codes or belongs to a series, so a registrar must make its codes. ` +
         'For log-ins, draft a single election without "spares"',
     )
-  const [genesis, found] = [orFail(await client.genesis()), orFail(await client.exchanges(election))]
+  const [genesis, found] = [await client.genesis(), await client.exchanges(election)]
   const exchanges = preparedExchanges(found)
   return (
     exchanges && {

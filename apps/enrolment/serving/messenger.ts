@@ -4,7 +4,7 @@
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Logger } from '../../../node/log.ts'
-import { OfficeError } from '../../office/error.ts'
+import { isFailure, OfficeError } from '../../office/error.ts'
 import { addressIn } from '../../office/mail/addresses.ts'
 import { REFUSED_IN_A_ROW_MAX } from '../../office/mail/limits.ts'
 import { type DeliveryResult, MailConnection, type MailServer } from '../../office/mail/server.ts'
@@ -29,7 +29,7 @@ export type Addressee = (
 
 /** Keeps only the messages that never quote a voter's address. */
 function loggable(error: unknown): Record<string, string> {
-  if (!(error instanceof OfficeError)) return { code: 'unknown' }
+  if (!isFailure(error)) return { code: 'unknown' }
   const { code, message } = error
   return /^mail-(?:token|key|all)-/.test(code) ? { code, reason: message } : { code }
 }

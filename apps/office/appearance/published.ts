@@ -4,7 +4,6 @@ import { join } from 'node:path'
 import type { Client } from '../../../client/index.ts'
 import { type Booklet, encodeBooklet, type Picture } from '../../../core/election/files/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { orFail } from '../error.ts'
 import { replaceFile, unwritable } from '../files.ts'
 import { asFile } from './prepare.ts'
 
@@ -18,8 +17,8 @@ export interface PublishedFiles {
 /** Fails with `files-missing` or `file-invalid` unless voters can load every file. */
 export async function fetchPublished(client: Client, record: ElectionRecord): Promise<PublishedFiles> {
   const documents: (Uint8Array | undefined)[] = []
-  for (const i of record.draft.questions.keys()) documents.push(orFail(await client.document(record, i)))
-  return { logo: orFail(await client.logo(record)), booklet: orFail(await client.booklet(record)), documents }
+  for (const i of record.draft.questions.keys()) documents.push(await client.document(record, i))
+  return { logo: await client.logo(record), booklet: await client.booklet(record), documents }
 }
 
 export function logoName(logo: Picture): string {

@@ -1,6 +1,6 @@
 /** Publishes the files of drafts that are final. Only missing pieces are sent, so a second run continues. */
 
-import type { CertifiedElection } from '../../../client/index.ts'
+import { asResult, type CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { piecesOf } from '../../../core/election/files/index.ts'
 import {
@@ -11,7 +11,7 @@ import {
   pieceNumbers,
   signTransaction,
 } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { isFailure, OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { SigningKey } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
@@ -27,7 +27,7 @@ export async function sendFiles(
   prompter?: Pick<Prompter, 'progress'>,
 ): Promise<CertifiedElection> {
   const waitFor = async (isDone: (record: ElectionRecord) => boolean): Promise<CertifiedElection> =>
-    orFail(await connection.client.waitFor(uuid, isDone, timeoutS * 1000).then(withAdvice))
+    orFail(await asResult(connection.client.waitFor(uuid, isDone, timeoutS * 1000)).then(withAdvice))
   let read = await waitFor(() => true)
   if (missingPieces(read.record) === 0) return read
   const contents = new Map(files.flatMap(piecesOf).map((content) => [pieceName(content), content]))
@@ -56,7 +56,7 @@ export async function sendFiles(
 
 /** Ignores the refusal of a piece that an interrupted run has sent. The record shows whether that is true. */
 function unlessFinal(error: unknown): void {
-  if (!(error instanceof OfficeError) || error.code !== 'piece-exists') throw error
+  if (!isFailure(error, 'piece-exists')) throw error
 }
 
 function withAdvice<T>(read: Result<T, Refusal>): Result<T, Refusal> {

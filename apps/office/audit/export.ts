@@ -2,7 +2,13 @@
 
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type ArchiveSink, type CertifiedExport, type Client, proofsFileOf } from '../../../client/index.ts'
+import {
+  type ArchiveSink,
+  asResult,
+  type CertifiedExport,
+  type Client,
+  proofsFileOf,
+} from '../../../client/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import { type ElectionRecord, isRoster, statusOf } from '../../../core/ledger/index.ts'
 import { statusText } from '../changes/course.ts'
@@ -129,10 +135,8 @@ export async function fetchArchive(
 async function waitForSortedBoard(client: Client, uuid: string, prompter: Prompter): Promise<void> {
   prompter.progress('export: waiting until the ballots that do not count are off the board')
   const signal = prompter.signal()
-  const read = await client.waitFor(
-    uuid,
-    (one) => signal.aborted || statusOf(one) !== 'sorting',
-    SORTING_TIMEOUT_MS,
+  const read = await asResult(
+    client.waitFor(uuid, (one) => signal.aborted || statusOf(one) !== 'sorting', SORTING_TIMEOUT_MS),
   )
   if (signal.aborted) throw interrupted()
   if (!read.ok && read.error.code === 'not-final-in-time')
@@ -156,13 +160,15 @@ async function fetchBoard(
 ): Promise<CertifiedExport> {
   const signal = prompter.signal()
   const tell = slowProgress(prompter)
-  const exported = client.exportTo(uuid, sink, {
-    signal,
-    onProgress: ({ events, of, bytes }) =>
-      tell(() => `export: ${events} of ${of} events, ${Math.round(bytes / 1e6)} MB`, events / of),
-    onBusy: () =>
-      prompter.progress('export: the peers are busy with other archives; asking again in a moment'),
-  })
+  const exported = asResult(
+    client.exportTo(uuid, sink, {
+      signal,
+      onProgress: ({ events, of, bytes }) =>
+        tell(() => `export: ${events} of ${of} events, ${Math.round(bytes / 1e6)} MB`, events / of),
+      onBusy: () =>
+        prompter.progress('export: the peers are busy with other archives; asking again in a moment'),
+    }),
+  )
   return orFail(
     await exported.catch((error: unknown) => {
       if (!signal.aborted) throw error

@@ -3,7 +3,7 @@
 import type { Client } from '../../../client/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { fetchPublished, savePublished } from '../appearance/published.ts'
-import { OfficeError } from '../error.ts'
+import { isFailure } from '../error.ts'
 import type { Prompter } from '../prompter.ts'
 import { oneLine } from '../text.ts'
 import { pathBeside } from './beside.ts'
@@ -24,7 +24,7 @@ export async function writeFiles(
     await savePublished(directory, await fetchPublished(client, record))
     return directory
   } catch (error) {
-    if (!(error instanceof OfficeError) || error.code !== 'file-invalid') throw error
+    if (!isFailure(error, 'file-invalid')) throw error
     prompter.warn(`the election's files are not saved, because one is malformed: ${oneLine(error.message)}`)
     return undefined
   }

@@ -4,6 +4,7 @@
  */
 
 import {
+  asResult,
   type CertifiedExport,
   companionFileOf,
   differenceOf,
@@ -47,9 +48,9 @@ export function verifyElection(
     const { certified, genesis, urn } = await withNetwork(options, prompter, async ({ client }) => {
       prompter.progress('fetching the record of the election, and the head that certifies it')
       const certified = await fetchArchive(client, uuid, file, prompter)
-      const urn = await client.urn({ ...certified, archive: sourceOfShared(file.shared()) })
+      const urn = await asResult(client.urn({ ...certified, archive: sourceOfShared(file.shared()) }))
       if (!urn.ok && urn.error.code === 'urn-wrong') throw auditFailure(urn.error.detail)
-      return { certified, genesis: orFail(await client.genesis()), urn: orFail(urn) }
+      return { certified, genesis: await client.genesis(), urn: orFail(urn) }
     })
     const { bytes, record, height } = certified
     prompter.progress(`${bytes} bytes, certified at height ${height}; verifying`)

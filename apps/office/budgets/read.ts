@@ -3,7 +3,7 @@
  * A file whose stated totals differ from its ballots is refused.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import { OfficeError } from '../error.ts'
+import { isFailure } from '../error.ts'
 import {
   type BallotForm,
   type BudgetBallot,
@@ -63,7 +63,7 @@ export function readPabulib(text: string): Result<Budget, Refusal> {
   try {
     return ok(budgetOf(sectionsOf(text)))
   } catch (error) {
-    if (error instanceof OfficeError) return refuse(error.code, error.message)
+    if (isFailure(error)) return refuse(error.code, error.message)
     throw error
   }
 }

@@ -1,7 +1,6 @@
 /** Finds the elections that a change is about. */
 import type { Client } from '../../../client/index.ts'
 import { type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
-import { orFail } from '../error.ts'
 import { pollOf } from '../records/poll-text.ts'
 import { fetchSeries } from '../series/fetch.ts'
 
@@ -12,5 +11,5 @@ export async function electionsOf(client: Client, id: string): Promise<readonly 
     return members.map(({ read }) => read.record)
   }
   const poll = await pollOf(client, id)
-  return poll?.electorates.map(({ read }) => read.record) ?? [orFail(await client.election(id)).record]
+  return poll?.electorates.map(({ read }) => read.record) ?? [(await client.election(id)).record]
 }

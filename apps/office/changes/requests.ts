@@ -19,7 +19,7 @@ import {
   signTransaction,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail, usageError } from '../error.ts'
+import { isFailure, OfficeError, usageError } from '../error.ts'
 import { PROMPT_REQUEST_MS, REQUEST_MS } from '../limits.ts'
 import type { Connection } from '../network.ts'
 import type { SigningKey } from '../offices.ts'
@@ -155,9 +155,7 @@ async function act(
           .slice(madeChanges(before).length)
           .some((one) => isSameChange(one.request.change, request.change)))
     const isSettled = (record: ElectionRecord): boolean => isDone({ record, request }) || isOvertaken(record)
-    const { record, time } = orFail(
-      await network.client.waitFor(before.draft.uuid, isSettled, timeoutS * 1000),
-    )
+    const { record, time } = await network.client.waitFor(before.draft.uuid, isSettled, timeoutS * 1000)
     outcomes.push(outcomeOf({ record, request }, time))
   }
   return outcomes
@@ -165,7 +163,7 @@ async function act(
 
 /** Rethrows the refusal of one of several transactions, and adds that the others may have been accepted. */
 function partly(error: unknown, all: readonly unknown[]): never {
-  if (all.length === 1 || !(error instanceof OfficeError)) throw error
+  if (all.length === 1 || !isFailure(error)) throw error
   const advice = 'Other elections may have accepted your signature; psephos change list shows which'
   throw new OfficeError(error.code, `${error.message}. ${advice}`, error)
 }
@@ -201,7 +199,7 @@ export async function withdrawDrafts(
     statusOf(record) === 'cancelled' || record.roll !== undefined
   const withdrawn: ElectionRecord[] = []
   for (const { draft } of records) {
-    const { record } = orFail(await network.client.waitFor(draft.uuid, isSettled, timeoutS * 1000))
+    const { record } = await network.client.waitFor(draft.uuid, isSettled, timeoutS * 1000)
     if (!isVoid(record))
       partly(refused(record, 'the registrars accepted its roll first, so only they can cancel it'), records)
     withdrawn.push(record)

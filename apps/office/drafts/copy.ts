@@ -18,7 +18,7 @@ import {
   type Party,
   provisionsOf,
 } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import { BASE_WORDS, COMPARISON_WORDS, QUORUM_WORDS } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -56,7 +56,7 @@ export async function requireCorrection(
 ): Promise<void> {
   const { corrects } = companionOf({ ...draft, draft })
   if (corrects === undefined) return
-  const { record } = orFail(await client.election(corrects))
+  const { record } = await client.election(corrects)
   const isSame = officersText(administrator, draft) === officersText(record.administrator, record.draft)
   const original = originalOf(record)
   const fault =

@@ -4,6 +4,7 @@
  * that the registrars can link to its voter.
  */
 
+import { asResult } from '../../../client/index.ts'
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
 import { anyQuestionsJson } from '../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../core/election/internal.ts'
@@ -92,7 +93,7 @@ export async function planAll(
 
 /** Returns the network's protocol version. Fails if it cannot shuffle ballots, which every exchange needs. */
 async function versionWithMixnet({ client }: Connection): Promise<number> {
-  const version = versionIn(orFail(await client.governance()))
+  const version = versionIn(await client.governance())
   if (applies('allQuestions', version)) return version
   throw new OfficeError(
     'wrong-version',
@@ -111,7 +112,7 @@ async function draftedExchange(
   number: number,
   signingKey: SigningKey,
 ): Promise<ElectionDraft | undefined> {
-  const read = await client.election(exchangeUuid(uuid, number))
+  const read = await asResult(client.election(exchangeUuid(uuid, number)))
   if (!read.ok && read.error.code === 'unknown-election') return undefined
   const { record } = orFail(read)
   if (!equalBytes(record.administrator, signingKey.publicKey)) return undefined
@@ -132,7 +133,7 @@ export async function draftExchanged(
   const { election } = exchanged
   const known = await draftExchanges(connection, [exchanged], signingKey, timeoutS, prompter)
   if (known.has(election.uuid)) {
-    const { record } = orFail(await connection.client.election(election.uuid))
+    const { record } = await connection.client.election(election.uuid)
     if (!equalBytes(record.administrator, signingKey.publicKey)) throw idTaken(record)
     requireUncancelled(record)
     if (contentOf(record.draft) === contentOf(election))
@@ -190,7 +191,7 @@ async function requireSame(
   election: ElectionDraft,
   { publicKey: administrator }: SigningKey,
 ): Promise<void> {
-  const { record } = orFail(await client.election(exchange.uuid))
+  const { record } = await client.election(exchange.uuid)
   if (!equalBytes(record.administrator, administrator)) throw idTaken(record)
   const { opensAt, closesAt } = record.draft
   const fault =

@@ -3,6 +3,7 @@
  * of all electorates take place at the same times.
  */
 
+import { asResult } from '../../../client/index.ts'
 import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
 import type { ElectionDraft, IdentifiedPoll } from '../../../core/ledger/index.ts'
 import { sendFiles } from '../appearance/send.ts'
@@ -111,7 +112,7 @@ export async function draftPoll(
   prompter.progress(`drafting ${missing.length} elections of poll ${id}`)
   await sendDrafts(connection, missing, signingKey, timeoutS, prompter)
   await requireOwnId(connection, id, signingKey)
-  const { electorates } = orFail(await connection.client.poll(id))
+  const { electorates } = await connection.client.poll(id)
   if (electorates.length !== drafts.length)
     throw new OfficeError(
       'refused',
@@ -129,7 +130,7 @@ export async function draftPoll(
 
 /** Fails if an election already has the poll's id. */
 async function requireOwnId({ client }: Connection, id: string, signingKey: SigningKey): Promise<void> {
-  const election = await client.election(id)
+  const election = await asResult(client.election(id))
   if (!election.ok || (await pollOf(client, id)) !== undefined) return
   const { record } = election.value
   if (!equalBytes(record.administrator, signingKey.publicKey)) throw idTaken(record)
@@ -148,7 +149,7 @@ async function requireSame(
   draft: ElectionDraft,
   signingKey: SigningKey,
 ): Promise<void> {
-  const { record } = orFail(await client.election(draft.uuid))
+  const { record } = await client.election(draft.uuid)
   if (!equalBytes(record.administrator, signingKey.publicKey)) throw idTaken(record)
   requireUncancelled(record)
   if (contentOf(record.draft) === contentOf(draft)) return

@@ -15,7 +15,7 @@ import {
 import { systemRandom } from '../../../node/random.ts'
 import { loadDraftFiles } from '../appearance/load.ts'
 import { sendFiles } from '../appearance/send.ts'
-import { OfficeError, ofFile, orFail, usageError } from '../error.ts'
+import { OfficeError, ofFile, usageError } from '../error.ts'
 import { readInput } from '../files.ts'
 import { DRAFT_BYTES_MAX } from '../limits.ts'
 import { isMidnight, localDateText, machineTimeZone } from '../local-time.ts'
@@ -139,7 +139,7 @@ export async function draftFromFile(
     const genesis = { ...offices.next, ...options.officers }
     const custody = (draft: AccompaniedDraft): Custody =>
       custodyOf({ record: { ...draft, draft, administrator: administrator.publicKey } }, offices)
-    const version = versionIn(orFail(await connection.client.governance()))
+    const version = versionIn(await connection.client.governance())
     const risks = risksText(version)
     if (risks !== undefined) prompter.warn(risks)
     const newUuid = (): string => (exchange === undefined ? createUuid(systemRandom) : UNNAMED)

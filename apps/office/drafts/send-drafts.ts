@@ -3,7 +3,7 @@
  * interrupted command can be run again.
  */
 
-import type { CertifiedElection } from '../../../client/index.ts'
+import { asResult, type CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import {
   type AccompaniedDraft,
@@ -17,7 +17,7 @@ import {
   transactionId,
 } from '../../../core/ledger/index.ts'
 import { sendFiles } from '../appearance/send.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { isFailure, OfficeError } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { SigningKey } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
@@ -36,7 +36,7 @@ export function signDraft(
 
 /** Returns the uuids of all elections on the network. */
 export async function knownUuids({ client }: Pick<Connection, 'client'>): Promise<ReadonlySet<string>> {
-  return new Set(orFail(await client.elections()).elections.map(({ uuid }) => uuid))
+  return new Set((await client.elections()).elections.map(({ uuid }) => uuid))
 }
 
 /**
@@ -68,12 +68,12 @@ export async function unfinishedUuids(
   { publicKey }: SigningKey,
 ): Promise<readonly string[]> {
   if (draft.files === undefined) return []
-  const { elections, administrators } = orFail(await client.elections())
+  const { elections, administrators } = await client.elections()
   const uuids: string[] = []
   for (const [i, listed] of elections.entries()) {
     const { uuid, name } = listed
     if (!isDraft(listed) || name !== draft.name || administrators[i] !== toHex(publicKey)) continue
-    const { record } = orFail(await client.election(uuid))
+    const { record } = await client.election(uuid)
     if (missingPieces(record) > 0 && contentOf(record.draft) === contentOf({ ...draft, uuid }))
       uuids.push(uuid)
   }
@@ -88,13 +88,12 @@ async function sendTogether(
 ): Promise<readonly CertifiedElection[]> {
   const signed = drafts.map((draft) => signDraft(connection, draft, signingKey))
   await send(connection, signed).catch(async (error: unknown) => {
-    if (error instanceof OfficeError && error.code === 'election-exists')
-      await requireUntaken(connection, signed)
+    if (isFailure(error, 'election-exists')) await requireUntaken(connection, signed)
     throw error
   })
   const final: CertifiedElection[] = []
   for (const [i, { uuid }] of drafts.entries()) {
-    const election = orFail(await connection.client.waitFor(uuid, () => true, timeoutS * 1000))
+    const election = await connection.client.waitFor(uuid, () => true, timeoutS * 1000)
     requireOwn(election.record, signed[i]!)
     requireUncancelled(election.record)
     final.push(election)
@@ -105,7 +104,7 @@ async function sendTogether(
 /** Fails if another administrator has an election under the uuid of one of these drafts. */
 async function requireUntaken({ client }: Connection, drafts: readonly SignedDraft[]): Promise<void> {
   for (const sent of drafts) {
-    const read = await client.election(sent.draft.uuid)
+    const read = await asResult(client.election(sent.draft.uuid))
     if (read.ok && !equalBytes(read.value.record.administrator, sent.administrator))
       throw idTaken(read.value.record)
   }

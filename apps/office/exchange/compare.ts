@@ -5,7 +5,7 @@ import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
 import { type HashedRoll, rollEntries } from '../../../core/election/index.ts'
 import { exchangeIn, groupOf, isReserveOf } from '../../../core/election/internal.ts'
 import { type ElectionRecord, exchangeFault, isVoid } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTime } from '../local-time.ts'
 import { warn } from '../message.ts'
@@ -30,9 +30,9 @@ export async function requireExchanged(
   options: ListedExchangeOptions,
   prompter: Prompter,
 ): Promise<boolean> {
-  const election = orFail(await client.election(uuid))
+  const election = await client.election(uuid)
   await requireSoundExchange(client, election.record, roll, prompter)
-  const all = orFail(await client.exchanges(election))
+  const all = await client.exchanges(election)
   if (all.length === 0) return false
   const right = await exchangedRoll(uuid, all, options, prompter)
   showExchanges(right, prompter)
@@ -63,9 +63,9 @@ export function isShortExchange({ draft, roll, voted }: ElectionRecord): boolean
  * missing from the roll.
  */
 export async function confirmShortExchanges(client: Client, uuid: string, prompter: Prompter): Promise<void> {
-  const election = orFail(await client.election(uuid))
+  const election = await client.election(uuid)
   if (election.record.roll !== undefined) return
-  const short = heldExchanges(orFail(await client.exchanges(election))).filter(isShortExchange)
+  const short = heldExchanges(await client.exchanges(election)).filter(isShortExchange)
   const lines = short.map(
     ({ draft: { uuid: id, opensAt, closesAt }, roll, voted }) =>
       `exchange ${id} was open only from ${localTime(opensAt)} to ${localTime(closesAt)}, ` +
@@ -91,8 +91,8 @@ export async function confirmReserve(
 ): Promise<void> {
   const stated = exchangeIn(draft.questions)
   if (stated?.isReserve !== true || roll !== undefined) return
-  const election = orFail(await client.election(stated.election))
-  const first = orFail(await client.exchanges(election)).find((one) => isReserveOf(stated, one))
+  const election = await client.election(stated.election)
+  const first = (await client.exchanges(election)).find((one) => isReserveOf(stated, one))
   if (isVoid(first?.read.record)) return
   warn(prompter, (t) => t.reserveNotNeeded({ exchange: draft.uuid }))
   if (!refuses && (await prompter.confirms(['You are about to sign its roll all the same.']))) return
@@ -125,8 +125,8 @@ async function requireSoundExchange(
   const { uuid, questions } = record.draft
   const stated = exchangeIn(questions)
   if (stated === undefined) return
-  const election = orFail(await client.election(stated.election))
-  const counting = orFail(await client.exchanges(election))
+  const election = await client.election(stated.election)
+  const counting = await client.exchanges(election)
   if (!counting.some(({ read }) => read.record.draft.uuid === uuid)) {
     const fault =
       exchangeFault(record, election.record) ??

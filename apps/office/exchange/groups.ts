@@ -21,7 +21,7 @@ import { compareCredentials, type RollEntry } from '../../../core/election/index
 import { type Exchange, exchangeIn, groupOf, isReserveOf } from '../../../core/election/internal.ts'
 import { type ElectionRecord, hasResult, isVoid } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
@@ -63,7 +63,7 @@ export async function otherExchanges(
 ): Promise<readonly CertifiedExchange[]> {
   const stated = exchangeIn(draft.questions)
   if (stated === undefined) return []
-  const all = orFail(await client.exchanges(orFail(await client.election(stated.election))))
+  const all = await client.exchanges(await client.election(stated.election))
   return all.filter(({ read }) => read.record.draft.uuid !== draft.uuid)
 }
 
@@ -257,7 +257,7 @@ export async function warnOfUncomparedGroups(
   key: string,
   prompter: Pick<Prompter, 'warn'>,
 ): Promise<void> {
-  const all = orFail(await client.exchanges(orFail(await client.election(uuid))))
+  const all = await client.exchanges(await client.election(uuid))
   const held = all.filter(({ read }) => hasResult(read.record))
   if (new Set(held.map(groupKey)).size < 2) return
   const lines = await comparedLines(key)

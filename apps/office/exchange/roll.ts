@@ -1,6 +1,6 @@
 /** Writes the roll that an election's exchanges produce. */
 
-import { OfficeError, orFail } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import { withNetwork } from '../network.ts'
 import type { Prompter } from '../prompter.ts'
 import { writeRoll } from '../voters/credentials.ts'
@@ -35,8 +35,10 @@ export async function writeExchangedRoll(
     options.voters === undefined
       ? undefined
       : await votersIn(options.voters, { ...options, isInUse: true }, prompter)
-  const all = await withNetwork(options, prompter, async ({ client }) =>
-    orFail(await client.exchanges(orFail(await client.election(uuid)))),
+  const all = await withNetwork(
+    options,
+    prompter,
+    async ({ client }) => await client.exchanges(await client.election(uuid)),
   )
   if (all.length === 0)
     throw new OfficeError(

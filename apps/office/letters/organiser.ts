@@ -1,7 +1,7 @@
 /** Carries an election's organiser from the network to letters, which are written offline. */
 import { resolve } from 'node:path'
 import * as z from 'zod'
-import type { Client } from '../../../client/index.ts'
+import { asResult, type Client } from '../../../client/index.ts'
 import { decodePicture, type Picture, pictureUrl } from '../../../core/election/files/index.ts'
 import { MAX_LABEL_LENGTH } from '../../../core/election/rules/index.ts'
 import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
@@ -39,7 +39,7 @@ export async function organiserField(
 ): Promise<{ readonly organiser?: WrittenOrganiser }> {
   const { organiser } = companionOf(record).appearance ?? {}
   if (organiser === undefined) return {}
-  const logo = await client.logo(record)
+  const logo = await asResult(client.logo(record))
   if (!logo.ok) prompter.warn(`letters will have no logo: ${logo.error.detail}`)
   return { organiser: { ...organiser, logo: logo.ok && logo.value ? pictureUrl(logo.value) : undefined } }
 }

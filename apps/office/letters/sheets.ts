@@ -10,7 +10,7 @@ import { credentialSecret, placeOnRoll, publicCredential } from '../../../core/e
 import { digitsOf, faultOfLines, isKeyOf } from '../../../core/election/return-codes/index.ts'
 import { companionOf, type ElectionRecord, isVoid, provisionsOf } from '../../../core/ledger/index.ts'
 import { TRANSLATIONS_FIELD } from '../drafts/translations.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import { belongsTo, type ReturnSecret, returnSecretsIn } from '../voters/return-secret.ts'
 import { type RollFile, readRoll } from '../voters/roll.ts'
 import type { Back, BackPaper, Digits } from './back.ts'
@@ -69,7 +69,7 @@ export async function certifiedSheets(
   const secrets = await returnSecretsIn(directory)
   const reads: CertifiedElection[] = []
   for (const uuid of new Set([...sheets.papers, ...secrets].map(({ election }) => election)))
-    reads.push(orFail(await client.election(uuid)))
+    reads.push(await client.election(uuid))
   const records = reads.map(({ record }) => record)
   if (!isDeepStrictEqual(SHEETS.safeParse(sheetsField(networkId, records).sheets).data, sheets))
     throw unfit(

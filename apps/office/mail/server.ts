@@ -5,7 +5,7 @@ import { Readable } from 'node:stream'
 import { domainToASCII } from 'node:url'
 import MailComposer from 'nodemailer/lib/mail-composer'
 import SMTPConnection from 'nodemailer/lib/smtp-connection'
-import { OfficeError } from '../error.ts'
+import { isFailure, OfficeError } from '../error.ts'
 import { isPasswordOff, isSenderDenied, isSendingLimit } from './answers.ts'
 import type { OAuth } from './grants.ts'
 import { ANSWER_TIMEOUT_MS, CONNECT_TIMEOUT_MS, REASON_LENGTH_MAX, STOP_TIMEOUT_MS } from './limits.ts'
@@ -116,7 +116,7 @@ export class MailConnection {
       if (kept !== undefined) return await MailConnection.#connect(server, kept)
     } catch (error) {
       // A service can withdraw a token before it expires.
-      if (!(error instanceof OfficeError && error.code === 'mail-token-refused')) throw error
+      if (!isFailure(error, 'mail-token-refused')) throw error
     }
     return MailConnection.#connect(server, await token.renew(oauth, user, password))
   }

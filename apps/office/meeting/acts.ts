@@ -14,7 +14,7 @@ import {
 import { checkedReason, registrarIndex, signRequests, withdrawDrafts } from '../changes/requests.ts'
 import type { ChangeStatus } from '../changes/standing.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { SigningKey } from '../offices.ts'
 import { despiteCopies, publishRoll, signRoll, standingOf } from '../voters/roll-transactions.ts'
@@ -74,7 +74,7 @@ export async function signMotion(seat: Seat, rolls: MotionRolls, motion: Motion)
       `motion ${number} does not have the codes that are valid now; cancel it and word it again`,
     )
   return despiteCopies(connection, uuid, key, async () => {
-    const now = orFail(await connection.client.election(uuid)).record
+    const now = (await connection.client.election(uuid)).record
     if (standingOf(now, roll) === undefined) await publishRoll(connection, uuid, roll, key, timeout, () => {})
     return signRoll(connection, uuid, roll, key, timeout)
   })
@@ -101,9 +101,7 @@ export async function startMotion(
   if (record.roll === undefined) return
   if (isDraft(record)) {
     const hasKey = (one: ElectionRecord): boolean => !isDraft(one)
-    record = orFail(
-      await seat.connection.client.waitFor(record.draft.uuid, hasKey, seat.timeout * 1000),
-    ).record
+    record = (await seat.connection.client.waitFor(record.draft.uuid, hasKey, seat.timeout * 1000)).record
   }
   await requestOnMotion(seat, record, 'open', reason)
 }

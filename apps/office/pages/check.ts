@@ -7,7 +7,7 @@ import { parsePageAddress } from '../../../client/index.ts'
 import { equalBytes, fromJson, toHex } from '../../../core/base/index.ts'
 import { networkIdOf } from '../../../core/ledger/index.ts'
 import { GENESIS_FILE, parseSite, SITE_FILE, type Site, type SiteFile } from '../../../node/web/index.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { isFailure, orFail } from '../error.ts'
 import { GENESIS_BYTES_MAX, PAGE_FILES_AT_ONCE, SITE_BYTES_MAX, SITES_IN_TURN_MAX } from '../limits.ts'
 import { type Difference, differencesOf, type FileFault } from './differences.ts'
 import { type Answer, fetchPageFile } from './fetch.ts'
@@ -46,7 +46,7 @@ export async function checkServer(
     if (base === undefined) return { address, differences }
     return { address, ...(await compare(base, differences, signal, onFile)) }
   } catch (error) {
-    if (!(error instanceof OfficeError && error.code === 'site-unreachable')) throw error
+    if (!isFailure(error, 'site-unreachable')) throw error
     return { address, unreachable: error.message, differences: [] }
   }
 }

@@ -1,6 +1,6 @@
 /** Tells a person at a terminal who can decrypt an election's ballots. */
 import { custodyLines } from '../../../client/custody/index.ts'
-import type { Client, Custody } from '../../../client/index.ts'
+import { asResult, type Client, type Custody } from '../../../client/index.ts'
 import { OfficeError } from '../error.ts'
 import type { Prompter } from '../prompter.ts'
 
@@ -12,7 +12,7 @@ export function custodyText(custody: Custody): readonly string[] {
 
 /** Tells a voter who can decrypt. If the network does not answer, says so and lets the voter continue. */
 export async function tellCustody(client: Client, uuid: string, prompter: Prompter): Promise<void> {
-  const custody = await client.custody(uuid)
+  const custody = await asResult(client.custody(uuid))
   if (custody.ok) for (const line of custodyText(custody.value)) prompter.progress(line)
   else prompter.progress(`could not find out who can decrypt: ${custody.error.detail}`)
 }

@@ -13,7 +13,7 @@ import {
   type PaperTotals,
   signTransaction,
 } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
@@ -87,7 +87,7 @@ function state(
     prompter,
     async (connection, { publicKey, privateKey }, genesis) => {
       const by = nameOf(genesis, 'registrar', publicKey)
-      const { record } = orFail(await connection.client.election(uuid))
+      const { record } = await connection.client.election(uuid)
       const { totals, account } = await totalsFor(record)
       const fault = totals.details && faultOfTotals(record, totals)
       if (fault !== undefined) throw new OfficeError('totals-invalid', fault)

@@ -1,12 +1,22 @@
 /** Reads polls that span several electorates. Describes each electorate and the sum of their results. */
 
 import { loneRegistrarLines } from '../../../client/custody/index.ts'
-import type { CertifiedGenesis, CertifiedPoll, Client, Electorate, Figures } from '../../../client/index.ts'
-import { custodyOf, isPaperMissing, pollFigures, recordFigures, waitingText } from '../../../client/index.ts'
+import {
+  asResult,
+  type CertifiedGenesis,
+  type CertifiedPoll,
+  type Client,
+  custodyOf,
+  type Electorate,
+  type Figures,
+  isPaperMissing,
+  pollFigures,
+  recordFigures,
+  waitingText,
+} from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
 import { assert } from '../../../core/base/index.ts'
-import type { Counts } from '../../../core/election/index.ts'
-import { addCounts } from '../../../core/election/index.ts'
+import { addCounts, type Counts } from '../../../core/election/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -36,8 +46,9 @@ import { resultFields, resultText } from './result-text.ts'
  */
 export async function pollOf(client: Client, id: string): Promise<CertifiedPoll | undefined> {
   if (!isPollId(id)) return undefined
-  const poll = await client.poll(id)
-  if (!poll.ok && poll.error.code === 'unknown-election' && (await client.election(id)).ok) return undefined
+  const poll = await asResult(client.poll(id))
+  if (!poll.ok && poll.error.code === 'unknown-election' && (await asResult(client.election(id))).ok)
+    return undefined
   return orFail(poll)
 }
 
@@ -81,7 +92,7 @@ function descriptionWarnings(poll: CertifiedPoll): readonly string[] {
 /** Warns a registrar if this election is part of a poll whose electorates have different descriptions. */
 export async function warnOfDescriptions(client: Client, uuid: string, prompter: Prompter): Promise<void> {
   const id = pollIdIn(uuid)
-  const poll = id === undefined ? undefined : await client.poll(id)
+  const poll = id === undefined ? undefined : await asResult(client.poll(id))
   if (poll?.ok && poll.value.electorates.some(({ read }) => read.record.draft.uuid === uuid))
     for (const message of descriptionMessages(poll.value)) warn(prompter, message)
 }

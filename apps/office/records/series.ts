@@ -1,5 +1,5 @@
 /** Finds the elections that the records, archives and report of a series cover. */
-import type { Client } from '../../../client/index.ts'
+import { asResult, type Client } from '../../../client/index.ts'
 import type { Series } from '../../../core/election/rules/index.ts'
 import { type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
 import { fetchSeries } from '../series/fetch.ts'
@@ -17,7 +17,7 @@ export interface WholeSeries {
 /** Reads the series with this id; undefined if the id is that of a poll or an election. */
 export async function wholeSeries(client: Client, id: string): Promise<WholeSeries | undefined> {
   // Before protocol version 4, an election could have a uuid of this form.
-  if (!isSeriesId(id) || (await client.election(id)).ok) return undefined
+  if (!isSeriesId(id) || (await asResult(client.election(id))).ok) return undefined
   const { series, members } = await fetchSeries(client, id)
   const papers = series.kind === 'papers' ? series.papers : []
   return {

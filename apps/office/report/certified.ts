@@ -5,6 +5,7 @@
 
 import {
   addFigures,
+  asResult,
   type CertifiedExport,
   type CertifiedPoll,
   type Client,
@@ -141,7 +142,7 @@ async function problemOfChanges(
   { record, height }: CertifiedExport,
   archive: ByteSource,
 ): Promise<string | undefined> {
-  const urn = await client.urn({ record, height, archive })
+  const urn = await asResult(client.urn({ record, height, archive }))
   if (!urn.ok && urn.error.code === 'urn-wrong') return urn.error.detail
   orFail(urn)
   return undefined
@@ -162,7 +163,7 @@ function contentOf(
     const { records, certified } = await readAtOnce(client, uuid, archive, partOf(prompter, 0, 0.5))
     const chain = { records, trust }
     // An administrator must not be able to prevent a report with a missing or damaged logo.
-    const fetched = await client.logo(records.read.record)
+    const fetched = await asResult(client.logo(records.read.record))
     const logo = fetched.ok ? fetched.value : undefined
     if (certified === undefined) return { chain, logo }
     const proofs = proofsFileOf(certified.record)
@@ -197,7 +198,7 @@ async function readAtOnce(
   prompter: Prompter,
 ): Promise<{ readonly records: ElectionRecords; readonly certified?: CertifiedExport }> {
   for (let tries = 0; tries < TRIES_MAX; tries++) {
-    const records = orFail(await client.records(uuid))
+    const records = await client.records(uuid)
     const { record } = records.read
     if (record.board === undefined) return { records }
     await archive.restart()

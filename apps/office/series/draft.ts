@@ -4,7 +4,7 @@ import { isVoid } from '../../../core/ledger/index.ts'
 import { sendFiles } from '../appearance/send.ts'
 import { draftPreview } from '../drafts/preview.ts'
 import { knownUuids, sendDrafts } from '../drafts/send-drafts.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { SigningKey } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
@@ -30,7 +30,7 @@ export async function draftPapers(
 ): Promise<void> {
   const known = await knownUuids(connection)
   for (const { uuid, name } of drafts.filter((draft) => known.has(draft.uuid)))
-    if (isVoid(orFail(await connection.client.election(uuid)).record))
+    if (isVoid((await connection.client.election(uuid)).record))
       throw new OfficeError(
         'election-exists',
         `you have drafted this file before, and its paper "${name}" has ended without a result. ` +

@@ -6,7 +6,7 @@ import { dirname } from 'node:path'
 import { type Client, custodyOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, isDraft, isVoid } from '../../../core/ledger/index.ts'
-import { OfficeError, usageError } from '../error.ts'
+import { isFailure, OfficeError, usageError } from '../error.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
 import type { Prompter } from '../prompter.ts'
@@ -103,7 +103,7 @@ function ofPaper({ draft }: ElectionRecord): (error: unknown) => never {
   const paper = oneLine(draft.name)
   const mark = (names: readonly string[]): readonly string[] => names.map((name) => `${paper}: ${name}`)
   return (error) => {
-    if (!(error instanceof OfficeError)) throw error
+    if (!isFailure(error)) throw error
     if (!(error instanceof PeopleDiffer))
       throw new OfficeError(error.code, `ballot paper "${paper}": ${error.message}`, error)
     const { strangers, missing, reweighted } = error.differences

@@ -5,6 +5,7 @@
 import { createHmac } from 'node:crypto'
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
+import { asResult } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, issueOf, madeChanges, seriesIdIn } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
@@ -142,7 +143,9 @@ export async function fetchAdded(
 ): Promise<readonly Added[]> {
   for (const register of options.register) {
     if ((await readRegisterFile(uuid, register)).spares.length === 0) continue
-    const { record } = orFail(await withNetwork(options, prompter, ({ client }) => client.election(uuid)))
+    const { record } = orFail(
+      await withNetwork(options, prompter, ({ client }) => asResult(client.election(uuid))),
+    )
     const added = await addedVoters(singleRegister(record, register))
     const count = added.filter(({ isSeen }) => !isSeen).length
     if (count > 0) warn(prompter, (t) => t.spares.unseen({ count }))

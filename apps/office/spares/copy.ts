@@ -5,7 +5,7 @@
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { companionOf, type ElectionRecord, membershipOf, provisionsOf } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail, usageError } from '../error.ts'
+import { OfficeError, usageError } from '../error.ts'
 import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
 import { finderOf, labelOf } from '../voters/compare.ts'
@@ -40,12 +40,12 @@ export async function originalBook(
   const { corrects } = companionOf(copy)
   if (corrects === undefined)
     throw usageError(`${copy.draft.uuid} is no corrected copy; draft one with psephos election copy`)
-  const { record } = orFail(await client.election(corrects))
+  const { record } = await client.election(corrects)
   const book = await loadBook(singleRegister(record, oldRegister))
   const [first] = book.people
   // Letters can be printed for a draft that never accepts their roll. Then only the seal names the election.
   const fits = record.roll
-    ? first && orFail(await client.voter(corrects, first.credentialOf())).isOnRoll
+    ? first && (await client.voter(corrects, first.credentialOf())).isOnRoll
     : (await readRegisterFile('', oldRegister)).proven()?.uuid === corrects
   if (fits) return book
   throw new OfficeError(
@@ -137,7 +137,7 @@ export async function copyCodes(
   prompter: Prompter,
 ): Promise<CopiedCodes> {
   const { election, out } = options
-  const { record } = orFail(await client.election(election))
+  const { record } = await client.election(election)
   const book = await originalBook(client, record, options)
   const sheet = book.sheets[0]!
   const oldCodes = keepsCodes(sheet.record, record) ? options.oldCodes : undefined

@@ -15,7 +15,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { type ProposedChange, registrarIndex } from '../changes/requests.ts'
 import { waitingRequests } from '../changes/standing.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import { type Message, textOf } from '../message.ts'
 import type { SigningKey } from '../offices.ts'
 import { exclusivePapers } from '../series/allot.ts'
@@ -108,7 +108,7 @@ export async function planChange(
   let { weight = 1n } = decision
   let hasBallot = false
   for (const sheet of kind === 'add' ? [] : sheets) {
-    const standing = orFail(await client.voter(sheet.record.draft.uuid, credentialOn(sheet, person)!))
+    const standing = await client.voter(sheet.record.draft.uuid, credentialOn(sheet, person)!)
     if (!standing.isOnRoll) throw new Impossible((t) => t.spares.noCode({ name }))
     if (standing.isStruckOff) throw new Impossible((t) => t.spares.onPaper({ name }))
     weight = standing.weight
@@ -130,8 +130,7 @@ export async function planChange(
     )
   // The register is another registrar's word, so the roll must confirm the weight.
   for (const { record, spares } of sheets) {
-    const entry =
-      spare === undefined ? undefined : orFail(await client.voter(record.draft.uuid, spares.get(spare)!))
+    const entry = spare === undefined ? undefined : await client.voter(record.draft.uuid, spares.get(spare)!)
     if (!entry?.isOnRoll || entry.weight !== weight)
       throw new Impossible((t) => t.spares.usedUp({ weight: `${weight}` }))
   }
@@ -148,7 +147,7 @@ export async function missedPapers(
   client: Pick<Client, 'election'>,
   { sheets }: Book,
 ): Promise<readonly Message[]> {
-  const member = await paperOf(sheets[0]?.record, (uuid) => client.election(uuid).then(orFail))
+  const member = await paperOf(sheets[0]?.record, client.election)
   if (member === undefined) return []
   const { papers } = await fetchPapers(client, member.id)
   const warnings: Message[] = []
@@ -161,7 +160,7 @@ export async function missedPapers(
 /** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
 async function requireAllPapers(client: Pick<Client, 'election'>, { registers }: Book): Promise<void> {
   const record = registers.papers.find(({ register }) => register === registers.all)?.read.record
-  const paper = await paperOf(record, (uuid) => client.election(uuid).then(orFail))
+  const paper = await paperOf(record, client.election)
   if (paper !== undefined)
     throw new Impossible((t) => t.spares.ofSeries({ name: oneLine(paper.series.name), id: paper.id }))
 }
@@ -182,9 +181,7 @@ async function requireCompatible(
         ({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag,
       ),
     )
-  const places = await Promise.all(
-    [...held, ...chosen].map(({ record }) => paperOf(record, (uuid) => client.election(uuid).then(orFail))),
-  )
+  const places = await Promise.all([...held, ...chosen].map(({ record }) => paperOf(record, client.election)))
   const numbers = places.flatMap((place) => place?.number ?? [])
   const names = places[0] ? exclusivePapers(places[0].series, numbers) : []
   if (names.length > 0) throw new Impossible((t) => t.spares.exclusive({ papers: oneLine(names.join(', ')) }))

@@ -13,13 +13,14 @@
  */
 
 import {
+  asResult,
   type CertifiedElection,
   type Client,
   type ClientError,
   ELECTIONS_PIECE_MIN,
   fateOf,
 } from '../../../client/index.ts'
-import { assert, equalBytes, RecentMap, toHex } from '../../../core/base/index.ts'
+import { assert, equalBytes, RecentMap, type Result, toHex } from '../../../core/base/index.ts'
 import { exchangeUuid } from '../../../core/election/internal.ts'
 import {
   allTrustees,
@@ -137,7 +138,7 @@ export function createClientBoard(
   }
 
   const readElection = async (uuid: string): Promise<boolean> => {
-    const read = await client.election(uuid)
+    const read = await asResult(client.election(uuid))
     if (read.ok) keep(read.value)
     return read.ok || !isAlone(read.error)
   }
@@ -155,7 +156,7 @@ export function createClientBoard(
     )
     return exchangeReads.run(
       readsFor(unknown, async ({ draft: { uuid } }) => {
-        const first = await client.election(exchangeUuid(uuid, 0))
+        const first = await asResult(client.election(exchangeUuid(uuid, 0)))
         if (!first.ok && isAlone(first.error)) return false
         hasExchange.set(uuid, first.ok)
         return true
@@ -168,7 +169,7 @@ export function createClientBoard(
   const readExchange = async (uuid: string): Promise<CertifiedElection | undefined> => {
     const known = exchanges.get(uuid)
     if (known !== undefined) return known
-    const read = await client.election(uuid)
+    const read = await asResult(client.election(uuid))
     if (!read.ok) isAlone(read.error)
     // Do not cache an exchange that has no result yet. The answer may have come from a peer that is behind.
     if (!read.ok || !hasResult(read.value.record)) return undefined
@@ -183,7 +184,7 @@ export function createClientBoard(
     if (known !== undefined) return known
     const numbered: CertifiedElection[] = []
     while (numbered.length <= last) {
-      const read = await client.election(uuidOf(numbered.length))
+      const read = await asResult(client.election(uuidOf(numbered.length)))
       if (!read.ok) return undefined
       numbered.push(read.value)
     }
@@ -229,7 +230,7 @@ export function createClientBoard(
       // Ask several times, because some peers may be one block behind the peer that gave us the transaction's
       // id. Each request goes to different peers.
       for (let question = 0; question < MAX_TRANSACTION_QUESTIONS; question++) {
-        const read = await client.transaction(id)
+        const read = await asResult(client.transaction(id))
         if (!read.ok) return undefined
         if (read.value !== undefined) return read.value
       }
@@ -238,7 +239,7 @@ export function createClientBoard(
     submit: async (bytes) => {
       const decoded = decodeTransaction(bytes)
       assert(decoded.ok, 'a trustee hands in what it has encoded')
-      const submitted = await client.submit([decoded.value])
+      const submitted = await asResult(client.submit([decoded.value]))
       if (!submitted.ok) return submitted.error
       const { takenBy, refusals } = fateOf(submitted.value, 0)
       if (takenBy.length > 0) return { code: 'accepted', detail: '' }
@@ -280,13 +281,15 @@ function mayHaveDuty(election: WithStatus): boolean {
  * Returns a function that lists the elections, to be called once per pass. If the list is long, most calls
  * fetch only the new elections.
  */
-function listInPasses(client: Pick<Client, 'elections'>): () => ReturnType<Client['elections']> {
+function listInPasses(
+  client: Pick<Client, 'elections'>,
+): () => Promise<Result<Awaited<ReturnType<Client['elections']>>, ClientError>> {
   let [total, passes] = [0, 0]
   return async () => {
     const isWhole = total <= ELECTIONS_PIECE_MIN || passes >= WHOLE_LIST_PASSES
     // Start at the last known election rather than after it, because peers refuse a start index beyond the
     // end of the list.
-    const listed = await client.elections(isWhole ? 0 : total - 1)
+    const listed = await asResult(client.elections(isWhole ? 0 : total - 1))
     passes = isWhole && listed.ok ? 0 : passes + 1
     if (listed.ok) total = listed.value.total
     return listed

@@ -4,7 +4,6 @@
  * people who have not voted, so it is only made on request.
  */
 
-import { orFail } from '../error.ts'
 import { requireFree } from '../files.ts'
 import { warn } from '../message.ts'
 import type { NetworkOptions } from '../network.ts'
@@ -64,7 +63,7 @@ export async function checkAttendanceRegister(
       { ...network, key, timeout: 0 },
       prompter,
       async (connection, signingKey) => {
-        const election = orFail(await connection.client.election(uuid))
+        const election = await connection.client.election(uuid)
         const doubts = await checkRegisters(
           connection,
           election,

@@ -3,7 +3,7 @@
  * also counts.
  */
 
-import type { Client } from '../../../client/index.ts'
+import { asResult, type Client } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { currentCredential, firstCredential } from '../../../core/ledger/index.ts'
 import { interrupted, OfficeError, orFail } from '../error.ts'
@@ -21,17 +21,17 @@ export interface StruckKeys {
 
 /** Returns the credentials and tickets that enough registrars have asked to strike off, in hexadecimal. */
 export async function struckKeys(client: Client, uuid: string): Promise<StruckKeys> {
-  const struck = { credentials: new Set(orFail(await client.struckOff(uuid))), tickets: new Set<string>() }
-  const { record } = orFail(await client.election(uuid))
+  const struck = { credentials: new Set(await client.struckOff(uuid)), tickets: new Set<string>() }
+  const { record } = await client.election(uuid)
   // A register has the first credential of a voter whose code was replaced.
   for (const key of [...struck.credentials])
     struck.credentials.add(toHex(firstCredential(record, fromHex(key)!)))
   if (record.tickets === undefined) return struck
-  const { read, acts } = orFail(await client.records(uuid))
+  const { read, acts } = await client.records(uuid)
   const strikers = new Map<string, Set<string>>()
   for (const { kind, transaction: id = '', height } of acts) {
     if (kind !== 'ticketStrike') continue
-    const list = orFail(await client.transaction(fromHex(id, 32) ?? new Uint8Array(32)))
+    const list = await client.transaction(fromHex(id, 32) ?? new Uint8Array(32))
     if (list?.kind !== 'ticketStrike')
       throw new OfficeError('untrusted-answer', `no peer shows the list of tickets in block ${height}`)
     for (const ticket of list.tickets.map(toHex))
@@ -53,13 +53,15 @@ export function votedTwice(
   prompter: Prompter,
 ): Promise<readonly PaperVoter[]> {
   return withNetwork(options, prompter, async ({ client }) => {
-    const { record } = orFail(await client.election(uuid))
+    const { record } = await client.election(uuid)
     const twice: PaperVoter[] = []
     for (let from = 0; from < voters.length; from += AT_ONCE) {
       if (prompter.signal().aborted) interrupted(prompter.signal().reason)
       const some = voters.slice(from, from + AT_ONCE)
       const standings = await Promise.all(
-        some.map(({ credential }) => client.voter(uuid, currentCredential(record, credential) ?? credential)),
+        some.map(({ credential }) =>
+          asResult(client.voter(uuid, currentCredential(record, credential) ?? credential)),
+        ),
       )
       const found = standings.map(orFail)
       const stranger = some.find(({ isTicket }, i) => isTicket || !found[i]!.isOnRoll)

@@ -18,7 +18,7 @@ import {
 import { fetchArchive } from '../audit/export.ts'
 import { sourceOfShared } from '../audit/file-source.ts'
 import { withTemporaryFile } from '../audit/temporary-file.ts'
-import { OfficeError, ofFile, orFail } from '../error.ts'
+import { OfficeError, ofFile } from '../error.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
 import type { Prompter } from '../prompter.ts'
 import { peopleOnPapers, withPapersRegisters } from '../series/people.ts'
@@ -78,8 +78,8 @@ async function votersOf(client: Client, uuid: string, register: string, prompter
   const electronic = await voterCredentials(client, uuid, prompter)
   // Read the struck-off voters after the ballots, so that a voter who is struck off between the two reads
   // is listed as a paper voter.
-  const paper = orFail(await client.struckOff(uuid))
-  const { record } = orFail(await client.election(uuid))
+  const paper = await client.struckOff(uuid)
+  const { record } = await client.election(uuid)
   if (isRoster(record))
     throw new OfficeError(
       'refused',
@@ -123,7 +123,7 @@ async function voterCredentials(
   uuid: string,
   prompter: Prompter,
 ): Promise<ReadonlySet<string>> {
-  const { board, ballots } = orFail(await client.election(uuid)).record
+  const { board, ballots } = (await client.election(uuid)).record
   if (board === undefined || ballots === 0) return new Set()
   return withTemporaryFile(async (file) => {
     await fetchArchive(client, uuid, file, prompter)

@@ -18,7 +18,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { returnCodesFault } from '../drafts/return-codes.ts'
-import { OfficeError, orFail, usageError } from '../error.ts'
+import { OfficeError, usageError } from '../error.ts'
 import { textOf } from '../message.ts'
 import { namesOf } from '../names.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../network.ts'
@@ -55,7 +55,7 @@ export function awaitsReturnKey(record: ElectionRecord): boolean {
 /** Fails if an election has return codes, but its draft would not keep their promise. */
 export async function requireFitForReturnCodes(client: Client, record: ElectionRecord): Promise<void> {
   if (!provisionsOf(record).returnCodes || record.roll !== undefined) return
-  const fault = returnCodesFault(record.draft, orFail(await client.genesis()).next.trustees)
+  const fault = returnCodesFault(record.draft, (await client.genesis()).next.trustees)
   if (fault === undefined) return
   throw new OfficeError('return-codes-unfit', `do not sign; ask for a new draft. ${textOf(fault)}`)
 }
@@ -84,10 +84,10 @@ export async function requirePrintersRoll(
   }
   const hasSigned = (now: ElectionRecord): boolean =>
     standingOf(now, roll)?.signers.some((signer) => isPrinter(now, signer)) === true
-  const read = async (): Promise<ElectionRecord> => orFail(await client.election(uuid)).record
+  const read = async (): Promise<ElectionRecord> => (await client.election(uuid)).record
   // The printer's signature follows its roll, and may not have reached these peers yet.
   if (standingOf(record, roll) !== undefined && hasSigned(await lookUntil(read, hasSigned))) return
-  const [printer] = namesOf(orFail(await client.genesis()), 'registrar', registrars)
+  const [printer] = namesOf(await client.genesis(), 'registrar', registrars)
   throw new OfficeError(
     'not-printer',
     `election ${uuid} has return codes, so ${printer} must make the codes and publish their roll. ` +
@@ -123,9 +123,7 @@ export async function afterSigning(
   if (!signed.some((one) => one.roll && awaitsReturnKey(one) && isPrinter(one, registrar.publicKey)))
     return signed
   await sendDueKeys(connection, directory, registrar, { timeout: timeoutS }, prompter)
-  return Promise.all(
-    signed.map(async ({ draft }) => orFail(await connection.client.election(draft.uuid)).record),
-  )
+  return Promise.all(signed.map(async ({ draft }) => (await connection.client.election(draft.uuid)).record))
 }
 
 async function sendDueKeys(
@@ -139,7 +137,7 @@ async function sendDueKeys(
   const keyed: CertifiedElection[] = []
   for (const own of await returnSecretsIn(directory)) {
     const { election } = own
-    const read = orFail(await connection.client.election(election))
+    const read = await connection.client.election(election)
     const { name } = read.record.draft
     const state = await stateOf(read, own)
     if (state === 'due') {
@@ -200,7 +198,7 @@ export async function requireKeysSent(
     )
   await withNetwork(options, prompter, async ({ client }) => {
     for (const own of secrets) {
-      const state = await stateOf(orFail(await client.election(own.election)), own)
+      const state = await stateOf(await client.election(own.election), own)
       if (state === 'sent' || state === 'unneeded') continue
       throw new OfficeError(
         'return-key-unsent',

@@ -5,7 +5,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { rollDigest, rollEntries } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail, usageError } from '../error.ts'
+import { OfficeError, usageError } from '../error.ts'
 import {
   noteHolders,
   otherExchanges,
@@ -192,7 +192,7 @@ async function expectedVoters(
     )
   if (signer !== undefined) {
     // The old register says who was removed, so a later one could take any voter off the list.
-    const original = orFail(await client.election(draft.uuid))
+    const original = await client.election(draft.uuid)
     const files = { key: signer.key, register: [oldRegister] }
     const advice = 'so nothing was signed. Give that one'
     for (const doubt of await checkRegisters(place, original, signer.signingKey, files, advice))
@@ -270,7 +270,7 @@ async function judgeUnproven(
  * register for such a roll must be forged.
  */
 async function requireNoExchanges({ client, record: { draft } }: RollPlace, voters: number): Promise<void> {
-  const exchanges = orFail(await client.exchanges(orFail(await client.election(draft.uuid))))
+  const exchanges = await client.exchanges(await client.election(draft.uuid))
   if (!canBeExchanged(heldExchanges(exchanges), voters)) return
   throw new OfficeError(
     'register-unfit',

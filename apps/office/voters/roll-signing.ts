@@ -5,7 +5,7 @@ import { type Custody, custodyOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { type ElectionRecord, eligibleOf, isVoid, membershipOf } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import {
   confirmReserve,
   confirmShortExchanges,
@@ -76,7 +76,7 @@ export async function publishRollFile(
 ): Promise<SignedRoll> {
   const roll = await readRoll(file)
   return withOffice('registrar', options, prompter, async (connection, registrar) => {
-    const { record } = orFail(await connection.client.election(uuid))
+    const { record } = await connection.client.election(uuid)
     if (record.roll !== undefined)
       throw new OfficeError(
         'roll-exists',
@@ -114,7 +114,7 @@ export async function signRollFile(
   const own = await readRoll(file)
   return withOffice('registrar', options, prompter, async (connection, registrar) => {
     const record = await lookUntil(
-      async () => orFail(await connection.client.election(uuid)).record,
+      async () => (await connection.client.election(uuid)).record,
       (read) => isVoid(read) || read.roll !== undefined || standingOf(read, own) !== undefined,
     )
     const roll = asAccepted(own, record)
@@ -160,12 +160,12 @@ async function checkBeforeSigning(
   options: SigningOptions & WithList,
   prompter: Prompter,
 ): Promise<boolean> {
-  const { record } = orFail(await client.election(uuid))
+  const { record } = await client.election(uuid)
   const member = membershipOf(record)
   if (member?.series.kind === 'papers') requireSameTerms(await fetchPapers(client, member.id))
   await confirmTerms(client, record, prompter)
   await warnOfDescriptions(client, uuid, prompter)
-  await showBeforeSigning(orFail(await client.custody(uuid)), prompter)
+  await showBeforeSigning(await client.custody(uuid), prompter)
   if (options.earlyReserve !== 'sign')
     await confirmReserve(client, record, options.earlyReserve === 'refuse', prompter)
   if (options.despiteExchange === true) {
@@ -237,10 +237,10 @@ export async function checkRoll(
     compareWithList({ ...roll, file }, place, given, prompter)
   if (uuid === undefined) return { roll, weights, ...(await compare()) }
   return withNetwork(options, prompter, async ({ client }) => {
-    const read = orFail(await client.election(uuid))
+    const read = await client.election(uuid)
     const { record } = read
     roll = asAccepted(roll, record)
-    const genesis = orFail(await client.genesis())
+    const genesis = await client.genesis()
     const standing = standingOf(record, roll)
     if (record.roll !== undefined && standing?.accepted !== true)
       throw new OfficeError(

@@ -12,7 +12,7 @@ import {
   type Transaction,
   withStep,
 } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { isFailure } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { SigningKey } from '../offices.ts'
 import { send } from '../transact.ts'
@@ -39,7 +39,7 @@ export async function despiteCopies<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   const begunByOthers = async (): Promise<number> => {
-    const { draft, roll, safeguards } = orFail(await client.election(uuid)).record
+    const { draft, roll, safeguards } = (await client.election(uuid)).record
     if (roll !== undefined) return 0
     const steps = (safeguards?.rollSteps ?? []).filter((_, i) => !equalBytes(draft.registrars[i]!, publicKey))
     return steps.reduce((sum, step) => sum + step, 0)
@@ -48,7 +48,7 @@ export async function despiteCopies<T>(
     try {
       return await work()
     } catch (error) {
-      const now = error instanceof OfficeError && LOST.includes(error.code) ? await begunByOthers() : 0
+      const now = isFailure(error) && LOST.includes(error.code) ? await begunByOthers() : 0
       if (now <= before) throw error
       before = now
     }
@@ -67,7 +67,7 @@ export async function publishRoll(
   timeoutS: number,
   onProgress: (line: string) => void,
 ): Promise<void> {
-  const { record: before } = orFail(await connection.client.election(uuid))
+  const { record: before } = await connection.client.election(uuid)
   const count = chunkCount(roll)
   const signer = createSigner(registrar.privateKey)
   const signed = (index: number): Transaction => {
@@ -84,7 +84,7 @@ export async function publishRoll(
       )
     sent += length
     const isThere = (record: ElectionRecord): boolean => receivedOf(record, roll, registrar.publicKey) >= upTo
-    orFail(await connection.client.waitFor(uuid, isThere, timeoutS * 1000))
+    await connection.client.waitFor(uuid, isThere, timeoutS * 1000)
     onProgress(`roll: chunk ${upTo} of ${count} is final`)
   }
 }
@@ -95,7 +95,7 @@ async function sendChunks(
   chunks: readonly Transaction[],
 ): Promise<void> {
   const unlessThere = (error: unknown): void => {
-    if (!(error instanceof OfficeError && error.code === 'roll-exists')) throw error
+    if (!isFailure(error, 'roll-exists')) throw error
   }
   try {
     await send(connection, chunks)
@@ -120,7 +120,7 @@ export async function signRoll(
     rollHash: roll.hash,
     ...(roll.spares && { spares: roll.spares }),
   } as const
-  const { record: before } = orFail(await connection.client.election(uuid))
+  const { record: before } = await connection.client.election(uuid)
   const transaction = signTransaction(connection.trust.networkId, withStep(before, body), privateKey)
   const hasSigned = (record: ElectionRecord): boolean => {
     const standing = standingOf(record, roll)
@@ -128,9 +128,9 @@ export async function signRoll(
   }
   if (hasSigned(before)) return before
   await send(connection, [transaction]).catch((error: unknown) => {
-    if (!(error instanceof OfficeError && error.code === 'already-signed')) throw error
+    if (!isFailure(error, 'already-signed')) throw error
   })
-  return orFail(await connection.client.waitFor(uuid, hasSigned, timeoutS * 1000)).record
+  return (await connection.client.waitFor(uuid, hasSigned, timeoutS * 1000)).record
 }
 
 /** The status of a published roll on the chain. */

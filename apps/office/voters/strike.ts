@@ -7,7 +7,7 @@
  * handed in with it (`core/ledger/tickets/tickets.ts`).
  */
 
-import type { CertifiedElection } from '../../../client/index.ts'
+import { asResult, type CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../core/election/internal.ts'
 import {
@@ -27,7 +27,7 @@ import {
   takesStrikes,
   type Unsigned,
 } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { isFailure, OfficeError, orFail } from '../error.ts'
 import { PROPAGATION_MS } from '../limits.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, type SigningKey, withOffice } from '../offices.ts'
@@ -122,7 +122,7 @@ export function strikePaperVoters(
   prompter: Prompter,
 ): Promise<Strike> {
   return withOffice('registrar', options, prompter, async (connection, registrar) => {
-    const before = orFail(await connection.client.election(uuid))
+    const before = await connection.client.election(uuid)
     requireOpen(before.record)
     const doubts = await checkRegisters(connection, before, registrar, options)
     const named = await splitByKind(connection, before, voters, prompter)
@@ -163,7 +163,7 @@ export async function checkRegisters(
 ): Promise<readonly string[]> {
   if (files.length === 0) return []
   const { record } = election
-  const exchanges = heldExchanges(orFail(await client.exchanges(election)))
+  const exchanges = heldExchanges(await client.exchanges(election))
   // If the roll comes from exchanges, accept only the exchanges' registers. The shuffle hides who has which
   // credential, so a register for the roll itself must be forged, even if its fingerprint was saved.
   const isExchanged = canBeExchanged(exchanges, record.roll?.voters ?? 0)
@@ -210,7 +210,7 @@ async function weightsText(
 ): Promise<readonly string[]> {
   const lines: string[] = []
   for (const { name, credential } of roll?.isWeighted ? voters.filter(({ isCode }) => isCode) : []) {
-    const standing = orFail(await client.voter(draft.uuid, credential))
+    const standing = await client.voter(draft.uuid, credential)
     if (standing.isOnRoll) lines.push(`  "${name}" has weight ${standing.weight}`)
   }
   return lines.length === 0 ? [] : ['For each code, hand out a paper ballot of its weight only:', ...lines]
@@ -224,7 +224,7 @@ async function invalidCodesText(
 ): Promise<readonly string[]> {
   const lines: string[] = []
   for (const { name, credential } of provisionsOf(record).spares ? voters.filter(({ isCode }) => isCode) : [])
-    if (orFail(await client.status(record.draft.uuid, credential)).whyInvalid !== undefined)
+    if ((await client.status(record.draft.uuid, credential)).whyInvalid !== undefined)
       lines.push(`NOT VALID: "${name}" is revoked or an unused spare. Hand out no paper ballot for it.`)
   return lines
 }
@@ -247,7 +247,7 @@ async function splitByKind(
   voters: readonly PaperVoter[],
   prompter: Prompter,
 ): Promise<Named> {
-  const exchanges = orFail(await client.exchanges(election))
+  const exchanges = await client.exchanges(election)
   if (exchanges.length === 0 && voters.every(({ others }) => others === undefined))
     return { credentials: voters, tickets: [], held: [] }
   const { uuid } = election.record.draft
@@ -264,7 +264,7 @@ async function splitByKind(
     }
     const onRollOf = async (where: string): Promise<Uint8Array | undefined> => {
       for (const credential of [first, ...others])
-        if (orFail(await client.voter(where, credential)).isOnRoll) return credential
+        if ((await client.voter(where, credential)).isOnRoll) return credential
       return undefined
     }
     // After an exchange, the register maps a name to a ticket, not to a credential. So search the election's
@@ -378,7 +378,7 @@ async function sendKnown(
   try {
     return { taken: (await sendList(connection, list, privateKey)) ? [list] : [], unknown: [] }
   } catch (error) {
-    if (!(error instanceof OfficeError && UNKNOWN.includes(error.code))) throw error
+    if (!(isFailure(error) && UNKNOWN.includes(error.code))) throw error
   }
   const keys = list.kind === 'rollStrike' ? list.credentials : list.tickets
   const [known, unknown]: [Uint8Array[], Uint8Array[]] = [[], []]
@@ -411,7 +411,7 @@ async function sendList(
     await send(connection, [signTransaction(connection.trust.networkId, list, privateKey)])
     return true
   } catch (error) {
-    if (!(error instanceof OfficeError)) throw error
+    if (!isFailure(error)) throw error
     if (error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)) return false
     if (error.code !== 'wrong-version') throw error
     throw new OfficeError(
@@ -429,9 +429,9 @@ async function isOfVoter(
   uuid: string,
   key: Uint8Array,
 ): Promise<boolean> {
-  const { isOnRoll, whyInvalid } = orFail(await client.status(uuid, key))
+  const { isOnRoll, whyInvalid } = await client.status(uuid, key)
   if (whyInvalid !== 'replace' && whyInvalid !== 'proxy') return isOnRoll
-  return currentCredential(orFail(await client.election(uuid)).record, key) !== undefined
+  return currentCredential((await client.election(uuid)).record, key) !== undefined
 }
 
 /**
@@ -451,9 +451,9 @@ async function waitForLists(
   const until = performance.now() + timeoutS * 1000
   for (;;) {
     const left = Math.max(0, Math.ceil(until - performance.now()))
-    const read = await client.waitFor(uuid, isDone, Math.min(left, PROPAGATION_MS))
+    const read = await asResult(client.waitFor(uuid, isDone, Math.min(left, PROPAGATION_MS)))
     if (read.ok || read.error.code !== 'not-final-in-time') return orFail(read).record
-    if (await areNeedless({ client }, lists)) return orFail(await client.election(uuid)).record
+    if (await areNeedless({ client }, lists)) return (await client.election(uuid)).record
     if (performance.now() >= until)
       throw new OfficeError(
         read.error.code,
@@ -471,7 +471,7 @@ async function areNeedless(
   lists: readonly Transaction[],
 ): Promise<boolean> {
   const isKnown = (error: unknown): boolean =>
-    error instanceof OfficeError && error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)
+    isFailure(error, 'already-struck') && !(error instanceof DoubtfulRefusal)
   for (const list of lists) if (!(await send(connection, [list]).then(() => false, isKnown))) return false
   return true
 }

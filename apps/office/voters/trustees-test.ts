@@ -6,7 +6,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { CertifiedElection, Client, Trust } from '../../../client/index.ts'
 import { allTrustees } from '../../../core/ledger/index.ts'
-import { interrupted, OfficeError, orFail } from '../error.ts'
+import { interrupted, isFailure } from '../error.ts'
 import { PAGE_TEST_TIMEOUT_MS } from '../limits.ts'
 import { warn } from '../message.ts'
 import { type Connection, withClient } from '../network.ts'
@@ -56,9 +56,7 @@ async function silentAtPage(
   const ask = async (client: Client): Promise<readonly Silent[]> => {
     // A key that was just sent may not have reached these nodes yet.
     for (const { record } of elections)
-      orFail(
-        await client.waitFor(record.draft.uuid, (now) => now.returnKey !== undefined, PAGE_TEST_TIMEOUT_MS),
-      )
+      await client.waitFor(record.draft.uuid, (now) => now.returnKey !== undefined, PAGE_TEST_TIMEOUT_MS)
     return silentIn(client, elections)
   }
   return withClient(trust, hosts, { signal: () => signal, warn: () => undefined }, ({ client }) =>
@@ -69,7 +67,7 @@ async function silentAtPage(
 async function silentIn(client: Client, elections: readonly CertifiedElection[]): Promise<readonly Silent[]> {
   const all = await Promise.all(
     elections.map(async ({ record: { draft }, ceremony }) => {
-      const { answering, threshold } = orFail(await client.returnMembers(draft.uuid))
+      const { answering, threshold } = await client.returnMembers(draft.uuid)
       const silent = ceremony.members.filter((_, i) => !answering.includes(i + 1))
       const names = oneLine(silent.map(({ place }) => allTrustees(draft)[place]!.name).join(', '))
       return silent.length === 0 ? [] : [{ names, threshold }]
@@ -79,5 +77,5 @@ async function silentIn(client: Client, elections: readonly CertifiedElection[])
 }
 
 function unlessInterrupted(error: unknown): undefined {
-  if (!(error instanceof OfficeError) || error.code === 'interrupted') throw error
+  if (!isFailure(error) || error.code === 'interrupted') throw error
 }

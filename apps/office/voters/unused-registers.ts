@@ -1,6 +1,5 @@
 /** Skips the registers of exchanges that did not take place, such as an unused reserve exchange. */
 import { equalBytes } from '../../../core/base/index.ts'
-import { orFail } from '../error.ts'
 import { hashesOf, rollOfRegister } from '../exchange/groups.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
 import type { Prompter } from '../prompter.ts'
@@ -19,7 +18,7 @@ export async function withoutUnusedRegisters(
 ): Promise<readonly string[]> {
   if (files.length < 2) return files
   return withNetwork(options, prompter, async ({ client }) => {
-    const exchanges = orFail(await client.exchanges(orFail(await client.election(uuid))))
+    const exchanges = await client.exchanges(await client.election(uuid))
     const held = heldExchanges(exchanges)
     const unused = exchanges.flatMap(({ read: { record } }) =>
       held.includes(record) ? [] : hashesOf(record),
@@ -33,7 +32,7 @@ export async function withoutUnusedRegisters(
       // the register also matches the roll hash of an unused exchange, because a single registrar can publish
       // the same tickets as the roll of a reserve exchange.
       for (const { credential } of entries.slice(0, 1))
-        for (const { draft } of held) isUsed ||= orFail(await client.voter(draft.uuid, credential)).isOnRoll
+        for (const { draft } of held) isUsed ||= (await client.voter(draft.uuid, credential)).isOnRoll
       if (isUsed) kept.push(file)
       else prompter.warn(`${file} is skipped, because it is the register of an exchange that was not held.`)
     }

@@ -132,8 +132,8 @@ async function setOrganiser(own: number, record: ElectionRecord | undefined): Pr
 }
 
 async function recordOf(id: string): Promise<ElectionRecord> {
-  const [{ answered }, { client }] = await Promise.all([part(import('./observing.ts')), network()])
-  return (await answered(client.election(id))).record
+  const { client } = await network()
+  return (await client.election(id)).record
 }
 
 function problemScreen(error: unknown, retry: () => unknown = show): Screen {

@@ -5,7 +5,6 @@
 
 import {
   type Client,
-  type ClientError,
   type Connection,
   clientOf,
   connect,
@@ -13,7 +12,7 @@ import {
   type Trust,
 } from '../../../client/index.ts'
 import type { Site } from '../../../client/site.ts'
-import { type Result, toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { companionOf, type ElectionRecord, networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { createPageTransport } from '../../../network/browser.ts'
 import { openSharedDatabase } from '../../../storage/browser.ts'
@@ -51,29 +50,22 @@ export async function openNetwork(site: Site): Promise<Network> {
   const client = clientOf(reader)
   const election: Client['election'] = async (uuid) => {
     const read = await client.election(uuid)
-    if (read.ok) await translate(read.value.record)
+    await translate(read.record)
     return read
   }
   const poll: Client['poll'] = async (id) => {
     const read = await client.poll(id)
-    const [first] = read.ok ? read.value.electorates : []
+    const [first] = read.electorates
     if (first !== undefined) await translate(first.read.record)
     return read
   }
   return { client: { ...client, election, poll }, trust }
 }
 
-/** Returns the value of a successful answer. If the answer is an error, throws it as a `PsephosError`. */
-export async function answered<T>(answer: Promise<Result<T, ClientError>>): Promise<T> {
-  const result = await answer
-  if (result.ok) return result.value
-  throw new PsephosError(result.error.code as PsephosError['code'], result.error.detail)
-}
-
 /** Returns the letterhead of an election, if its draft names an organiser. */
 export function letterheadIn(client: Client, record: ElectionRecord): Letterhead | undefined {
   const organiser = companionOf(record).appearance?.organiser
-  return organiser && letterheadOf(organiser, () => answered(client.logo(record)))
+  return organiser && letterheadOf(organiser, () => client.logo(record))
 }
 
 async function translate(record: ElectionRecord): Promise<void> {

@@ -3,7 +3,14 @@
  * shown its first screen.
  */
 
-import { type CertifiedElection, type Client, readMember, readSeries } from '../../../client/index.ts'
+import {
+  asResult,
+  type CertifiedElection,
+  type Client,
+  orThrow,
+  readMember,
+  readSeries,
+} from '../../../client/index.ts'
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
 import type { Series } from '../../../core/election/rules/index.ts'
 import {
@@ -21,13 +28,13 @@ import { setTranslations } from '../parts/original.ts'
 import { electionScreen } from './election.ts'
 import { listScreen } from './list.ts'
 import { withLoneWarning } from './lone.ts'
-import { answered, letterheadIn, type Network, openNetwork } from './network.ts'
+import { letterheadIn, type Network, openNetwork } from './network.ts'
 import { pollScreen } from './poll.ts'
 import { recordsScreen } from './records.ts'
 import { seriesScreen } from './series.ts'
 import type { Words } from './words.ts'
 
-export { answered, letterheadIn, openNetwork }
+export { letterheadIn, openNetwork }
 
 /** The screen for the current URL. */
 export interface Observed {
@@ -41,9 +48,9 @@ export interface Observed {
 /** Reads an election, a poll or a series, or the list of all elections if the id is empty. */
 export async function observe({ client }: Network, id: string, words: () => Words): Promise<Observed> {
   if (id === '') {
-    const [listed, genesis] = await Promise.all([answered(client.elections()), answered(client.genesis())])
+    const [listed, genesis] = await Promise.all([client.elections(), client.genesis()])
     const exchanges = await checkedExchangesAmong(listed, async (uuid) => {
-      const read = await client.election(uuid)
+      const read = await asResult(client.election(uuid))
       return read.ok ? read.value.record.draft.questions : undefined
     })
     await learnSeries(client, listed.elections)
@@ -55,19 +62,19 @@ export async function observe({ client }: Network, id: string, words: () => Word
     }
     return { draw, canChange: true }
   }
-  const read = (uuid: string): Promise<CertifiedElection> => answered(client.election(uuid))
+  const read = (uuid: string): Promise<CertifiedElection> => client.election(uuid)
   // An election from before protocol version 4 can have a uuid that looks like the id of a series.
   if (isSeriesId(id) && (await readMember(read, id, 0)) !== undefined) {
     const series = await readSeries(read, id)
     for (const member of series.members) await checkResult(client, member.read.record)
-    const genesis = await answered(client.genesis())
+    const genesis = await client.genesis()
     const members = series.members.map((member) => member.read)
     const draw: Draw = () => withLoneWarning(seriesScreen(words(), series), words(), genesis, members)
     return { draw, record: members[0]?.record, canChange: true }
   }
-  const poll = isPollId(id) ? await client.poll(id) : undefined
+  const poll = isPollId(id) ? await asResult(client.poll(id)) : undefined
   if (poll?.ok) {
-    const genesis = await answered(client.genesis())
+    const genesis = await client.genesis()
     const all = poll.value.electorates.map((one) => one.read)
     const draw: Draw = () => withLoneWarning(pollScreen(words(), poll.value, genesis), words(), genesis, all)
     return { draw, record: all[0]?.record, canChange: !poll.value.isComplete }
@@ -75,8 +82,8 @@ export async function observe({ client }: Network, id: string, words: () => Word
   // If the poll fails to load, throw, unless the reason is that no such poll exists. Falling back to an
   // ordinary election with this id could show the wrong election, because an administrator can draft an
   // election with the id of an existing poll.
-  if (poll !== undefined && poll.error.code !== 'unknown-election') await answered(Promise.resolve(poll))
-  const [election, genesis] = await Promise.all([read(id), answered(client.genesis())])
+  if (poll !== undefined && poll.error.code !== 'unknown-election') orThrow(poll)
+  const [election, genesis] = await Promise.all([read(id), client.genesis()])
   const { paper, course } = election.record
   await checkResult(client, election.record)
   // An abandoned election can still get a corrected copy.
@@ -95,7 +102,7 @@ const recomputed = new Set<string>()
 async function checkResult(client: Client, record: ElectionRecord): Promise<void> {
   const { uuid } = record.draft
   if (!hasResult(record) || recomputed.has(uuid)) return
-  await answered(client.result(uuid))
+  await client.result(uuid)
   recomputed.add(uuid)
 }
 
@@ -110,7 +117,7 @@ async function learnSeries(client: Client, elections: readonly ElectionSummary[]
     return id !== undefined && !knownSeries.has(id) && uuid === memberUuid(id, 0)
   })
   while (firsts.length > 0) {
-    const reads = firsts.splice(0, READ_AT_ONCE).map(({ uuid }) => client.election(uuid))
+    const reads = firsts.splice(0, READ_AT_ONCE).map(({ uuid }) => asResult(client.election(uuid)))
     for (const read of await Promise.all(reads)) {
       const member = read.ok ? membershipOf(read.value.record) : undefined
       if (member !== undefined) knownSeries.set(member.id, member.series)
@@ -120,7 +127,7 @@ async function learnSeries(client: Client, elections: readonly ElectionSummary[]
 
 /** Reads the history of an election: who did what, and when. */
 export async function observeRecords({ client }: Network, id: string, words: () => Words): Promise<Observed> {
-  const records = await answered(client.records(id))
+  const records = await client.records(id)
   const draw: Draw = () =>
     withLoneWarning(recordsScreen(words(), records), words(), records.genesis, [records.read])
   return { draw, record: records.read.record, canChange: false }

@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
+import { asResult } from '../../../client/index.ts'
 import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
 import { csvLine, utf8 } from '../../../core/base/index.ts'
 import { ANSWER_HEADERS } from '../headers.ts'
@@ -39,43 +40,43 @@ type Content = object | Table | string
 type Make = (read: Reading, id: string) => Promise<Content>
 
 const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
-  [/^elections\.json$/, async (read) => electionsView(await read((client) => client.elections()))],
+  [/^elections\.json$/, async (read) => electionsView(await read((client) => asResult(client.elections())))],
   [
     /^elections\.csv$/,
     async (read) => {
-      const { value } = await read((client) => client.elections())
+      const { value } = await read((client) => asResult(client.elections()))
       return [ELECTIONS_HEADING, ...electionRows(value.elections)]
     },
   ],
   [
     /^elections\/([^/]+)\.json$/,
-    async (read, uuid) => electionView(await read((client) => client.electionWithoutVotes(uuid))),
+    async (read, uuid) => electionView(await read((client) => asResult(client.electionWithoutVotes(uuid)))),
   ],
   [
     /^elections\/([^/]+)\/result\.json$/,
-    async (read, uuid) => resultView(await read((client) => client.result(uuid))),
+    async (read, uuid) => resultView(await read((client) => asResult(client.result(uuid)))),
   ],
   [
     /^elections\/([^/]+)\/result\.csv$/,
     async (read, uuid) => {
-      const { record, result } = (await read((client) => client.result(uuid))).value
+      const { record, result } = (await read((client) => asResult(client.result(uuid)))).value
       return [resultHeading(record.draft.questions), ...resultRows(record, result)]
     },
   ],
   [
     /^elections\/([^/]+)\/proofs\.json$/,
-    async (read, uuid) => proofsView((await read((client) => client.result(uuid))).value.record),
+    async (read, uuid) => proofsView((await read((client) => asResult(client.result(uuid)))).value.record),
   ],
   [
     /^elections\/([^/]+)\/companion\.json$/,
     async (read, uuid) =>
-      companionView((await read((client) => client.electionWithoutVotes(uuid))).value.record),
+      companionView((await read((client) => asResult(client.electionWithoutVotes(uuid)))).value.record),
   ],
-  [/^polls\/([^/]+)\.json$/, async (read, id) => pollView(await read((client) => client.poll(id)))],
+  [/^polls\/([^/]+)\.json$/, async (read, id) => pollView(await read((client) => asResult(client.poll(id))))],
   [
     /^polls\/([^/]+)\.csv$/,
     async (read, id) => {
-      const poll = (await read((client) => client.poll(id))).value
+      const poll = (await read((client) => asResult(client.poll(id)))).value
       const questions = poll.electorates[0]?.read.record.draft.questions ?? []
       return [resultHeading(questions, POLL_HEADING), ...pollRows(poll)]
     },

@@ -1,6 +1,5 @@
 /** What each daemon of a network uses for its blocks, if the network has many validators. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { orFail } from '../../../apps/office/error.ts'
 import { costsOf, type Daemons, residentMemory, withDaemons } from '../daemons.ts'
 import { withNetwork } from '../made-network.ts'
 import type { Note } from './note.ts'
@@ -28,5 +27,5 @@ export async function holdBlocks(validators: number, note: Note): Promise<void> 
 }
 
 async function heightOf({ client }: Daemons): Promise<number> {
-  return orFail(await client.elections()).height
+  return (await client.elections()).height
 }

@@ -5,7 +5,6 @@
 import { steadyClock } from '../../../apps/cli/load/load.ts'
 import { reachTakers } from '../../../apps/cli/load/offer.ts'
 import { ballotsNeeded, type Load, type LoadOutcome, runLoad } from '../../../apps/cli/load/run.ts'
-import { orFail } from '../../../apps/office/error.ts'
 import { progress } from '../report.ts'
 import { atNode, type Place, TELLING } from './at-node.ts'
 import { HTTP } from './site.ts'
@@ -24,7 +23,7 @@ export interface LoadFigures extends Pick<LoadOutcome, 'fates' | 'window' | 'sha
 await atNode<LoadOptions>(
   async (options, { client, transport, trust }, { ballots, uuid }): Promise<LoadFigures> => {
     const { skip, addresses } = options
-    const { height } = orFail(await client.election(uuid))
+    const { height } = await client.election(uuid)
     const takers = await reachTakers(transport, addresses, TELLING)
     const before = await gossipBytes()
     const { fates, window, shares } = await runLoad(

@@ -7,7 +7,6 @@ import { arrayOf } from '../../../apps/cli/load/ballot-file.ts'
 import { follow } from '../../../apps/cli/load/follow.ts'
 import { steadyClock } from '../../../apps/cli/load/load.ts'
 import { reachTakers, type Taker } from '../../../apps/cli/load/offer.ts'
-import { orFail } from '../../../apps/office/error.ts'
 import type { Connection } from '../../../apps/office/network.ts'
 import { assert, equalBytes } from '../../../core/base/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
@@ -49,7 +48,7 @@ async function castOne(
   ballot: OfferedTransaction,
   uuid: string,
 ): Promise<Passage> {
-  const { height } = orFail(await client.election(uuid))
+  const { height } = await client.election(uuid)
   const found = new AbortController()
   const signal = AbortSignal.any([AbortSignal.timeout(FINAL_TIMEOUT_MS), found.signal])
   let passage: Omit<Passage, 'submitted'> | undefined

@@ -7,7 +7,6 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { letterLink } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
 import { officialRefusals } from '../../e2e/official-tool.ts'
 import { psephosJson, requireBuild, until } from '../../e2e/processes.ts'
@@ -169,7 +168,7 @@ async function addVoter(scene: Scene, letters: Letters): Promise<void> {
 async function reopenAfterStandstill(scene: Scene, uuid: string, letters: Letters): Promise<void> {
   const { town, clerk, skipTo } = scene
   const late = letters.voters[VOTERS.indexOf('Ben')]!
-  const { closesAt } = unwrap(await town.client.election(uuid)).record.draft
+  const { closesAt } = (await town.client.election(uuid)).record.draft
   await town.kill(0)
   skipTo(closesAt + HOUR_MS)
   await town.start(0)
@@ -185,7 +184,7 @@ async function reopenAfterStandstill(scene: Scene, uuid: string, letters: Letter
 async function count(scene: Scene, uuid: string): Promise<void> {
   const { town, clerk, skipTo } = scene
   // The node takes this skip for another standstill.
-  skipTo(closingOf(unwrap(await town.client.election(uuid)).record))
+  skipTo(closingOf((await town.client.election(uuid)).record))
   await recordOnce(scene, uuid, ({ course }) => course?.heldUntil !== undefined)
   await decideOnHold(clerk, 'Count without reopening')
   await agreeOn(scene, 'There was enough time')
@@ -290,7 +289,7 @@ async function recordOnce(
   uuid: string,
   isReached: (record: ElectionRecord) => boolean,
 ): Promise<ElectionRecord> {
-  return unwrap(await town.client.waitFor(uuid, isReached, MAX_WAIT_MS)).record
+  return (await town.client.waitFor(uuid, isReached, MAX_WAIT_MS)).record
 }
 
 /** Opens a letter's link on a new telephone, whose clock agrees with the test's. */

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import type { Page } from 'playwright-core'
 import { letterLink } from '../../../client/index.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { createCredential, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { exchangeUuid } from '../../../core/election/internal.ts'
 import { skipToOpening, skipToResult } from '../../e2e/town.ts'
@@ -53,7 +53,7 @@ async function holdElection(stage: EnrolmentStage, skipTo: SkipPagesTo): Promise
     exchangedByHand(stage, typed),
   ])
   pages.push(telephone, computer)
-  unwrap(await town.client.waitFor(uuid, ({ voted }) => voted === pages.length, MAX_WAIT_MS))
+  await town.client.waitFor(uuid, ({ voted }) => voted === pages.length, MAX_WAIT_MS)
   await skipToResult(town, uuid, skipTo)
   await election.publishExchanged()
   await assertHidden(stage, election, pages)
@@ -77,7 +77,7 @@ async function holdElection(stage: EnrolmentStage, skipTo: SkipPagesTo): Promise
     votes(telephone, { address: linkOf(scanned), file: letterFile }),
     votes(computer, { address: `${letterPaper.address}#${election.uuid}`, code: letterPaper.code }),
   ])
-  assert.equal(unwrap(await town.client.turnout(election.uuid)).ballots, pages.length)
+  assert.equal((await town.client.turnout(election.uuid)).ballots, pages.length)
   await ada.getByText('If your key file is on this device').waitFor({ state: 'attached' })
   await again(tooLate, { address: linkOf(late) })
   await tooLate.getByText('If you have exchanged your letter, vote with the key').waitFor()
@@ -157,7 +157,7 @@ async function assertHidden(
   for (const page of pages) {
     const code = await page.evaluate(() => JSON.parse(localStorage.getItem('psephos-keys') ?? '[]')[0].code)
     const credential = publicCredential(credentialSecret(election.uuid, code))
-    assert.equal(unwrap(await town.client.voter(election.uuid, credential)).isOnRoll, true)
+    assert.equal((await town.client.voter(election.uuid, credential)).isOnRoll, true)
     assert.ok(!tickets.includes(toHex(credential)))
   }
 }

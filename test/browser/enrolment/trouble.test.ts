@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
+import { asResult } from '../../../client/index.ts'
 import { psephosJson, until } from '../../e2e/processes.ts'
 import { DRAFT, draft } from '../../e2e/town.ts'
 import { codesOf } from '../scanner.ts'
@@ -221,7 +222,7 @@ describe('enrolment in trouble', () => {
     await finishEnrolling(page)
     const { code } = await storedKey(page)
     const abandoned = await draft(stage.town, { ...DRAFT, opensAt: '+5s' })
-    await stage.town.client.waitFor(abandoned, ({ phase }) => phase === 'abandoned', 60_000)
+    await asResult(stage.town.client.waitFor(abandoned, ({ phase }) => phase === 'abandoned', 60_000))
     await page.evaluate((uuid) => {
       const [key] = JSON.parse(localStorage.getItem('psephos-keys') ?? '[]')
       const entry = JSON.parse(key.entry)

@@ -7,6 +7,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
+import { asResult } from '../../../client/index.ts'
 import { auditArchive } from '../../../core/election/index.ts'
 import { psephos, psephosJson, requireBuild } from '../../e2e/processes.ts'
 import { anOpenElection, DRAFT, draft, type Prepared } from '../../e2e/town.ts'
@@ -97,7 +98,8 @@ describe('the observers’ pages of an election', () => {
     assert.match(open, /Voters on the list\s+4\s+Voters who voted\s+none/)
     assert.doesNotMatch(open, /Votes|\b0\b/)
     for (const [voter, answers] of [[1, 0] as const, [0, 1] as const].entries())
-      if (!(await town.client.vote(uuid, credentials[voter] ?? '', [answers], 60_000)).ok) return false
+      if (!(await asResult(town.client.vote(uuid, credentials[voter] ?? '', [answers], 60_000))).ok)
+        return false
     const list = join(directory, 'paper.csv')
     writeFileSync(list, 'voter 2\nvoter 3\n')
     const register = ['--register', join(town.directory, `letters-${uuid}`, 'register.csv')]

@@ -5,7 +5,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap } from '../../../core/base/index.ts'
 import { psephos, psephosJson, requireBuild, until } from '../../e2e/processes.ts'
 import { draft } from '../../e2e/town.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
@@ -58,7 +57,7 @@ export function withDigitsTown<T>(plans: readonly Plan[], use: (town: DigitsTown
       for (const plan of plans) prepared.push(await prepare(town, plan))
       skipTo(Date.now() + HOUR_MS)
       for (const uuid of prepared.flatMap(({ uuids }) => uuids))
-        unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS))
+        await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS)
       return await use({ town, liar: liars[0]!, votes: prepared })
     } finally {
       await Promise.all([town.close(), liars[0]!.close()])
@@ -98,7 +97,7 @@ async function prepare(
   await run('roll', 'sign', id, roll, '--voters', list, '--key', second, ...home)
   for (const uuid of uuids)
     await until('the ceremony', async () => {
-      const { ceremony } = unwrap(await town.client.election(uuid))
+      const { ceremony } = await town.client.election(uuid)
       return ceremony?.step === 'done' || undefined
     })
   await run('roll', 'return-key', codes, '--key', printer, ...home)

@@ -5,6 +5,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { DIGITS_WAIT_MS } from '../../../apps/pages/vote/digits/digits.ts'
+import { asResult } from '../../../client/index.ts'
 import { psephos, psephosJson, until } from '../../e2e/processes.ts'
 import { DRAFT } from '../../e2e/town.ts'
 import { startChromium } from '../chromium.ts'
@@ -242,11 +243,11 @@ describe('check numbers', () => {
         await page.evaluate(() => localStorage.clear())
         await toCheck(page, letter)
         await castWithout(page, SUBMIT)
-        await stage.town.client.submit([{ bytes: Buffer.from(first, 'base64') }])
+        await asResult(stage.town.client.submit([{ bytes: Buffer.from(first, 'base64') }]))
         const { client } = stage.town
         const [{ tracker }] = JSON.parse((await inTab(page))!)
         await until('the first ballot', async () => {
-          const found = await client.standing(stage.votes[0]!.id, Buffer.from(tracker, 'base64'))
+          const found = await asResult(client.standing(stage.votes[0]!.id, Buffer.from(tracker, 'base64')))
           return (found.ok && found.value.counts) || undefined
         })
         await page.unrouteAll()

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import type { Browser } from 'playwright-core'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
 import { startChromium } from '../chromium.ts'
 import { INDEXED_DB, LOCKDOWN, takeAway } from '../lockdown.ts'
 import { LIMIT_MS } from '../web-driver.ts'
@@ -17,7 +16,7 @@ describe('a browser that lacks functions', () => {
 
   async function voteWithout(names: readonly string[], browser: Browser = stage.browser): Promise<void> {
     const { town, open } = stage
-    const ballots = async (): Promise<number> => unwrap(await town.client.turnout(open.uuid)).ballots
+    const ballots = async (): Promise<number> => (await town.client.turnout(open.uuid)).ballots
     const earlier = await ballots()
     const { page, complaints } = await aBrowser({ browser })
     page.setDefaultTimeout(LIMIT_MS)

@@ -1,6 +1,6 @@
 /** What voters read when something is wrong: mistakes, lost connections, and votes that are not open. */
 import assert from 'node:assert/strict'
-import { verifyReceipt } from '../../../client/index.ts'
+import { asResult, verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { press, tabTo } from './keyboard.ts'
 import { assertEveryLanguage, assertScreen, atHeading } from './screen.ts'
@@ -121,7 +121,7 @@ describe("the voters' page in trouble", () => {
   it('says so, too, when all peers stop, and neither loses nor doubles the vote when they are back', async () => {
     const { town, open } = stage
     const counted = async (): Promise<readonly [ballots: number, voted: number]> => {
-      const { ballots, voted } = unwrap(await town.client.election(open.uuid)).record
+      const { ballots, voted } = (await town.client.election(open.uuid)).record
       return [ballots, voted]
     }
     // The first ballot does not arrive. The second one does, but the page gets no answer.
@@ -135,7 +135,7 @@ describe("the voters' page in trouble", () => {
       await page.getByRole('button', CAST).click()
       await atHeading(page, 'Your ballot is being cast')
       if (hasArrived) {
-        await town.client.waitFor(open.uuid, (record) => record.ballots > ballots, 30_000)
+        await asResult(town.client.waitFor(open.uuid, (record) => record.ballots > ballots, 30_000))
         await town.kill(0)
       }
       await page.clock.fastForward(11_000)
@@ -273,10 +273,8 @@ describe("the voters' page in trouble", () => {
     await assertScreen(page, 'Later vote', 'not-begun')
     await page.goto(`${site}#${others.abandoned}`)
     await assertScreen(page, 'Abandoned vote', 'abandoned')
-    const isOver = await stage.town.client.waitFor(
-      others.short.uuid,
-      ({ phase }) => phase === 'tallied',
-      120_000,
+    const isOver = await asResult(
+      stage.town.client.waitFor(others.short.uuid, ({ phase }) => phase === 'tallied', 120_000),
     )
     assert.ok(isOver.ok)
     await late.getByRole('button', CAST).click()

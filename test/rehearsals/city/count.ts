@@ -1,7 +1,6 @@
 /** Follows a count from the closing to the result, and can kill a trustee's daemon during its shuffle. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startDaemons } from '../../../apps/cli/demo/daemons.ts'
-import { orFail } from '../../../apps/office/error.ts'
 import { type ElectionRecord, placeOfOwner } from '../../../core/ledger/index.ts'
 import { type Daemons, PSEPHOS } from '../../bench/daemons.ts'
 import { say } from '../steps.ts'
@@ -35,7 +34,7 @@ export async function closeAndCount(daemons: Daemons, uuid: string, kill?: Kill)
   await request(daemons, uuid, 'close')
   let hasKilled = false
   for (;;) {
-    const { record, ceremony } = orFail(await daemons.client.election(uuid))
+    const { record, ceremony } = await daemons.client.election(uuid)
     if (record.phase === 'tallied') return { record, steps: await meter.stop(), hasKilled, pids: meter.pids }
     const seconds = await meter.enter(stepOf(record))
     if (record.phase === 'abandoned') throw new Error('the election is abandoned')

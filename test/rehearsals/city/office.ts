@@ -1,7 +1,6 @@
 /** Opens and closes elections by hand, so that no date depends on the machine's speed. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { orFail } from '../../../apps/office/error.ts'
 import { saveOfficeKey } from '../../../apps/office/keys.ts'
 import { send, sendAndWait } from '../../../apps/office/transact.ts'
 import { type AnyQuestion, publicCredentialsJson } from '../../../core/election/index.ts'
@@ -73,7 +72,7 @@ export async function reached(
   uuid: string,
   phase: ElectionRecord['phase'],
 ): Promise<ElectionRecord> {
-  return orFail(await client.waitFor(uuid, (record) => record.phase === phase, 1000 * TIMEOUT_S)).record
+  return (await client.waitFor(uuid, (record) => record.phase === phase, 1000 * TIMEOUT_S)).record
 }
 
 export function networkOptions({ network: { genesisPath, nodes } }: Daemons): readonly string[] {

@@ -1,6 +1,5 @@
 /** Holds a yes-or-no election in which people vote while the rankings are counted. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { orFail } from '../../../apps/office/error.ts'
 import { createCredential, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { MIN_EARLY_VOTERS } from '../../../core/election/rules/limits.ts'
 import { systemRandom } from '../../../node/random.ts'
@@ -33,7 +32,7 @@ export async function openReferendum(daemons: Daemons, checks: Checks): Promise<
     for (let turn = 0; isCounting || turn < MIN_EARLY_VOTERS; turn++) {
       const [voter, choice, isMeanwhile] = [turn % VOTERS, Number(turn % 3 > 0), isCounting]
       const began = performance.now()
-      orFail(await daemons.client.vote(uuid, codes[voter]!, [[choice]], 1000 * TIMEOUT_S))
+      await daemons.client.vote(uuid, codes[voter]!, [[choice]], 1000 * TIMEOUT_S)
       choices[voter] = choice
       if (isMeanwhile) waits.push((performance.now() - began) / 1000)
       if (isCounting) await sleep(PAUSE_MS)

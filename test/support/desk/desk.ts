@@ -25,6 +25,7 @@ import {
 import { htmlFaults } from './html.ts'
 import { keepPage } from './kept-pages.ts'
 import { ruleFaults } from './page-rules.ts'
+import { signingForm } from './signing-form.ts'
 
 /** The passphrase of all keys of a test's desk. */
 export const PASSPHRASE = 'five green apples'
@@ -54,7 +55,12 @@ export interface Browser {
   readonly cookie: string
   /** Opens a page. Its HTML must be valid. */
   open(page: string): Promise<Reply>
-  /** Sends a form, and follows to the next page. A field can be a file. */
+  /** Presses the button of a signing page. */
+  sign(preview: Reply, passphrase?: string): Promise<Reply>
+  /**
+   * Sends a form, and follows to the next page. A field can be a file. If the form has a passphrase and leads
+   * to a signing page, also signs there.
+   */
   send(page: string, fields: Readonly<Record<string, string | Uint8Array>>): Promise<Reply>
 }
 
@@ -107,7 +113,7 @@ export async function aBrowser(url: string): Promise<Browser> {
     await wait(LOOK_MS)
     return open(page)
   }
-  const send: Browser['send'] = async (page, fields) => {
+  const post: Browser['send'] = async (page, fields) => {
     const data = new FormData()
     for (const [name, value] of Object.entries(fields))
       if (typeof value === 'string') data.set(name, value)
@@ -117,7 +123,18 @@ export async function aBrowser(url: string): Promise<Browser> {
     const body = new Uint8Array(await encoded.arrayBuffer())
     return follow(await ask(`${origin}/${place}/${page}`, headers, 'POST', body), page)
   }
-  return { host, place, cookie, open, send }
+  const sign: Browser['sign'] = ({ page, text }, passphrase = PASSPHRASE) => {
+    const form = signingForm(text)
+    assert.ok(form, `${page} is no signing page`)
+    return post(form.action, { ...form.fields, passphrase })
+  }
+  const send: Browser['send'] = async (page, fields) => {
+    const reply = await post(page, fields)
+    const { passphrase, plan } = fields
+    const isPreview = plan === undefined && reply.status === 200 && signingForm(reply.text) !== undefined
+    return isPreview && typeof passphrase === 'string' ? sign(reply, passphrase) : reply
+  }
+  return { host, place, cookie, open, sign, send }
 }
 
 /** A desk and its network. */

@@ -1,16 +1,38 @@
 /** Checks the rules that hold on every page of the desk. The tests' browser applies them to each page. */
 
-/** Pages whose passphrase can be for a step that is not final. */
-const REVOCABLE = /^(?:attendance|totals|request|meeting)\b/
+/** Maximum number of visible words on a signing page or a step of the draft. */
+const WORDS_MAX = 150
 
 /** Returns the broken rules of an English page. */
 export function ruleFaults(page: string, html: string): readonly string[] {
   if (!html.includes('<html lang="en"')) return []
   const times = html.match(/(?:\d{4}|status|work) at \d\d?:\d\d(?! \(| [A-Z]{2})/g) ?? []
-  const signs = html.includes('name="election"') && html.includes('name="passphrase"')
-  const isSilent = signs && !REVOCABLE.test(page) && !html.includes('This step is final')
-  return [
-    ...times.map((time) => `"${time}" names no zone`),
-    ...(isSilent ? ['does not say that it is final'] : []),
-  ]
+  const faults = times.map((time) => `"${time}" names no zone`)
+  // The lists of errors grow with the clerk's input.
+  const hasBudget = html.includes('name="plan"') && !html.includes('class="mistakes"')
+  const words = hasBudget ? visibleWords(html) : []
+  if (words.length > WORDS_MAX) faults.push(`${page} has ${words.length} words: ${words.join(' ')}`)
+  return faults
+}
+
+/** Returns the page's `main` without folded and hidden parts. */
+export function visibleHtml(html: string): string {
+  const innermost = /<details([^>]*)>\s*(<summary[\s\S]*?<\/summary>)((?:(?!<details)[\s\S])*?)<\/details>/
+  let main = /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
+  const fold = (_: string, attributes: string, summary: string, rest: string): string =>
+    / open\b/.test(attributes) ? summary + rest : summary
+  for (let at = main.lastIndexOf('<details'); at >= 0; at = main.lastIndexOf('<details', at - 1))
+    main = main.slice(0, at) + main.slice(at).replace(innermost, fold)
+  return main
+    .replace(/<(?!input)(\w+)[^>]*(?: hidden[ >]|class="heard")[\s\S]*?<\/\1>/g, ' ')
+    .replace(/<option(?![^>]* selected)[\s\S]*?<\/option>/g, ' ')
+}
+
+/** Returns the words that the desk itself shows: without numbers, and without the election's own texts. */
+export function visibleWords(html: string): readonly string[] {
+  return visibleHtml(html)
+    .replace(/<(bdi|textarea)\b[\s\S]*?<\/\1>/g, ' ')
+    .replace(/<[^>]*>|&\w+;/g, ' ')
+    .split(/\s+/)
+    .filter((word) => /\p{L}/u.test(word))
 }

@@ -4,7 +4,7 @@
  * or does not answer.
  */
 import { strict as assert } from 'node:assert'
-import type { BoardMark, Client, ClientError } from '../../../client/index.ts'
+import { asResult, type BoardMark, type Client, type ClientError } from '../../../client/index.ts'
 import { ballotId, tracker } from '../../../core/election/index.ts'
 import type { Transport } from '../../../network/index.ts'
 import {
@@ -138,29 +138,29 @@ type Answer =
 
 /** All questions that the client asks, by their descriptions. */
 export const QUESTIONS: Readonly<Record<string, (client: Client, scene: Scene) => Promise<Answer>>> = {
-  'the election': (client) => client.election(uuid),
-  'an election that is not there': (client) => client.election('NoSuchVote1234'),
-  'all elections': (client) => client.elections(),
-  'the turnout': (client) => client.turnout(uuid),
-  'a voter': (client) => client.voter(uuid, aRoll(1)[0]!.credential),
-  'a voter who has not voted': (client) => client.voter(uuid, aRoll(3)[2]!.credential),
-  'somebody who is not on the roll': (client) => client.voter(uuid, aRoll(9)[8]!.credential),
+  'the election': (client) => asResult(client.election(uuid)),
+  'an election that is not there': (client) => asResult(client.election('NoSuchVote1234')),
+  'all elections': (client) => asResult(client.elections()),
+  'the turnout': (client) => asResult(client.turnout(uuid)),
+  'a voter': (client) => asResult(client.voter(uuid, aRoll(1)[0]!.credential)),
+  'a voter who has not voted': (client) => asResult(client.voter(uuid, aRoll(3)[2]!.credential)),
+  'somebody who is not on the roll': (client) => asResult(client.voter(uuid, aRoll(9)[8]!.credential)),
   'each ballot': async (client, { chain }) => {
     const all = [...chain.ballots.values()].map((ballot) => tracker(ballotId(ballot)))
     const answers: unknown[] = []
     for (const one of all) {
-      const answer = await client.ballot(uuid, one)
+      const answer = await asResult(client.ballot(uuid, one))
       if (!answer.ok) return answer
       answers.push(answer.value)
     }
     return { ok: true, value: answers }
   },
-  'a ballot that is not there': (client) => client.ballot(uuid, 'A'.repeat(43)),
-  'the result': (client) => client.result(uuid),
-  'the growth of the board': (client, { earlier }) => client.extends(earlier),
-  'the validators': (client) => client.validators(),
-  'what validators decide': (client) => client.governance(),
-  'the archive': (client) => client.export(uuid),
+  'a ballot that is not there': (client) => asResult(client.ballot(uuid, 'A'.repeat(43))),
+  'the result': (client) => asResult(client.result(uuid)),
+  'the growth of the board': (client, { earlier }) => asResult(client.extends(earlier)),
+  'the validators': (client) => asResult(client.validators()),
+  'what validators decide': (client) => asResult(client.governance()),
+  'the archive': (client) => asResult(client.export(uuid)),
 }
 
 /** Returns an honest peer's answer to each question. */

@@ -1,7 +1,7 @@
 /** Ballots with lists, rankings and grades, from the voter's device to the board. */
 import { strict as assert } from 'node:assert'
 import type { CastOptions } from '../../../client/api.ts'
-import { type Client, verifyChallenge, verifyReceipt } from '../../../client/index.ts'
+import { asResult, type Client, verifyChallenge, verifyReceipt } from '../../../client/index.ts'
 import { memoryShelf } from '../../../client/voting/kept.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, tracker } from '../../../core/election/index.ts'
@@ -57,7 +57,7 @@ async function aScene(blocksAfterMs = 0): Promise<Scene> {
 describe('voting with lists, rankings and grades', () => {
   it('gets a ballot with answers of all types onto the board, with a receipt', async () => {
     const { chain, client } = await aScene()
-    const cast = unwrap(await client.vote(uuid, credential, ANSWERS, 10_000))
+    const cast = await client.vote(uuid, credential, ANSWERS, 10_000)
     const [ballot] = chain.ballots.values()
     assert.equal(cast.tracker, tracker(ballotId(ballot!)))
     assert.equal(recordOf(chain, uuid).ballots, 1)
@@ -67,7 +67,7 @@ describe('voting with lists, rankings and grades', () => {
 
   it('finishes a ballot that was not final in time, before the next one and without the credential', async () => {
     const { chain, client, peer } = await aScene(3000)
-    const late = await client.vote(uuid, credential, ANSWERS, 1000)
+    const late = await asResult(client.vote(uuid, credential, ANSWERS, 1000))
     assert.ok(!late.ok && late.error.code === 'not-final-in-time')
     const [first] = peer.submitted
     assert.ok(first?.kind === 'ballot')
@@ -79,21 +79,21 @@ describe('voting with lists, rankings and grades', () => {
       [0, 0, 0],
     ]
     const onProgress: CastOptions['onProgress'] = ({ step }) => steps.push(step)
-    const next = unwrap(await client.vote(uuid, credential, others, 10_000, { onProgress }))
+    const next = await client.vote(uuid, credential, others, 10_000, { onProgress })
     assert.deepEqual(steps, ['earlier', 'earlier-final', 'sent', 'accepted', 'final'])
-    const counting = unwrap(await client.counting(uuid, first.ballot.credential))
+    const counting = await client.counting(uuid, first.ballot.credential)
     assert.equal(tracker(ballotId(counting!)), next.tracker)
     assert.equal(recordOf(chain, uuid).ballots, 2)
-    assert.equal(unwrap(await client.resume(uuid, id, 1000)), undefined, 'the device no longer keeps it')
+    assert.equal(await client.resume(uuid, id, 1000), undefined, 'the device no longer keeps it')
   })
 
   it('resumes a ballot of a page that was closed too early', async () => {
     const { client, peer } = await aScene(3000)
-    await client.vote(uuid, credential, ANSWERS, 1000)
+    await asResult(client.vote(uuid, credential, ANSWERS, 1000))
     const [first] = peer.submitted
     assert.ok(first?.kind === 'ballot')
     const id = tracker(ballotId(first.ballot))
-    assert.equal(unwrap(await client.resume(uuid, id, 10_000))?.tracker, id)
+    assert.equal((await client.resume(uuid, id, 10_000))?.tracker, id)
   })
 
   it('refuses what cannot be counted with a reason, before anything is sent', async () => {
@@ -109,7 +109,7 @@ describe('voting with lists, rankings and grades', () => {
       [[choice, list, [1, 2, 256]], /question 3: every answer has a whole number from 0 to 255/],
       [[choice, list, [1, 2, 4]], /question 3: 4 is given to an answer, the highest number allowed is 3/],
     ] as const) {
-      const voted = await client.vote(uuid, credential, answers, 1000)
+      const voted = await asResult(client.vote(uuid, credential, answers, 1000))
       assert.ok(!voted.ok && voted.error.code === 'answers-invalid', String(reason))
       assert.match(voted.error.detail, reason)
     }
@@ -118,7 +118,7 @@ describe('voting with lists, rankings and grades', () => {
 
   it('T39 opens a challenged ballot, and says in words what it would have said', async () => {
     const { chain, client, peer } = await aScene()
-    const prepared = unwrap(await client.prepare(uuid, credential, ANSWERS))
+    const prepared = await client.prepare(uuid, credential, ANSWERS)
     const trust = { genesis: chain.genesis, networkId: chain.networkId }
     const checks = { trust, commitment: prepared.commitment, election: anyBeleniosOf(chain, uuid) }
     const opened = unwrap(verifyChallenge(prepared.challenge(), checks))

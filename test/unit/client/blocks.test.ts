@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert'
-import type { Client } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
+import { asResult, type Client } from '../../../client/index.ts'
 import type { CertifiedBlock } from '../../../network/index.ts'
 import {
   aCertifiedBlock,
@@ -62,14 +61,14 @@ describe('finalised blocks', () => {
 
   it('are read from a height on, in order, and are none above the head', async () => {
     const { client } = await aClient(chain, undefined)
-    const blocks = unwrap(await client.blocks(height - 1))
+    const blocks = await client.blocks(height - 1)
     assert.deepEqual(
       blocks.map((block) => block.height),
       [height - 1, height],
     )
     assert.deepEqual(blocks.at(-1)?.transactions, chain.blocks.at(-1)?.transactions)
     assert.equal(blocks.at(-1)?.transactions.length, 2)
-    assert.deepEqual(unwrap(await client.blocks(height + 1)), [])
+    assert.deepEqual(await client.blocks(height + 1), [])
   })
 
   it('are refused without a quorum, with other transactions or at another height, and another peer is asked', async () => {
@@ -84,7 +83,7 @@ describe('finalised blocks', () => {
     }
     for (const [reason, lie] of Object.entries(lies)) {
       const { client, warnings } = await aClient(chain, lie, undefined)
-      const blocks = unwrap(await client.blocks(height))
+      const blocks = await client.blocks(height)
       assert.deepEqual(
         blocks.map((block) => block.height),
         [height],
@@ -96,7 +95,7 @@ describe('finalised blocks', () => {
 
   it('of a network in which all peers lie are no blocks', async () => {
     const { client } = await aClient(chain, () => [aCertifiedBlock(chain, chain.blocks[0]!, [0])])
-    const read = await client.blocks(1)
+    const read = await asResult(client.blocks(1))
     assert.equal(read.ok ? undefined : read.error.code, 'untrusted-answer')
   })
 })

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { type ClientOptions, certifiedGenesis } from '../../../client/index.ts'
 import { actOf } from '../../../client/records/acts.ts'
-import { unwrap } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import type { Amendment, GenesisValidator, OfficeChange, TransactionOf } from '../../../core/ledger/index.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../support/client/certified-peers.ts'
@@ -86,7 +85,7 @@ describe('a client', () => {
     const takers = async (options: Pick<ClientOptions, 'canDial'>): Promise<readonly string[]> => {
       const client = createClient({ trust, peers: [founder.address], ...options }, others)
       const motion = aMotionFor(chain, 'validator 2', { kind: 'upgrade', version: 2, from: 90 })
-      return unwrap(await client.submit([motion])).map(({ peer }) => peer)
+      return (await client.submit([motion])).map(({ peer }) => peer)
     }
     assert.deepEqual(await takers({}), ['founder'])
     assert.deepEqual(await takers({ canDial: () => true }), ['founder', 'newcomer/p2p/1'])

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert'
+import { asResult } from '../../../client/index.ts'
 import { concatAll, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   type ArchiveEntry,
@@ -132,7 +133,7 @@ describe('exports', () => {
   it('are taken when their last event is the certified head of the board', async () => {
     const { chain, uuid } = aTalliedElection()
     const client = await aClient(chain, [{}, {}])
-    const { archive, record } = unwrap(await client.export(uuid))
+    const { archive, record } = await client.export(uuid)
     assert.deepEqual(archive, await archiveOf(viewOf(chain), uuid))
     assert.equal(record.phase, 'tallied')
   })
@@ -145,7 +146,7 @@ describe('exports', () => {
         for (let i = 0; i < PIECES; i++) yield new Uint8Array(0)
       },
     }
-    const taken = await (await aClient(chain, [inPieces])).export(uuid)
+    const taken = await asResult((await aClient(chain, [inPieces])).export(uuid))
     assert.deepEqual(unwrap(taken).archive, await archiveOf(viewOf(chain), uuid))
   })
 
@@ -158,7 +159,7 @@ describe('exports', () => {
         return [answer, archive]
       },
     }
-    const exported = await (await aClient(chain, [busy, busy])).export(uuid)
+    const exported = await asResult((await aClient(chain, [busy, busy])).export(uuid))
     assert.deepEqual(unwrap(exported).archive, await archiveOf(viewOf(chain), uuid))
   })
 
@@ -179,10 +180,12 @@ describe('exports', () => {
     }
     const written: (Uint8Array | 'restart')[] = []
     const client = await aClient(chain, [liar, { pieces: inPieces }])
-    const exported = await client.exportTo(uuid, {
-      write: (piece) => void written.push(piece.slice()),
-      restart: () => void written.push('restart'),
-    })
+    const exported = await asResult(
+      client.exportTo(uuid, {
+        write: (piece) => void written.push(piece.slice()),
+        restart: () => void written.push('restart'),
+      }),
+    )
     assert.equal(unwrap(exported).bytes, expected.length)
     const again = written.indexOf('restart')
     assert.ok(again > 1, 'the first bytes of the lie had come by then')
@@ -198,20 +201,18 @@ describe('exports', () => {
     const fail = (): never => {
       throw full
     }
-    await assert.rejects(client.exportTo(uuid, { write: fail, restart: fail }), full)
+    await assert.rejects(asResult(client.exportTo(uuid, { write: fail, restart: fail })), full)
     const stop = new AbortController()
-    const stopped = client.exportTo(
-      uuid,
-      { write: () => stop.abort(), restart: fail },
-      { signal: stop.signal },
+    const stopped = asResult(
+      client.exportTo(uuid, { write: () => stop.abort(), restart: fail }, { signal: stop.signal }),
     )
     await assert.rejects(stopped, { name: 'AbortError' })
-    assert.ok((await client.export(uuid)).ok)
+    assert.ok((await asResult(client.export(uuid))).ok)
   })
 
   it('are taken while the election is open, too', async () => {
     const { early, uuid } = aTalliedElection()
-    const { record } = unwrap(await (await aClient(early, [{}])).export(uuid))
+    const { record } = await (await aClient(early, [{}])).export(uuid)
     assert.equal(record.ballots, 1)
   })
 
@@ -251,10 +252,10 @@ describe('exports', () => {
       const { chain, uuid } = tallied
       const forged = await forge(tallied, await archiveOf(viewOf(chain), uuid))
       const lie: Lies = { archive: (answer) => [answer, forged] }
-      const alone = await (await aClient(chain, [lie])).export(uuid)
+      const alone = await asResult((await aClient(chain, [lie])).export(uuid))
       assert.ok(!alone.ok && alone.error.code === 'untrusted-answer', JSON.stringify(alone))
       assert.match(alone.error.detail, /peer-1/)
-      const { archive } = unwrap(await (await aClient(chain, [lie, {}])).export(uuid))
+      const { archive } = await (await aClient(chain, [lie, {}])).export(uuid)
       assert.deepEqual(archive, await archiveOf(viewOf(chain), uuid), 'an honest peer is asked next')
     })
   }
@@ -270,7 +271,7 @@ describe('exports', () => {
       const lie: Lies = {
         archive: (answer, archive) => [answer, rewritten(archive, (entries) => withEvents(entries, change))],
       }
-      const exported = await (await aClient(chain, [lie])).export(uuid)
+      const exported = await asResult((await aClient(chain, [lie])).export(uuid))
       assert.ok(!exported.ok)
     })
 
@@ -278,7 +279,7 @@ describe('exports', () => {
     const { chain, early, uuid } = aTalliedElection()
     const old = await archiveOf(viewOf(early), uuid)
     const lie: Lies = { archive: () => [electionAnswer(viewOf(chain), uuid), old] }
-    const exported = await (await aClient(chain, [lie])).export(uuid)
+    const exported = await asResult((await aClient(chain, [lie])).export(uuid))
     assert.ok(!exported.ok && exported.error.code === 'untrusted-answer')
   })
 
@@ -287,9 +288,9 @@ describe('exports', () => {
     const late = viewOf(early)
     const archive = await archiveOf(late, uuid)
     const withheld: Lies = { archive: () => [electionAnswer(late, uuid), archive] }
-    const whole = await (await aClient(chain, [withheld, {}])).export(uuid)
+    const whole = await asResult((await aClient(chain, [withheld, {}])).export(uuid))
     assert.ok(whole.ok && whole.value.record.phase === 'tallied')
-    const none = await (await aClient(chain, [withheld, withheld])).export(uuid)
+    const none = await asResult((await aClient(chain, [withheld, withheld])).export(uuid))
     assert.ok(!none.ok && none.error.code === 'untrusted-answer', 'a certified but older board')
   })
 
@@ -297,9 +298,9 @@ describe('exports', () => {
     const chain = aChain(aGenesis({ validators: 4 }))
     const uuid = aFrozenElection(chain)
     const client = await aClient(chain, [{}])
-    const frozen = await client.export(uuid)
+    const frozen = await asResult(client.export(uuid))
     assert.ok(!frozen.ok && frozen.error.code === 'not-open')
-    const unknown = await client.export('NoSuchVote1234')
+    const unknown = await asResult(client.export('NoSuchVote1234'))
     assert.ok(!unknown.ok && unknown.error.code === 'unknown-election')
   })
 })

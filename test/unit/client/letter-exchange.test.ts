@@ -2,8 +2,8 @@
  * A letter whose code a voter's device exchanges for a credential, against a peer whose chain is the test's.
  */
 import { strict as assert } from 'node:assert'
-import type { Client } from '../../../client/index.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { asResult, type Client } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import {
   createCredential,
   credentialSecret,
@@ -63,7 +63,7 @@ async function withClient<T>(chain: TestChain, use: (client: Client) => Promise<
 
 const refusal = (chain: TestChain, uuid: string, code = CODE): Promise<string> =>
   withClient(chain, async (client) => {
-    const prepared = await client.prepareExchange(uuid, code)
+    const prepared = await asResult(client.prepareExchange(uuid, code))
     assert(!prepared.ok, 'an exchange was prepared')
     return `${prepared.error.code}: ${prepared.error.detail}`
   })
@@ -75,7 +75,7 @@ describe('a letter for an exchange', () => {
     extend(chain, [], FIRST.opensAt)
     for (const wasExchanged of [false, true])
       await withClient(chain, async (client) => {
-        const prepared = unwrap(await client.prepareExchange(FIRST.uuid, CODE))
+        const prepared = await client.prepareExchange(FIRST.uuid, CODE)
         assert.equal(prepared.election, ENROLLED.uuid)
         assert.equal(prepared.wasExchanged, wasExchanged)
         await prepared.cast(10_000)
@@ -101,7 +101,7 @@ describe('a letter for an exchange', () => {
     freeze(chain, RESERVE)
     extend(chain, [], RESERVE.opensAt)
     await withClient(chain, async (client) => {
-      const prepared = unwrap(await client.prepareExchange(FIRST.uuid, CODE))
+      const prepared = await client.prepareExchange(FIRST.uuid, CODE)
       await prepared.cast(10_000)
       assert.equal([...chain.ballots.values()].at(-1)?.uuid, RESERVE.uuid)
     })

@@ -3,7 +3,7 @@
  * trusts.
  */
 import { strict as assert } from 'node:assert'
-import type { HandedTicket, PreparedLogIn } from '../../../client/index.ts'
+import { asResult, type HandedTicket, type PreparedLogIn } from '../../../client/index.ts'
 import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   credentialSecret,
@@ -56,7 +56,7 @@ async function prepared(
 }
 
 const ask = (client: ReturnType<typeof createClient>, earlierEntry?: string) =>
-  client.prepareLogIn(uuid, earlierEntry)
+  asResult(client.prepareLogIn(uuid, earlierEntry))
 
 async function refusal(chain: TestChain): Promise<string> {
   const { outcome } = await prepared(chain)

@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { createReader } from '../../../client/connect.ts'
-import { clientOf } from '../../../client/index.ts'
+import { asResult, clientOf } from '../../../client/index.ts'
 import { createPeers, type Question } from '../../../client/peers.ts'
 import { askForList } from '../../../client/questions/list.ts'
 import { readElection } from '../../../client/reads.ts'
@@ -291,11 +291,9 @@ describe('the freshest head: a quick peer with an old head', () => {
       { transport, now: clock.monotonic, setTimer: clock.setTimer, sleep: (ms) => sleep(clock, ms) },
     )
     let isFinal: boolean | undefined
-    void clientOf(reader)
-      .vote(VOTERS_UUID, CREDENTIALS[0]!, [[1, 0]], 20_000)
-      .then((voted) => {
-        isFinal = voted.ok
-      })
+    void asResult(clientOf(reader).vote(VOTERS_UUID, CREDENTIALS[0]!, [[1, 0]], 20_000)).then((voted) => {
+      isFinal = voted.ok
+    })
     while (isFinal === undefined) {
       await clock.advance(250)
       if (chain.ballots.size === 0 && honest.submitted.length > 0) extend(chain, honest.submitted.slice(0, 1))

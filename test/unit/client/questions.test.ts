@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { type BoardMark, type Client, ELECTIONS_PIECE_MIN } from '../../../client/index.ts'
+import { asResult, type BoardMark, type Client, ELECTIONS_PIECE_MIN } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { ballotId, tracker } from '../../../core/election/index.ts'
 import { newCeremony } from '../../../core/ledger/ceremony/ceremony.ts'
@@ -52,19 +52,19 @@ describe('a question of a client', () => {
     const client = await aClient(chain)
     const [first, , third, stranger] = [...aRoll(3), aRoll(9)[8]!].map(({ credential }) => credential)
     const last = tracker(ballotId([...chain.ballots.values()][2]!))
-    const standing = unwrap(await client.voter(uuid, first!))
+    const standing = await client.voter(uuid, first!)
     assert.ok(standing.isOnRoll)
     assert.deepEqual([standing.weight, standing.tracker, standing.height], [1n, last, at.height])
-    const idle = unwrap(await client.voter(uuid, third!))
+    const idle = await client.voter(uuid, third!)
     assert.ok(idle.isOnRoll && idle.tracker === undefined)
-    assert.deepEqual(unwrap(await client.voter(uuid, stranger!)), {
+    assert.deepEqual(await client.voter(uuid, stranger!), {
       election: uuid,
       phase: 'tallied',
       isOnRoll: false,
       isStruckOff: false,
       ...at,
     })
-    const wrong = await client.voter(uuid, new Uint8Array(31))
+    const wrong = await asResult(client.voter(uuid, new Uint8Array(31)))
     assert.ok(!wrong.ok && wrong.error.code === 'unknown-credential')
   })
 
@@ -78,27 +78,27 @@ describe('a question of a client', () => {
       ['registrar 1', 'registrar 2'].map((name) => aStrike(open, id, name, [0])),
     )
     const client = await aClient(open)
-    const voter = unwrap(await client.voter(id, ballot.credential))
+    const voter = await client.voter(id, ballot.credential)
     assert.ok(voter.isOnRoll && voter.isStruckOff && voter.tracker === undefined)
-    const standing = unwrap(await client.standing(id, ballotId(ballot)))
+    const standing = await client.standing(id, ballotId(ballot))
     assert.deepEqual(
       [standing.isOnBoard, standing.counts, standing.isStruckOff, standing.replacedBy],
       [true, false, true, undefined],
     )
-    assert.equal(unwrap(await client.counting(id, ballot.credential)), undefined)
+    assert.equal(await client.counting(id, ballot.credential), undefined)
   })
 
   it('about a tracker is answered with its place on the board, also of a ballot that was replaced, or that it is not there', async () => {
     const client = await aClient(chain)
     const trackers = [...chain.ballots.values()].map((ballot) => tracker(ballotId(ballot)))
     const places = []
-    for (const one of trackers) places.push(unwrap(await client.ballot(uuid, one)))
+    for (const one of trackers) places.push(await client.ballot(uuid, one))
     assert.deepEqual(
       places,
       [0, 1, 2].map((position) => ({ position, ...at })),
     )
-    assert.deepEqual(unwrap(await client.ballot(uuid, 'A'.repeat(43))), at)
-    const wrong = await client.ballot(uuid, 'no tracker')
+    assert.deepEqual(await client.ballot(uuid, 'A'.repeat(43)), at)
+    const wrong = await asResult(client.ballot(uuid, 'no tracker'))
     assert.ok(!wrong.ok && wrong.error.code === 'refused')
   })
 
@@ -106,19 +106,19 @@ describe('a question of a client', () => {
     const client = await aClient(chain)
     for (const id of ['NoSuchVote1234', '../..'])
       for (const answer of [
-        await client.election(id),
-        await client.turnout(id),
-        await client.voter(id, aRoll(1)[0]!.credential),
-        await client.ballot(id, 'A'.repeat(43)),
-        await client.result(id),
-        await client.extends({ ...earlier, uuid: id }),
-        await client.export(id),
+        await asResult(client.election(id)),
+        await asResult(client.turnout(id)),
+        await asResult(client.voter(id, aRoll(1)[0]!.credential)),
+        await asResult(client.ballot(id, 'A'.repeat(43))),
+        await asResult(client.result(id)),
+        await asResult(client.extends({ ...earlier, uuid: id })),
+        await asResult(client.export(id)),
       ])
         assert.ok(!answer.ok && answer.error.code === 'unknown-election', id)
   })
 
   it('about the turnout has phase, voters and ballots', async () => {
-    const { phase, ballots, voted, roll, name, height } = unwrap(await (await aClient(chain)).turnout(uuid))
+    const { phase, ballots, voted, roll, name, height } = await (await aClient(chain)).turnout(uuid)
     assert.deepEqual(
       { phase, ballots, voted, voters: roll?.voters, name, height },
       { phase: 'tallied', ballots: 3, voted: 2, voters: 3, name: 'The bridge', height: at.height },
@@ -129,7 +129,7 @@ describe('a question of a client', () => {
     const deciding = aHistory()
     const motion = aMotion(deciding, 'validator 2', { from: 100_000 })
     extend(deciding, [motion, anApproval(deciding, 'validator 4', motion)])
-    const { keys, governance, height } = unwrap(await (await aClient(deciding)).governance())
+    const { keys, governance, height } = await (await aClient(deciding)).governance()
     assert.equal(keys.length, 4)
     assert.deepEqual(governance, governanceOf(deciding.state))
     assert.deepEqual(governance.motions[0]?.approvals, [1, 3])
@@ -139,7 +139,7 @@ describe('a question of a client', () => {
   it('about the validators has their keys, and who was convicted', async () => {
     const convicting = aHistory()
     extend(convicting, [evidenceAgainst(convicting.networkId, 'validator 2')])
-    const { keys, convictions } = unwrap(await (await aClient(convicting)).validators())
+    const { keys, convictions } = await (await aClient(convicting)).validators()
     assert.deepEqual(
       keys,
       [1, 2, 3, 4].map((number) => keyOf(`validator ${number}`)),
@@ -151,20 +151,20 @@ describe('a question of a client', () => {
   })
 
   it('about the result is answered with counts that are recomputed here, and before there are any with the phase', async () => {
-    assert.deepEqual(unwrap(await (await aClient(chain)).result(uuid)).result, [[0n, 2n]])
+    assert.deepEqual((await (await aClient(chain)).result(uuid)).result, [[0n, 2n]])
     const open = aChain(aGenesis({ validators: 4 }))
     anOpenElection(open)
-    const early = await (await aClient(open)).result(uuid)
+    const early = await asResult((await aClient(open)).result(uuid))
     assert.ok(!early.ok && early.error.code === 'not-tallied')
     assert.match(early.error.detail, /its status is open/)
   })
 
   it('T25 about the growth of a board is answered with the present one, which is the next to start from', async () => {
     const client = await aClient(chain)
-    const grown = unwrap(await client.extends(earlier))
+    const grown = await client.extends(earlier)
     const { ballotsRoot, ballots } = recordOf(chain, uuid)
     assert.deepEqual(grown, { uuid, ballotsRoot, ballots, height: at.height })
-    assert.deepEqual(unwrap(await client.extends(grown)), grown)
+    assert.deepEqual(await client.extends(grown), grown)
   })
 
   it('T25 says that a board was rewritten where a quorum certified it', async () => {
@@ -172,7 +172,7 @@ describe('a question of a client', () => {
     const yes = [[1, 0]]
     for (const votes of [[], [[2, yes]], [0, 1, 2, 0].map((voter) => [voter, yes] as const)] as Votes[]) {
       const other = aHistory({ votes })
-      const said = await (await aClient(other)).extends(mark)
+      const said = await asResult((await aClient(other)).extends(mark))
       assert.ok(!said.ok && said.error.code === 'rewritten', `${votes.length} votes`)
       assert.match(said.error.detail, /ballots of .* were removed or changed/)
     }
@@ -180,7 +180,7 @@ describe('a question of a client', () => {
 
   it('does not take a peer for a liar that is behind the board that is asked about', async () => {
     const { client, warnings } = await aClientOf(SCENE, [{ view: SCENE.view }])
-    const late = await client.extends({ ...earlier, height: at.height + 1 })
+    const late = await asResult(client.extends({ ...earlier, height: at.height + 1 }))
     assert.ok(!late.ok && late.error.code === 'no-peer')
     assert.deepEqual(warnings, [])
   })
@@ -236,14 +236,14 @@ describe('the list of all elections', () => {
   }
 
   it('is complete, and says so where there is none', async () => {
-    const { elections } = unwrap(await (await aClient(SCENE.chain)).elections())
+    const { elections } = await (await aClient(SCENE.chain)).elections()
     assert.deepEqual(
       elections.map(({ uuid: id, phase }) => [id, phase]),
       [[uuid, 'tallied']],
     )
     const empty = aChain(aGenesis({ validators: 4 }))
     extend(empty, [])
-    assert.deepEqual(unwrap(await (await aClient(empty)).elections()).elections, [])
+    assert.deepEqual((await (await aClient(empty)).elections()).elections, [])
   })
 
   const cut =
@@ -256,7 +256,7 @@ describe('the list of all elections', () => {
     const listed = async (most: number) => {
       const lies = { elections: cut(most) }
       const { client } = await aClientOf({ ...SCENE, chain }, [{ view, lies }])
-      return client.elections()
+      return asResult(client.elections())
     }
     const { elections } = unwrap(await listed(ELECTIONS_PIECE_MIN))
     assert.equal(new Set(elections.map(({ uuid: id }) => id)).size, count)
@@ -273,9 +273,9 @@ describe('the list of all elections', () => {
       (answer) => ({ ...answer, proofs: answer.proofs.toReversed() }),
       (answer) => ({ ...answer, proofs: [...answer.proofs, answer.proofs[0]!] }),
     ] satisfies Lies['elections'][]) {
-      const said = await (await aClient(chain, view, { elections: wrong })).elections()
+      const said = await asResult((await aClient(chain, view, { elections: wrong })).elections())
       assert.ok(!said.ok && said.error.code === 'untrusted-answer')
     }
-    assert.equal(unwrap(await (await aClient(chain, view)).elections()).elections.length, 6)
+    assert.equal((await (await aClient(chain, view)).elections()).elections.length, 6)
   })
 })

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import type { Client } from '../../../client/index.ts'
+import { asResult, type Client } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, multiply, randomScalar } from '../../../core/crypto/index.ts'
 import { createTrusteeKey, createUuid, encodeTrusteeKey } from '../../../core/election/index.ts'
@@ -106,14 +106,14 @@ function withRecord(
 async function expectLeftOut(chain: TestChain, uuid: string, lies: Lies): Promise<void> {
   const view = viewOf(chain)
   const { client, warnings } = await aClient(chain, [{ view, lies }, { view }, { view }])
-  const read = unwrap(await client.election(uuid))
+  const read = await client.election(uuid)
   assert.deepEqual(encodeRecord(read.record), encodeRecord(recordOf(chain, uuid)))
   assert.equal(warnings.length, 1)
   assert.match(warnings[0]!, /^peer peer-1 is left out: /)
-  unwrap(await client.election(uuid))
+  await client.election(uuid)
   assert.equal(warnings.length, 1, 'a peer that lied is not asked again')
   const alone = await aClient(chain, [{ view, lies }])
-  const refused = await alone.client.election(uuid)
+  const refused = await asResult(alone.client.election(uuid))
   assert.ok(!refused.ok)
   assert.equal(refused.error.code, 'untrusted-answer')
   assert.match(refused.error.detail, /peer-1/)
@@ -124,7 +124,7 @@ describe('certified reads', () => {
     const { chain, uuid } = anElectionWithResult()
     const view = viewOf(chain)
     const { client, warnings } = await aClient(chain, [{ view }, { view }])
-    const read = unwrap(await client.election(uuid))
+    const read = await client.election(uuid)
     assert.equal(read.height, chain.state.head.height)
     assert.equal(read.time, chain.state.head.time)
     assert.deepEqual(read.ceremony, electionCeremony(chain.state, uuid))
@@ -138,7 +138,7 @@ describe('certified reads', () => {
     const old = viewOf(chain)
     extend(chain, [cast(aBallot(beleniosOf(chain, uuid), 0))])
     const { client, warnings } = await aClient(chain, [{ view: old }, { view: viewOf(chain) }])
-    assert.equal(unwrap(await client.election(uuid)).record.ballots, 1)
+    assert.equal((await client.election(uuid)).record.ballots, 1)
     assert.deepEqual(warnings, [], 'to be behind is no lie')
   })
 
@@ -170,7 +170,7 @@ describe('certified reads', () => {
       election: ({ head, record }) => ({ head, ...(record === undefined ? {} : { record }) }),
     })
     const { client } = await aClient(chain, [{ view: viewOf(chain) }])
-    assert.deepEqual(unwrap(await client.election(uuid)).ceremony, ceremony)
+    assert.deepEqual((await client.election(uuid)).ceremony, ceremony)
   })
 
   it('T26 leaves out a peer that hides an election, with a proof that is none', async () => {
@@ -188,7 +188,7 @@ describe('certified reads', () => {
     const before = viewOf(chain)
     const uuid = anOpenElection(chain)
     const { client, warnings } = await aClient(chain, [{ view: before }, { view: viewOf(chain) }])
-    assert.ok((await client.election(uuid)).ok)
+    assert.ok((await asResult(client.election(uuid))).ok)
     assert.deepEqual(warnings, [])
   })
 
@@ -263,7 +263,7 @@ describe('certified reads', () => {
     extend(chain, [cast(aBallot(election, 0))])
     extend(twin, [cast(aBallot(election, 1))])
     const { client } = await aClient(chain, [{ view: viewOf(chain) }, { view: viewOf(twin) }])
-    const read = await client.election(uuid)
+    const read = await asResult(client.election(uuid))
     assert.ok(!read.ok)
     assert.equal(read.error.code, 'fork')
     assert.match(read.error.detail, /peer-1.*peer-2/)
@@ -279,11 +279,11 @@ describe('certified reads', () => {
     const views = [{ view: viewOf(chain) }, { view: viewOf(twin) }]
     for (const peers of [views, [...views].reverse()]) {
       const { client } = await aClient(chain, peers)
-      const read = await client.election(uuid)
+      const read = await asResult(client.election(uuid))
       assert.ok(!read.ok && read.error.code === 'fork')
-      const again = await client.election(uuid)
+      const again = await asResult(client.election(uuid))
       assert.ok(!again.ok && again.error.code === 'fork', 'and it stays so')
-      const exported = await client.export(uuid)
+      const exported = await asResult(client.export(uuid))
       assert.ok(!exported.ok && exported.error.code === 'fork')
     }
   })
@@ -310,7 +310,7 @@ describe('certified reads', () => {
         [honest, { view: viewOf(twin), lies }, honest],
       ]) {
         const { client } = await aClient(chain, peers)
-        assert.equal(unwrap(await client.election(uuid)).record.ballots, 1)
+        assert.equal((await client.election(uuid)).record.ballots, 1)
       }
   })
 
@@ -328,24 +328,26 @@ describe('certified reads', () => {
       { trust: { genesis: chain.genesis, networkId: chain.networkId }, peers: [peer.address] },
       { transport, random: seededRandom('client'), ...aSleepClock() },
     )
-    assert.ok((await client.election(uuid)).ok)
+    assert.ok((await asResult(client.election(uuid))).ok)
     view = viewOf(twin)
-    const read = await client.election(uuid)
+    const read = await asResult(client.election(uuid))
     assert.ok(!read.ok && read.error.code === 'fork')
   })
 
   it('says which election is unknown, and that no peer answers', async () => {
     const { chain } = anElectionWithResult()
     const view = viewOf(chain)
-    const known = await (await aClient(chain, [{ view }, { view }])).client.election('NoSuchVote1234')
+    const known = await asResult(
+      (await aClient(chain, [{ view }, { view }])).client.election('NoSuchVote1234'),
+    )
     assert.ok(!known.ok && known.error.code === 'unknown-election')
     for (const text of ['', 'a'.repeat(300), '../..', 'with space 1234']) {
-      const read = await (await aClient(chain, [{ view }, { view }])).client.election(text)
+      const read = await asResult((await aClient(chain, [{ view }, { view }])).client.election(text))
       assert.ok(!read.ok && read.error.code === 'unknown-election', text)
     }
     const silent = await aClient(chain, [{ view }])
     await silent.peers[0]!.transport.stop()
-    const read = await silent.client.election('NoSuchVote1234')
+    const read = await asResult(silent.client.election('NoSuchVote1234'))
     assert.ok(!read.ok && read.error.code === 'no-peer')
   })
 
@@ -356,10 +358,10 @@ describe('certified reads', () => {
       { view, lies: { election: ({ head }) => ({ head }) } },
       { view },
     ])
-    const read = await client.election('NoSuchVote1234')
+    const read = await asResult(client.election('NoSuchVote1234'))
     assert.ok(!read.ok && read.error.code === 'unknown-election')
     assert.equal(warnings.length, 1)
-    assert.ok((await client.election(uuid)).ok)
+    assert.ok((await asResult(client.election(uuid))).ok)
   })
 
   it('waits until a record fulfils the condition, and no longer than it was told', async () => {
@@ -374,8 +376,8 @@ describe('certified reads', () => {
       { trust: { genesis: chain.genesis, networkId: chain.networkId }, peers: [peer.address] },
       { transport, random: seededRandom('client'), ...clock },
     )
-    assert.ok((await client.waitFor(uuid, (record) => record.ballots === 1, 5000)).ok)
-    const late = await client.waitFor(uuid, (record) => record.ballots === 2, 5000)
+    assert.ok((await asResult(client.waitFor(uuid, (record) => record.ballots === 1, 5000))).ok)
+    const late = await asResult(client.waitFor(uuid, (record) => record.ballots === 2, 5000))
     assert.ok(!late.ok && late.error.code === 'not-final-in-time')
     assert.equal(clock.now(), 1000 + 5000)
   })

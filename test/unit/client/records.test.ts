@@ -3,7 +3,7 @@
  * unnoticed.
  */
 import { strict as assert } from 'node:assert'
-import type { Client, ElectionRecords } from '../../../client/index.ts'
+import { asResult, type Client, type ElectionRecords } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { blockId, decodeTransaction, transactionId } from '../../../core/ledger/index.ts'
 import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../support/client/certified-peers.ts'
@@ -50,7 +50,7 @@ async function aClient(
 
 async function recordsOf(stage: CeremonyStage): Promise<ElectionRecords> {
   const { client } = await aClient(stage, {}, {})
-  return unwrap(await client.records(stage.draft.uuid))
+  return await client.records(stage.draft.uuid)
 }
 
 const told = ({ acts }: ElectionRecords): readonly string[] =>
@@ -145,7 +145,7 @@ describe('the records of an election', () => {
     for (const hidden of [1, 2, 5, 34, 38]) {
       const hide: Lies = { acts: (all) => all.filter((height) => height !== hidden) }
       const { client } = await aClient(tallied, hide, hide)
-      const read = await client.records(tallied.draft.uuid)
+      const read = await asResult(client.records(tallied.draft.uuid))
       assert.equal(read.ok ? undefined : read.error.code, 'records-incomplete', `without height ${hidden}`)
       if (hidden === 5 && !read.ok)
         assert.match(
@@ -162,7 +162,7 @@ describe('the records of an election', () => {
       [hide, hide, {}],
     ]) {
       const { client } = await aClient(tallied, ...lies)
-      assert.deepEqual(told(unwrap(await client.records(tallied.draft.uuid))), WHOLE_LIFE)
+      assert.deepEqual(told(await client.records(tallied.draft.uuid)), WHOLE_LIFE)
     }
   })
 
@@ -195,7 +195,7 @@ describe('the records of an election', () => {
     }
     const acts: Lies['acts'] = (heights) => [...heights, 6, 36, 37].sort((a, b) => a - b)
     const { client, warnings } = await aClient(tallied, { acts, blocks }, { blocks })
-    assert.deepEqual(told(unwrap(await client.records(tallied.draft.uuid))), WHOLE_LIFE)
+    assert.deepEqual(told(await client.records(tallied.draft.uuid)), WHOLE_LIFE)
     assert.deepEqual(warnings.length, 1)
     assert.match(warnings[0] ?? '', /peer-1 is left out: claims that block 6 has acts/)
     assert.deepEqual(asked, [1, 31, 38])
@@ -221,7 +221,7 @@ describe('the records of an election', () => {
     assert.deepEqual(told(await recordsOf(stage)), records)
     // Nor where a peer would have it in them.
     const { client, warnings } = await aClient(stage, { acts: () => [1, 2, 3] }, {})
-    assert.deepEqual(told(unwrap(await client.records(stage.draft.uuid))), records)
+    assert.deepEqual(told(await client.records(stage.draft.uuid)), records)
     assert.match(warnings.join(), /peer-1 is left out: claims that block 1 has acts/)
   })
 
@@ -231,7 +231,7 @@ describe('the records of an election', () => {
     playStep(other)
     assert.deepEqual(told(await recordsOf(stage)), ['1 draft administrator 1'])
     const { client } = await aClient(stage, {}, {})
-    const none = await client.records('NoSuchBridge11')
+    const none = await asResult(client.records('NoSuchBridge11'))
     assert.equal(none.ok ? undefined : none.error.code, 'unknown-election')
   })
 })

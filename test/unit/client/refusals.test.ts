@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { DoubtfulRefusal, send } from '../../../apps/office/transact.ts'
-import { type Client, RESUBMIT_AFTER_MS } from '../../../client/index.ts'
+import { asResult, type Client, RESUBMIT_AFTER_MS } from '../../../client/index.ts'
 import type { Transaction } from '../../../core/ledger/index.ts'
 import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
@@ -42,10 +42,10 @@ async function aScene(...answers: readonly (readonly string[])[]) {
     { transport, random: seededRandom('voter'), now: clock.now, sleep: clock.sleep },
   )
   const vote = async (before = (): unknown => undefined): Promise<string> => {
-    const prepared = await client.prepare(uuid, CREDENTIALS[0]!, [[1, 0]])
+    const prepared = await asResult(client.prepare(uuid, CREDENTIALS[0]!, [[1, 0]]))
     assert.ok(prepared.ok)
     before()
-    const voted = await prepared.value.cast(2 * RESUBMIT_AFTER_MS)
+    const voted = await asResult(prepared.value.cast(2 * RESUBMIT_AFTER_MS))
     return voted.ok ? 'final' : voted.error.code
   }
   return {

@@ -183,7 +183,7 @@ describe('the test of the members', () => {
     )
     const options = { trust: { genesis, networkId }, peers: peers.map(({ address }) => address) }
     const client = createClient(options, { transport, ...aSleepClock() })
-    assert.deepEqual(unwrap(await client.returnMembers(uuid)), {
+    assert.deepEqual(await client.returnMembers(uuid), {
       threshold: 2,
       members: 3,
       answering: [1, 3],

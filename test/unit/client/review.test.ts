@@ -1,7 +1,8 @@
 /** What clients and trustees without a validator read of a count that validators reviewed. */
 import { strict as assert } from 'node:assert'
 import { ReviewedShuffles } from '../../../client/archive/reviewed.ts'
-import { ok, unwrap } from '../../../core/base/index.ts'
+import { asResult } from '../../../client/index.ts'
+import { ok } from '../../../core/base/index.ts'
 import { type ElectionRecord, electionCeremony, encodeRecord, resultOf } from '../../../core/ledger/index.ts'
 import { shuffleCheck } from '../../../node/trustee/mixer.ts'
 import { aHub, aPeer, type Lies, viewOf } from '../../support/client/certified-peers.ts'
@@ -36,25 +37,22 @@ describe('a client that reads a reviewed count', () => {
   const FALSE_PIECE: Lies = { transaction: (honest) => honest && spoilt(honest) }
 
   it('gets the votes from the honest peer, and takes no false piece', async () => {
-    const { record } = unwrap(await (await clientWith(FALSE_PIECE, {})).result(count.uuid))
+    const { record } = await (await clientWith(FALSE_PIECE, {})).result(count.uuid)
     assert.deepEqual(resultOf(record)![2]!.toSorted(), [0, 1, 2].map((i) => answersOf(i)[2]).sort())
-    const refused = await (await clientWith(FALSE_PIECE)).result(count.uuid)
+    const refused = await asResult((await clientWith(FALSE_PIECE)).result(count.uuid))
     assert.match(refused.ok ? '' : refused.error.detail, /other votes than the certified ones/)
   })
 
   it('has the votes in an election and in an export, and encodes the record as certified', async () => {
     const client = await clientWith({})
-    for (const { record } of [
-      unwrap(await client.election(count.uuid)),
-      unwrap(await client.export(count.uuid)),
-    ]) {
+    for (const { record } of [await client.election(count.uuid), await client.export(count.uuid)]) {
       assert.equal(resultOf(record)![2]!.length, 3)
       assert.deepEqual(encodeRecord(record), encodeRecord(recordOf(count.chain, count.uuid)))
     }
   })
 
   it('lists each shuffle and decryption as one act', async () => {
-    const { acts } = unwrap(await (await clientWith({})).records(count.uuid))
+    const { acts } = await (await clientWith({})).records(count.uuid)
     const kinds = acts
       .map(({ kind }) => kind)
       .filter((kind) => /shuffled|decrypted|mixing|finding/.test(kind))

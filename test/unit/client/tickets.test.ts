@@ -1,8 +1,8 @@
 /** What clients learn about voters who were struck off by their tickets, and what they check themselves. */
 import { strict as assert } from 'node:assert'
 import { paperText } from '../../../apps/office/records/paper-text.ts'
-import { type Client, waitingText } from '../../../client/index.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { asResult, type Client, waitingText } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { electionCeremony, type TransactionOf } from '../../../core/ledger/index.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import {
@@ -97,7 +97,7 @@ describe('voters on paper without their credentials', () => {
   const chain = aClosedElection()
 
   it('are in the records: who named them, and who opened their tickets', async () => {
-    const { acts } = unwrap(await (await aClient(chain)).records(ELECTION))
+    const { acts } = await (await aClient(chain)).records(ELECTION)
     const told = acts
       .filter(({ kind }) => kind.startsWith('ticket'))
       .map(({ by, text }) => `${by?.name} ${text}`)
@@ -112,13 +112,13 @@ describe('voters on paper without their credentials', () => {
   })
 
   it('are among those who are struck off', async () => {
-    const struck = unwrap(await (await aClient(chain)).struckOff(ELECTION))
+    const struck = await (await aClient(chain)).struckOff(ELECTION)
     assert.deepEqual([...struck].sort(), [1, 2].map((voter) => toHex(credentialOf(voter))).sort())
   })
 
   it('explain which ballots the archive lacks, by what registrars and trustees have signed', async () => {
     const client = await aClient(chain)
-    const urn = unwrap(await client.urn(unwrap(await client.export(ELECTION))))
+    const urn = await client.urn(await client.export(ELECTION))
     assert.deepEqual(urn, { ballots: 2, leftOut: 1, struck: 2 })
   })
 
@@ -127,7 +127,7 @@ describe('voters on paper without their credentials', () => {
       strike.signature[0] === undefined ? strike : { ...strike, signature: new Uint8Array(64) },
     )
     const client = await aClient(unsigned)
-    const urn = await client.urn(unwrap(await client.export(ELECTION)))
+    const urn = await asResult(client.urn(await client.export(ELECTION)))
     assert.ok(!urn.ok)
     assert.deepEqual(
       [urn.error.code, /not signed by a registrar/.test(urn.error.detail)],

@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert'
-import type { Client } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
+import { asResult, type Client } from '../../../client/index.ts'
 import type { TransactionOf } from '../../../core/ledger/index.ts'
 import { type Lies, type View, viewOf } from '../../support/client/certified-peers.ts'
 import {
@@ -53,7 +52,7 @@ async function aClient(lies: Lies = {}, seen: View = view): Promise<Client> {
 describe('all ballots of an election', () => {
   it('are those of the archive and those of voters struck off', async () => {
     const client = await aClient()
-    assert.deepEqual(unwrap(await client.urn(unwrap(await client.export(uuid)))), {
+    assert.deepEqual(await client.urn(await client.export(uuid)), {
       ballots: 4,
       leftOut: 2,
       struck: 1,
@@ -62,9 +61,9 @@ describe('all ballots of an election', () => {
 
   it('are those of the archive where nobody was struck off', async () => {
     const client = await aClient()
-    const certified = unwrap(await client.export(uuid))
+    const certified = await client.export(uuid)
     const { paper: _, ...record } = certified.record
-    assert.equal(unwrap(await client.urn({ ...certified, record })), undefined)
+    assert.equal(await client.urn({ ...certified, record }), undefined)
   })
 
   it('T25 are not others on the word of peers that keep some back, move them or show others', async () => {
@@ -79,7 +78,7 @@ describe('all ballots of an election', () => {
       ([first]) => [{ ...first!, transaction: new Uint8Array(3) }],
     ] satisfies Lies['leftOut'][]) {
       const client = await aClient({ leftOut })
-      const said = await client.urn(unwrap(await client.export(uuid)))
+      const said = await asResult(client.urn(await client.export(uuid)))
       assert.ok(!said.ok && said.error.code === 'untrusted-answer', leftOut.toString())
     }
   })
@@ -92,14 +91,14 @@ describe('all ballots of an election', () => {
     const peer = { view: viewOf(forged) }
     const earlier = { uuid: of, ballotsRoot: new Uint8Array(32), ballots: 0, height: 1 }
     const { client } = await aClientOf({ chain: forged, view: peer.view, earlier }, [peer, peer])
-    const said = await client.urn(unwrap(await client.export(of)))
+    const said = await asResult(client.urn(await client.export(of)))
     assert.ok(!said.ok && said.error.code === 'urn-wrong')
     assert.match(said.error.detail, /not signed by its registrar/)
   })
 
   it('T12 T25 do not add up where validators certified that a ballot is left out whose voter nobody has struck off', async () => {
     const client = await aClient()
-    const certified = unwrap(await client.export(uuid))
+    const certified = await client.export(uuid)
     const { draft, paper } = certified.record
     // As if one more signature had been needed than there is.
     const record = {
@@ -107,13 +106,15 @@ describe('all ballots of an election', () => {
       draft: { ...draft, registrarThreshold: 3 },
       paper: { ...paper!, struck: 0 },
     }
-    const said = await client.urn({ ...certified, record })
+    const said = await asResult(client.urn({ ...certified, record }))
     assert.ok(!said.ok && said.error.code === 'urn-wrong')
     assert.match(said.error.detail, /was left out, although too few registrars/)
-    const other = await client.urn({
-      ...certified,
-      record: { ...certified.record, paper: { ...paper!, struck: 2 } },
-    })
+    const other = await asResult(
+      client.urn({
+        ...certified,
+        record: { ...certified.record, paper: { ...paper!, struck: 2 } },
+      }),
+    )
     assert.ok(!other.ok && other.error.code === 'urn-wrong')
   })
 })

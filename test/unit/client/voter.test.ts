@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
 import {
+  asResult,
   type Client,
   POLL_INTERVAL_MS,
   RESUBMIT_AFTER_MS,
@@ -112,7 +113,7 @@ const SILENCE = new Promise<never>(() => {})
 describe('casting a ballot', () => {
   it('returns when the ballot is proved to be on the board, and hands it to all peers', async () => {
     const { chain, client, peers } = await aScene({ lies: [{}, {}, {}] })
-    const voted = unwrap(await client.vote(uuid, CREDENTIALS[0]!, YES, 10_000))
+    const voted = await client.vote(uuid, CREDENTIALS[0]!, YES, 10_000)
     assert.equal(recordOf(chain, uuid).ballots, 1)
     assert.deepEqual(
       peers.map(({ submitted }) => submitted.length),
@@ -130,7 +131,7 @@ describe('casting a ballot', () => {
       ballot: ({ head, outline }) => ({ head, ...(outline === undefined ? {} : { outline }) }),
     }
     const { client, warnings } = await aScene({ lies: [lies, {}, {}] })
-    assert.ok((await client.vote(uuid, CREDENTIALS[0]!, YES, 10_000)).ok)
+    assert.ok((await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 10_000))).ok)
     assert.match(
       warnings.join(),
       /peer-1 is left out: roll: neither a credential nor a proof that it is not there/,
@@ -143,21 +144,21 @@ describe('casting a ballot', () => {
         id === undefined ? answer : { ...answer, onBoard: { ballotId: id, position: 0, branch: [] } },
     }
     const { client, warnings, clock } = await aScene({ lies: [lies, {}], honest: [1], blockAfterMs: 2000 })
-    assert.ok((await client.vote(uuid, CREDENTIALS[0]!, YES, 10_000)).ok)
+    assert.ok((await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 10_000))).ok)
     assert.ok(clock.now() >= 2000, 'nothing was final before')
     assert.match(warnings.join(), /peer-1 is left out: board: /)
   })
 
   it('T27 the ballot gets through although one peer swallows it', async () => {
     const { client, chain } = await aScene({ lies: [{}, {}], honest: [1] })
-    assert.ok((await client.vote(uuid, CREDENTIALS[0]!, YES, 10_000)).ok)
+    assert.ok((await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 10_000))).ok)
     assert.equal(recordOf(chain, uuid).ballots, 1)
   })
 
   it('T27 warns when the ballot is not final in time, and names the peers that took it', async () => {
     const busy: Lies = { submit: (batch) => batch.map(() => ({ code: 'busy', detail: 'no room' })) }
     const { client, clock } = await aScene({ lies: [{}, busy, {}], honest: [] })
-    const voted = await client.vote(uuid, CREDENTIALS[0]!, YES, 3000)
+    const voted = await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 3000))
     assert.ok(!voted.ok)
     assert.equal(voted.error.code, 'not-final-in-time')
     assert.match(voted.error.detail, /accepted by peer-1, peer-3\)/)
@@ -166,7 +167,7 @@ describe('casting a ballot', () => {
 
   it('hands the ballot in again when it is not final after a while', async () => {
     const { client, peers } = await aScene({ lies: [{}], blockAfterMs: RESUBMIT_AFTER_MS + 1000 })
-    assert.ok((await client.vote(uuid, CREDENTIALS[0]!, YES, 60_000)).ok)
+    assert.ok((await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 60_000))).ok)
     assert.equal(peers[0]!.submitted.length, 2)
     assert.deepEqual(peers[0]!.submitted[0], peers[0]!.submitted[1], 'the same ballot, not a second one')
   })
@@ -174,7 +175,7 @@ describe('casting a ballot', () => {
   it('ends at once with the reason when every peer refuses the ballot', async () => {
     const no: Lies = { submit: (batch) => batch.map(() => ({ code: 'ballot-invalid', detail: 'bad proof' })) }
     const { client, clock } = await aScene({ lies: [no, no] })
-    const voted = await client.vote(uuid, CREDENTIALS[0]!, YES, 60_000)
+    const voted = await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 60_000))
     assert.ok(!voted.ok && voted.error.code === 'refused')
     assert.match(voted.error.detail, /ballot-invalid: bad proof/)
     assert.ok(clock.now() <= 4 * POLL_INTERVAL_MS)
@@ -182,14 +183,14 @@ describe('casting a ballot', () => {
 
   it('T27 does not wait for a peer that never says whether it took the ballot', async () => {
     const { client, chain, close } = await aScene({ lies: [{}, { submit: () => SILENCE }], honest: [0] })
-    assert.ok((await client.vote(uuid, CREDENTIALS[0]!, YES, 10_000)).ok)
+    assert.ok((await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 10_000))).ok)
     assert.equal(recordOf(chain, uuid).ballots, 1)
     await close()
   })
 
   it('T27 names the peer that took the ballot while another never answers', async () => {
     const { client, close } = await aScene({ lies: [{}, { submit: () => SILENCE }], honest: [] })
-    const voted = await client.vote(uuid, CREDENTIALS[0]!, YES, 3000)
+    const voted = await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 3000))
     assert.ok(!voted.ok && voted.error.code === 'not-final-in-time')
     assert.match(voted.error.detail, /accepted by peer-1\)/)
     await close()
@@ -198,7 +199,7 @@ describe('casting a ballot', () => {
   it('refuses a credential that is none, and one that is not on the roll', async () => {
     const { client, peers } = await aScene({ lies: [{}, {}] })
     for (const credential of ['not a credential', createCredential(seededRandom('a stranger'))]) {
-      const voted = await client.vote(uuid, credential, YES, 1000)
+      const voted = await asResult(client.vote(uuid, credential, YES, 1000))
       assert.ok(!voted.ok && voted.error.code === 'unknown-credential', credential)
     }
     assert.equal(peers[0]!.submitted.length, 0, 'nothing was sent')
@@ -218,7 +219,7 @@ describe('casting a ballot', () => {
         [1, 0],
       ],
     ]) {
-      const voted = await client.vote(uuid, CREDENTIALS[0]!, answers, 1000)
+      const voted = await asResult(client.vote(uuid, CREDENTIALS[0]!, answers, 1000))
       assert.ok(!voted.ok && voted.error.code === 'answers-invalid', JSON.stringify(answers))
     }
     assert.equal(peers[0]!.submitted.length, 0)
@@ -227,7 +228,7 @@ describe('casting a ballot', () => {
   it('says when an election opens, and that it has closed', async () => {
     const { client, chain } = await aScene({ lies: [{}, {}] })
     closeElection(chain, uuid)
-    const voted = await client.vote(uuid, CREDENTIALS[0]!, YES, 1000)
+    const voted = await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 1000))
     assert.ok(!voted.ok && voted.error.code === 'not-open')
     assert.match(voted.error.detail, /closed at 2025-01-01T00:00:20.000Z/)
   })
@@ -238,25 +239,27 @@ describe('changing a vote', () => {
 
   it('T27 first gets a ballot final that peers held back, so that nobody can publish it after the new one', async () => {
     const { chain, again, peers, kept } = await aScene({ lies: [{}, {}], honest: [1] })
-    const late = await again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000)
+    const late = await asResult(again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000))
     assert.ok(!late.ok && late.error.code === 'not-final-in-time')
     const steps: string[] = []
-    const voted = await again(1).vote(uuid, CREDENTIALS[0]!, NO, 10_000, {
-      onProgress: ({ step }) => steps.push(step),
-    })
+    const voted = await asResult(
+      again(1).vote(uuid, CREDENTIALS[0]!, NO, 10_000, {
+        onProgress: ({ step }) => steps.push(step),
+      }),
+    )
     const [first] = peers[0]!.submitted
     assert.ok(first?.kind === 'ballot')
     assert.ok(chain.ballots.has(toHex(ballotId(first.ballot))), 'the peers can still publish it')
     assert.deepEqual(steps, ['earlier', 'earlier-final', 'sent', 'accepted', 'final'])
-    const counting = unwrap(await again(1).counting(uuid, first.ballot.credential))
+    const counting = await again(1).counting(uuid, first.ballot.credential)
     assert.equal(tracker(ballotId(counting!)), unwrap(voted).tracker)
     assert.deepEqual(await kept(), [])
   })
 
   it('T27 does not cast the new ballot while the earlier one is not final, unless the voter accepts that', async () => {
     const { again, peers, kept } = await aScene({ lies: [{}, {}], honest: [1] })
-    await again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000)
-    const refused = await again(0).vote(uuid, CREDENTIALS[0]!, NO, 1000)
+    await asResult(again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000))
+    const refused = await asResult(again(0).vote(uuid, CREDENTIALS[0]!, NO, 1000))
     assert.ok(!refused.ok && refused.error.code === 'earlier-not-final')
     assert.match(refused.error.detail, /still not final, and the new one was not cast: .* count in its place/)
     const ids = new Set(
@@ -264,7 +267,7 @@ describe('changing a vote', () => {
     )
     assert.equal(ids.size, 1, 'no second ballot was handed to anybody')
     const options = { ignoreEarlier: true }
-    unwrap(await again(1).vote(uuid, CREDENTIALS[0]!, NO, 10_000, options))
+    await again(1).vote(uuid, CREDENTIALS[0]!, NO, 10_000, options)
     assert.equal((await kept()).length, 1, 'the earlier one is still kept')
   })
 
@@ -273,50 +276,51 @@ describe('changing a vote', () => {
     const killed = (): never => {
       throw new Error('killed')
     }
-    await assert.rejects(again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000, { onProgress: killed }), /killed/)
+    await assert.rejects(
+      asResult(again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000, { onProgress: killed })),
+      /killed/,
+    )
     assert.equal((await kept()).length, 1)
-    unwrap(await again(0).vote(uuid, CREDENTIALS[0]!, NO, 10_000))
+    await again(0).vote(uuid, CREDENTIALS[0]!, NO, 10_000)
     assert.equal(recordOf(chain, uuid).ballots, 2)
     assert.deepEqual(await kept(), [])
   })
 
   it('can be finished without the credential, by the device that was closed too early', async () => {
     const { again, peers, kept } = await aScene({ lies: [{}, {}], honest: [1] })
-    await again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000)
+    await asResult(again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000))
     const [first] = peers[0]!.submitted
     assert.ok(first?.kind === 'ballot')
     const id = tracker(ballotId(first.ballot))
-    assert.equal(unwrap(await again(1).resume(uuid, tracker(new Uint8Array(32)), 10_000)), undefined)
-    const resumed = unwrap(await again(1).resume(uuid, id, 10_000))
+    assert.equal(await again(1).resume(uuid, tracker(new Uint8Array(32)), 10_000), undefined)
+    const resumed = await again(1).resume(uuid, id, 10_000)
     assert.equal(resumed?.tracker, id)
     assert.deepEqual(await kept(), [])
-    assert.equal(unwrap(await again(1).resume(uuid, id, 10_000)), undefined, 'the device no longer keeps it')
+    assert.equal(await again(1).resume(uuid, id, 10_000), undefined, 'the device no longer keeps it')
   })
 
   it('sees that the earlier ballot became final meanwhile, and hands it to nobody again', async () => {
     const { again, peers, chain } = await aScene({ lies: [{}], blockAfterMs: 2000 })
-    await again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000)
+    await asResult(again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000))
     const [first] = peers[0]!.submitted
     extend(chain, [first!])
-    unwrap(await again(0).vote(uuid, CREDENTIALS[0]!, NO, 10_000))
+    await again(0).vote(uuid, CREDENTIALS[0]!, NO, 10_000)
     assert.equal(peers[0]!.submitted.filter((one) => one === first).length, 1)
     assert.equal(peers[0]!.submitted.length, 2)
   })
 
   it('is no matter of other voters at the same device', async () => {
     const { again } = await aScene({ lies: [{}, {}], honest: [1] })
-    await again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000)
+    await asResult(again(0).vote(uuid, CREDENTIALS[0]!, YES, 1000))
     const steps: string[] = []
-    unwrap(
-      await again(1).vote(uuid, CREDENTIALS[1]!, NO, 10_000, { onProgress: ({ step }) => steps.push(step) }),
-    )
+    await again(1).vote(uuid, CREDENTIALS[1]!, NO, 10_000, { onProgress: ({ step }) => steps.push(step) })
     assert.deepEqual(steps, ['sent', 'accepted', 'final'])
   })
 
   it('T27 hands a ballot to other peers when the first ones held it back', async () => {
     const lies = Array.from({ length: SUBMIT_PEERS_MAX + 1 }, () => ({}))
     const { client } = await aScene({ lies, honest: [SUBMIT_PEERS_MAX] })
-    unwrap(await client.vote(uuid, CREDENTIALS[0]!, YES, 3 * RESUBMIT_AFTER_MS))
+    await client.vote(uuid, CREDENTIALS[0]!, YES, 3 * RESUBMIT_AFTER_MS)
   })
 
   it('warns a voter whose device can keep nothing, and casts the ballot', async () => {
@@ -325,7 +329,7 @@ describe('changing a vote', () => {
     }
     const shelf = { entries: full, put: full, remove: full }
     const { client, warnings } = await aScene({ lies: [{}], shelf })
-    unwrap(await client.vote(uuid, CREDENTIALS[0]!, YES, 10_000))
+    await client.vote(uuid, CREDENTIALS[0]!, YES, 10_000)
     assert.equal(warnings.length, 1)
     assert.match(warnings.join(), /cannot keep ballots until they are final \(no space left\)/)
   })
@@ -334,9 +338,9 @@ describe('changing a vote', () => {
 describe('a prepared ballot', () => {
   it('is cast as it was committed to, and tells how far it has come', async () => {
     const { chain, client } = await aScene({ lies: [{}, {}] })
-    const prepared = unwrap(await client.prepare(uuid, CREDENTIALS[0]!, YES))
+    const prepared = await client.prepare(uuid, CREDENTIALS[0]!, YES)
     const steps: string[] = []
-    unwrap(await prepared.cast(10_000, { onProgress: (progress) => steps.push(progress.step) }))
+    await prepared.cast(10_000, { onProgress: (progress) => steps.push(progress.step) })
     assert.deepEqual(steps, ['sent', 'accepted', 'accepted', 'final'])
     const [ballot] = chain.ballots.values()
     assert.equal(toBase64(ballotCommitment(ballot!)), prepared.commitment)
@@ -344,7 +348,7 @@ describe('a prepared ballot', () => {
 
   it('T39 is challenged without anything being sent, and opens to what was asked for', async () => {
     const { chain, client, peers } = await aScene({ lies: [{}, {}] })
-    const prepared = unwrap(await client.prepare(uuid, CREDENTIALS[0]!, YES))
+    const prepared = await client.prepare(uuid, CREDENTIALS[0]!, YES)
     const file = prepared.challenge()
     const trust = { genesis: chain.genesis, networkId: chain.networkId }
     const { commitment } = prepared
@@ -359,23 +363,23 @@ describe('a prepared ballot', () => {
 
   it('T39 is either cast or challenged, never both', async () => {
     const { client } = await aScene({ lies: [{}, {}] })
-    const first = unwrap(await client.prepare(uuid, CREDENTIALS[0]!, YES))
+    const first = await client.prepare(uuid, CREDENTIALS[0]!, YES)
     first.challenge()
-    assert.throws(() => first.cast(1000), /never cast/)
-    const second = unwrap(await client.prepare(uuid, CREDENTIALS[0]!, YES))
-    unwrap(await second.cast(10_000))
+    assert.throws(() => asResult(first.cast(1000)), /never cast/)
+    const second = await client.prepare(uuid, CREDENTIALS[0]!, YES)
+    await second.cast(10_000)
     assert.throws(() => second.challenge(), /never opened/)
   })
 
   it('T27 that was not final in time is cast again as the same ballot', async () => {
     const { client, peers, clock } = await aScene({ lies: [{}], blockAfterMs: 3000 })
-    const prepared = unwrap(await client.prepare(uuid, CREDENTIALS[0]!, YES))
-    const late = await prepared.cast(1000)
+    const prepared = await client.prepare(uuid, CREDENTIALS[0]!, YES)
+    const late = await asResult(prepared.cast(1000))
     assert.ok(!late.ok && late.error.code === 'not-final-in-time')
     assert.match(late.error.detail, /may still become final\. Vote again, .* finished first/)
-    const still = await prepared.cast(500)
+    const still = await asResult(prepared.cast(500))
     assert.ok(!still.ok && still.error.code === 'not-final-in-time', 'it is no earlier ballot than itself')
-    unwrap(await prepared.cast(10_000))
+    await prepared.cast(10_000)
     assert.ok(clock.now() >= 3000)
     const ids = new Set(
       peers[0]!.submitted.map((one) => (one.kind === 'ballot' ? toHex(ballotId(one.ballot)) : '')),
@@ -389,7 +393,7 @@ describe('submission', () => {
     const { client, peers, chain } = await aScene({
       lies: Array.from({ length: SUBMIT_PEERS_MAX + 1 }, () => ({})),
     })
-    const submitted = unwrap(await client.submit([cast(aBallot(beleniosOf(chain, uuid), 1))]))
+    const submitted = await client.submit([cast(aBallot(beleniosOf(chain, uuid), 1))])
     assert.equal(submitted.length, SUBMIT_PEERS_MAX)
     assert.equal(peers.filter((peer) => peer.submitted.length > 0).length, SUBMIT_PEERS_MAX)
   })
@@ -409,7 +413,7 @@ describe('submission', () => {
       [SUBMIT_BATCH_MAX + 1, [SUBMIT_BATCH_MAX, 1]],
     ] as const) {
       sizes.length = 0
-      const [submission] = unwrap(await client.submit(Array.from({ length }, () => cast(ballot))))
+      const [submission] = await client.submit(Array.from({ length }, () => cast(ballot)))
       assert.deepEqual(sizes, expected)
       assert.deepEqual(
         submission!.outcomes.map(({ code }) => code),
@@ -420,7 +424,7 @@ describe('submission', () => {
 
   it('leaves out a peer that answers with another number of outcomes', async () => {
     const { client, chain, warnings } = await aScene({ lies: [{ submit: () => [] }, {}] })
-    const submitted = unwrap(await client.submit([cast(aBallot(beleniosOf(chain, uuid), 1))]))
+    const submitted = await client.submit([cast(aBallot(beleniosOf(chain, uuid), 1))])
     assert.deepEqual(
       submitted.map(({ peer }) => peer),
       ['peer-2'],

@@ -60,9 +60,9 @@ async function examplesPage(language: string, text: string): Promise<string> {
     rowButton: f.postForm('keys', f.rowButton(text, `${text} 1`)),
     field: f.field({ name: 'name', label: text, hint: text, value: text, lines: 2 }, errors),
     passphraseField: f.passphraseField(texts, 'registrar', {}),
-    mistakeAt: f.errorAt('other', { other: text }),
+    errorAt: f.errorAt('other', { other: text }),
     // The frame draws it from `errors`.
-    mistakeSummary: undefined,
+    errorSummary: undefined,
     choices: f.choices({ name: 'kind', legend: text, hint: text, value: 'a', options }, errors),
     checkbox: f.checkbox('blank', text, true),
     labelFor: f.labelFor('zone', text),

@@ -87,11 +87,11 @@ function withExchanges(
         dependencies: { casting, database: await openLevelDatabase(join(directory, 'entries')) },
       })
     const enrol: Scene['enrol'] = async (desk, name) => {
-      const prepared = unwrap(await client.prepareLogIn(ENROLLED.uuid))
+      const prepared = await client.prepareLogIn(ENROLLED.uuid)
       assert.equal(prepared.hidesWhoVotes, true)
       const claims = { email: `${name}@x.example`, aud: 'desk-1', nonce: prepared.nonce }
       const entry = { entry: prepared.entry, token: await provider.token(claims), desks: [desk.address] }
-      const { refusals } = unwrap(await client.handIn(entry))
+      const { refusals } = await client.handIn(entry)
       // The desk of the test has a key from a registrar that is none of this election.
       assert.deepEqual(
         refusals.map(({ code }) => code),
@@ -195,7 +195,7 @@ describe('an enrolment desk for an election with exchanges', () => {
     withExchanges(async ({ client, provider, open, enrol }) => {
       const desk = await open()
       const code = async (change: (entry: Entry) => Entry): Promise<string> => {
-        const { entry, nonce } = unwrap(await client.prepareLogIn(ENROLLED.uuid))
+        const { entry, nonce } = await client.prepareLogIn(ENROLLED.uuid)
         const token = await provider.token({ email: 'ada@x.example', aud: 'desk-1', nonce })
         const body = JSON.stringify(change({ ...(JSON.parse(entry) as Entry), token }))
         const answer = await fetch(`${desk.address}entries`, { method: 'POST', body })

@@ -1,6 +1,7 @@
 /** The ids of exchanges and polls: which drafts may use them, and how lists read them. */
 
 import { strict as assert } from 'node:assert'
+import { asResult } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
   checkedExchangesAmong,
@@ -119,7 +120,9 @@ describe('later drafts with the uuids of the exchanges of an election', () => {
         return answer
       },
     })
-    await createClient({ trust: chain, peers: [peer.address] }, { transport }).prepareLogIn(election.uuid)
+    await asResult(
+      createClient({ trust: chain, peers: [peer.address] }, { transport }).prepareLogIn(election.uuid),
+    )
     assert.deepEqual([...asked], uuids.slice(0, 1))
   })
 })

@@ -1,7 +1,7 @@
 /** The ledger's rules for drafts with return codes and for their key. */
 import { strict as assert } from 'node:assert'
 import { missingActs } from '../../../client/records/missing.ts'
-import { fromHex, unwrap } from '../../../core/base/index.ts'
+import { fromHex } from '../../../core/base/index.ts'
 import { encodePoint, IDENTITY, ORDER } from '../../../core/crypto/index.ts'
 import { MAX_RETURN_LINES, type ReturnKey } from '../../../core/election/return-codes/index.ts'
 import { type AccompaniedDraft, splitRoll } from '../../../core/ledger/index.ts'
@@ -44,7 +44,7 @@ async function recordsOf(chain: TestChain, uuid: string) {
   const view = viewOf(chain)
   const peer = { view, lies: {} }
   const { client } = await aClientOf({ chain, view, earlier }, [peer, peer])
-  return unwrap(await client.records(uuid))
+  return await client.records(uuid)
 }
 
 describe('a draft with return codes', () => {

@@ -34,7 +34,7 @@ describe('the test of the trustees, from an office that reaches them all', () =>
     const lines: string[] = []
     const prompter = { signal: () => new AbortController().signal, warn: (line: string) => lines.push(line) }
     await withClient(chain, addresses(), prompter, async (connection) =>
-      testTrustees(connection, [unwrap(await connection.client.election(uuid))], pages, prompter),
+      testTrustees(connection, [await connection.client.election(uuid)], pages, prompter),
     )
     return lines.join('\n')
   }

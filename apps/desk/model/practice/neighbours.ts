@@ -5,7 +5,6 @@ import { createAnyBallot } from '../../../../core/election/internal.ts'
 import { electionOf, type Transaction, takesBallots } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { systemRandom } from '../../../../node/random.ts'
-import { orFail } from '../../../office/error.ts'
 import { readBytesAs } from '../../../office/files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { sendAndWait } from '../../../office/transact.ts'
@@ -27,12 +26,12 @@ export async function neighboursVote({ network }: PageRequest, folder: ElectionF
   assert(network?.trust.genesis.practice === true, 'the desk casts ballots only in a practice network')
   const { uuid } = folder
   const connection = await network.connection()
-  const { record } = orFail(await connection.client.election(uuid))
+  const { record } = await connection.client.election(uuid)
   if (!takesBallots(record)) return
   const ballots: Transaction[] = []
   for (const { credential } of (await codeHolders(folder)).slice(1, 1 + NEIGHBOURS_MAX)) {
     const secret = credentialSecret(uuid, credential)
-    const standing = orFail(await connection.client.voter(uuid, publicCredential(secret)))
+    const standing = await connection.client.voter(uuid, publicCredential(secret))
     if (!standing.isOnRoll || standing.isStruckOff || standing.tracker !== undefined) continue
     const choice = randomChoice(record.draft.questions, systemRandom)
     ballots.push({

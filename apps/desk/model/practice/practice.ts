@@ -6,6 +6,7 @@
 import { readdir, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
+import { asResult } from '../../../../client/index.ts'
 import { Turns } from '../../../../core/base/index.ts'
 import { placeOver } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
@@ -13,6 +14,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { DeskFolder } from '../../store/folder.ts'
+import { Keyring } from '../keyring.ts'
 import { NetworkCache } from '../network-cache.ts'
 import { Work } from '../work.ts'
 import { BLOCK_LOOK_MS } from './limits.ts'
@@ -24,6 +26,7 @@ export interface PracticeDesk {
   readonly folder: DeskFolder
   readonly network: NetworkCache
   readonly work: Work
+  readonly keyring: Keyring
 }
 
 export class Practice {
@@ -104,7 +107,7 @@ export class Practice {
     const node = await (await import('./network.ts')).startPracticeNode(folder)
     node.done.catch(this.#fail)
     const network = new NetworkCache(trust, folder.genesisPath, [node.pagesUrl!])
-    this.#running = { desk: { folder, network, work: new Work() }, node }
+    this.#running = { desk: { folder, network, work: new Work(), keyring: new Keyring(folder) }, node }
     await awaitNewBlock(network)
   }
 
@@ -123,7 +126,7 @@ async function awaitNewBlock(network: NetworkCache): Promise<void> {
   const begun = Date.now()
   const { client } = await network.connection()
   while (Date.now() < begun + FINALITY_TIMEOUT_S * 1000) {
-    const read = await client.genesis()
+    const read = await asResult(client.genesis())
     if (read.ok && read.value.time >= begun) return
     await wait(BLOCK_LOOK_MS)
   }

@@ -1,10 +1,11 @@
 /** Takes the clerk's steps for the sample election: draft, list of voters, codes, roll and letters. */
 import { join } from 'node:path'
+import { asResult } from '../../../../client/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
 import { isVoid, takesBallots } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/random.ts'
 import { draftFromFile } from '../../../office/drafts/draft.ts'
-import { OfficeError, orFail } from '../../../office/error.ts'
+import { OfficeError } from '../../../office/error.ts'
 import { replaceFile } from '../../../office/files.ts'
 import { organiserField } from '../../../office/letters/organiser.ts'
 import { machineTimeZone } from '../../../office/local-time.ts'
@@ -45,9 +46,9 @@ export async function holdSample(request: PageRequest, { progress, ...rest }: Pr
       await publishRollFile(uuid, roll, signingOptions(request, 'registrar'), prompter)
       await prepareLetters(request, folder)
       progress('opening', 0.6)
-      orFail(await client.waitFor(uuid, takesBallots, (opensInS + FINALITY_TIMEOUT_S) * 1000))
+      await client.waitFor(uuid, takesBallots, (opensInS + FINALITY_TIMEOUT_S) * 1000)
     } catch (error) {
-      const read = await client.election(uuid)
+      const read = await asResult(client.election(uuid))
       if (read.ok && isVoid(read.value.record)) continue
       throw error
     }
@@ -77,9 +78,9 @@ async function prepareLetters(
   folder: ElectionFolder,
 ): Promise<void> {
   const { client } = await network!.connection()
-  const read = orFail(await client.election(folder.uuid))
+  const read = await client.election(folder.uuid)
   const organiser = await organiserField(client, read.record, { warn: () => {} })
-  const election = { ...electionJson(read, orFail(await client.genesis())), ...organiser }
+  const election = { ...electionJson(read, await client.genesis()), ...organiser }
   await replaceFile(join(folder.path, ELECTION_FILE), toJson(election))
   const [page = ''] = (await desk.settings.read()).page
   await folder.journal.change((journal) => ({

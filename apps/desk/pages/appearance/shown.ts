@@ -8,7 +8,6 @@ import { loadDraftFiles } from '../../../office/appearance/load.ts'
 import { documentName, fetchPublished } from '../../../office/appearance/published.ts'
 import { bookletIn } from '../../../office/appearance/text.ts'
 import { splitAppearance } from '../../../office/appearance/written.ts'
-import { orFail } from '../../../office/error.ts'
 import { LOOKS_KEPT_MAX, READING_WAIT_MS, SILENT_WAIT_MS } from '../../limits.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import type { DraftContent } from '../../store/draft.ts'
@@ -87,8 +86,8 @@ export const documentPage: Page = {
   path: 'document',
   show: async ({ network, query: { election = '', question } }) => {
     const { client } = await network!.connection()
-    const { record } = orFail(await client.election(election))
-    const content = orFail(await client.document(record, Number(question)))
+    const { record } = await client.election(election)
+    const content = await client.document(record, Number(question))
     return content ? documentDownload(content, Number(question)) : { goTo: linkTo('draft', { election }) }
   },
 }

@@ -16,7 +16,7 @@ import { type MergeFault, verifyEvidence } from '../../../enrolment/evidence/mer
 import { quoted } from '../../../enrolment/evidence/names.ts'
 import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
 import { makeRolls } from '../../../enrolment/rolls/roll.ts'
-import { OfficeError } from '../../../office/error.ts'
+import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/files.ts'
 import type { Prompter } from '../../../office/prompter.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
@@ -258,8 +258,7 @@ function withFiles(error: unknown, stored: readonly Stored[], { registrarName }:
   const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} of ${registrarName(registrar)}`)
   // Replace the error codes that would blame the newly imported file as invalid or too large. That file has
   // already been verified.
-  const isExplained =
-    error instanceof OfficeError && !['evidence-invalid', 'file-too-large'].includes(error.code)
+  const isExplained = isFailure(error) && !['evidence-invalid', 'file-too-large'].includes(error.code)
   const message = `${reasonOf(error)}. The files of this count: ${names.join(', ')}`
   return new OfficeError(isExplained ? error.code : 'count-failed', message, error)
 }
@@ -308,7 +307,7 @@ async function count(
   }
   const paths = all.map(({ path }) => path)
   const made = await makeRolls(paths, options, prompter).catch((error: unknown) => {
-    if (error instanceof OfficeError && error.code === 'nobody-enrolled') return undefined
+    if (isFailure(error, 'nobody-enrolled')) return undefined
     throw error
   })
   return {

@@ -4,7 +4,7 @@ import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../../../office/error.ts'
+import { isFailure, OfficeError } from '../../../office/error.ts'
 import { warn } from '../../../office/message.ts'
 import { withNetwork } from '../../../office/network.ts'
 import type { Prompter } from '../../../office/prompter.ts'
@@ -45,7 +45,7 @@ export async function signAll(
     withNetwork(
       request.network!.options,
       prompter,
-      async ({ client }) => orFail(await client.election(draft.uuid)).record,
+      async ({ client }) => (await client.election(draft.uuid)).record,
     )
   /**
    * Signs one roll. Returns false if the roll is skipped because it overlaps, or might overlap, another
@@ -68,7 +68,7 @@ export async function signAll(
       try {
         if (!(await sign(roll))) continue
       } catch (error) {
-        if (error instanceof OfficeError && error.code === 'interrupted') throw error
+        if (isFailure(error, 'interrupted')) throw error
         failures.push(error)
       }
       left.delete(roll)
@@ -106,8 +106,10 @@ export async function signOnce(
 ): Promise<void> {
   const { network } = request
   const { hash } = await readRoll(file)
-  const { record } = await withNetwork(network!.options, prompter, async ({ client }) =>
-    orFail(await client.election(uuid)),
+  const { record } = await withNetwork(
+    network!.options,
+    prompter,
+    async ({ client }) => await client.election(uuid),
   )
   if (record.roll !== undefined && toHex(record.roll.hash) !== toHex(hash))
     warn(prompter, (t) => t.otherListAccepted({ election: uuid }))

@@ -1,11 +1,12 @@
 /** The frame of every page: navigation, urgent notices and the heading. */
 
+import { placeNotices } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { languageOf } from '../../languages.ts'
 import type { HeldOffice } from '../../store/keys.ts'
-import { linkTo, type Screen } from '../page.ts'
-import { attributesOf, block, link, list, panel, paragraph, reminder, stack, withLink } from './components.ts'
+import { type DeskNotice, linkTo, type Screen } from '../page.ts'
+import { attributesOf, block, link, list, panel, paragraph, stack, withLink } from './components.ts'
 import { button, errorSummary, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
 import { languageForm } from './language.ts'
@@ -18,7 +19,9 @@ export interface Layout {
   readonly isPractice?: boolean
   readonly offices: readonly HeldOffice[]
   /** Notices about the network's members. */
-  readonly notices?: Html | undefined
+  readonly notices?: readonly DeskNotice[] | undefined
+  /** When the keys lock, in milliseconds since 1970. Undefined while they are locked. */
+  readonly unlockedUntil?: number | undefined
   /** The path of the page. */
   readonly path: string
   /** The URL, including its query, to which the browser returns after the clerk changes the language. */
@@ -41,16 +44,21 @@ export function documentOf(screen: Screen, around: Layout): string {
   const name = subject && (subject.name || texts.elections.unnamed)
   const isNamed = name === undefined || name === title
   const fullTitle = isNamed ? title : `${title} - ${name}`
+  const notices = [...(screen.notices ?? []), backupReminder(around), ...(around.notices ?? [])]
+  const { first, others } = placeNotices(
+    notices,
+    around.offices.map(({ office }) => office),
+  )
   const main = stack([
     around.isPractice && practiceNotice(texts),
     back && paragraph(link(...back), { class: 'back' }),
-    backupReminder(around),
-    around.notices,
     hasNetwork && silenceOf(around, subject?.timeZone),
     !isNamed && paragraph(userText(name), { class: 'subject' }),
     html`<h1>${title}</h1>`,
     errorSummary(texts, errors),
+    first && noticeHtml(first),
     body,
+    others.map(noticeHtml),
   ])
   return html`<!DOCTYPE html>
 <html${languageOf(texts)}>
@@ -73,6 +81,7 @@ ${main}
 </main>
 <p class="heard" role="status" id="status"></p>
 <footer>
+${lockForm(around, subject?.timeZone)}
 ${postForm('close', button(texts.closing.close, undefined, 'secondary'))}</footer>
 </body>
 </html>
@@ -94,11 +103,27 @@ function practiceNotice({ practice: t }: Texts): Html {
   return paragraph(html`${t.notice} <span class="unprinted">${links}</span>`, { class: 'practice' })
 }
 
-/** Draws a reminder if one of the clerk's keys has no backup copy. */
-function backupReminder({ texts, offices, path }: Layout): Html | undefined {
-  if (path === 'backup' || offices.every(({ isBackedUp }) => isBackedUp)) return undefined
-  const text = withLink(texts.keys.nag, linkTo('backup'), texts.keys.nagLink)
-  return html`<div class="unprinted">${reminder(text)}</div>`
+function noticeHtml({ rank, content }: DeskNotice): Html {
+  return block({ class: rank === 'act' ? 'notice reminder unprinted' : 'notice panel' }, content)
+}
+
+/** Reminds the clerk of a key that has no backup copy. */
+function backupReminder({ texts, offices, path }: Layout): DeskNotice {
+  const when = path !== 'backup' && offices.some(({ isBackedUp }) => !isBackedUp)
+  return {
+    rank: 'act',
+    when,
+    content: paragraph(withLink(texts.keys.nag, linkTo('backup'), texts.keys.nagLink)),
+  }
+}
+
+function lockForm({ texts, unlockedUntil, now }: Layout, timeZone?: string): Html | undefined {
+  if (unlockedUntil === undefined) return undefined
+  const time = formatOf({ ...texts, timeZone }).recentTime(unlockedUntil, now)
+  return postForm('lock', [
+    paragraph(texts.signing.openUntil({ time })),
+    button(texts.signing.lock, undefined, 'secondary'),
+  ])
 }
 
 /** Draws the notice that the network is unreachable. A script shows or hides it while the page is open. */

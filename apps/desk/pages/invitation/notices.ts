@@ -1,11 +1,10 @@
-/** The notices on every page of a desk whose network has only one validator, or a vacant office. */
+/** The notices of a desk whose network has only one validator, or a vacant office. */
 import type { Genesis } from '../../../../core/ledger/index.ts'
 import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
 import { hasVacancy } from '../../../office/founding/vacancy.ts'
-import type { Html } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/report/custody.ts'
-import { panel, remark, stack, withLink } from '../frame/components.ts'
-import type { PageRequest } from '../page.ts'
+import { paragraph, withLink } from '../frame/components.ts'
+import type { DeskNotice, PageRequest } from '../page.ts'
 
 const needsNotice = (members: Genesis): boolean => members.validators.length === 1 || hasVacancy(members)
 
@@ -13,15 +12,20 @@ const needsNotice = (members: Genesis): boolean => members.validators.length ===
 export async function networkNotices(
   { texts, network }: PageRequest,
   path: string,
-): Promise<Html | undefined> {
-  if (network === undefined || !needsNotice(network.members)) return undefined
+): Promise<readonly DeskNotice[]> {
+  if (network === undefined || !needsNotice(network.members)) return []
   const members = (await network.offices()).value?.next
-  if (members === undefined) return undefined
+  if (members === undefined) return []
   const t = texts.invitation
   const { loneNetwork } = await custodyTexts(texts.tag)
   const [first, ...others] = members.validators
-  return stack([
-    others.length === 0 && remark(lineHtml(loneNetwork({ name: `\u2068${first!.name}\u2069` }))),
-    hasVacancy(members) && path !== 'reply' && panel(withLink(t.vacant, 'reply', t.reply)),
-  ])
+  const lone = paragraph(lineHtml(loneNetwork({ name: `\u2068${first!.name}\u2069` })))
+  return [
+    { rank: 'know', when: others.length === 0 && ['elections', 'network'].includes(path), content: lone },
+    {
+      rank: 'act',
+      when: hasVacancy(members) && path !== 'reply',
+      content: paragraph(withLink(t.vacant, 'reply', t.reply)),
+    },
+  ]
 }

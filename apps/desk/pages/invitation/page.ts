@@ -1,5 +1,5 @@
 /** The page on which a clerk opens an invitation, and types the network id that the operator reads aloud. */
-import { type Trust, validatorPages } from '../../../../client/index.ts'
+import { asResult, type Trust, validatorPages } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { isWebAddress, webAddress } from '../../../../network/index.ts'
 import { requireGenesis } from '../../../../node/home/home.ts'
@@ -74,7 +74,7 @@ async function certifiedSettings(
   // Try web addresses first, because the firewalls of offices often block other ports.
   hints.sort((one, other) => Number(isWebAddress(other)) - Number(isWebAddress(one)))
   const quiet = { warn: () => {}, signal: () => AbortSignal.timeout(SITE_TIMEOUT_MS) }
-  const offices = await withClient(trust, hints, quiet, ({ client }) => client.genesis())
+  const offices = await withClient(trust, hints, quiet, ({ client }) => asResult(client.genesis()))
   if (!offices.ok) return undefined
   const pages = validatorPages(offices.value.next.validators)
   const peers = genesisPeers(offices.value.next)

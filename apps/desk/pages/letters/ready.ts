@@ -5,7 +5,7 @@ import { parsePageAddress } from '../../../../client/index.ts'
 import { isoTime } from '../../../../core/base/index.ts'
 import { closingOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
-import { OfficeError } from '../../../office/error.ts'
+import { isFailure, OfficeError } from '../../../office/error.ts'
 import { readText, replaceFile } from '../../../office/files.ts'
 import type { LetterKind, ReadyLetters } from '../../../office/letters/letters.ts'
 import { SHOWN_BYTES_MAX } from '../../../office/limits.ts'
@@ -69,7 +69,7 @@ export async function lettersIfAny(
   try {
     return await lettersIn(request, election)
   } catch (error) {
-    if (error instanceof OfficeError) return undefined
+    if (isFailure(error)) return undefined
     throw error
   }
 }

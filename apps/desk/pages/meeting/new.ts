@@ -1,5 +1,6 @@
 /** The page that publishes a new meeting. Its roster then has the tasks of an ordinary election. */
 
+import { asResult } from '../../../../client/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { MAX_SERIES, MAX_SPARES, MIN_EARLY_VOTERS } from '../../../../core/election/rules/index.ts'
 import { companionOf, MAX_VOTERS } from '../../../../core/ledger/index.ts'
@@ -156,7 +157,8 @@ async function publish(request: PageRequest, file: Record<string, unknown>, form
     async (connection, key) => {
       const { client, trust } = connection
       const draft = rosterDraft(file, { networkId: trust.networkId, administrator: key.publicKey }, around)
-      if ((await client.election(draft.uuid)).ok) await sendFiles(connection, draft, key, options.timeout)
+      if ((await asResult(client.election(draft.uuid))).ok)
+        await sendFiles(connection, draft, key, options.timeout)
       else await sendDrafts(connection, [draft], key, options.timeout)
       request.network!.forget(draft.uuid)
       return draft.uuid

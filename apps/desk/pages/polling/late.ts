@@ -5,7 +5,7 @@
 
 import { fromHex } from '../../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { OfficeError } from '../../../office/error.ts'
+import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed } from '../../../office/html.ts'
 import { withNetwork } from '../../../office/network.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../../office/voters/double-votes.ts'
@@ -72,7 +72,7 @@ export async function lateHtml(
   const { waiting, sent, twice } = file
   const top = stack([heading(t.lateTitle), workReport(request, linkTo('paper', { election: uuid }))])
   const late = await lateIn(request, election, file, record).catch((error: unknown) => {
-    if (!(error instanceof OfficeError)) throw error
+    if (!isFailure(error)) throw error
     return undefined
   })
   if (late === undefined) return stack([top, panel(request.texts.errors['no-peer'])])

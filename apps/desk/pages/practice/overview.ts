@@ -11,7 +11,6 @@ import {
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { requestChanges } from '../../../office/changes/requests.ts'
-import { orFail } from '../../../office/error.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { withOffice } from '../../../office/offices.ts'
 import type { Prompter } from '../../../office/prompter.ts'
@@ -148,11 +147,11 @@ function closingStep({ texts: { practice: t }, now }: PageRequest, record: Elect
 async function closeAndCount(request: PageRequest, uuid: string, prompter: Prompter): Promise<void> {
   await withOffice('registrar', signingOptions(request, 'registrar'), prompter, async (connection, key) => {
     const { client } = connection
-    const { record } = orFail(await client.election(uuid))
+    const { record } = await client.election(uuid)
     const wish = { record, change: { kind: 'close' } } as const
     if (isUnderWay(record))
       await requestChanges(connection, [wish], request.texts.practice.title, key, FINALITY_TIMEOUT_S)
-    orFail(await client.waitFor(uuid, hasResult, FINALITY_TIMEOUT_S * 1000))
+    await client.waitFor(uuid, hasResult, FINALITY_TIMEOUT_S * 1000)
   })
   request.network!.forget(uuid)
 }

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { moveDurably } from '../../../../node/file-system.ts'
-import { OfficeError } from '../../../office/error.ts'
+import { isFailure, OfficeError } from '../../../office/error.ts'
 import { replaceFile } from '../../../office/files.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import type { Prompter } from '../../../office/prompter.ts'
@@ -264,8 +264,7 @@ async function compareAndKeep(
     return path
   } catch (error) {
     // Change the error code, because the desk reports `register-invalid` as damage to one of its own files.
-    if (error instanceof OfficeError && error.code === 'register-invalid')
-      throw new OfficeError('register-unfit', error.message, error)
+    if (isFailure(error, 'register-invalid')) throw new OfficeError('register-unfit', error.message, error)
     throw error
   } finally {
     for (const offered of [offeredRoll, offeredRegister]) await rm(offered, { force: true })

@@ -6,6 +6,7 @@ import {
   currentMotion,
   followMeeting,
   type Motion,
+  orThrow,
   type Proceedings,
   readDescription,
   recordFigures,
@@ -18,7 +19,7 @@ import type { Frame, Screen } from '../../parts/frame.ts'
 import { setTranslations } from '../../parts/original.ts'
 import { prose } from '../../parts/prose.ts'
 import { withLoneWarning } from '../lone.ts'
-import { answered, letterheadIn, type Network } from '../network.ts'
+import { letterheadIn, type Network } from '../network.ts'
 import { quorumPart } from '../turnout.ts'
 import { drawnLater } from '../verdict/place.ts'
 import type { Words } from '../words.ts'
@@ -38,8 +39,8 @@ export interface Hall {
 /** Shows a meeting and follows it until the visitor leaves. Throws only if the first reading fails. */
 export async function showHall({ words, frame, network, id, isShown }: Hall): Promise<void> {
   const { client, trust } = network
-  let meeting = await answered(followMeeting(client, id))
-  const offices = await answered(client.genesis())
+  let meeting = orThrow(await followMeeting(client, id))
+  const offices = await client.genesis()
   if (!isShown()) return
   const isStale = (): boolean =>
     canChange(meeting) &&
@@ -70,7 +71,9 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
   const watch = setInterval(update, FOLLOW_MS)
   while (isShown()) {
     await new Promise((resolve) => setTimeout(resolve, FOLLOW_MS))
-    meeting = await answered(followMeeting(client, id, meeting)).catch(() => meeting)
+    meeting = await followMeeting(client, id, meeting)
+      .then(orThrow)
+      .catch(() => meeting)
     update()
   }
   clearInterval(watch)

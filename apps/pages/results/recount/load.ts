@@ -1,6 +1,5 @@
 /** Downloads an election's archive from the nodes. The client verifies the archive as it arrives. */
 import { type CertifiedExport, type Client, needsUrn, proofsFileOf } from '../../../../client/index.ts'
-import { answered } from '../network.ts'
 
 /**
  * How many downloaded bytes are collected into each blob. Blobs are used because the browser can keep large
@@ -63,13 +62,11 @@ export async function loadArchive(
     onProgress(last)
   }
   tell({})
-  const certified = await answered(
-    client.exportTo(uuid, sink, {
-      signal,
-      onProgress: ({ events, of, bytes }) => tell({ entries: events, all: of, bytes }),
-      onBusy: () => tell({ isBusy: true }),
-    }),
-  )
+  const certified = await client.exportTo(uuid, sink, {
+    signal,
+    onProgress: ({ events, of, bytes }) => tell({ entries: events, all: of, bytes }),
+    onBusy: () => tell({ isBusy: true }),
+  })
   collect()
   const proofs = proofsFileOf(certified.record)
   return { archive: new Blob(blobs), proofs: proofs && new Blob([proofs as BlobPart]), certified }
@@ -87,6 +84,6 @@ export async function checkMissing(
 ): Promise<boolean> {
   if (!needsUrn(record)) return true
   if (archive.size > SEARCHED_BYTES_MAX) return false
-  await answered(client.urn({ archive: new Uint8Array(await archive.arrayBuffer()), record, height }))
+  await client.urn({ archive: new Uint8Array(await archive.arrayBuffer()), record, height })
   return true
 }

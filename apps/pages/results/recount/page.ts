@@ -7,7 +7,7 @@ import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { element } from '../../parts/element.ts'
 import type { Frame, Screen } from '../../parts/frame.ts'
-import { answered, type Network } from '../network.ts'
+import type { Network } from '../network.ts'
 import type { Words } from '../words.ts'
 import { checkMissing, type Loaded, loadArchive } from './load.ts'
 import type { Recounted } from './orders.ts'
@@ -133,7 +133,7 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
    */
   const certifiedRecord = (election: string): Promise<ElectionRecord | undefined> =>
     network()
-      .then(async ({ client }) => (await answered(client.election(election))).record)
+      .then(async ({ client }) => (await client.election(election)).record)
       .catch(() => undefined)
 
   start()
@@ -149,7 +149,7 @@ function createLoneWarning({
   let shown: string | undefined
   const warn = async (uuid: string): Promise<void> => {
     const { client } = await network()
-    const [read, offices] = await Promise.all([answered(client.election(uuid)), answered(client.genesis())])
+    const [read, offices] = await Promise.all([client.election(uuid), client.genesis()])
     const lone = custodyOf(read, offices).loneValidator
     if (lone !== undefined && shown === uuid)
       frame.setWarning(() => words().custody.texts.loneValidator({ name: words().custody.name(lone) }))

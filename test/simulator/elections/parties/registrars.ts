@@ -5,13 +5,13 @@
 
 import { checkLines } from '../../../../apps/desk/pages/polling/checked.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
-import { OfficeError } from '../../../../apps/office/error.ts'
+import { isFailure } from '../../../../apps/office/error.ts'
 import { writeExchangedRoll } from '../../../../apps/office/exchange/roll.ts'
 import { type RollFile, readRoll } from '../../../../apps/office/voters/roll.ts'
 import { checkRoll } from '../../../../apps/office/voters/roll-signing.ts'
 import { publishRoll, signRoll } from '../../../../apps/office/voters/roll-transactions.ts'
-import type { Client } from '../../../../client/index.ts'
-import { equalBytes, fromHex, ok, refuse, toHex } from '../../../../core/base/index.ts'
+import { type Client, PsephosError } from '../../../../client/index.ts'
+import { equalBytes, fromHex, toHex } from '../../../../core/base/index.ts'
 import {
   flatRoll,
   hashedRoll,
@@ -157,13 +157,15 @@ function clientFor(world: World, name: string): Client {
     time: world.state.head.time,
   })
   const methods = {
-    election: async (uuid: string) => ok(read(uuid)),
-    submit: async (all: readonly Transaction[]) =>
-      ok([{ peer: NODE, outcomes: await Promise.all(all.map((one) => world.send(name, one))) }]),
+    election: async (uuid: string) => read(uuid),
+    submit: async (all: readonly Transaction[]) => [
+      { peer: NODE, outcomes: await Promise.all(all.map((one) => world.send(name, one))) },
+    ],
     waitFor: async (uuid: string, isDone: (record: ElectionRecord) => boolean, timeoutMs: number) => {
       const deadline = world.clock.now() + timeoutMs
       await world.until(() => isDone(read(uuid).record) || world.clock.now() >= deadline)
-      return isDone(read(uuid).record) ? ok(read(uuid)) : refuse('timeout', 'it is not final in time')
+      if (isDone(read(uuid).record)) return read(uuid)
+      throw new PsephosError('not-final-in-time', 'it is not final in time')
     },
   }
   return methods as unknown as Client
@@ -173,7 +175,7 @@ async function unlessRefused(work: Promise<unknown>): Promise<void> {
   try {
     await work
   } catch (error) {
-    if (!(error instanceof OfficeError)) throw error
+    if (!isFailure(error)) throw error
   }
 }
 

@@ -5,7 +5,7 @@
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { OfficeError } from '../../../../apps/office/error.ts'
+import { isFailure } from '../../../../apps/office/error.ts'
 import type { NetworkOptions } from '../../../../apps/office/network.ts'
 import type { Prompter } from '../../../../apps/office/prompter.ts'
 import { concatAll } from '../../../../core/base/index.ts'
@@ -57,7 +57,7 @@ export async function atOffice<T>(
       result = await work({ network, prompter: PROMPTER, path, write })
     })
   } catch (error) {
-    if (!(error instanceof OfficeError)) throw error
+    if (!isFailure(error)) throw error
     world.note(`the office refuses: ${error.code}`, error.message)
   } finally {
     globalThis.fetch = fetch

@@ -32,7 +32,7 @@ class MadeUpChain {
   }
 
   get client(): Client {
-    const blocks: Client['blocks'] = async (from) => ({ ok: true, value: this.#blocks.slice(from - 1) })
+    const blocks: Client['blocks'] = async (from) => this.#blocks.slice(from - 1)
     return { blocks } as Client
   }
 

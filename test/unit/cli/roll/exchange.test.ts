@@ -4,6 +4,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { exchangeDrafts } from '../../../../apps/office/drafts/exchange-drafts.ts'
 import { writeRoll } from '../../../../apps/office/voters/credentials.ts'
+import { asResult } from '../../../../client/index.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import {
   compareCredentials,
@@ -170,8 +171,8 @@ describe('the exchanges that count: a further exchange', () => {
       extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
     const { hub, transport } = await aHub()
     const peer = await aPeer(hub, 'peer', () => viewOf(chain))
-    const prepared = await createClient({ trust: chain, peers: [peer.address] }, { transport }).prepareLogIn(
-      ENROLLED.uuid,
+    const prepared = await asResult(
+      createClient({ trust: chain, peers: [peer.address] }, { transport }).prepareLogIn(ENROLLED.uuid),
     )
     await Promise.all([transport.stop(), peer.transport.stop()])
     assert.ok(prepared.ok, prepared.ok ? '' : prepared.error.detail)
@@ -395,7 +396,7 @@ async function struckWeights(version: number): Promise<readonly bigint[]> {
   const earlier = { uuid: ELECTION, ballotsRoot: new Uint8Array(32), ballots: 0, height: 1 }
   const peer = { view, lies: {} }
   const { client } = await aClientOf({ chain, view, earlier }, [peer, peer])
-  const struck = unwrap(await client.struckOff(ELECTION))
+  const struck = await client.struckOff(ELECTION)
   assert.equal(struck.size, recordOf(chain, ELECTION).paper?.struck)
   const weights = roll.filter(({ credential }) => struck.has(toHex(credential))).map(({ weight }) => weight)
   return weights.sort()

@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { Count } from '../../../../client/archive/count.ts'
 import { exportArchive } from '../../../../client/archive/export.ts'
 import { createReader } from '../../../../client/connect.ts'
-import { type Client, createRecount, type TallyCheck } from '../../../../client/index.ts'
+import { asResult, type Client, createRecount, type TallyCheck } from '../../../../client/index.ts'
 import { equalBytes, ok, refuse, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import {
@@ -75,7 +75,7 @@ describe('the check of an export: one peer, in an election with paper voters', (
   it('cannot pass off the longer board from before the closing as the export', async () => {
     const { uuid, open, view, clientWith } = scene
     const old = [electionAnswer(open, uuid), await archiveOf(open, uuid)] as const
-    const exported = unwrap(await (await clientWith({ archive: () => old }, {})).export(uuid))
+    const exported = await (await clientWith({ archive: () => old }, {})).export(uuid)
     assert.equal(exported.record.phase, 'decrypting')
     assert.deepEqual(exported.archive, await archiveOf(view, uuid))
   })
@@ -91,7 +91,7 @@ describe('the check of an export: one peer, in an election with paper voters', (
       writeArchive(timestamp + 1, entries),
     ]) {
       const client = await clientWith({ archive: (answer) => [answer, forged] }, {})
-      assert.ok(equalBytes(unwrap(await client.export(uuid)).archive, honest))
+      assert.ok(equalBytes((await client.export(uuid)).archive, honest))
     }
   })
 
@@ -103,14 +103,16 @@ describe('the check of an export: one peer, in an election with paper voters', (
     }
     for (const leftOut of [invented(1), invented(0), (all) => all.slice(-1)] satisfies Lies['leftOut'][]) {
       const client = await clientWith({ leftOut }, {})
-      const urn = unwrap(await client.urn(unwrap(await client.export(uuid))))
+      const urn = await client.urn(await client.export(uuid))
       assert.deepEqual(urn, { ballots: 6, leftOut: 4, struck: 1 })
     }
   })
 
   it('is not needed to expose a receipt that joins a ballot to a struck-off credential', async () => {
     const { uuid, ballots, clientWith } = scene
-    const said = await (await clientWith({})).standing(uuid, ballotId(ballots[4]!), ballots[0]!.credential)
+    const said = await asResult(
+      (await clientWith({})).standing(uuid, ballotId(ballots[4]!), ballots[0]!.credential),
+    )
     assert.equal(said.ok || said.error.code, 'bad-proof')
   })
 })

@@ -1,8 +1,8 @@
 /** What records, `verify` and `audit` say about changes of plans, and the forged records that they refuse. */
 import { strict as assert } from 'node:assert'
-import type { Client } from '../../../../client/index.ts'
+import { asResult, type Client } from '../../../../client/index.ts'
 import { missingActs } from '../../../../client/records/missing.ts'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import type { Provisions } from '../../../../core/election/rules/index.ts'
 import type { Changes, ElectionRecord, MadeChange, PlanChange } from '../../../../core/ledger/index.ts'
 import { viewOf } from '../../../support/client/certified-peers.ts'
@@ -78,7 +78,7 @@ async function aClient({ chain, uuid }: Scene): Promise<Client> {
 
 /** Returns the kinds of the acts after the freezing. */
 async function story(scene: Scene): Promise<string> {
-  const { acts } = unwrap(await (await aClient(scene)).records(scene.uuid))
+  const { acts } = await (await aClient(scene)).records(scene.uuid)
   return acts
     .map(({ kind }) => kind)
     .join(' ')
@@ -93,7 +93,7 @@ describe('the records of an election whose plans changed', () => {
       extend(chain, [aSignature(chain, uuid, 3, aRequest(CANCEL), isRetraction)])
     make(scene, { kind: 'move', from: atSecond(20), to: atSecond(25) })
     extend(chain, [], atSecond(21))
-    const { read, acts, blocks } = unwrap(await (await aClient(tallied(scene, 25))).records(uuid))
+    const { read, acts, blocks } = await (await aClient(tallied(scene, 25))).records(uuid)
     const text = acts.map((act) => act.text).join('\n')
     assert.match(text, /5 voters and 2 spare codes/)
     assert.match(text, /registrar 1 and registrar 2 took a ballot out.*Replacement.*The board has decided so/)
@@ -141,7 +141,7 @@ describe('the records of an election whose plans changed', () => {
     make(opened, { kind: 'open' })
     assert.equal(await story(opened), 'change change changed opened')
     for (const second of [11, 20]) extend(missed.chain, [], atSecond(second))
-    const { acts, read } = unwrap(await (await aClient(missed)).records(missed.uuid))
+    const { acts, read } = await (await aClient(missed)).records(missed.uuid)
     assert.deepEqual([acts.at(-1)?.kind, acts.at(-1)?.height], ['abandoned', read.height])
   })
 
@@ -151,8 +151,8 @@ describe('the records of an election whose plans changed', () => {
     make(scene, { kind: 'remove', credential: credentialOf(3) })
     extend(chain, [aStrike(chain, uuid, 'registrar 1', [0, 3]), aStrike(chain, uuid, 'registrar 2', [5, 3])])
     const client = await aClient(tallied(scene))
-    assert.deepEqual([...unwrap(await client.struckOff(uuid))], [toHex(credentialOf(5))])
-    const urn = unwrap(await client.urn(unwrap(await client.export(uuid))))
+    assert.deepEqual([...(await client.struckOff(uuid))], [toHex(credentialOf(5))])
+    const urn = await client.urn(await client.export(uuid))
     assert.deepEqual(urn, { ballots: 5, leftOut: 2, revoked: 1, struck: 1 })
   })
 })
@@ -161,7 +161,7 @@ describe('the verification of changes', () => {
   it('refuses forged records', async () => {
     const scene = tallied(aTheft())
     const client = await aClient(scene)
-    const { archive, record } = unwrap(await client.export(scene.uuid))
+    const { archive, record } = await client.export(scene.uuid)
     const made = record.changes!.made[0]!
     const changed = (more: Partial<Changes>) => ({ changes: { ...record.changes!, ...more } })
     const remade = (more: Partial<MadeChange>) => changed({ made: [{ ...made, ...more }] })
@@ -186,7 +186,7 @@ describe('the verification of changes', () => {
       [drafted({ spares: 2, oneBallot: true }), /voted twice/],
     ]
     for (const [forgery, fault] of forgeries) {
-      const urn = await client.urn({ archive, record: { ...record, ...forgery } })
+      const urn = await asResult(client.urn({ archive, record: { ...record, ...forgery } }))
       assert.match(urn.ok ? 'accepted' : urn.error.detail, fault)
     }
   })
@@ -195,17 +195,17 @@ describe('the verification of changes', () => {
     const scene = aTheft()
     const behind = await aClient(scene)
     make(scene, replacing(1, 6))
-    const exported = unwrap(await (await aClient(scene)).export(scene.uuid))
-    const urn = await behind.urn(exported)
+    const exported = await (await aClient(scene)).export(scene.uuid)
+    const urn = await asResult(behind.urn(exported))
     assert.match(urn.ok ? 'accepted' : `${urn.error.code}: ${urn.error.detail}`, /^untrusted-answer: no peer/)
   })
 
   it("refuses a tally that keeps the thief's ballot", async () => {
     const scene = aTheft()
     const client = await aClient(scene)
-    const { archive, record } = unwrap(await client.export(scene.uuid))
-    assert.ok((await client.urn({ archive, record })).ok)
-    const urn = await client.urn({ archive, record: { ...record, phase: 'decrypting' } })
+    const { archive, record } = await client.export(scene.uuid)
+    assert.ok((await asResult(client.urn({ archive, record }))).ok)
+    const urn = await asResult(client.urn({ archive, record: { ...record, phase: 'decrypting' } }))
     assert.match(urn.ok ? 'accepted' : urn.error.detail, /on the board, although its code was revoked/)
   })
 
@@ -214,7 +214,7 @@ describe('the verification of changes', () => {
     const forged = agreed(chain, uuid, CANCEL).map((one) => ({ ...one, signature: new Uint8Array(64) }))
     extend(chain, forged, chain.state.head.time + 1, () => true)
     const client = await aClient({ chain, uuid })
-    const urn = await client.urn(unwrap(await client.export(uuid)))
+    const urn = await asResult(client.urn(await client.export(uuid)))
     assert.match(urn.ok ? 'accepted' : urn.error.detail, /request for a change .* is not signed/)
   })
 

@@ -3,7 +3,6 @@
 import { strict as assert } from 'node:assert'
 import { missingNames, waitingText } from '../../../../client/index.ts'
 import type { Act } from '../../../../client/records/types.ts'
-import { unwrap } from '../../../../core/base/index.ts'
 import { electionCeremony, splitProvedDecryption, splitRoll } from '../../../../core/ledger/index.ts'
 import { waitingElectionsOf } from '../../../../node/diagnostics.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
@@ -46,7 +45,7 @@ async function actsOf(chain: TestChain, uuid: string): Promise<readonly Act[]> {
     { trust, peers },
     { transport, random: seededRandom('client'), ...aSleepClock() },
   )
-  return unwrap(await client.records(uuid)).acts
+  return (await client.records(uuid)).acts
 }
 
 describe('the records of a mixnet', () => {
@@ -155,7 +154,7 @@ describe('awaited trustees: a trustee that ignores a batch of tickets', () => {
     const earlier = { uuid: t.ELECTION, ballotsRoot: new Uint8Array(32), ballots: 0, height: 1 }
     const peer = { view, lies: {} }
     const { client } = await aClientOf({ chain, view, earlier }, [peer, peer])
-    const read = unwrap(await client.election(t.ELECTION))
+    const read = await client.election(t.ELECTION)
     assert.match(waitingText(read) ?? '', /needs Mallory \(mandatory\), and 1 of: trustee 1, trustee 3$/)
 
     const whole = electionCeremony(chain.state, t.ELECTION)!

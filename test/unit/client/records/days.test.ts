@@ -2,7 +2,6 @@
 import { strict as assert } from 'node:assert'
 import type { BallotDays } from '../../../../client/index.ts'
 import { DAY_BALLOTS_MIN } from '../../../../client/limits.ts'
-import { unwrap } from '../../../../core/base/index.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'
 import {
@@ -51,7 +50,7 @@ async function daysOf(
     { trust: { genesis: chain.genesis, networkId: chain.networkId }, peers: [address] },
     { transport, random: seededRandom('client'), ...aSleepClock(), onWarning: () => undefined },
   )
-  return unwrap(await client.records(uuid)).days
+  return (await client.records(uuid)).days
 }
 
 describe('the ballots of an election by days', () => {

@@ -18,7 +18,7 @@ import {
   waitingText,
 } from '../../../../client/index.ts'
 import { decide, resultHeading, resultRows } from '../../../../client/verdict/index.ts'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { type ArchiveEntry, auditArchive, isNumbers, writeArchive } from '../../../../core/election/index.ts'
 import { boardEntries, electionCeremony } from '../../../../core/ledger/index.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
@@ -74,7 +74,7 @@ async function recordsOf({ chain, uuid }: Closed): Promise<ElectionRecords> {
     { trust, peers },
     { transport, random: seededRandom('client'), ...aSleepClock() },
   )
-  return unwrap(await client.records(uuid))
+  return await client.records(uuid)
 }
 
 async function archiveOf({ chain, uuid }: Closed): Promise<Uint8Array> {

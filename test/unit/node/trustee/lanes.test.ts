@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { createClientBoard } from '../../../../apps/office/trustee/client-board.ts'
 import type { Client } from '../../../../client/index.ts'
-import { ok, toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { base58Digits, createUuid } from '../../../../core/election/index.ts'
 import type { ElectionDraft } from '../../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
@@ -109,10 +109,10 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
     const administrators = [HOSTILE, HONEST].map((by) => toHex(keyOf(by)))
     const asked: string[] = []
     const client = {
-      elections: async () => ok({ elections, administrators, total: 2 }),
+      elections: async () => ({ elections, administrators, total: 2 }),
       election: async (uuid: string) => {
         asked.push(uuid)
-        return uuid === elections[0]!.uuid ? never() : ok({ ...standingOn(on, uuid), height: 1 })
+        return uuid === elections[0]!.uuid ? never() : { ...standingOn(on, uuid), height: 1 }
       },
     } as unknown as Client
     const dependencies = { client, clock: on.clock, checkTally: never, onPeers: () => {} }

@@ -8,7 +8,6 @@ import { reportPage } from '../../../../apps/office/report/page.ts'
 import { pollPage } from '../../../../apps/office/report/poll-page.ts'
 import { loadWords } from '../../../../apps/office/report/words.ts'
 import { actsForPeople, PLAIN_WORDS } from '../../../../client/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
 import { AUDIT_CHECKS } from '../../../../core/election/audit/findings.ts'
 import { auditArchive, choiceNames } from '../../../../core/election/index.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
@@ -33,7 +32,7 @@ async function contentOf(stage: CeremonyStage): Promise<Whole> {
   const trust = { genesis: chain.genesis, networkId: chain.networkId }
   const options = { transport, random: seededRandom('client'), ...aSleepClock() }
   const client = createClient({ trust, peers: [address] }, options)
-  const records = unwrap(await client.records(draft.uuid))
+  const records = await client.records(draft.uuid)
   const archive = await archiveOf(stage)
   return { chain: { records, trust }, board: { facts: archiveFacts(archive), audit: auditArchive(archive) } }
 }

@@ -1,0 +1,22 @@
+/** Shows a plan at the terminal, and gets the user's approval. */
+import { type Approved, approve, hashOfPlan, type Plan } from '../office/plan.ts'
+import { problemLine } from '../office/problem.ts'
+import type { Prompter } from '../office/prompter.ts'
+
+/**
+ * Prints the plan's problems and `lines`, and asks. Returns undefined if the user declines. Without a terminal,
+ * `confirms` counts as yes, and `agrees` needs `--yes`.
+ */
+export async function confirmPlan<P extends Plan>(
+  prompter: Prompter,
+  plan: P,
+  lines: readonly string[],
+  question: 'agrees' | 'confirms' = 'confirms',
+): Promise<Approved<P> | undefined> {
+  const shown = hashOfPlan(plan)
+  for (const problem of plan.problems) prompter.warn(problemLine(problem))
+  const isWanted = await (question === 'agrees'
+    ? prompter.agrees(lines.join('\n'))
+    : prompter.confirms(lines))
+  return isWanted ? approve(plan, shown) : undefined
+}

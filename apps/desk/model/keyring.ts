@@ -1,0 +1,59 @@
+/** Keeps the clerk's keys open for a short time, in memory only. */
+import { publicKeyOf } from '../../../core/crypto/index.ts'
+import type { SigningKey } from '../../office/offices.ts'
+import { KEYS_OPEN_MS } from '../limits.ts'
+import type { DeskFolder } from '../store/folder.ts'
+import { type DeskOffice, OFFICES, openKey } from '../store/keys.ts'
+
+export class Keyring {
+  readonly #folder: DeskFolder
+  readonly #openMs: number
+  readonly #open = new Map<DeskOffice, { readonly privateKey: Uint8Array; readonly until: number }>()
+
+  constructor(folder: DeskFolder, openMs: number = KEYS_OPEN_MS) {
+    this.#folder = folder
+    this.#openMs = openMs
+  }
+
+  /** When the last open key locks, in milliseconds since 1970. Undefined if all keys are locked. */
+  get until(): number | undefined {
+    // Timers stand still while a computer sleeps, so the clock decides, too.
+    for (const [office, { until }] of this.#open) if (Date.now() >= until) this.#open.delete(office)
+    return this.#open.size === 0 ? undefined : Math.max(...[...this.#open.values()].map(({ until }) => until))
+  }
+
+  /** Returns the key of an office; undefined if it is locked. The keys of a practice are never locked. */
+  async key(office: DeskOffice): Promise<SigningKey | undefined> {
+    const isPractice = (await this.#folder.trust())?.genesis.practice === true
+    const kept = this.until === undefined ? undefined : this.#open.get(office)?.privateKey
+    const privateKey = isPractice ? await openKey(this.#folder, office, '') : kept
+    return privateKey && { privateKey, publicKey: publicKeyOf(privateKey) }
+  }
+
+  /** Like {@link key}, but tries a passphrase on a locked key. It also opens the clerk's other key if it fits. */
+  async unlock(office: DeskOffice, passphrase: string): Promise<SigningKey | undefined> {
+    const key = await this.key(office)
+    if (key !== undefined || passphrase === '') return key
+    // The other key may be missing or damaged, which must not stop this signature.
+    const others = OFFICES.filter((one) => one !== office).map((one) =>
+      this.#try(one, passphrase).catch(() => {}),
+    )
+    await Promise.all([this.#try(office, passphrase), ...others])
+    return this.key(office)
+  }
+
+  lock(): void {
+    this.#open.clear()
+  }
+
+  async #try(office: DeskOffice, passphrase: string): Promise<void> {
+    const privateKey = await openKey(this.#folder, office, passphrase)
+    if (privateKey === undefined) return
+    const until = Date.now() + this.#openMs
+    this.#open.set(office, { privateKey, until })
+    setTimeout(
+      () => this.#open.get(office)?.until === until && this.#open.delete(office),
+      this.#openMs,
+    ).unref()
+  }
+}

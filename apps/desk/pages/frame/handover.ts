@@ -1,0 +1,70 @@
+/** Saves and opens the encrypted file that a step passes from one registrar to the others. */
+import { equalBytes } from '../../../../core/base/index.ts'
+import { isFailure } from '../../../office/error.ts'
+import { type Handover, openHandover, type Parts, sealHandover } from '../../../office/handover.ts'
+import type { Html } from '../../../office/html.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import type { Form } from '../forms.ts'
+import type { Download, FieldErrors, PageRequest } from '../page.ts'
+import { actions, paragraph } from './components.ts'
+import { button, electionForm } from './fields.ts'
+import { formatOf } from './format.ts'
+import { problemText } from './problem.ts'
+import { unlocked, unlockField } from './unlock.ts'
+
+type OrErrors<T> = Promise<T | { readonly errors: FieldErrors }>
+
+/** Draws the button that saves the file. The page at `path` gets the action `handover`. */
+export async function handoverForm(
+  request: PageRequest,
+  { uuid, situation }: DeskElection,
+  path: string,
+  errors: FieldErrors = {},
+): Promise<Html> {
+  const { texts } = request
+  const { election, registrar, nameOf } = situation
+  const others = election!.record.draft.registrars.filter((key) => !registrar || !equalBytes(key, registrar))
+  const names = formatOf(texts).names(others.map(nameOf))
+  return electionForm(path, uuid, [
+    paragraph(texts.handover.send({ names })),
+    await unlockField(request, 'registrar', errors),
+    actions(button(texts.handover.save({ names }), 'handover')),
+  ])
+}
+
+/** Answers a {@link handoverForm}. */
+export async function handoverDownload(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+  step: string,
+  parts: Parts,
+): OrErrors<Download> {
+  const opened = await unlocked(request, 'registrar', form)
+  if ('errors' in opened) return opened
+  const content = sealHandover(parts, handoverOf(request, election, step), opened.key)
+  return { content, type: 'application/octet-stream', saveAs: `${step}-${election.uuid}.psephos` }
+}
+
+/** Opens a file that came in a form with an `unlockField`. */
+export async function handoverParts(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+  step: string,
+  file: Uint8Array,
+): OrErrors<{ readonly parts: Parts }> {
+  const opened = await unlocked(request, 'registrar', form)
+  if ('errors' in opened) return opened
+  try {
+    return { parts: openHandover(file, handoverOf(request, election, step), opened.key) }
+  } catch (error) {
+    if (!isFailure(error)) throw error
+    return { errors: { '': problemText(request.texts, error) } }
+  }
+}
+
+function handoverOf({ network }: PageRequest, { uuid, situation }: DeskElection, step: string): Handover {
+  const { registrars } = situation.election!.record.draft
+  return { networkId: network!.trust.networkId, election: uuid, step, registrars }
+}

@@ -1,0 +1,112 @@
+/**
+ * The one page on which the desk signs. Its form carries the hash of the plan that it shows. When the form comes
+ * back, the caller plans again, and the desk signs only if the hash is still the same.
+ */
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { type Part, userText } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
+import { openSession, type Session } from '../../../office/offices.ts'
+import { type Approved, approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
+import type { Signatures } from '../../../office/requests/signatures.ts'
+import { FINALITY_TIMEOUT_S } from '../../limits.ts'
+import { heldOffices, keyPath } from '../../store/keys.ts'
+import type { Form } from '../forms.ts'
+import type { FieldErrors, PageRequest, PageResponse, Screen } from '../page.ts'
+import { actions, type Content, facts, paragraph } from './components.ts'
+import { button, hidden, postForm } from './fields.ts'
+import { formatOf } from './format.ts'
+import { unlocked, unlockField } from './unlock.ts'
+
+/** The name of the field with the plan's hash. */
+export const PLAN_FIELD = 'plan'
+
+export interface Signing<P extends Plan> extends Pick<Screen, 'title' | 'back'> {
+  readonly plan: P
+  /** The plan's content, for the clerk. */
+  readonly summary: Content
+  /** Stands below the button: folded details, and links to other ways. */
+  readonly more?: Content
+  /** The signatures before this one. Undefined if the act needs only one. */
+  readonly signatures?: Signatures | undefined
+  /** Whether the act can be taken back or corrected after its last signature. */
+  readonly canBeUndone?: boolean
+  readonly button: Part
+  /** The page that takes the form, and the fields from which it plans again. */
+  readonly path: string
+  readonly fields: Readonly<Record<string, string>>
+  readonly sign: (plan: Approved<P>, session: Session) => Promise<unknown>
+  /** The address of the page that shows the progress and the outcome. */
+  readonly next: string
+}
+
+/** Shows a plan. If `form` comes from the page of this very plan, signs it in the background instead. */
+export async function signingPage<P extends Plan>(
+  request: PageRequest,
+  signing: Signing<P>,
+  form?: Form,
+): Promise<PageResponse> {
+  const { texts, folder, network, work } = request
+  const { plan, next } = signing
+  const shown = form?.text(PLAN_FIELD)
+  if (!form || !shown) return screenOf(request, signing, {})
+  if (shown !== hashOfPlan(plan)) return screenOf(request, signing, { '': texts.signing.changed })
+  const opened = await unlocked(request, plan.office, form)
+  if ('errors' in opened) return screenOf(request, signing, opened.errors)
+  if (work.at(next)?.state === 'running') return screenOf(request, signing, { '': texts.signing.busy })
+  const key = { ...opened.key, office: plan.office, path: keyPath(folder, plan.office) }
+  await work.begin(next, (reporter) =>
+    network!.whileSending(reporter, async (connection) => {
+      const session = await openSession(connection, key, { timeoutS: FINALITY_TIMEOUT_S, reporter })
+      await signing.sign(approve(plan, shown), session)
+    }),
+  )
+  return { goTo: next }
+}
+
+async function screenOf<P extends Plan>(
+  request: PageRequest,
+  signing: Signing<P>,
+  errors: FieldErrors,
+): Promise<Screen> {
+  const { texts, now } = request
+  const { title, back, plan, summary, fields } = signing
+  const doubts = plan.problems.map(({ code, message }) =>
+    paragraph(textOf(message, texts.tag), { 'data-code': code }),
+  )
+  const form = postForm(signing.path, [
+    Object.entries({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }).map(([name, value]) => hidden(name, value)),
+    await effectOf(request, signing),
+    await unlockField(request, plan.office, errors),
+    actions(button(signing.button)),
+  ])
+  return {
+    title,
+    errors,
+    ...(back && { back }),
+    notices: [{ rank: 'act', when: doubts.length > 0, deadline: now, content: doubts }],
+    body: [summary, form, signing.more],
+  }
+}
+
+/** Says who has signed, who must sign after this clerk, by when, and whether the act is final. */
+async function effectOf<P extends Plan>(
+  { texts, folder, network }: PageRequest,
+  { signatures, canBeUndone }: Signing<P>,
+): Promise<Content> {
+  const t = texts.signing
+  if (signatures === undefined) return !canBeUndone && paragraph(t.final, { class: 'effect' })
+  const { signed, awaited, missing, deadline } = signatures
+  const format = formatOf(texts)
+  const offices = (await network!.offices()).value
+  const named = (keys: readonly Uint8Array[]): Part =>
+    userText(format.names(keys.map((key) => offices?.nameOf('registrar', key) ?? toHex(key).slice(0, 16))))
+  const own = (await heldOffices(folder)).find(({ office }) => office === 'registrar')
+  const others = awaited.filter((key) => own === undefined || !equalBytes(key, own.publicKey))
+  const count = missing - (awaited.length - others.length)
+  const rows = facts([
+    signed.length > 0 && [t.signed, named(signed)],
+    count > 0 && [t.awaited({ count, isSome: count < others.length }), named(others)],
+    deadline !== undefined && [t.deadline, format.time(deadline)],
+  ])
+  return [rows, !canBeUndone && paragraph(count > 0 ? t.finalLater : t.finalNow, { class: 'effect' })]
+}

@@ -1,0 +1,45 @@
+/** Asks for the passphrase while a key is locked, and locks the keys on request. */
+import { html } from '../../../office/html.ts'
+import type { SigningKey } from '../../../office/offices.ts'
+import { KEYS_OPEN_MS } from '../../limits.ts'
+import type { DeskOffice } from '../../store/keys.ts'
+import type { Form } from '../forms.ts'
+import type { FieldErrors, Page, PageRequest } from '../page.ts'
+import type { Content } from './components.ts'
+import { field } from './fields.ts'
+
+export const lockPage: Page = {
+  path: 'lock',
+  show: async () => ({ goTo: 'elections' }),
+  submit: async ({ keyring }) => {
+    keyring.lock()
+    return { goTo: 'elections' }
+  },
+}
+
+/** Draws the field for the passphrase if the key is locked. Password managers use the hidden user name. */
+export async function unlockField(
+  { texts, keyring }: PageRequest,
+  office: DeskOffice,
+  errors: FieldErrors = {},
+): Promise<Content> {
+  const hint = texts.signing.staysOpen({ minutes: KEYS_OPEN_MS / 60_000 })
+  return (
+    (await keyring.key(office)) === undefined && [
+      html`<input type="text" name="username" value="${office}" autocomplete="username" hidden>`,
+      field({ name: 'passphrase', label: texts.passphrase, hint, type: 'password' }, errors),
+    ]
+  )
+}
+
+/** Returns the key for a form with an {@link unlockField}, or the form's errors. */
+export async function unlocked(
+  { texts, keyring }: PageRequest,
+  office: DeskOffice,
+  form: Form,
+): Promise<{ readonly key: SigningKey } | { readonly errors: FieldErrors }> {
+  const typed = form.exact('passphrase')
+  const key = await keyring.unlock(office, typed)
+  if (key !== undefined) return { key }
+  return { errors: { passphrase: typed === '' ? texts.signing.locked : texts.errors['passphrase-wrong'] } }
+}

@@ -1,0 +1,46 @@
+/**
+ * Every act of an officer has three steps. The office computes a plan; a command or the desk shows it; the
+ * office signs it. A function that signs takes an {@link Approved} plan, and reads no input again.
+ */
+import { toHex } from '../../core/base/index.ts'
+import { sha256Hex } from '../../core/crypto/index.ts'
+import { OfficeError } from './error.ts'
+import type { SigningOffice } from './offices.ts'
+import type { Problem } from './problem.ts'
+
+/** The plan of an act. An act can add fields that only inform, which the hash does not cover. */
+export interface Plan<Content = unknown> {
+  /** Names the act, such as `strike`. */
+  readonly act: string
+  readonly office: SigningOffice
+  /** The uuids of the affected elections. A plain election is a list of one. */
+  readonly elections: readonly string[]
+  /** All that the signature will mean, as plain data. It depends on neither the clock nor randomness. */
+  readonly content: Content
+  /** The doubts that the officer must see before signing. */
+  readonly problems: readonly Problem[]
+}
+
+declare const APPROVED: unique symbol
+
+/** A plan that its officer has seen and agreed to. */
+export type Approved<P extends Plan> = P & { readonly [APPROVED]: true }
+
+/** Hashes a plan. The hash is not shortened, because another registrar can write much of the content. */
+export function hashOfPlan({ act, office, elections, content, problems }: Plan): string {
+  const doubts = problems.map(({ code, field }) => [code, field])
+  return sha256Hex(JSON.stringify([act, office, elections, content, doubts], plain))
+}
+
+/** Writes the values that JSON would drop or refuse. */
+function plain(_key: string, value: unknown): unknown {
+  if (value instanceof Uint8Array) return toHex(value)
+  if (value instanceof Map || value instanceof Set) return [...value]
+  return typeof value === 'bigint' ? `${value}` : value
+}
+
+/** Approves a plan. Fails with `plan-changed` unless `shown` is its hash. */
+export function approve<P extends Plan>(plan: P, shown: string): Approved<P> {
+  if (hashOfPlan(plan) === shown) return plan as Approved<P>
+  throw new OfficeError('plan-changed', 'nothing was signed, because the plan changed after it was shown')
+}

@@ -1,0 +1,20 @@
+/** The steps in which the clerk writes a draft, and the links between them. */
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html } from '../../../office/html.ts'
+import { link, list } from '../frame/components.ts'
+import { linkTo } from '../page.ts'
+
+export const STEPS = ['details', 'ballot', 'voters', 'letters', 'review'] as const
+export type Step = (typeof STEPS)[number]
+
+export function stepLink(election: string, step: Step): string {
+  return step === 'review' ? linkTo('publish', { election }) : linkTo('draft', { election, step })
+}
+
+/** Draws the links to all steps of a draft. */
+export function stepsHtml({ draft: t }: Texts, uuid: string, current: Step): Html {
+  const links = STEPS.map((step) =>
+    link(stepLink(uuid, step), t.steps[step], { 'aria-current': step === current && 'step' }),
+  )
+  return html`<nav class="draft-steps" aria-label="${t.title}">${list(links, 'numbers')}</nav>`
+}

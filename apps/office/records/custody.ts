@@ -2,7 +2,9 @@
 import { custodyLines } from '../../../client/custody/index.ts'
 import { asResult, type Client, type Custody } from '../../../client/index.ts'
 import { OfficeError } from '../error.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Problem } from '../problem.ts'
+import type { Prompter, Reporter } from '../prompter.ts'
+import { oneLine } from '../text.ts'
 
 /** Returns the sentences that say who can decrypt, with the warnings first. */
 export function custodyText(custody: Custody): readonly string[] {
@@ -10,11 +12,29 @@ export function custodyText(custody: Custody): readonly string[] {
   return [...dangers, ...facts]
 }
 
+/** Returns the ways in which one party could read every ballot, or control the record. */
+export function custodyProblems({ alone, outsideSuffice, loneValidator }: Custody): readonly Problem[] {
+  const names = alone.map(({ name }) => oneLine(name)).join(', ')
+  const problems: readonly (Problem | false)[] = [
+    alone.length > 0 && { code: 'lone-trustee', message: (t) => t.custody.alone({ names }) },
+    outsideSuffice && {
+      code: 'outside-trustees',
+      message: (t) => t.custody.outside,
+      advice: 'ask the administrator who holds the keys of the outside trustees',
+    },
+    loneValidator !== undefined && {
+      code: 'lone-validator',
+      message: (t) => t.custody.lone({ name: oneLine(loneValidator) }),
+    },
+  ]
+  return problems.filter((problem) => problem !== false)
+}
+
 /** Tells a voter who can decrypt. If the network does not answer, says so and lets the voter continue. */
-export async function tellCustody(client: Client, uuid: string, prompter: Prompter): Promise<void> {
+export async function tellCustody(client: Client, uuid: string, reporter: Reporter): Promise<void> {
   const custody = await asResult(client.custody(uuid))
-  if (custody.ok) for (const line of custodyText(custody.value)) prompter.progress(line)
-  else prompter.progress(`could not find out who can decrypt: ${custody.error.detail}`)
+  if (custody.ok) for (const line of custodyText(custody.value)) reporter.progress(line)
+  else reporter.progress(`could not find out who can decrypt: ${custody.error.detail}`)
 }
 
 /**

@@ -32,48 +32,52 @@ export function isShortElection({ opensAt, closesAt }: ElectionDraft): boolean {
 }
 
 /**
- * Shows the name, the questions and the times of an election. The times come after the texts, so that a long
+ * Returns the name, the questions and the times of an election. The times come after the texts, so that a long
  * text cannot push the times off the screen.
  */
-export function showTerms(
+export function termsLines(
   record: WithCompanion & Pick<ElectionRecord, 'changes'>,
-  prompter: Prompter,
   booklet?: Booklet,
-): void {
+): readonly string[] {
   const { draft, companion } = record
-  const { uuid, description, opensAt, closesAt } = draft
-  prompter.progress(`The network has election ${uuid} as follows. Compare it with what voters are told.`)
+  const { uuid, description } = draft
   const lines = [
     ...translationLines(companionOf(record).translations),
     ...translationLines(booklet?.translations),
     ...draftPreview({ ...draft, ...present({ companion }) }, machineTimeZone(), oneLine, booklet),
   ]
-  for (const line of lines) prompter.progress(line === '' ? line : `  ${line}`)
-  if (lines.some((line) => RIGHT_TO_LEFT.test(line)))
-    prompter.progress(
+  return [
+    `The network has election ${uuid} as follows. Compare it with what voters are told.`,
+    ...lines.map((line) => line && `  ${line}`),
+    lines.some((line) => RIGHT_TO_LEFT.test(line)) &&
       'Some characters are written from RIGHT TO LEFT, so voters may see the words in another order than ' +
         "this terminal. Read the texts on the observers' page or at the desk.",
-    )
-  if (readDescription(description).file !== undefined)
-    prompter.progress(
+    readDescription(description).file !== undefined &&
       'It has TRANSLATIONS, which are not shown here and can mislead voters. ' +
         "Read them on the observers' page. Do not sign while that page lacks them.",
-    )
-  if (filesOf(companionOf(record).appearance).length > 0)
-    prompter.progress(
+    filesOf(companionOf(record).appearance).length > 0 &&
       'It has FILES, whose pictures and documents are not shown here and can mislead voters. ' +
         `Look at them: psephos election files ${uuid} --out DIRECTORY`,
-    )
-  if (lacksCompanion(record))
-    prompter.progress('It names RULES THAT THE NETWORK DOES NOT HAVE, so its result will name no winner.')
-  const changed = historyLines(record, ENGLISH_CHANGES)
-  for (const line of changed) prompter.progress(`CHANGED since the draft, on ${oneLine(line)}`)
+    lacksCompanion(record) &&
+      'It names RULES THAT THE NETWORK DOES NOT HAVE, so its result will name no winner.',
+    ...historyLines(record, ENGLISH_CHANGES).map((line) => `CHANGED since the draft, on ${oneLine(line)}`),
+    shortnessLine(record),
+  ].filter((line) => line !== false)
+}
+
+function shortnessLine(record: WithCompanion): string | false {
+  const { draft } = record
   const { closing, opensByHand } = provisionsOf(record)
-  if (opensByHand) return
-  if (!isShortElection(draft) && closing && isShortElection({ ...draft, closesAt: closing.earliest }))
-    prompter.progress('With the earliest closing, voters have LESS THAN A DAY.')
+  if (opensByHand) return false
   if (isShortElection(draft))
-    prompter.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)
+    return `Voters have LESS THAN A DAY: it is open for ${durationText(draft.closesAt - draft.opensAt)}.`
+  const isShortened = closing !== undefined && isShortElection({ ...draft, closesAt: closing.earliest })
+  return isShortened && 'With the earliest closing, voters have LESS THAN A DAY.'
+}
+
+/** Returns the terms with all statements. Fails if voters could not load one of the election's files. */
+export async function readTerms(client: Client, record: ElectionRecord): Promise<readonly string[]> {
+  return termsLines(record, (await fetchPublished(client, record)).booklet)
 }
 
 /** Shows the terms with all statements. Fails if voters could not load one of the election's files. */
@@ -82,7 +86,7 @@ export async function showWholeTerms(
   record: ElectionRecord,
   prompter: Prompter,
 ): Promise<void> {
-  showTerms(record, prompter, (await fetchPublished(client, record)).booklet)
+  for (const line of await readTerms(client, record)) prompter.progress(line)
 }
 
 function translationLines(translations: Translations = {}): readonly string[] {

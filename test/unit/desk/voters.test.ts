@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { differencesOf } from '../../../apps/desk/pages/voters/list.ts'
+import { differencesOf } from '../../../apps/desk/model/voters/list.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'

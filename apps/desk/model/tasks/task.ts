@@ -84,6 +84,8 @@ export interface Situation {
   /** The certified records of the ballot papers, if `election` stands for several. */
   readonly papers?: readonly ElectionWithCeremony[] | undefined
   readonly files: DeskFiles
+  /** For a corrected copy: the registrar of this election who published the original's accepted roll. */
+  readonly originalMaker?: Uint8Array | undefined
   /** The clerk's public keys as administrator and as registrar; undefined for a role that the clerk lacks. */
   readonly administrator?: Uint8Array | undefined
   readonly registrar?: Uint8Array | undefined

@@ -9,9 +9,9 @@ import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { allot } from '../../../office/series/allot.ts'
 import { tableOf } from '../../../office/voters/credentials.ts'
 import { readVoterList, type VoterOptions } from '../../../office/voters/voter-list.ts'
-import { differencesOf, storeList } from '../../pages/voters/list.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
+import { differencesOf, storeList } from './list.ts'
 
 /** Two windows can open a corrected copy at the same time. */
 const turns = new Turns()

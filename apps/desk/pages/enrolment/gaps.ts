@@ -9,8 +9,8 @@ import { groupsWithoutExchange, weightsWithoutExchange } from '../../../office/e
 import type { Html } from '../../../office/html.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../../office/limits.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { viewList } from '../../model/voters/list.ts'
 import { panel } from '../frame/components.ts'
-import { viewList } from '../voters/list.ts'
 import type { MadeRoll } from './counted.ts'
 
 /**

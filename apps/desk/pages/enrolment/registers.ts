@@ -17,8 +17,8 @@ import { codesIn } from '../../../office/voters/forget.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { acceptedRolls } from '../../model/tasks/enrolment.ts'
+import { keptPath } from '../../model/voters/kept-register.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import { keptPath } from '../voters/kept-register.ts'
 import {
   type Counted,
   countedIn,

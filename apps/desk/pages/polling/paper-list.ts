@@ -10,6 +10,7 @@ import { labelOf } from '../../../office/voters/compare.ts'
 import { type Doubt, matchPaperList, readingDoubtsOf } from '../../../office/voters/paper-list.ts'
 import type { VoterList } from '../../../office/voters/voter-list.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { storeList, viewList } from '../../model/voters/list.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
@@ -25,7 +26,6 @@ import { button, electionFileForm, electionForm, field } from '../frame/fields.t
 import { seenField, wasSeen } from '../frame/seen.ts'
 import type { FieldErrors, PageRequest, Screen } from '../page.ts'
 import { optionsForm, optionsFrom } from '../voters/choices.ts'
-import { storeList, viewList } from '../voters/list.ts'
 import { refused } from '../voters/page.ts'
 import { type PaperFile, paperFileOf, ticked, tickedIn } from './paper-file.ts'
 import type { DeskElectorate } from './people.ts'

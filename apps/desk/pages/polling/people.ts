@@ -17,11 +17,11 @@ import { type Electorate, electorateOf, electorateWithMissing } from '../../../o
 import { readRegister } from '../../../office/voters/register.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { keptRegister } from '../../model/voters/kept-register.ts'
+import { viewList } from '../../model/voters/list.ts'
 import { countedIn, registerPath } from '../enrolment/counted.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
 import { knownRegisters, recordsOf } from '../spares/registers.ts'
-import { keptRegister } from '../voters/kept-register.ts'
-import { viewList } from '../voters/list.ts'
 import { aboutOf, type RegisteredVoter } from './search.ts'
 
 /**

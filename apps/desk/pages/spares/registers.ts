@@ -10,8 +10,8 @@ import type { Paper, Registers } from '../../../office/spares/added.ts'
 import { type CopyOptions, keepsCodes } from '../../../office/spares/copy.ts'
 import { isRollOf } from '../../../office/voters/roll-forms.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { keptPath } from '../../model/voters/kept-register.ts'
 import type { PageRequest } from '../page.ts'
-import { keptPath } from '../voters/kept-register.ts'
 
 /** Returns the path of the register of a record's accepted roll, if this desk has it. */
 async function registerFor({ folder }: DeskElection, record: ElectionRecord): Promise<string | undefined> {

@@ -20,6 +20,7 @@ import { cleanName, faultOfName } from '../../../office/voters/names.ts'
 import { readVotes } from '../../../office/voters/votes.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
+import { keptRegister } from '../../model/voters/kept-register.ts'
 import { isPassphrase, signingOptions } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
 import { actions, facts, list, panel, paragraph } from '../frame/components.ts'
@@ -29,7 +30,6 @@ import { type FieldErrors, linkTo, type PageRequest, type PageResponse, type Scr
 import { paperFileOf } from '../polling/paper-file.ts'
 import { registerOf } from '../polling/people.ts'
 import { papersRegisters } from '../series/people.ts'
-import { keptRegister } from '../voters/kept-register.ts'
 import { knownRegisters } from './registers.ts'
 
 /**

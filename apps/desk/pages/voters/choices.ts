@@ -3,10 +3,10 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import type { VoterOptions } from '../../../office/voters/voter-list.ts'
+import type { ListView } from '../../model/voters/list.ts'
 import type { Form } from '../forms.ts'
 import { actions, details, stack } from '../frame/components.ts'
 import { button, choices, electionForm, labelFor, select } from '../frame/fields.ts'
-import type { ListView } from './list.ts'
 
 /** Maximum number of characters of a sample cell in a drop-down list. */
 const CELL_SHOWN = 24

@@ -19,6 +19,8 @@ import type { ListOptions } from '../../../office/voters/roll-list.ts'
 import { checkRoll, signRollFile } from '../../../office/voters/roll-signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { foreignRolls, hasSignedForeign, mayMakeCodes, tasksOf } from '../../model/tasks/index.ts'
+import { noteComparedList } from '../../model/voters/compared-list.ts'
+import { keepRegister, keptPath, keptRegister } from '../../model/voters/kept-register.ts'
 import { isPassphrase, signingOptions } from '../../store/keys.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
@@ -47,8 +49,6 @@ import {
 } from '../page.ts'
 import { cosignPapers } from '../series/rolls.ts'
 import { oldFilesOf } from '../spares/registers.ts'
-import { noteComparedList } from './compared-list.ts'
-import { keepRegister, keptPath, keptRegister } from './kept-register.ts'
 
 export const comparePage: Page = electionPage({ path: 'compare', show: screenOf, submit })
 

@@ -9,11 +9,11 @@ import type { Html } from '../../../office/html.ts'
 import { nameKey } from '../../../office/voters/names.ts'
 import type { Voter, VoterList } from '../../../office/voters/voter-list.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { viewList } from '../../model/voters/list.ts'
+import { keepsOldAddresses, matchesOf } from '../../model/voters/newer-addresses.ts'
 import { facts, largePanel, link, paragraph } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import { linkTo } from '../page.ts'
-import { viewList } from './list.ts'
-import { keepsOldAddresses, matchesOf } from './newer-addresses.ts'
 
 /** Maximum number of names shown for each kind of difference. */
 const NAMES_SHOWN = 100

@@ -9,6 +9,7 @@ import { type Html, html, listed, type Part, userText } from '../../../office/ht
 import type { VoterList } from '../../../office/voters/voter-list.ts'
 import { TABLE_ROWS_MAX } from '../../limits.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { viewList } from '../../model/voters/list.ts'
 import { electionPage } from '../elections/election-page.ts'
 import {
   actions,
@@ -28,7 +29,6 @@ import { button, electionForm, field, hidden, selectField } from '../frame/field
 import { formatOf } from '../frame/format.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
 import { looksLikeCode, searchWords } from '../polling/search.ts'
-import { viewList } from './list.ts'
 import { outdatedListHtml } from './outdated-list.ts'
 import { countMarks, listRows, type Mark, marksOf, rowsWithStates, type VoterRow } from './table-rows.ts'
 

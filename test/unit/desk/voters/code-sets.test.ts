@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { settleCodes } from '../../../../apps/desk/pages/voters/code-sets.ts'
+import { settleCodes } from '../../../../apps/desk/model/voters/code-sets.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { versionOf } from '../../../../apps/desk/store/json-file.ts'
 import { PLACES } from '../../../../apps/desk/store/places.ts'

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { keepRegister } from '../../../../apps/desk/pages/voters/kept-register.ts'
+import { keepRegister } from '../../../../apps/desk/model/voters/kept-register.ts'
 import type { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { readLetters } from '../../../../apps/enrolment/rolls/letters.ts'
 import { generateCredentials } from '../../../../apps/office/voters/credentials.ts'

@@ -15,8 +15,8 @@ import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../../off
 import { readingsOf } from '../../../office/voters/directory.ts'
 import { type Registered, readRegister } from '../../../office/voters/register.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
-import type { DeskElection } from '../../model/situation.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
+import type { DeskElection } from '../situation.ts'
 import { noteComparedList } from './compared-list.ts'
 
 /** Returns the path at which the register of a roll is kept. */

@@ -2,9 +2,9 @@
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { deletePrivate } from '../../../office/voters/forget.ts'
-import type { DeskElection } from '../../model/situation.ts'
 import type { Journal } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
+import type { DeskElection } from '../situation.ts'
 
 /** Replaces the offered list. Deletes the file of the rejected one, because it holds people's data. */
 export async function offer(

@@ -1,0 +1,15 @@
+/** Says which registrar makes an election's voting codes, so that all desks agree. */
+import { provisionsOf } from '../../../../core/ledger/index.ts'
+import type { Situation } from '../tasks/index.ts'
+
+/**
+ * Returns the key of the registrar who makes the codes; undefined until the election is published. That is the
+ * draft's first registrar, unless another one has published a roll, or has the codes that a copy keeps.
+ */
+export function makerOf({ election, originalMaker }: Situation): Uint8Array | undefined {
+  if (election === undefined) return undefined
+  const { draft, roll, rolls } = election.record
+  // Only the first registrar can publish the return key, whose secret lies with the codes.
+  if (provisionsOf(election.record).returnCodes) return draft.registrars[0]
+  return (roll ?? rolls[0])?.registrar ?? originalMaker ?? draft.registrars[0]
+}

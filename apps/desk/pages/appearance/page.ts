@@ -4,6 +4,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { html } from '../../../office/html.ts'
 import type { DraftOrganiser } from '../../store/draft.ts'
 import type { ElectionFolder } from '../../store/election.ts'
+import { organiserFile } from '../../store/profile.ts'
 import { labelMistake } from '../draft/mistakes.ts'
 import { isSent } from '../draft/page.ts'
 import { takesRules } from '../draft/surroundings.ts'
@@ -20,7 +21,6 @@ import {
   type Screen,
 } from '../page.ts'
 import { carryOrganiser, filesForForm, keepUpload } from './files.ts'
-import { organiserFile } from './organiser.ts'
 import { organiserHtml, PICTURE_TYPES, pictureIn, swatch, uploading } from './parts.ts'
 
 interface LookView {

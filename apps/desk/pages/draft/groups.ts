@@ -15,6 +15,7 @@ import { replaceFile } from '../../../office/files.ts'
 import { readStructured } from '../../../office/reading/structured.ts'
 import { type Origin, planPapers } from '../../../office/series/papers-file.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
+import { keepProofreader, proofreaderOf } from '../../store/checks.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
@@ -22,7 +23,6 @@ import { JsonFile } from '../../store/json-file.ts'
 import { membersOf } from '../elections/members.ts'
 import { papersAt } from '../series/combined.ts'
 import { papersFile } from '../series/draft.ts'
-import { keepProofreader, proofreaderOf } from '../trial/record.ts'
 
 /** Returns the names of the groups of voters. The array is empty if there is only one list of voters. */
 export function groupNames({ electorates = [] }: DraftContent): readonly string[] {

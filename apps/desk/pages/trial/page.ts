@@ -6,6 +6,7 @@
 import { letterLink } from '../../../../client/index.ts'
 import { html } from '../../../office/html.ts'
 import { votersTexts } from '../../languages.ts'
+import { markTried } from '../../store/checks.ts'
 import { accessOf } from '../../store/draft.ts'
 import { mistakesOf } from '../draft/mistakes.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -14,7 +15,6 @@ import { button, electionForm } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { linkTo, type Page } from '../page.ts'
 import { TRIAL_CODE } from './draft.ts'
-import { markTried } from './record.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
 
 export const trialPage: Page = electionPage({

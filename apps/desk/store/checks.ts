@@ -4,9 +4,9 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import type { DraftContent } from '../../store/draft.ts'
-import type { ElectionFolder } from '../../store/election.ts'
-import { JsonFile, versionOf } from '../../store/json-file.ts'
+import type { DraftContent } from './draft.ts'
+import type { ElectionFolder } from './election.ts'
+import { JsonFile, versionOf } from './json-file.ts'
 
 interface Checks {
   readonly version: 1

@@ -49,6 +49,8 @@ export interface DeskElection {
   readonly folder: ElectionFolder
   readonly journal: Journal
   readonly reading: Reading<CertifiedElection>
+  /** The certified ballot papers, or a list of the one election. Empty until they are published. */
+  readonly members: readonly CertifiedElection[]
   readonly situation: Situation
   /** The id of the poll, if this draft has several groups and was published as a poll. */
   readonly poll?: string | undefined
@@ -146,6 +148,7 @@ export async function loadElection(request: PageRequest, uuid: string): Promise<
     folder,
     journal,
     reading,
+    members: published,
     situation,
     timeZone,
     poll,

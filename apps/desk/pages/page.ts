@@ -4,30 +4,20 @@
  */
 
 import type { Notice } from '../../../client/format/index.ts'
-import type { Keyring } from '../model/keyring.ts'
-import type { NetworkCache } from '../model/network-cache.ts'
+import type { Desk } from '../model/desk.ts'
 import type { Practice } from '../model/practice/practice.ts'
-import type { Work } from '../model/work.ts'
-import type { DeskFolder } from '../store/folder.ts'
 import type { Form } from './forms.ts'
 import type { Content } from './frame/components.ts'
 import type { LocalTexts } from './frame/format.ts'
 
 /** One request for a page, with everything that the page needs to answer it. */
-export interface PageRequest {
+export interface PageRequest extends Desk {
   readonly texts: LocalTexts
-  readonly folder: DeskFolder
-  /** The network of this desk; undefined until the clerk has chosen it. */
-  readonly network: NetworkCache | undefined
-  readonly work: Work
-  readonly keyring: Keyring
   readonly practice: Practice
   /** The base address of the desk's pages, such as `http://127.0.0.1:4711/Xm3q/`. */
   readonly address: string
   /** The query parameters of the request's URL. */
   readonly query: Readonly<Record<string, string | undefined>>
-  /** The current time, in milliseconds since 1970. */
-  readonly now: number
   /** Closes the desk once the response to this request has been sent. */
   readonly close: () => void
 }

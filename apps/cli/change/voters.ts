@@ -8,14 +8,6 @@ import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { type OfficeOptions, withOffice } from '../../office/offices.ts'
 import { type PapersRegisters, withPapersRegisters } from '../../office/series/people.ts'
 import { notePerson } from '../../office/spares/added.ts'
-import {
-  type Book,
-  entriesIn,
-  loadBook,
-  unseenAdditions,
-  unusedSpares,
-  type VoterChangeRow,
-} from '../../office/spares/book.ts'
 import { type Decision, missedPapers, planChange, planNotes } from '../../office/spares/plan.ts'
 import { entryText } from '../../office/spares/words.ts'
 import { oneLine } from '../../office/text.ts'
@@ -23,6 +15,11 @@ import { labelOf } from '../../office/voters/compare.ts'
 import { Directory, type Person, personKey } from '../../office/voters/directory.ts'
 import { cleanName, faultOfName, nameKey } from '../../office/voters/names.ts'
 import { checkRegisters } from '../../office/voters/strike.ts'
+import {
+  loadVoterRegister,
+  type VoterChangeRow,
+  type VoterRegister,
+} from '../../office/voters/voter-register.ts'
 import type { Context } from '../context.ts'
 import { confirmAndSign } from './signing.ts'
 
@@ -56,7 +53,7 @@ const changing =
             doubts.add(doubt)
         }
         if (typed !== undefined) await notePerson(registers, typed)
-        return loadBook(registers)
+        return loadVoterRegister(registers)
       })
       const person = typed ?? voterIn(book, voter)
       requireNameless(options.reason, person)
@@ -73,7 +70,7 @@ const changing =
         signings.length === 0
           ? { ok: true, made: true, requests: [] }
           : await confirmAndSign({ connection, key, genesis }, signings, notes, options, context)
-      const entries = entriesIn(await withRegistersOf(client, id, options, loadBook))
+      const entries = (await withRegistersOf(client, id, options, loadVoterRegister)).changes
       const own = entries.filter((one) => one.person && personKey(one.person) === personKey(person))
       say(own, context)
       for (const missed of plan.missed ?? []) warn(context, missed)
@@ -94,13 +91,13 @@ export function runVoters(
   context: Context,
 ): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
-    const book = await withRegistersOf(client, id, options, loadBook)
-    const [entries, unused] = [entriesIn(book), unusedSpares(book).length]
+    const book = await withRegistersOf(client, id, options, loadVoterRegister)
+    const [entries, unused] = [book.changes, book.unusedSpares.length]
     warnOfUnseen(book, context)
     say(entries, context)
     for (const missed of await missedPapers(client, book)) warn(context, missed)
     context.say(`Unused spare codes: ${unused}`)
-    const changes = entries.map(({ person, spare, ...entry }) => ({
+    const changes = entries.map(({ person, spare, requests: _, ...entry }) => ({
       ...entry,
       voter: person && labelOf(person),
       ...(entry.state === 'made' && { letter: spare }),
@@ -130,7 +127,7 @@ function newVoter(typed: string, { number = '' }: Options): Person {
   return { name, id }
 }
 
-function voterIn({ people }: Book, name: string): Person {
+function voterIn({ people }: VoterRegister, name: string): Person {
   const found = new Directory(people).find({ name })
   if (typeof found === 'object') return found
   const who = found === undefined ? 'no voter in the register is' : 'several voters are'
@@ -150,8 +147,8 @@ function requireNameless(reason: string | undefined, { name }: Person): void {
     throw usageError("the reason stays public for ever; leave the voter's name out of it")
 }
 
-function papersOf({ sheets }: Book, { paper = [] }: Options): readonly string[] {
-  const drafts = sheets.map(({ record }) => record.draft)
+function papersOf({ elections }: VoterRegister, { paper = [] }: Options): readonly string[] {
+  const drafts = elections.map(({ record }) => record.draft)
   if (drafts.length === 1 && paper.length === 0) return [drafts[0]!.uuid]
   const chosen = drafts.filter(({ name }) => paper.includes(name))
   if (chosen.length > 0 && chosen.length === paper.length) return chosen.map(({ uuid }) => uuid)
@@ -159,8 +156,8 @@ function papersOf({ sheets }: Book, { paper = [] }: Options): readonly string[] 
   throw usageError(`name the voter's ballot papers with --paper; there are ${names}`)
 }
 
-function warnOfUnseen(book: Book, context: Context): void {
-  const count = unseenAdditions(book)
+function warnOfUnseen(book: VoterRegister, context: Context): void {
+  const count = book.unseenAdditions
   if (count > 0) warn(context, (t) => t.spares.unseen({ count }))
 }
 

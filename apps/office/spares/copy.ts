@@ -21,9 +21,9 @@ import { type Person, personKey } from '../voters/directory.ts'
 import { POINT_BYTES, pointsFor } from '../voters/issue.ts'
 import { readRegisterFile } from '../voters/register.ts'
 import type { Voter } from '../voters/voter-list.ts'
+import { loadVoterRegister, type VoterRegister } from '../voters/voter-register.ts'
 import { votersIn } from '../voters/voters-in.ts'
 import { lookalikesIn, singleRegister } from './added.ts'
-import { type Book, credentialOn, loadBook, unusedSpares } from './book.ts'
 import { newSpares } from './lines.ts'
 
 /** The registrar's files of the election that a copy corrects. */
@@ -31,17 +31,17 @@ export interface OldFiles {
   readonly oldRegister: string
 }
 
-/** Loads the book of the election that `copy` corrects. */
+/** Loads the register of the election that `copy` corrects. */
 export async function originalBook(
   client: Client,
   copy: ElectionRecord,
   { oldRegister }: OldFiles,
-): Promise<Book> {
+): Promise<VoterRegister> {
   const { corrects } = companionOf(copy)
   if (corrects === undefined)
     throw usageError(`${copy.draft.uuid} is no corrected copy; draft one with psephos election copy`)
   const { record } = await client.election(corrects)
-  const book = await loadBook(singleRegister(record, oldRegister))
+  const book = await loadVoterRegister(singleRegister(record, oldRegister))
   const [first] = book.people
   // Letters can be printed for a draft that never accepts their roll. Then only the seal names the election.
   const fits = record.roll
@@ -55,36 +55,38 @@ export async function originalBook(
 }
 
 /** Finds who each voter of a list was before. Among namesakes, an equal line wins, and then a valid code. */
-function formerPeople(list: readonly Voter[], { people, sheets }: Book): ReadonlyMap<Voter, Person> {
+function formerPeople(list: readonly Voter[], book: VoterRegister): ReadonlyMap<Voter, Person> {
   const find = finderOf(list)
   const former = new Map<Voter, Person>()
-  for (const person of people) {
+  for (const person of book.people) {
     const voter = find(person)
     if (voter === undefined) continue
     const rank = (one: Person): number =>
-      personKey(one) === personKey(voter) ? 2 : Number(credentialOn(sheets[0]!, one) !== undefined)
+      personKey(one) === personKey(voter) ? 2 : Number(book.currentCode(one) !== undefined)
     if (!former.has(voter) || rank(person) > rank(former.get(voter)!)) former.set(voter, person)
   }
   return former
 }
 
 /** Returns a list without the removed voters, and with the added ones. */
-export function correctedList(list: readonly Voter[], book: Book, prompter: Prompter): readonly Voter[] {
-  const sheet = book.sheets[0]!
+export function correctedList(
+  list: readonly Voter[],
+  book: VoterRegister,
+  prompter: Prompter,
+): readonly Voter[] {
+  const original = book.elections[0]!
   // The list may have voters of other ballot papers, or voters who were removed before an earlier copy.
   const isClosed =
-    membershipOf(sheet.record) !== undefined || companionOf(sheet.record).corrects !== undefined
+    membershipOf(original.record) !== undefined || companionOf(original.record).corrects !== undefined
   const before = formerPeople(list, book)
   const listed = new Set(before.values())
-  const kept = list.filter((voter) =>
-    before.has(voter) ? credentialOn(sheet, before.get(voter)!) : !isClosed,
-  )
-  const added = book.added.filter((person) => credentialOn(sheet, person) && !listed.has(person))
+  const kept = list.filter((voter) => (before.has(voter) ? book.currentCode(before.get(voter)!) : !isClosed))
+  const added = book.added.filter((person) => book.currentCode(person) && !listed.has(person))
   const newcomers = kept.filter((voter) => !before.has(voter))
   requireOnce(added, newcomers)
   const lost = book.people
     .slice(0, book.people.length - book.added.length)
-    .filter((one) => credentialOn(sheet, one) && !listed.has(one))
+    .filter((one) => book.currentCode(one) && !listed.has(one))
   if (lost.length > 0)
     warn(prompter, (t) => t.spares.leftOut({ count: lost.length, names: lost.map(labelOf).join(', ') }))
   const count = added.filter(({ isSeen }) => !isSeen).length
@@ -139,11 +141,11 @@ export async function copyCodes(
   const { election, out } = options
   const { record } = await client.election(election)
   const book = await originalBook(client, record, options)
-  const sheet = book.sheets[0]!
-  const oldCodes = keepsCodes(sheet.record, record) ? options.oldCodes : undefined
+  const original = book.elections[0]!
+  const oldCodes = keepsCodes(original.record, record) ? options.oldCodes : undefined
   const table = tableOf(await votersIn(options.voters, options, prompter))
   const voters = correctedList(table.voters, book, prompter)
-  const old = pointsFor(sheet.record.draft.uuid, oldCodes === undefined ? [] : await allCodesIn(oldCodes))
+  const old = pointsFor(original.record.draft.uuid, oldCodes === undefined ? [] : await allCodesIn(oldCodes))
   const codes = new Map(
     old.credentials.map((code, i) => [
       toHex(old.points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)),
@@ -152,11 +154,9 @@ export async function copyCodes(
   )
   const { spares: most = 0, returnCodes = false } = provisionsOf(record)
   const keepsSpares = oldCodes !== undefined && book.spares.length > 0
-  const unused = keepsSpares ? unusedSpares(book).slice(0, most) : []
+  const unused = keepsSpares ? book.unusedSpares.slice(0, most) : []
   const current = new Map<Voter, Uint8Array | undefined>([
-    ...[...formerPeople(voters, book)].map(
-      ([voter, person]) => [voter, credentialOn(sheet, person)] as const,
-    ),
+    ...[...formerPeople(voters, book)].map(([voter, person]) => [voter, book.currentCode(person)] as const),
     ...unused.map((spare) => [spare, spare.credentialOf()] as const),
   ])
   const codeOf = (line: Voter): string | undefined => codes.get(toHex(current.get(line) ?? new Uint8Array()))

@@ -23,17 +23,14 @@ import { fetchPapers, paperOf } from '../series/papers.ts'
 import { oneLine } from '../text.ts'
 import { labelOf } from '../voters/compare.ts'
 import { type Person, personKey } from '../voters/directory.ts'
-import { lookalikesIn, tagOf } from './added.ts'
 import {
-  type Book,
-  credentialOn,
+  type ElectionCodes,
   isLive,
   isUnusedOn,
   numberOn,
-  personIn,
-  type Sheet,
-  unusedSpares,
-} from './book.ts'
+  type VoterRegister,
+} from '../voters/voter-register.ts'
+import { lookalikesIn, tagOf } from './added.ts'
 
 export interface Decision {
   readonly kind: VoterChange['kind']
@@ -71,71 +68,73 @@ export class Impossible extends OfficeError {
 
 type Signer = Pick<SigningKey, 'publicKey'>
 
-/** Plans a change. A new voter must be noted (`notePerson`) before the book is loaded. */
+/** Plans a change. A new voter must be noted (`notePerson`) before the register is loaded. */
 export async function planChange(
   client: Pick<Client, 'voter' | 'election'>,
-  book: Book,
+  register: VoterRegister,
   decision: Decision,
   signer: Signer,
 ): Promise<Plan> {
   const { kind, person, papers } = decision
   const name = labelOf(person)
-  const noted = book.added.some((one) => personKey(one) === personKey(person))
-  const live = book.sheets.filter(isLive)
+  const noted = register.added.some((one) => personKey(one) === personKey(person))
+  const live = register.elections.filter(isLive)
   if (kind === 'add' && noted && live.length === 0)
     return { wishes: [], spare: undefined, hasBallot: false, held: undefined }
   if (!live.some(({ record }) => record.roll && provisionsOf(record).spares && isBeforeClosing(record)))
     throw new Impossible((t) => t.spares.fixed)
-  await requireAllPapers(client, book)
-  const missed = await missedPapers(client, book)
-  const own = live.filter((sheet) => credentialOn(sheet, person))
-  if (kind === 'add') requireNew(book, person, own.length > 0)
+  await requireAllPapers(client, register)
+  const missed = await missedPapers(client, register)
+  const own = live.filter((codes) => register.currentCode(person, codes))
+  if (kind === 'add') requireNew(register, person, own.length > 0)
   else if (own.length === 0)
     throw new Impossible((t) => [t.spares.noCode({ name }), ...missed.map((one) => one(t))].join(' '))
-  const numbers = own.flatMap((sheet) => numberOn(sheet, credentialOn(sheet, person)) ?? [])
-  const isChosen = (sheet: Sheet): boolean =>
-    !sheet.firsts.has(personKey(person)) && (papers?.includes(sheet.record.draft.uuid) ?? true)
+  const numbers = own.flatMap((codes) => numberOn(codes, register.currentCode(person, codes)) ?? [])
+  const isChosen = (codes: ElectionCodes): boolean =>
+    !codes.firsts.has(personKey(person)) && (papers?.includes(codes.record.draft.uuid) ?? true)
   const all = kind === 'add' ? live.filter(isChosen) : own
   const begun =
-    kind === 'remove' ? undefined : numbers.find((number) => all.some((sheet) => isUnusedOn(sheet, number)))
-  const sheets = all.filter((sheet) => begun === undefined || isUnusedOn(sheet, begun))
+    kind === 'remove' ? undefined : numbers.find((number) => all.some((codes) => isUnusedOn(codes, number)))
+  const elections = all.filter((codes) => begun === undefined || isUnusedOn(codes, begun))
   const [held] = numbers
-  if (sheets.length === 0) return { wishes: [], spare: held, hasBallot: false, held }
+  if (elections.length === 0) return { wishes: [], spare: held, hasBallot: false, held }
   if (kind === 'add') {
-    requireSamePapers(book, sheets, person, signer)
-    await requireCompatible(client, book, sheets, person)
+    requireSamePapers(register, elections, person, signer)
+    await requireCompatible(client, register, elections, person)
   }
   let { weight = 1n } = decision
   let hasBallot = false
-  for (const sheet of kind === 'add' ? [] : sheets) {
-    const standing = await client.voter(sheet.record.draft.uuid, credentialOn(sheet, person)!)
+  for (const codes of kind === 'add' ? [] : elections) {
+    const standing = await client.voter(codes.record.draft.uuid, register.currentCode(person, codes)!)
     if (!standing.isOnRoll) throw new Impossible((t) => t.spares.noCode({ name }))
     if (standing.isStruckOff) throw new Impossible((t) => t.spares.onPaper({ name }))
     weight = standing.weight
     hasBallot ||= standing.tracker !== undefined
   }
   const wishesWith = (number = 0): readonly ProposedChange[] =>
-    sheets.map((sheet) => ({ record: sheet.record, change: changeOn(book, sheet, decision, number) }))
+    elections.map((codes) => ({ record: codes.record, change: changeOn(register, codes, decision, number) }))
   if (kind === 'remove') return { wishes: wishesWith(), spare: undefined, hasBallot, held, missed }
-  const fitting = unusedSpares(book).filter(
-    (one) => one.weight === weight && sheets.every((sheet) => isUnusedOn(sheet, one.number)),
+  const fitting = register.unusedSpares.filter(
+    (one) => one.weight === weight && elections.every((codes) => isUnusedOn(codes, one.number)),
   )
   const spare =
     begun ??
     bestSpare(
-      book,
+      register,
       fitting.map(({ number }) => number),
       person,
       signer,
     )
   // The register is another registrar's word, so the roll must confirm the weight.
-  for (const { record, spares } of sheets) {
+  for (const { record, spares } of elections) {
     const entry = spare === undefined ? undefined : await client.voter(record.draft.uuid, spares.get(spare)!)
     if (!entry?.isOnRoll || entry.weight !== weight)
       throw new Impossible((t) => t.spares.usedUp({ weight: `${weight}` }))
   }
-  const ownLetters = sheets.filter((one) => one.hasOwnLetters).map(({ record }) => oneLine(record.draft.name))
-  const hasReturnCodes = kind !== 'add' && sheets.some(({ record }) => provisionsOf(record).returnCodes)
+  const ownLetters = elections
+    .filter((one) => one.hasOwnLetters)
+    .map(({ record }) => oneLine(record.draft.name))
+  const hasReturnCodes = kind !== 'add' && elections.some(({ record }) => provisionsOf(record).returnCodes)
   return { wishes: wishesWith(spare), spare, hasBallot, held, ownLetters, missed, hasReturnCodes }
 }
 
@@ -145,9 +144,9 @@ export async function planChange(
  */
 export async function missedPapers(
   client: Pick<Client, 'election'>,
-  { sheets }: Book,
+  { elections }: VoterRegister,
 ): Promise<readonly Message[]> {
-  const member = await paperOf(sheets[0]?.record, client.election)
+  const member = await paperOf(elections[0]?.record, client.election)
   if (member === undefined) return []
   const { papers } = await fetchPapers(client, member.id)
   const warnings: Message[] = []
@@ -158,7 +157,10 @@ export async function missedPapers(
 }
 
 /** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
-async function requireAllPapers(client: Pick<Client, 'election'>, { registers }: Book): Promise<void> {
+async function requireAllPapers(
+  client: Pick<Client, 'election'>,
+  { registers }: VoterRegister,
+): Promise<void> {
   const record = registers.papers.find(({ register }) => register === registers.all)?.read.record
   const paper = await paperOf(record, client.election)
   if (paper !== undefined)
@@ -168,8 +170,8 @@ async function requireAllPapers(client: Pick<Client, 'election'>, { registers }:
 /** Fails if a new voter's papers, held or chosen, exclude each other, like those of two wards. */
 async function requireCompatible(
   client: Pick<Client, 'election'>,
-  { registers, spares }: Book,
-  chosen: readonly Sheet[],
+  { registers, spares }: VoterRegister,
+  chosen: readonly ElectionCodes[],
   person: Person,
 ): Promise<void> {
   const tag = toHex(tagOf(spares, person))
@@ -191,25 +193,35 @@ async function requireCompatible(
  * Fails if requests wait to add the person to other papers than the chosen ones: only the papers that both
  * have in common would get the voter. A registrar may complete its own interrupted attempt.
  */
-function requireSamePapers(book: Book, chosen: readonly Sheet[], person: Person, signer: Signer): void {
-  const tag = toHex(tagOf(book.spares, person))
-  const requests = book.sheets
-    .filter((sheet) => !sheet.firsts.has(personKey(person)))
-    .flatMap((sheet) =>
-      waitingRequests([sheet.record])
+function requireSamePapers(
+  register: VoterRegister,
+  chosen: readonly ElectionCodes[],
+  person: Person,
+  signer: Signer,
+): void {
+  const tag = toHex(tagOf(register.spares, person))
+  const requests = register.elections
+    .filter((codes) => !codes.firsts.has(personKey(person)))
+    .flatMap((codes) =>
+      waitingRequests([codes.record])
         .filter(({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag)
-        .map(({ signers }) => ({ sheet, isOwn: signers.includes(registrarIndex(sheet.record, signer)) })),
+        .map(({ signers }) => ({ codes, isOwn: signers.includes(registrarIndex(codes.record, signer)) })),
     )
-  const asked = [...new Set(requests.map(({ sheet }) => sheet))]
-  const coversAll = asked.every((sheet) => chosen.includes(sheet))
+  const asked = [...new Set(requests.map(({ codes }) => codes))]
+  const coversAll = asked.every((codes) => chosen.includes(codes))
   if (coversAll && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn))) return
   const papers = asked.map(({ record }) => oneLine(record.draft.name)).join(', ')
   throw new Impossible((t) => t.spares.otherPapers({ name: labelOf(person), papers }))
 }
 
-function changeOn(book: Book, sheet: Sheet, { kind, person }: Decision, number: number): VoterChange {
-  const [credential, spare] = [credentialOn(sheet, person)!, sheet.spares.get(number)!]
-  if (kind === 'add') return { kind, spare, person: tagOf(book.spares, person) }
+function changeOn(
+  register: VoterRegister,
+  codes: ElectionCodes,
+  { kind, person }: Decision,
+  number: number,
+): VoterChange {
+  const [credential, spare] = [register.currentCode(person, codes)!, codes.spares.get(number)!]
+  if (kind === 'add') return { kind, spare, person: tagOf(register.spares, person) }
   return kind === 'remove' ? { kind, credential } : { kind, credential, spare }
 }
 
@@ -218,21 +230,21 @@ function changeOn(book: Book, sheet: Sheet, { kind, person }: Decision, number: 
  * several papers, any request for another person bars a spare, because it could still be made on its paper.
  */
 function bestSpare(
-  book: Book,
+  register: VoterRegister,
   numbers: readonly number[],
   person: Person,
   signer: Signer,
 ): number | undefined {
-  const claims = book.sheets.flatMap((sheet) =>
-    waitingRequests([sheet.record]).flatMap(({ request: { change }, signers }) => {
+  const claims = register.elections.flatMap((codes) =>
+    waitingRequests([codes.record]).flatMap(({ request: { change }, signers }) => {
       if (!('spare' in change)) return []
-      const other = personIn(book, sheet, change)
+      const other = register.personIn(codes, change)
       const isSame = other !== undefined && personKey(other) === personKey(person)
       return [
         {
-          number: numberOn(sheet, change.spare),
+          number: numberOn(codes, change.spare),
           isSame,
-          bars: book.sheets.length > 1 || signers.includes(registrarIndex(sheet.record, signer)),
+          bars: register.elections.length > 1 || signers.includes(registrarIndex(codes.record, signer)),
         },
       ]
     }),
@@ -247,7 +259,7 @@ function bestSpare(
 }
 
 /** Fails if the person may be a voter, or was one. A removed voter may have voted on paper before. */
-function requireNew({ people, added, spares }: Book, person: Person, hasCode: boolean): void {
+function requireNew({ people, added, spares }: VoterRegister, person: Person, hasCode: boolean): void {
   const tag = toHex(tagOf(spares, person))
   if (hasCode && added.some((one) => toHex(tagOf(spares, one)) === tag)) return
   const known = lookalikesIn(people)(person)

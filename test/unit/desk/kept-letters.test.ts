@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { keptLetters } from '../../../apps/desk/pages/letters/kept.ts'
+import { keptLetters } from '../../../apps/desk/model/letters.ts'
 import { entriesOf, tableOf, writeIssued, writeRoll } from '../../../apps/office/voters/credentials.ts'
 import { issueHere } from '../../../apps/office/voters/issue.ts'
 import { readVoterList } from '../../../apps/office/voters/voter-list.ts'

@@ -17,11 +17,11 @@ import { OWN_COLUMNS } from '../../../office/letters/address-doubts.ts'
 import { lettersOf } from '../../../office/letters/letters.ts'
 import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
 import { textOf as messageText } from '../../../office/message.ts'
-import { entriesIn } from '../../../office/spares/book.ts'
 import { SPARE_CODES_FILE } from '../../../office/spares/lines.ts'
 import { labelOf } from '../../../office/voters/compare.ts'
 import { nameKey } from '../../../office/voters/names.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { recordsOf } from '../../model/spares.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import type { LetterSettings } from '../../store/election.ts'
@@ -52,7 +52,6 @@ import {
   type PageResponse,
   type Screen,
 } from '../page.ts'
-import { recordsOf } from '../spares/registers.ts'
 import { bookOf } from '../spares/sign.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { sharedCodesHtml } from '../voters/shared-codes.ts'
@@ -259,7 +258,7 @@ async function voidLettersHtml(
   const t = request.texts.spares
   if (recordsWithVoterChanges(election).length === 0) return []
   const book = await bookOf(request, election)
-  return (book ? entriesIn(book) : []).flatMap(({ kind, person, spare, state }) => {
+  return (book ? book.changes : []).flatMap(({ kind, person, spare, state }) => {
     if (state !== 'made' || kind === 'add' || !person || !nameKey(person.name).includes(wanted)) return []
     const instead = spare === undefined ? t.removed : t.validSpare({ number: spare })
     return [panel(`${t.notAgain({ name: labelOf(person) })} ${instead}`)]

@@ -10,11 +10,11 @@ import { readText, replaceFile } from '../../../office/files.ts'
 import type { LetterKind, ReadyLetters } from '../../../office/letters/letters.ts'
 import { SHOWN_BYTES_MAX } from '../../../office/limits.ts'
 import { toJson } from '../../../office/text.ts'
+import { keptLetters } from '../../model/letters.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import type { LetterSettings } from '../../store/election.ts'
 import type { Download, PageRequest } from '../page.ts'
-import { keptLetters } from './kept.ts'
 
 /** The file with the election's data for the letters, as `psephos election show --json` prints it. */
 export const ELECTION_FILE = 'election.json'

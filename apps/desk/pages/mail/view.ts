@@ -26,12 +26,12 @@ import {
 } from '../../../office/mail/text.ts'
 import { votersTexts } from '../../languages.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { recordsOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { type Obstacle, tasksOf } from '../../model/tasks/index.ts'
 import { bookOf, type MailSettings, mailFile, type ServerSettings, serverFile } from '../../store/mail.ts'
 import type { PageRequest } from '../page.ts'
 import { peopleOf } from '../polling/people.ts'
-import { recordsOf } from '../spares/registers.ts'
 
 /** The data that the e-mail pages need about one election. */
 export interface MailVisit {

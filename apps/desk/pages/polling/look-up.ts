@@ -15,6 +15,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { recordsOf } from '../../model/spares.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
@@ -33,7 +34,6 @@ import { button, electionForm, field } from '../frame/fields.ts'
 import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
 import { type BallotBox, boxesOf } from '../series/people.ts'
-import { recordsOf } from '../spares/registers.ts'
 import { caseOf, type VoterCase } from './case.ts'
 import { paperFileOf } from './paper-file.ts'
 import { type DeskElectorate, peopleOf } from './people.ts'

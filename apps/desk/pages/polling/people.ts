@@ -8,20 +8,19 @@ import { present, toHex } from '../../../../core/base/index.ts'
 import { isVoterChange, madeChanges } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { lastRead } from '../../../office/last-read.ts'
-import { loadBook, revokedPeople } from '../../../office/spares/book.ts'
 import { ADDED_FILE } from '../../../office/spares/lines.ts'
-import { personKey } from '../../../office/voters/directory.ts'
 import { registersIn } from '../../../office/voters/forget.ts'
 import { enrolledBeside, missingBeside } from '../../../office/voters/missing.ts'
 import { type Electorate, electorateOf, electorateWithMissing } from '../../../office/voters/paper-list.ts'
 import { readRegister } from '../../../office/voters/register.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
+import { loadVoterRegister } from '../../../office/voters/voter-register.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { knownRegisters, recordsOf } from '../../model/spares.ts'
 import { keptRegister } from '../../model/voters/kept-register.ts'
 import { viewList } from '../../model/voters/list.ts'
 import { countedIn, registerPath } from '../enrolment/counted.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
-import { knownRegisters, recordsOf } from '../spares/registers.ts'
 import { aboutOf, type RegisteredVoter } from './search.ts'
 
 /**
@@ -91,10 +90,10 @@ async function peopleIn(
   const notes = join(paths[0]!, '..', ADDED_FILE)
   const read = async (): Promise<DeskElectorate> => {
     const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
-    const book = changes.length === 0 ? undefined : await loadBook(await knownRegisters(election, paths[0]!))
-    const revoked = book && revokedPeople(book)
-    if (book)
-      registered.push(book.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
+    const register =
+      changes.length === 0 ? undefined : await loadVoterRegister(await knownRegisters(election, paths[0]!))
+    if (register)
+      registered.push(register.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
     const list = await listOf(election)
     const { people, absent } =
       list.length > 0
@@ -104,7 +103,7 @@ async function peopleIn(
       ...person,
       about: aboutOf({ ...person, others: person.listed?.others ?? [] }),
       credential: toHex(credentialOf()),
-      ...present({ revoked: revoked?.get(personKey(person)) }),
+      ...present({ revoked: register?.status(person).revoked }),
       ...(isTicket && { isTicket }),
     }))
     return { people: voters, absent }

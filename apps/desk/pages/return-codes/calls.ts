@@ -9,6 +9,7 @@ import { closingOf, type ElectionRecord, isBeforeClosing } from '../../../../cor
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { recordsOf } from '../../model/spares.ts'
 import { hasDigits, printsDigits } from '../../model/tasks/digits.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { type Action, electionPage } from '../elections/election-page.ts'
@@ -18,7 +19,6 @@ import { formatOf } from '../frame/format.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { afterwardsFile } from '../results/journal.ts'
 import { seriesOfPaper } from '../series/parts.ts'
-import { recordsOf } from '../spares/registers.ts'
 
 const PATH = 'calls'
 

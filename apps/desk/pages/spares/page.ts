@@ -7,16 +7,11 @@ import { provisionsOf } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { paperOf } from '../../../office/series/papers.ts'
-import {
-  type Book,
-  entriesIn,
-  unseenAdditions,
-  unusedSpares,
-  type VoterChangeRow,
-} from '../../../office/spares/book.ts'
 import { entryText } from '../../../office/spares/words.ts'
 import { personKey } from '../../../office/voters/directory.ts'
+import type { VoterChangeRow, VoterRegister } from '../../../office/voters/voter-register.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { recordsOf } from '../../model/spares.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import { actions, heading, list, panel, paragraph, stack } from '../frame/components.ts'
@@ -33,7 +28,6 @@ import {
 import { FOUND_MAX } from '../polling/look-up.ts'
 import { paperPeopleOf } from '../polling/people.ts'
 import { findPeople, looksLikeCode } from '../polling/search.ts'
-import { recordsOf } from './registers.ts'
 import { bookOf, type Cause, takeDecision } from './sign.ts'
 
 export const sparesPage: Page = electionPage({
@@ -63,17 +57,15 @@ async function screenOf(
     return { title, body: panel(textOf((all) => all.spares.fixed, texts.tag)) }
   const book = await bookOf(request, election)
   if (book === undefined) return { title, body: panel(t.noRegister) }
-  const count = unseenAdditions(book)
-  const rows = entriesIn(book)
-    .toReversed()
-    .map((entry) => entryHtml(request, uuid, book, entry))
+  const count = book.unseenAdditions
+  const rows = book.changes.toReversed().map((entry) => entryHtml(request, uuid, book, entry))
   return {
     title,
     errors,
     body: [
       workReport(request, linkTo('spares', { election: uuid })),
       count > 0 && panel(textOf((all) => all.spares.unseen({ count }), texts.tag)),
-      paragraph(t.unused({ count: unusedSpares(book).length })),
+      paragraph(t.unused({ count: book.unusedSpares.length })),
       rows.length > 0 && list(rows, 'rows'),
       heading(t.change),
       electionForm('spares', uuid, [
@@ -93,7 +85,7 @@ async function screenOf(
 function additionForm(
   { texts }: PageRequest,
   { uuid, papers }: DeskElection,
-  { sheets }: Book,
+  { elections }: VoterRegister,
   errors: FieldErrors,
   form?: Form,
 ): Html {
@@ -106,17 +98,22 @@ function additionForm(
     hidden('cause', 'add'),
     typed('person'),
     typed('number'),
-    sheets.some(({ record }) => record.roll?.isWeighted) && typed('weight'),
+    elections.some(({ record }) => record.roll?.isWeighted) && typed('weight'),
     papers && paragraph(texts.spares.noPaper),
     papers &&
-      sheets.map(({ record: { draft } }) =>
+      elections.map(({ record: { draft } }) =>
         checkbox(draft.uuid, draft.name, form?.text(draft.uuid) === 'yes'),
       ),
     actions(button(texts.continue, 'check', 'secondary')),
   ])
 }
 
-function entryHtml({ texts }: PageRequest, uuid: string, { people }: Book, entry: VoterChangeRow): Html {
+function entryHtml(
+  { texts }: PageRequest,
+  uuid: string,
+  { people }: VoterRegister,
+  entry: VoterChangeRow,
+): Html {
   const { kind, person, state } = entry
   const voter =
     state === 'waiting' &&

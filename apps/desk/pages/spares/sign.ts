@@ -7,7 +7,6 @@ import { userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { withOffice } from '../../../office/offices.ts'
 import { notePerson } from '../../../office/spares/added.ts'
-import { type Book, loadBook, unseenAdditions } from '../../../office/spares/book.ts'
 import {
   type Decision,
   Impossible,
@@ -17,8 +16,10 @@ import {
   waitingReason,
 } from '../../../office/spares/plan.ts'
 import { cleanName, faultOfName } from '../../../office/voters/names.ts'
+import { loadVoterRegister, type VoterRegister } from '../../../office/voters/voter-register.ts'
 import { readVotes } from '../../../office/voters/votes.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { knownRegisters } from '../../model/spares.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { keptRegister } from '../../model/voters/kept-register.ts'
 import { isPassphrase, signingOptions } from '../../store/keys.ts'
@@ -30,7 +31,6 @@ import { type FieldErrors, linkTo, type PageRequest, type PageResponse, type Scr
 import { paperFileOf } from '../polling/paper-file.ts'
 import { registerOf } from '../polling/people.ts'
 import { papersRegisters } from '../series/people.ts'
-import { knownRegisters } from './registers.ts'
 
 /**
  * The fixed public reasons, and the change that each calls for. Free text could reveal a name for ever. Wrong
@@ -40,10 +40,13 @@ const KINDS = { lost: 'replace', stolen: 'replace', proxy: 'proxy', add: 'add', 
 export type Cause = keyof typeof KINDS
 
 /** Loads the book of this desk's registers; undefined if it has none, or is no registrar. */
-export async function bookOf(request: PageRequest, election: DeskElection): Promise<Book | undefined> {
+export async function bookOf(
+  request: PageRequest,
+  election: DeskElection,
+): Promise<VoterRegister | undefined> {
   const all = (await registerOf(election)) ?? (await keptRegister(election))
   if (all === undefined || !isRegistrar(election.situation)) return undefined
-  return loadBook(
+  return loadVoterRegister(
     await (election.papers ? papersRegisters(request, election) : knownRegisters(election, all)),
   )
 }
@@ -65,7 +68,7 @@ export async function takeDecision(
   if ('errors' in decision) return refuse(decision.errors)
   if (cause === 'add') {
     await notePerson(book.registers, decision.person)
-    book = await loadBook(book.registers)
+    book = await loadVoterRegister(book.registers)
   }
   try {
     const { client } = await request.network!.connection()
@@ -84,7 +87,7 @@ type Typed = Decision | { readonly errors: FieldErrors }
 function additionIn(
   { texts: { spares: t } }: PageRequest,
   election: DeskElection,
-  { sheets }: Book,
+  { elections }: VoterRegister,
   form: Form,
 ): Typed {
   const [name, id] = [cleanName(form.text('person')), cleanName(form.text('number'))]
@@ -92,7 +95,7 @@ function additionIn(
   if (id !== '' && faultOfName(id) !== undefined) return { errors: { number: t.wrong } }
   const weight = readVotes(form.text('weight') || '1')
   if (!weight.ok) return { errors: { weight: t.wrong } }
-  const papers = sheets
+  const papers = elections
     .map(({ record }) => record.draft.uuid)
     .filter((uuid) => election.papers === undefined || form.text(uuid) === 'yes')
   if (papers.length === 0) return { errors: { '': t.noPaper } }
@@ -102,7 +105,7 @@ function additionIn(
 async function choiceIn(
   { texts }: PageRequest,
   { folder }: DeskElection,
-  { people }: Book,
+  { people }: VoterRegister,
   form: Form,
   cause: Cause,
 ): Promise<Typed> {
@@ -115,7 +118,7 @@ async function choiceIn(
 }
 
 interface Planned {
-  readonly book: Book
+  readonly book: VoterRegister
   readonly decision: Decision
   readonly plan: Plan
   readonly reason: string
@@ -134,7 +137,7 @@ async function confirm(
     plan.hasBallot,
     ...plan.wishes.map(({ change }) => requestId({ change, reason, expiresAt: 0 })),
   ]
-  const count = decision.kind === 'add' ? unseenAdditions(book) : 0
+  const count = decision.kind === 'add' ? book.unseenAdditions : 0
   const fields = ['cause', 'voter', 'person', 'number', 'weight', ...(decision.papers ?? [])]
   const preview = (errors: FieldErrors): Screen => ({
     title: t.review,

@@ -7,6 +7,7 @@ import { CREDENTIALS_BYTES_MAX, REGISTERS_BYTES_MAX, ROLL_BYTES_MAX } from '../.
 import { REGISTERS_FILE } from '../../../office/series/registers.ts'
 import { publishRollFile } from '../../../office/voters/roll-signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { oldFilesOf } from '../../model/spares.ts'
 import { mayMakeCodes, type Situation, tasksOf } from '../../model/tasks/index.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { isPassphrase, signingOptions } from '../../store/keys.ts'
@@ -25,7 +26,6 @@ import {
   type Screen,
 } from '../page.ts'
 import { publishPapers } from '../series/rolls.ts'
-import { oldFilesOf } from '../spares/registers.ts'
 import { filesHtml } from './files.ts'
 import { replaceRoll, writeCodes } from './replace.ts'
 import { tableLinks } from './table.ts'

@@ -18,6 +18,7 @@ import { readRoll } from '../../../office/voters/roll.ts'
 import type { ListOptions } from '../../../office/voters/roll-list.ts'
 import { checkRoll, signRollFile } from '../../../office/voters/roll-signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { oldFilesOf } from '../../model/spares.ts'
 import { foreignRolls, hasSignedForeign, mayMakeCodes, tasksOf } from '../../model/tasks/index.ts'
 import { noteComparedList } from '../../model/voters/compared-list.ts'
 import { keepRegister, keptPath, keptRegister } from '../../model/voters/kept-register.ts'
@@ -48,7 +49,6 @@ import {
   type Screen,
 } from '../page.ts'
 import { cosignPapers } from '../series/rolls.ts'
-import { oldFilesOf } from '../spares/registers.ts'
 
 export const comparePage: Page = electionPage({ path: 'compare', show: screenOf, submit })
 

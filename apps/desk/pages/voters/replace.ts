@@ -17,12 +17,12 @@ import { readRoll } from '../../../office/voters/roll.ts'
 import { signRollFile } from '../../../office/voters/roll-signing.ts'
 import { despiteCopies, publishRoll } from '../../../office/voters/roll-transactions.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { oldFilesOf } from '../../model/spares.ts'
 import { keepCodes, useCodes } from '../../model/voters/code-sets.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { signingOptions } from '../../store/keys.ts'
 import type { PageRequest } from '../page.ts'
 import { publishPapers } from '../series/rolls.ts'
-import { oldFilesOf } from '../spares/registers.ts'
 import { noteSharedCodes } from './shared-codes.ts'
 
 /** Makes codes for `voters`, and publishes and signs their roll. An interrupted run starts afresh. */

@@ -4,8 +4,8 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { peopleOnPapers } from '../../../../apps/office/series/people.ts'
-import { entriesIn, loadBook } from '../../../../apps/office/spares/book.ts'
 import { readRegisterFile } from '../../../../apps/office/voters/register.ts'
+import { loadVoterRegister } from '../../../../apps/office/voters/voter-register.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { signTransaction } from '../../../../core/ledger/index.ts'
 import { generated, type PapersScene, succeeded, withPapers } from '../../../support/desk/ballot-papers.ts'
@@ -213,8 +213,8 @@ describe('a spare letter @long', () => {
         const papers = town
           .records()
           .map((record) => ({ read: { record }, register: path(record.draft.uuid, 'register.csv') }))
-        const entries = entriesIn(await loadBook({ all: path('register.csv'), papers }))
-        return entries.map(({ person, spare, state }) => `${person?.name} ${spare} ${state}`).join()
+        const { changes } = await loadVoterRegister({ all: path('register.csv'), papers })
+        return changes.map(({ person, spare, state }) => `${person?.name} ${spare} ${state}`).join()
       }
       assert.equal(await states(), 'Ben 1 waiting,Cy 1 waiting')
       await town.both('change', 'replace', town.id, 'Cy', '--reason', 'Lost', ...town.zip)

@@ -3,9 +3,9 @@
  * seconds to read. The letters contain all the voting codes, so the cache is cleared soon after its last use.
  */
 import { join } from 'node:path'
-import { lastRead } from '../../../office/last-read.ts'
-import { type LettersOptions, type ReadyLetters, readLetters } from '../../../office/letters/letters.ts'
-import { credentialsIn } from '../../../office/voters/credentials-file.ts'
+import { lastRead } from '../../office/last-read.ts'
+import { type LettersOptions, type ReadyLetters, readLetters } from '../../office/letters/letters.ts'
+import { credentialsIn } from '../../office/voters/credentials-file.ts'
 
 /** How long the letters stay in memory after their last use. This is enough time to print one batch. */
 const KEPT_MS = 60_000

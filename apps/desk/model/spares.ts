@@ -1,0 +1,115 @@
+/** Loads the register of voters from the files that this desk has made or kept. */
+import { join } from 'node:path'
+import { toHex } from '../../../core/base/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  isVoterChange,
+  madeChanges,
+  membershipOf,
+} from '../../../core/ledger/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { OfficeError } from '../../office/error.ts'
+import { readText } from '../../office/files.ts'
+import { ROLL_BYTES_MAX } from '../../office/limits.ts'
+import type { Paper, Registers } from '../../office/spares/added.ts'
+import { type CopyOptions, keepsCodes } from '../../office/spares/copy.ts'
+import { labelOf } from '../../office/voters/compare.ts'
+import { isRollOf } from '../../office/voters/roll-forms.ts'
+import {
+  loadVoterRegister,
+  type VoterChangeRow,
+  type VoterRegister,
+} from '../../office/voters/voter-register.ts'
+import type { NetworkCache } from './network-cache.ts'
+import type { DeskElection } from './situation.ts'
+import { keptPath } from './voters/kept-register.ts'
+
+type Published = Pick<DeskElection, 'folder' | 'papers' | 'reading'>
+
+/** Returns the path of the register of a record's accepted roll, if this desk has it. */
+function registerFor({ folder }: Published, record: ElectionRecord): Promise<string | undefined> {
+  const { uuid } = record.draft
+  const member = membershipOf(record)
+  const [home, part] = member?.series.kind === 'papers' ? [member.id, uuid] : [uuid, '']
+  return registerIn(join(folder.path, '..', home), record, part)
+}
+
+async function registerIn(path: string, { roll }: ElectionRecord, part = ''): Promise<string | undefined> {
+  if (roll === undefined) return undefined
+  const own = join(path, 'credentials', part, 'register.csv')
+  if (
+    (await exists(own)) &&
+    isRollOf(await readText(join(own, '../roll.json'), ROLL_BYTES_MAX), toHex(roll.hash))
+  )
+    return own
+  const kept = keptPath({ path }, roll.hash)
+  return (await exists(kept)) ? kept : undefined
+}
+
+/** Returns the records of an election's ballot papers, or its only record. */
+export function recordsOf({ papers, reading: { value } }: Published): readonly ElectionRecord[] {
+  return (papers?.papers ?? (value ? [value] : [])).map(({ record }) => record)
+}
+
+/** Pairs each of these records with its register. `all` is the register of all voters. */
+export async function knownRegisters(election: Published, all: string): Promise<Registers> {
+  const paired = async (record: ElectionRecord): Promise<readonly Paper[]> => {
+    const register = election.papers === undefined ? all : await registerFor(election, record)
+    return register === undefined ? [] : [{ read: { record }, register }]
+  }
+  const papers = await Promise.all(recordsOf(election).map(paired))
+  const cancelled = await Promise.all((election.papers?.cancelled ?? []).map(({ record }) => paired(record)))
+  return { all, papers: papers.flat(), cancelled: cancelled.flat() }
+}
+
+/** Returns this desk's files of the election that the visited one corrects. */
+export async function oldFilesOf(
+  { network }: { readonly network: NetworkCache | undefined },
+  election: DeskElection,
+): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes'> | undefined> {
+  const copy = election.papers === undefined ? election.situation.election?.record : undefined
+  const corrects = copy && companionOf(copy).corrects
+  if (corrects === undefined) return undefined
+  const { value } = await network!.election(corrects)
+  if (value === undefined) throw new OfficeError('no-peer', `no peer shows election ${corrects}; try again`)
+  const oldRegister = await registerFor(election, value.record)
+  if (oldRegister === undefined) return undefined
+  const oldCodes = join(oldRegister, '..')
+  const hasCodes = keepsCodes(value.record, copy!) && (await exists(join(oldCodes, 'credentials.csv')))
+  return { oldRegister, ...(hasCodes && { oldCodes }) }
+}
+
+/** Loads an election's register of voters; undefined if this desk has none. */
+export async function voterRegisterOf(election: Published): Promise<VoterRegister | undefined> {
+  const record = election.reading.value?.record
+  const all = record && (await registerIn(election.folder.path, record))
+  return all === undefined ? undefined : loadVoterRegister(await knownRegisters(election, all))
+}
+
+/** Like {@link voterRegisterOf}, but reads no file and returns undefined if no voter has changed. */
+export async function changedRegisterOf(election: Published): Promise<VoterRegister | undefined> {
+  const changes = recordsOf(election).flatMap(madeChanges)
+  return changes.some(({ request }) => isVoterChange(request.change)) ? voterRegisterOf(election) : undefined
+}
+
+export interface SpareLetter extends Pick<VoterChangeRow, 'state' | 'requests'> {
+  /** Undefined unless the letter is valid in all of the person's elections. */
+  readonly number: number | undefined
+  readonly name: string | undefined
+}
+
+/** Returns the spare letter of each change of a voter, by `requestId`. Empty if this desk has no register. */
+export async function spareLettersOf(election: Published): Promise<ReadonlyMap<string, SpareLetter>> {
+  const letters = new Map<string, SpareLetter>()
+  for (const { person, spare, state, requests } of (await changedRegisterOf(election))?.changes ?? []) {
+    const letter = {
+      number: state === 'made' ? spare : undefined,
+      name: person && labelOf(person),
+      state,
+      requests,
+    }
+    for (const id of requests) letters.set(id, letter)
+  }
+  return letters
+}

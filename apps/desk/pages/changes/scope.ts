@@ -6,11 +6,11 @@ import { OfficeError } from '../../../office/error.ts'
 import type { Connection } from '../../../office/network.ts'
 import { type SigningKey, withOffice } from '../../../office/offices.ts'
 import { isChangeable, type Scope } from '../../model/changes/acts.ts'
+import { papersAt } from '../../model/combined.ts'
+import { membersOf } from '../../model/polls.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { type DeskOffice, signingOptions } from '../../store/keys.ts'
-import { membersOf } from '../elections/members.ts'
 import { linkTo, type PageRequest, type Redirect } from '../page.ts'
-import { papersAt } from '../series/combined.ts'
 import { seriesOfPaper } from '../series/parts.ts'
 
 /** Reads the scope of a published election. Throws if a part is unknown, so that no change leaves it out. */

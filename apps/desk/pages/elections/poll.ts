@@ -17,6 +17,7 @@ import {
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import type { Listed } from '../../model/network-cache.ts'
+import { membersOf } from '../../model/polls.ts'
 import { loadElection } from '../../model/situation.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { copyLink } from '../draft/links.ts'
@@ -24,7 +25,6 @@ import { linkButton, list, paragraph, rowLink } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import { about, fetchZone } from '../frame/subject.ts'
 import { linkTo, type PageRequest, type Screen } from '../page.ts'
-import { membersOf } from './members.ts'
 
 /**
  * Maximum number of groups for which a poll's page shows the next task. A larger poll shows only each group's

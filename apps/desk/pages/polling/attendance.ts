@@ -13,6 +13,7 @@ import { BASE_STYLE } from '../../../office/report/style.ts'
 import { writeAttendance } from '../../../office/voters/attendance.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
+import { contestDay } from '../../store/afterwards.ts'
 import { isPassphrase } from '../../store/keys.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
@@ -39,7 +40,6 @@ import {
   type PageResponse,
   type Screen,
 } from '../page.ts'
-import { contestDay } from '../results/journal.ts'
 import {
   attendanceFile,
   attendanceUntil,

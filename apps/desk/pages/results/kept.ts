@@ -9,9 +9,9 @@ import { proofsPath } from '../../../office/audit/proofs.ts'
 import { ZIP_BYTES_MAX } from '../../../office/limits.ts'
 import { type ZippedFile, zipOf } from '../../../office/zip.ts'
 import { type DeskElection, rollHash } from '../../model/situation.ts'
+import { checkedFigures } from '../../store/afterwards.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import type { PageRequest } from '../page.ts'
-import { checkedFigures } from './journal.ts'
 import { resultTable } from './tables.ts'
 
 /** Returns the paths of the public record and the report. */

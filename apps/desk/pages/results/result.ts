@@ -14,6 +14,13 @@ import { publicText, votersTexts } from '../../languages.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
+import {
+  type Afterwards,
+  afterwardsFile,
+  checkedFigures,
+  isCurrent,
+  stateOf,
+} from '../../store/afterwards.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
@@ -36,7 +43,6 @@ import { textLanguageForm } from '../frame/language.ts'
 import { workReport } from '../frame/working.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { callsOf } from '../return-codes/calls.ts'
-import { type Afterwards, afterwardsFile, checkedFigures, isCurrent, stateOf } from './journal.ts'
 import { recordFiles } from './kept.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
 import { noticeText, resultHtml } from './tables.ts'

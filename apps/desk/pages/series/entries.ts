@@ -1,8 +1,8 @@
 /** Gives several ballot papers one entry in the list of elections. */
 import { seriesIdIn, statusOf } from '../../../../core/ledger/index.ts'
+import { PROGRESS, papersAt } from '../../model/combined.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import type { ListedElection } from '../elections/poll.ts'
-import { PROGRESS, papersAt } from './combined.ts'
 
 /** Replaces the entries of each complete series of papers by one, in the status of its slowest paper. */
 export async function withPapersJoined(

@@ -7,12 +7,12 @@ import type { Prompter } from '../../../office/prompter.ts'
 import { REGISTERS_FILE } from '../../../office/series/registers.ts'
 import { type PaperRolls, signPapers } from '../../../office/series/rolls.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
+import { noteRolls } from '../../model/combined.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { noteComparedList } from '../../model/voters/compared-list.ts'
 import { keepRegister } from '../../model/voters/kept-register.ts'
 import { signingOptions } from '../../store/keys.ts'
 import type { PageRequest } from '../page.ts'
-import { noteRolls } from './combined.ts'
 
 /** Publishes and signs the rolls of the codes that are in use at this desk. */
 export async function publishPapers(

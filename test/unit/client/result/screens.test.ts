@@ -1,9 +1,9 @@
 /** The verdict at the desk, in its notice and files, in the report and on the observers' page. */
 import assert from 'node:assert/strict'
-import { stateOf } from '../../../../apps/desk/pages/results/journal.ts'
 import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { recountDownload } from '../../../../apps/desk/pages/results/recount-files.ts'
 import { noticeText, resultHtml, resultTable } from '../../../../apps/desk/pages/results/tables.ts'
+import { stateOf } from '../../../../apps/desk/store/afterwards.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { readList } from '../../../../apps/office/reading/read.ts'
 import { figuresOf, type ReportContent } from '../../../../apps/office/report/figures.ts'

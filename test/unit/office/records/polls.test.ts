@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import type { NetworkCache } from '../../../../apps/desk/model/network-cache.ts'
-import { membersAmong } from '../../../../apps/desk/pages/elections/members.ts'
+import { membersAmong } from '../../../../apps/desk/model/polls.ts'
 import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { pollsAmong } from '../../../../apps/office/records/poll-text.ts'

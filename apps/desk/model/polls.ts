@@ -9,8 +9,8 @@ import {
   MAX_ELECTORATES,
   pollIdIn,
   verifyPoll,
-} from '../../../../core/ledger/index.ts'
-import type { NetworkCache } from '../../model/network-cache.ts'
+} from '../../../core/ledger/index.ts'
+import type { NetworkCache } from './network-cache.ts'
 
 const READ_AT_ONCE = 8
 

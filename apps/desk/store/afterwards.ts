@@ -2,15 +2,15 @@
 
 import { join } from 'node:path'
 import * as z from 'zod'
-import { type Figures, recordFigures } from '../../../../client/index.ts'
-import { isoTime, toHex } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { agreedTotals, closingOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
-import { CONTEST_MS } from '../../limits.ts'
-import { ElectionFolder } from '../../store/election.ts'
-import type { DeskFolder } from '../../store/folder.ts'
-import { JsonFile } from '../../store/json-file.ts'
-import { PLACES, type PlaceId } from '../../store/places.ts'
+import { type Figures, recordFigures } from '../../../client/index.ts'
+import { isoTime, toHex } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { agreedTotals, closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { CONTEST_MS } from '../limits.ts'
+import { ElectionFolder } from './election.ts'
+import type { DeskFolder } from './folder.ts'
+import { JsonFile } from './json-file.ts'
+import { PLACES, type PlaceId } from './places.ts'
 
 /** The result of the desk's last recount of the public record. */
 export interface KeptRecord {

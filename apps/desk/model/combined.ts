@@ -5,9 +5,9 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { type CertifiedElection, readSeries } from '../../../../client/index.ts'
-import { concatAll, equalBytes, fromHex, present, toHex } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
+import { type CertifiedElection, readSeries } from '../../../client/index.ts'
+import { concatAll, equalBytes, fromHex, present, toHex } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -18,12 +18,12 @@ import {
   seriesIdIn,
   statusOf,
   undecidedStrikes,
-} from '../../../../core/ledger/index.ts'
-import { OfficeError } from '../../../office/error.ts'
-import { type CertifiedPapers, papersIn } from '../../../office/series/papers.ts'
-import type { NetworkCache, Reading } from '../../model/network-cache.ts'
-import type { ElectionFolder } from '../../store/election.ts'
-import { JsonFile } from '../../store/json-file.ts'
+} from '../../../core/ledger/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { type CertifiedPapers, papersIn } from '../../office/series/papers.ts'
+import type { ElectionFolder } from '../store/election.ts'
+import { JsonFile } from '../store/json-file.ts'
+import type { NetworkCache, Reading } from './network-cache.ts'
 
 /** Reads the ballot papers with this id. The reading has no value unless all of them are drafted. */
 export async function papersAt(network: NetworkCache, id: string): Promise<Reading<CertifiedPapers>> {

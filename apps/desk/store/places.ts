@@ -6,7 +6,7 @@ import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { exists } from '../../../node/home/home.ts'
 import { codesIn, placesIn, registersIn } from '../../office/voters/forget.ts'
-import { attendanceUntil, deleteAttendance } from '../pages/polling/attendance-file.ts'
+import { attendanceUntil, deleteAttendance } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
 
 /** Files that are destroyed together. */

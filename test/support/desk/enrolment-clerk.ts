@@ -1,8 +1,8 @@
 /** The desk of the first registrar of three, with a published election whose voters log in. */
 
 import { join } from 'node:path'
+import { paperPeopleOf } from '../../../apps/desk/model/paper/people.ts'
 import type { DeskElection } from '../../../apps/desk/model/situation.ts'
-import { paperPeopleOf } from '../../../apps/desk/pages/polling/people.ts'
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'

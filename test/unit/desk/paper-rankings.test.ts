@@ -2,13 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { lineDifferences, linesIn, pilesIn, storedLines } from '../../../apps/desk/model/paper/typed-lines.ts'
 import { type Cells, differencesTable } from '../../../apps/desk/pages/results/totals-tables.ts'
-import {
-  lineDifferences,
-  linesIn,
-  pilesIn,
-  storedLines,
-} from '../../../apps/desk/pages/results/typed-lines.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../../apps/office/limits.ts'
 import { utf8 } from '../../../core/base/index.ts'

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { findPeople, looksLikeCode } from '../../../apps/desk/pages/polling/search.ts'
+import { findPeople, looksLikeCode } from '../../../apps/desk/model/paper/search.ts'
 import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'

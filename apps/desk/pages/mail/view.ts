@@ -2,7 +2,6 @@
  * Loads the data that the e-mail pages need: the voters, the state of each voter's e-mails, the texts and the
  * mail server's settings.
  */
-
 import { parsePageAddress } from '../../../../client/index.ts'
 import {
   closingOf,
@@ -25,13 +24,13 @@ import {
   withoutFields,
 } from '../../../office/mail/text.ts'
 import { votersTexts } from '../../languages.ts'
+import { peopleOf } from '../../model/paper/people.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { recordsOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { type Obstacle, tasksOf } from '../../model/tasks/index.ts'
 import { bookOf, type MailSettings, mailFile, type ServerSettings, serverFile } from '../../store/mail.ts'
 import type { PageRequest } from '../page.ts'
-import { peopleOf } from '../polling/people.ts'
 
 /** The data that the e-mail pages need about one election. */
 export interface MailVisit {

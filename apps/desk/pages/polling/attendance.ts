@@ -3,7 +3,6 @@
  * registrar can make the list. The clerk must give a reason for making it, and set a day for deleting it. The
  * desk reminds the clerk on that day.
  */
-
 import { hasCountBegun } from '../../../../core/ledger/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
 import { type Html, html, pageHead, userText } from '../../../office/html.ts'
@@ -11,9 +10,17 @@ import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { readList } from '../../../office/reading/read.ts'
 import { BASE_STYLE } from '../../../office/report/style.ts'
 import { writeAttendance } from '../../../office/voters/attendance.ts'
+import { registerOf } from '../../model/paper/people.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { contestDay } from '../../store/afterwards.ts'
+import {
+  attendanceFile,
+  attendanceUntil,
+  deleteAttendance,
+  isDue,
+  makeAttendance,
+} from '../../store/attendance.ts'
 import { isPassphrase } from '../../store/keys.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
@@ -40,14 +47,6 @@ import {
   type PageResponse,
   type Screen,
 } from '../page.ts'
-import {
-  attendanceFile,
-  attendanceUntil,
-  deleteAttendance,
-  isDue,
-  makeAttendance,
-} from './attendance-file.ts'
-import { registerOf } from './people.ts'
 
 export const attendancePage: Page = electionPage({
   path: 'attendance',

@@ -5,7 +5,6 @@
  * This reveals whether a person has voted. So the clerk first selects one person, and the desk asks the
  * network about that person only. Names are sent in POST requests, to keep them out of the browser's history.
  */
-
 import { fromHex } from '../../../../core/base/index.ts'
 import {
   currentCredential,
@@ -13,9 +12,14 @@ import {
   issueOf,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/html.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import { type BallotBox, boxesOf } from '../../model/paper/boxes.ts'
+import { type DeskElectorate, peopleOf } from '../../model/paper/people.ts'
+import { aboutOf, findPeople, looksLikeCode } from '../../model/paper/search.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { recordsOf } from '../../model/spares.ts'
+import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
@@ -25,6 +29,7 @@ import {
   list,
   panel,
   paragraph,
+  quiet,
   section,
   stack,
   subheading,
@@ -33,11 +38,7 @@ import {
 import { button, electionForm, field } from '../frame/fields.ts'
 import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
-import { type BallotBox, boxesOf } from '../series/people.ts'
 import { caseOf, type VoterCase } from './case.ts'
-import { paperFileOf } from './paper-file.ts'
-import { type DeskElectorate, peopleOf } from './people.ts'
-import { aboutOf, findPeople, type KnownVoter, looksLikeCode } from './search.ts'
 
 /** Maximum number of people that a search shows. */
 export const FOUND_MAX = 20
@@ -212,4 +213,11 @@ function adviceFor(
 
 function sayHtml({ texts }: PageRequest, sentences: readonly string[]): Html {
   return stack([paragraph(texts.voting.whatToSay), list(sentences)])
+}
+
+/** Draws a voter's name, with a mark if this desk could not check the name. */
+export function nameHtml(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
+  const label = code === undefined ? undefined : `${texts.paper.station} `
+  const mark = isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined
+  return html`${userText(name)} ${quiet(html`${label}${userText(about)}`)}${mark}`
 }

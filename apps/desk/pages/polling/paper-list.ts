@@ -9,8 +9,12 @@ import { type Message, textOf } from '../../../office/message.ts'
 import { labelOf } from '../../../office/voters/compare.ts'
 import { type Doubt, matchPaperList, readingDoubtsOf } from '../../../office/voters/paper-list.ts'
 import type { VoterList } from '../../../office/voters/voter-list.ts'
+import type { DeskElectorate } from '../../model/paper/people.ts'
+import type { RegisteredVoter } from '../../model/paper/search.ts'
+import { ticked, tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { storeList, viewList } from '../../model/voters/list.ts'
+import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
@@ -27,9 +31,6 @@ import { seenField, wasSeen } from '../frame/seen.ts'
 import type { FieldErrors, PageRequest, Screen } from '../page.ts'
 import { optionsForm, optionsFrom } from '../voters/choices.ts'
 import { refused } from '../voters/page.ts'
-import { type PaperFile, paperFileOf, ticked, tickedIn } from './paper-file.ts'
-import type { DeskElectorate } from './people.ts'
-import type { RegisteredVoter } from './search.ts'
 
 /** The lines of a list, matched with the voters. */
 interface Matches {

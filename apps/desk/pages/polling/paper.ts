@@ -5,10 +5,23 @@
 
 import { closingOf, hasCountBegun, isDraft, isVoid, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
+import { uncheckedAmong } from '../../model/paper/checked.ts'
+import { type DeskElectorate, paperElectorateOf } from '../../model/paper/people.ts'
+import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
+import {
+  sourcesIn,
+  ticked,
+  tickedIn,
+  tickOf,
+  unticked,
+  waitingIn,
+  withoutSource,
+} from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
+import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { otherListHtml } from '../enrolment/agreement.ts'
 import type { Form } from '../forms.ts'
@@ -38,25 +51,11 @@ import {
   type Screen,
 } from '../page.ts'
 import { comparingOf } from '../voters/compare.ts'
-import { nameHtml, uncheckedAmong } from './checked.ts'
 import { lateHtml, lookForTwice } from './late.ts'
-import { absentHtml, FOUND_MAX, voterButton } from './look-up.ts'
+import { absentHtml, FOUND_MAX, nameHtml, voterButton } from './look-up.ts'
 import { othersHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes, paperCodesLink } from './paper-codes.ts'
-import {
-  type PaperFile,
-  paperFileOf,
-  sourcesIn,
-  ticked,
-  tickedIn,
-  tickOf,
-  unticked,
-  waitingIn,
-  withoutSource,
-} from './paper-file.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
-import { type DeskElectorate, paperElectorateOf } from './people.ts'
-import { findPeople, looksLikeCode, type RegisteredVoter } from './search.ts'
 import { rankingsHtml } from './strike.ts'
 
 /**

@@ -13,6 +13,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { publicText, votersTexts } from '../../languages.ts'
+import { registerOf } from '../../model/paper/people.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { isReturnKeyDue } from '../../model/tasks/digits.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
@@ -25,7 +26,6 @@ import { type FieldErrors, linkTo, type Page, type PageRequest, type PageRespons
 import { callsLink } from '../return-codes/calls.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
 import { helpHtml, takeHelp } from './look-up.ts'
-import { registerOf } from './people.ts'
 import { turnoutOf, turnoutText } from './turnout.ts'
 
 export const votingPage: Page = electionPage({

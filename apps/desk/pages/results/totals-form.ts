@@ -14,8 +14,29 @@ import {
   type Row,
 } from '../../../office/records/paper-figures.ts'
 import { doubtsAbout } from '../../../office/records/paper-standing.ts'
+import {
+  numberIn,
+  numbersIn,
+  personOf,
+  progressOf,
+  type Ranked,
+  rankedLeft,
+  rankedOf,
+  rowsLeft,
+  takesFiles,
+  totalsOf,
+} from '../../model/paper/typed.ts'
+import {
+  boxesOf,
+  hasSingleDigits,
+  labelsOf,
+  lineDifferences,
+  linesIn,
+  storedLines,
+} from '../../model/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { versionOf } from '../../store/json-file.ts'
+import type { Fields } from '../../store/totals.ts'
 import {
   actions,
   block,
@@ -36,20 +57,6 @@ import { seenField } from '../frame/seen.ts'
 import type { FieldErrors, PageRequest } from '../page.ts'
 import { broughtHtml, type Counting } from './totals-parts.ts'
 import { type Cells, differencesTable, placeOf } from './totals-tables.ts'
-import {
-  type Fields,
-  numberIn,
-  numbersIn,
-  personOf,
-  progressOf,
-  type Ranked,
-  rankedLeft,
-  rankedOf,
-  rowsLeft,
-  takesFiles,
-  totalsOf,
-} from './typed.ts'
-import { boxesOf, hasSingleDigits, labelsOf, lineDifferences, linesIn, storedLines } from './typed-lines.ts'
 
 /** Draws the form with what this person has typed so far. It omits all on which the two people agree. */
 export function typing(

@@ -19,16 +19,17 @@ import {
   revealsVotes,
   rivalTotals,
 } from '../../../office/records/paper-standing.ts'
+import { progressOf, rankedOf, type Step, totalsOf } from '../../model/paper/typed.ts'
+import { pilesIn } from '../../model/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
+import type { Typed } from '../../store/totals.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
 import { actions, largePanel, linkButton, list, panel, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm, passphraseField } from '../frame/fields.ts'
 import { seenField } from '../frame/seen.ts'
 import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
 import { differencesHtml, totalsHtml } from './totals-tables.ts'
-import { progressOf, rankedOf, type Step, type Typed, totalsOf } from './typed.ts'
-import { pilesIn } from './typed-lines.ts'
 
 /** This registrar's progress in typing and signing the paper totals. */
 export interface Counting {

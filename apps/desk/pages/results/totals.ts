@@ -9,11 +9,26 @@ import { statePaperTotals } from '../../../office/records/paper-count.ts'
 import { sheetOf } from '../../../office/records/paper-figures.ts'
 import { readPaperRankings } from '../../../office/records/paper-files.ts'
 import { fateOf, lastTotals } from '../../../office/records/paper-standing.ts'
+import {
+  personOf,
+  progressOf,
+  rankedLeft,
+  rankedOf,
+  restarted,
+  rowsLeft,
+  stepOf,
+  takeFields,
+  takesFiles,
+  totalsOf,
+  withDraft,
+} from '../../model/paper/typed.ts'
+import { linesOf } from '../../model/paper/typed-lines.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { isPassphrase, signingOptions } from '../../store/keys.ts'
+import { type BroughtFile, type Fields, type Typed, typedFile } from '../../store/totals.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
 import type { Form } from '../forms.ts'
@@ -31,24 +46,6 @@ import {
 } from '../page.ts'
 import { fileKey, mistakesIn, typing } from './totals-form.ts'
 import { type Counting, signing, standing } from './totals-parts.ts'
-import {
-  type BroughtFile,
-  type Fields,
-  personOf,
-  progressOf,
-  rankedLeft,
-  rankedOf,
-  restarted,
-  rowsLeft,
-  stepOf,
-  type Typed,
-  takeFields,
-  takesFiles,
-  totalsOf,
-  typedFile,
-  withDraft,
-} from './typed.ts'
-import { linesOf } from './typed-lines.ts'
 
 export const totalsPage: Page = electionPage({
   path: 'totals',
@@ -181,7 +178,7 @@ async function filesIn(
   { texts }: PageRequest,
   { record, sheet, typed }: Counting,
   form: Form,
-): Promise<Required<Pick<Typed, 'piles' | 'files'>> & { readonly refused: FieldErrors }> {
+): Promise<{ piles: Fields; files: Record<string, BroughtFile>; refused: FieldErrors }> {
   const refused: Record<string, string> = {}
   const piles: Record<string, string> = {}
   const files: Record<string, BroughtFile> = {}

@@ -10,6 +10,8 @@ import { paperOf } from '../../../office/series/papers.ts'
 import { entryText } from '../../../office/spares/words.ts'
 import { personKey } from '../../../office/voters/directory.ts'
 import type { VoterChangeRow, VoterRegister } from '../../../office/voters/voter-register.ts'
+import { paperPeopleOf } from '../../model/paper/people.ts'
+import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { recordsOf } from '../../model/spares.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -26,8 +28,6 @@ import {
   type Screen,
 } from '../page.ts'
 import { FOUND_MAX } from '../polling/look-up.ts'
-import { paperPeopleOf } from '../polling/people.ts'
-import { findPeople, looksLikeCode } from '../polling/search.ts'
 import { bookOf, type Cause, takeDecision } from './sign.ts'
 
 export const sparesPage: Page = electionPage({

@@ -1,5 +1,4 @@
 /** Shows the clerk what a change of one voter does, and signs exactly the change that was shown. */
-
 import { toHex } from '../../../../core/base/index.ts'
 import { planRequests, signRequests } from '../../../office/changes/requests.ts'
 import { requestId } from '../../../office/changes/standing.ts'
@@ -18,19 +17,19 @@ import {
 import { cleanName, faultOfName } from '../../../office/voters/names.ts'
 import { loadVoterRegister, type VoterRegister } from '../../../office/voters/voter-register.ts'
 import { readVotes } from '../../../office/voters/votes.ts'
+import { papersRegisters } from '../../model/paper/boxes.ts'
+import { registerOf } from '../../model/paper/people.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { knownRegisters } from '../../model/spares.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { keptRegister } from '../../model/voters/kept-register.ts'
 import { isPassphrase, signingOptions } from '../../store/keys.ts'
+import { paperFileOf } from '../../store/paper.ts'
 import type { Form } from '../forms.ts'
 import { actions, facts, list, panel, paragraph } from '../frame/components.ts'
 import { button, electionForm, hidden, passphraseField } from '../frame/fields.ts'
 import { seenField, wasSeen } from '../frame/seen.ts'
 import { type FieldErrors, linkTo, type PageRequest, type PageResponse, type Screen } from '../page.ts'
-import { paperFileOf } from '../polling/paper-file.ts'
-import { registerOf } from '../polling/people.ts'
-import { papersRegisters } from '../series/people.ts'
 
 /**
  * The fixed public reasons, and the change that each calls for. Free text could reveal a name for ever. Wrong

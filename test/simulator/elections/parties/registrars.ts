@@ -3,7 +3,7 @@
  * state the paper count.
  */
 
-import { checkLines } from '../../../../apps/desk/pages/polling/checked.ts'
+import { checkLines } from '../../../../apps/desk/model/paper/checked.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { isFailure } from '../../../../apps/office/error.ts'
 import { writeExchangedRoll } from '../../../../apps/office/exchange/roll.ts'

@@ -31,7 +31,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: "the desk checks another registrar's strikes against its own register",
     edits: [
       {
-        file: 'apps/desk/pages/polling/checked.ts',
+        file: 'apps/desk/model/paper/checked.ts',
         find: 'known === undefined ? names.has(nameKey(name)) : nameKey(known.name) !== nameKey(name)',
         replace: 'false',
       },

@@ -2,17 +2,16 @@
 
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { isAmong } from '../../../../apps/desk/pages/polling/late.ts'
 import {
-  type PaperFile,
   sourcesIn,
   struckOff,
   ticked,
   unticked,
   waitingIn,
   withoutSource,
-} from '../../../../apps/desk/pages/polling/paper-file.ts'
-import type { KnownVoter } from '../../../../apps/desk/pages/polling/search.ts'
+} from '../../../../apps/desk/model/paper/ticks.ts'
+import { isAmong } from '../../../../apps/desk/pages/polling/late.ts'
+import type { KnownVoter, PaperFile } from '../../../../apps/desk/store/paper.ts'
 import { isoTime, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../../core/election/index.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'

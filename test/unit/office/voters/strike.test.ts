@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { checkLines } from '../../../../apps/desk/pages/polling/checked.ts'
+import { checkLines } from '../../../../apps/desk/model/paper/checked.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import {

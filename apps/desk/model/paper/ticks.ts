@@ -1,66 +1,9 @@
 /**
- * Reads and writes `paper.json`, which lists the people that a registrar has ticked off as having voted on
- * paper. Ticking a voter off is local and can be undone. Striking a voter off is a transaction on the
- * network, and moves the voter from `waiting` to `sent`.
+ * The rules for the ticks in `paper.json`. Ticking a voter off is local and can be undone. Striking a voter
+ * off is a transaction on the network, and moves the voter from `waiting` to `sent`.
  */
 import { createHash } from 'node:crypto'
-import { join } from 'node:path'
-import * as z from 'zod'
-import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import type { VoterOptions } from '../../../office/voters/voter-list.ts'
-import { type ElectionFolder, LIST_OPTIONS } from '../../store/election.ts'
-import { JsonFile } from '../../store/json-file.ts'
-import type { KnownVoter } from './search.ts'
-
-/** The content of `paper.json`. */
-export interface PaperFile {
-  readonly version: 1
-  /**
-   * The voters who are ticked off, but whom this registrar has not struck off yet. A voter can have several
-   * lines: one from this desk, and one from each imported file. {@link waitingIn} returns each voter once.
-   */
-  readonly waiting: readonly KnownVoter[]
-  /** The voters that this registrar has struck off. */
-  readonly sent: readonly KnownVoter[]
-  /** The names from imported lists that could not be matched to exactly one voter. */
-  readonly unclear: readonly string[]
-  /** An imported list of people who voted on paper. It stays here while the clerk has not accepted it yet. */
-  readonly offered?: { readonly file: string; readonly options: VoterOptions } | undefined
-  /**
-   * The voters who were not struck off in time and have also voted electronically. Undefined until the clerk
-   * runs this check after voting has closed.
-   */
-  readonly twice?: readonly DoubleVoter[] | undefined
-}
-
-export interface DoubleVoter extends KnownVoter {
-  /** If there are several ballot papers, the names of those on which an electronic ballot counts. */
-  readonly papers?: readonly string[]
-}
-
-const VOTERS = z.array(
-  z.object({
-    name: z.string(),
-    about: z.string(),
-    credential: z.string(),
-    code: z.string().optional(),
-    source: z.string().optional(),
-    isTicket: z.boolean().optional(),
-  }),
-)
-
-const SCHEMA = z.looseObject({
-  version: z.literal(1),
-  waiting: VOTERS.default([]),
-  sent: VOTERS.default([]),
-  unclear: z.array(z.string()).default([]),
-  offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
-  twice: z.array(VOTERS.element.extend({ papers: z.array(z.string()).optional() })).optional(),
-}) as z.ZodType<PaperFile>
-
-export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<PaperFile> {
-  return new JsonFile(join(path, 'paper.json'), SCHEMA, { version: 1 }, VOTERS_BYTES_MAX)
-}
+import type { KnownVoter, PaperFile } from '../../store/paper.ts'
 
 /**
  * Returns the id of a tick, which is the mark that a voter has voted on paper. The id gets a prefix if the

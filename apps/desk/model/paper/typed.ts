@@ -6,74 +6,16 @@
  * The ballots of a ranked or graded question are settled when both people's lines make the same piles, or
  * when they come from a file. Each person's lines are kept, so a difference needs only a correction.
  */
-import { join } from 'node:path'
-import * as z from 'zod'
+
 import { isNumbers, type NumbersQuestion } from '../../../../core/election/index.ts'
 import { areSameTotals, type PaperTotals } from '../../../../core/ledger/index.ts'
 import { plainSigns, wholeNumberIn } from '../../../office/reading/numbers.ts'
 import { type CountingSheet, type Row, rowsOf } from '../../../office/records/paper-figures.ts'
-import type { ElectionFolder } from '../../store/election.ts'
-import { JsonFile, versionOf } from '../../store/json-file.ts'
+import { versionOf } from '../../store/json-file.ts'
+import type { Fields, Typed } from '../../store/totals.ts'
 import { lineDifferences, pilesIn, storedLines } from './typed-lines.ts'
 
-/** The texts in the fields of the form, by `Row.key` or `Ranked.key`. */
-export type Fields = Readonly<Record<string, string>>
-
 export type Person = 'first' | 'second'
-type Drafts = Readonly<Partial<Record<Person, Fields>>>
-
-/** Says how a ballot file was read. */
-export interface BroughtFile {
-  readonly name: string
-  readonly spoiled: number
-  readonly account: readonly string[]
-}
-
-/** The typed numbers, by `Row.key`. */
-export type Numbers = Readonly<Record<string, number>>
-
-/** The content of `totals.json`. */
-export interface Typed {
-  readonly version: 1
-  /** The numbers on which both people agree. */
-  readonly settled: Numbers
-  /** The numbers that the first person typed. Undefined while it is still the first person's turn. */
-  readonly first?: Numbers | undefined
-  /** The settled ballots of each ranked or graded question, as lines. */
-  readonly piles?: Fields
-  /** The files that `piles` came from. */
-  readonly files?: Readonly<Record<string, BroughtFile>>
-  /** The fields as each person left them. */
-  readonly drafts?: Drafts
-  /** The lines of both people when they were last compared. */
-  readonly compared?: Drafts
-  /** Whether the clerk has started over, in order to replace totals that this registrar signed earlier. */
-  readonly isAgain: boolean
-  /**
-   * The sequence number of this registrar's latest signed totals at the moment when the clerk started over.
-   */
-  readonly after?: number | undefined
-}
-
-const NUMBERS = z.record(z.string(), z.int().min(0))
-const FIELDS = z.record(z.string(), z.string())
-const DRAFTS = z.object({ first: FIELDS.optional(), second: FIELDS.optional() })
-const BROUGHT = z.object({ name: z.string(), spoiled: z.int(), account: z.array(z.string()) })
-const TYPED = z.looseObject({
-  version: z.literal(1),
-  settled: NUMBERS.default({}),
-  first: NUMBERS.optional(),
-  piles: FIELDS.optional(),
-  files: z.record(z.string(), BROUGHT).optional(),
-  drafts: DRAFTS.optional(),
-  compared: DRAFTS.optional(),
-  isAgain: z.boolean().default(false),
-  after: z.int().optional(),
-}) as z.ZodType<Typed>
-
-export function typedFile({ path }: ElectionFolder): JsonFile<Typed> {
-  return new JsonFile(join(path, 'totals.json'), TYPED, { version: 1 })
-}
 
 /** Returns a hash that changes with each step, but not while a person types. */
 export function progressOf(typed: Typed): string {
@@ -124,7 +66,7 @@ export function withDraft(typed: Typed, fields: Fields): Typed {
   return { ...typed, drafts: { ...typed.drafts, [person]: { ...typed.drafts?.[person], ...fields } } }
 }
 
-function onlyLines({ drafts }: Typed): Required<Drafts> {
+function onlyLines({ drafts }: Typed): Record<Person, Fields> {
   const linesAmong = (fields: Fields = {}): Fields =>
     Object.fromEntries(Object.entries(fields).filter(([key]) => key.startsWith(LINES)))
   return { first: linesAmong(drafts?.first), second: linesAmong(drafts?.second) }
@@ -141,7 +83,7 @@ export function restarted(typed: Typed, after: number | undefined): Typed {
 }
 
 /** Returns the numbers of the open rows, from fields without mistakes. */
-export function numbersIn(sheet: CountingSheet, typed: Typed, fields: Fields): Numbers {
+export function numbersIn(sheet: CountingSheet, typed: Typed, fields: Fields): Typed['settled'] {
   return Object.fromEntries(rowsLeft(sheet, typed).map(({ key }) => [key, numberIn(fields[key]!)!]))
 }
 

@@ -2,7 +2,6 @@
  * Reads the voters that this desk knows. The register gives each voter's public credential. The list of
  * voters adds details that distinguish people with the same name.
  */
-
 import { join } from 'node:path'
 import { present, toHex } from '../../../../core/base/index.ts'
 import { isVoterChange, madeChanges } from '../../../../core/ledger/index.ts'
@@ -15,12 +14,12 @@ import { type Electorate, electorateOf, electorateWithMissing } from '../../../o
 import { readRegister } from '../../../office/voters/register.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
 import { loadVoterRegister } from '../../../office/voters/voter-register.ts'
-import type { DeskElection } from '../../model/situation.ts'
 import { knownRegisters, recordsOf } from '../../model/spares.ts'
-import { keptRegister } from '../../model/voters/kept-register.ts'
-import { viewList } from '../../model/voters/list.ts'
-import { countedIn, registerPath } from '../enrolment/counted.ts'
-import { acceptedRegisters } from '../enrolment/registers.ts'
+import { countedIn, registerPath } from '../../pages/enrolment/counted.ts'
+import { acceptedRegisters } from '../../pages/enrolment/registers.ts'
+import type { DeskElection } from '../situation.ts'
+import { keptRegister } from '../voters/kept-register.ts'
+import { viewList } from '../voters/list.ts'
 import { aboutOf, type RegisteredVoter } from './search.ts'
 
 /**

@@ -6,30 +6,25 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { moveDurably } from '../../../../node/file-system.ts'
-import { exists } from '../../../../node/home/home.ts'
-import { deletePrivate } from '../../../office/voters/forget.ts'
-import { ElectionFolder, electionsIn } from '../../store/election.ts'
-import type { DeskFolder } from '../../store/folder.ts'
-import { JsonFile } from '../../store/json-file.ts'
+import { moveDurably } from '../../../node/file-system.ts'
+import { exists } from '../../../node/home/home.ts'
+import { deletePrivate } from '../../office/voters/forget.ts'
+import { ElectionFolder, electionsIn } from './election.ts'
+import type { DeskFolder } from './folder.ts'
+import { JsonFile } from './json-file.ts'
 
 /** The content of `attendance.json`. This file contains no names, and is kept when the list is deleted. */
-export interface Attendance {
-  readonly version: 1
-  /** The law or rule that requires the list. */
-  readonly reason: string
-  /** The day on which the list must be deleted, such as `2027-06-14`. Empty if no list has been made yet. */
-  readonly until: string
-  /** When the clerk deleted the list, in milliseconds since 1970. */
-  readonly deletedAt?: number | undefined
-}
-
 const SCHEMA = z.looseObject({
   version: z.literal(1),
+  /** The law or rule that requires the list. */
   reason: z.string().default(''),
+  /** The day on which the list must be deleted, such as `2027-06-14`. Empty if no list has been made yet. */
   until: z.string().default(''),
+  /** When the clerk deleted the list, in milliseconds since 1970. */
   deletedAt: z.int().optional(),
-}) as z.ZodType<Attendance>
+})
+
+type Attendance = Readonly<z.infer<typeof SCHEMA>>
 
 type Folder = Pick<ElectionFolder, 'path'>
 

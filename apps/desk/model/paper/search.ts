@@ -2,27 +2,7 @@
 import { nameKey } from '../../../office/voters/names.ts'
 import type { Enrolled } from '../../../office/voters/paper-list.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
-
-/** A voter whose public credential is known. */
-export interface KnownVoter {
-  readonly name: string
-  /** Details that distinguish people with the same name, such as the voter number and the address. */
-  readonly about: string
-  /** The public credential in hexadecimal. It cannot be used to vote. */
-  readonly credential: string
-  /**
-   * The code that the desk scanned from the voter's phone, and verified. Set only if the voter is in no
-   * register. `about` is then the name of the polling station.
-   */
-  readonly code?: string | undefined
-  /**
-   * Identifies the other registrar's file from which the voter was imported. Undefined if this desk ticked
-   * the voter off itself.
-   */
-  readonly source?: string | undefined
-  /** Whether `credential` is a ticket from the register of an exchange. Never true for a scanned code. */
-  readonly isTicket?: boolean | undefined
-}
+import type { KnownVoter } from '../../store/paper.ts'
 
 /** A voter in the register of this desk. */
 export interface RegisteredVoter extends KnownVoter, Enrolled {

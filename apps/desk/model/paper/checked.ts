@@ -10,12 +10,10 @@
 
 import { toHex } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/html.ts'
 import type { Person } from '../../../office/voters/directory.ts'
 import { nameKey } from '../../../office/voters/names.ts'
 import { readPaperCode } from '../../../office/voters/paper-codes.ts'
-import { quiet } from '../frame/components.ts'
-import type { KnownVoter } from './search.ts'
+import type { KnownVoter } from '../../store/paper.ts'
 
 /** Returns the voters that this desk cannot check, because their names come only from another registrar. */
 export function uncheckedAmong(
@@ -101,11 +99,4 @@ function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
 function meansNamesake({ name, about }: KnownVoter, holder: Person, marks: ReadonlySet<string>): boolean {
   const told = about.split(', ').flatMap((id) => marksOf({ name, id }))
   return told.some((mark) => marks.has(mark)) && !marksOf(holder).some((mark) => told.includes(mark))
-}
-
-/** Draws a voter's name, with a mark if this desk could not check the name. */
-export function nameHtml(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
-  const label = code === undefined ? undefined : `${texts.paper.station} `
-  const mark = isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined
-  return html`${userText(name)} ${quiet(html`${label}${userText(about)}`)}${mark}`
 }

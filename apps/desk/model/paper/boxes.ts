@@ -8,11 +8,11 @@ import type { Prompter } from '../../../office/prompter.ts'
 import { type PapersRegisters, peopleOnPapers, type RegisteredPaper } from '../../../office/series/people.ts'
 import { type StruckPapers, strikeOffPapers } from '../../../office/series/strike.ts'
 import type { PaperVoter } from '../../../office/voters/paper-voters.ts'
-import { type DeskElection, loadElection } from '../../model/situation.ts'
-import { keptPath, keptRegister } from '../../model/voters/kept-register.ts'
+import type { PageRequest } from '../../pages/page.ts'
 import { signingOptions } from '../../store/keys.ts'
-import type { PageRequest } from '../page.ts'
-import { registerOf } from '../polling/people.ts'
+import { type DeskElection, loadElection } from '../situation.ts'
+import { keptPath, keptRegister } from '../voters/kept-register.ts'
+import { registerOf } from './people.ts'
 
 /** Returns the registers that this desk has made or kept. Throws if one is missing. */
 export async function papersRegisters(

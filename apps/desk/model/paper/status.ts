@@ -1,0 +1,128 @@
+/**
+ * Says how far striking off has come, for the task list and the page of paper voters. The network certifies
+ * only counters, and not who has named whom, so this desk's own ticks decide whose turn it is.
+ */
+import {
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  isSeriesId,
+  isVoid,
+  takesStrikes,
+  undecidedStrikes,
+} from '../../../../core/ledger/index.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import type { DeskFolder } from '../../store/folder.ts'
+import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
+import type { NetworkCache } from '../network-cache.ts'
+import { waitingIn } from './ticks.ts'
+
+/**
+ * What must happen next, while voters can be struck off:
+ * - `uncopied`: the clerk decides whether the ticks from before a correction still hold.
+ * - `unsent`: this registrar signs the ticks.
+ * - `unclear`: the clerk looks up the unclear names of a list.
+ * - `awaits-me`: this registrar opens another's file.
+ * - `awaits-others`: this registrar has signed, and passes the file on.
+ */
+export type PaperStep = 'uncopied' | 'unsent' | 'unclear' | 'awaits-me' | 'awaits-others'
+
+export interface PaperStatus {
+  /** Undefined if nothing is outstanding, or if it is too late. */
+  readonly step: PaperStep | undefined
+  /** At least this many paper voters can still be counted twice. */
+  readonly atRisk: number
+  /** The next closing, in milliseconds since 1970. */
+  readonly deadline: number | undefined
+  /** Number of voters that are ticked off here, but not signed. */
+  readonly waiting: number
+  /** Number of voters that this registrar has signed. */
+  readonly sent: number
+  /** Whether the clerk has looked for double votes after the closing. */
+  readonly isChecked: boolean
+}
+
+export interface DeskSources {
+  readonly folder: DeskFolder
+  readonly network: NetworkCache | undefined
+}
+
+/** Reads the status. `records` has the election `id`, or the ballot papers of the series `id`. */
+export async function paperStatus(
+  desk: DeskSources,
+  id: string,
+  records: readonly ElectionRecord[],
+): Promise<PaperStatus> {
+  const file = await paperFileOf(new ElectionFolder(desk.folder, id)).read()
+  const open = records.filter(takesStrikes)
+  const [waiting, sent] = [waitingIn(file).length, file.sent.length]
+  const own = { waiting, sent, isChecked: file.twice !== undefined }
+  if (open.length === 0) return { ...own, step: undefined, atRisk: 0, deadline: undefined }
+  const undecided = file.dismissed === countersOf(records) ? 0 : Math.max(...open.map(undecidedStrikes))
+  const isAwaited = open.some((record) => undecidedStrikes(record) > 0 && sent < namedIn(record))
+  const uncopied = (await uncopiedTicks(desk, id, records)).length
+  const counts: readonly (readonly [PaperStep, number])[] = [
+    ['uncopied', uncopied],
+    ['unsent', waiting],
+    [isAwaited ? 'awaits-me' : 'awaits-others', undecided],
+    ['unclear', file.unclear.length],
+  ]
+  return {
+    ...own,
+    step: counts.find(([, count]) => count > 0)?.[0],
+    // The ticks here can be the same people that another registrar has named.
+    atRisk: Math.max(uncopied, undecided, isAwaited ? waiting : waiting + undecided) || file.unclear.length,
+    deadline: Math.min(...open.map((record) => record.course?.heldUntil ?? closingOf(record))),
+  }
+}
+
+function namedIn({ paper, tickets }: ElectionRecord): number {
+  return (paper?.named ?? 0) + (tickets?.named ?? 0)
+}
+
+/** Returns a text that changes whenever a registrar names a further voter. */
+export function countersOf(records: readonly ElectionRecord[]): string {
+  return records.map(namedIn).join()
+}
+
+/** Returns the uuids of the corrected copies that take strikes. */
+export function copiesAmong(records: readonly ElectionRecord[]): readonly string[] {
+  return records
+    .filter((one) => takesStrikes(one) && companionOf(one).corrects)
+    .map(({ draft }) => draft.uuid)
+}
+
+/** Returns the ticks from before a correction, until the clerk has decided on them. A copy has no strikes. */
+export async function uncopiedTicks(
+  desk: DeskSources,
+  id: string,
+  records: readonly ElectionRecord[],
+): Promise<readonly KnownVoter[]> {
+  const { sent, copies = [] } = await paperFileOf(new ElectionFolder(desk.folder, id)).read()
+  if (copiesAmong(records).every((uuid) => copies.includes(uuid))) return []
+  return isSeriesId(id) ? sent : earlierTicks(desk, records[0])
+}
+
+async function earlierTicks(
+  desk: DeskSources,
+  copy: ElectionRecord | undefined,
+): Promise<readonly KnownVoter[]> {
+  const uuid = copy && companionOf(copy).corrects
+  if (uuid === undefined) return []
+  const file = await paperFileOf(new ElectionFolder(desk.folder, uuid)).read()
+  const undecided = file.copies?.length ? undefined : (await desk.network!.election(uuid)).value?.record
+  return [...(await earlierTicks(desk, undecided)), ...file.sent, ...waitingIn(file)]
+}
+
+/**
+ * Whether a ballot may still count although this registrar has struck off its voter. A strike needs other
+ * registrars, and it misses a ballot paper that has closed or is corrected later.
+ */
+export function mayLackStrikes(records: readonly ElectionRecord[]): boolean {
+  const live = records.filter((one) => !isVoid(one))
+  return (
+    live.some((record) => undecidedStrikes(record) > 0) ||
+    new Set(live.map(closingOf)).size > 1 ||
+    (records.length > 1 && live.some((record) => companionOf(record).corrects !== undefined))
+  )
+}

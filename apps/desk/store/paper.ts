@@ -1,0 +1,50 @@
+/** Declares `paper.json`, which lists the people that a registrar has ticked off as having voted on paper. */
+import { join } from 'node:path'
+import * as z from 'zod'
+import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
+import { type ElectionFolder, LIST_OPTIONS } from './election.ts'
+import { JsonFile } from './json-file.ts'
+
+const VOTER = z.object({
+  name: z.string(),
+  /** Details that distinguish people with the same name, such as the voter number and the address. */
+  about: z.string(),
+  /** The public credential in hexadecimal. It cannot be used to vote. */
+  credential: z.string(),
+  /** The verified code from the phone of a voter who is in no register. `about` then names the station. */
+  code: z.string().optional(),
+  /** Identifies the other registrar's file that has the voter. Undefined for this desk's own tick. */
+  source: z.string().optional(),
+  /** Whether `credential` is a ticket from the register of an exchange. Never true for a scanned code. */
+  isTicket: z.boolean().optional(),
+})
+
+/** If there are several ballot papers, `papers` names those on which an electronic ballot counts. */
+const DOUBLE_VOTER = VOTER.extend({ papers: z.array(z.string()).optional() })
+
+const PAPER_FILE = z.looseObject({
+  version: z.literal(1),
+  /** The voters that are not struck off yet, with a line from this desk and from each imported file. */
+  waiting: z.array(VOTER).readonly().default([]),
+  /** The voters that this registrar has struck off. */
+  sent: z.array(VOTER).readonly().default([]),
+  /** The names from imported lists that could not be matched to exactly one voter. */
+  unclear: z.array(z.string()).readonly().default([]),
+  /** An imported list of people who voted on paper, until the clerk accepts it. */
+  offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
+  /** The voters who have voted twice. Undefined until the clerk looks for them after the closing. */
+  twice: z.array(DOUBLE_VOTER).optional(),
+  /** The uuids of the corrected copies that need no further ticks from before the correction. */
+  copies: z.array(z.string()).optional(),
+  /** The network's counters of strikes when the clerk said that the undecided ones are mistakes. */
+  dismissed: z.string().optional(),
+})
+
+/** A voter whose public credential is known. */
+export type KnownVoter = Readonly<z.infer<typeof VOTER>>
+export type DoubleVoter = Readonly<z.infer<typeof DOUBLE_VOTER>>
+export type PaperFile = Readonly<z.infer<typeof PAPER_FILE>>
+
+export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<PaperFile> {
+  return new JsonFile(join(path, 'paper.json'), PAPER_FILE, { version: 1 }, VOTERS_BYTES_MAX)
+}

@@ -1,0 +1,40 @@
+/** Declares `totals.json`, which holds the paper totals that two people type. */
+import { join } from 'node:path'
+import * as z from 'zod'
+import type { ElectionFolder } from './election.ts'
+import { JsonFile } from './json-file.ts'
+
+const NUMBERS = z.record(z.string(), z.int().min(0))
+const FIELDS = z.record(z.string(), z.string())
+const DRAFTS = z.object({ first: FIELDS.optional(), second: FIELDS.optional() })
+const BROUGHT = z.object({ name: z.string(), spoiled: z.int(), account: z.array(z.string()) })
+
+const TYPED = z.looseObject({
+  version: z.literal(1),
+  /** The numbers on which both people agree, by `Row.key`. */
+  settled: NUMBERS.default({}),
+  /** The numbers that the first person typed. Undefined while it is still the first person's turn. */
+  first: NUMBERS.optional(),
+  /** The settled ballots of each ranked or graded question, as lines. */
+  piles: FIELDS.optional(),
+  /** The files that `piles` came from. */
+  files: z.record(z.string(), BROUGHT).optional(),
+  /** The fields as each person left them. */
+  drafts: DRAFTS.optional(),
+  /** The lines of both people when they were last compared. */
+  compared: DRAFTS.optional(),
+  /** Whether the clerk has started over, in order to replace totals that this registrar signed earlier. */
+  isAgain: z.boolean().default(false),
+  /** The sequence number of this registrar's latest signed totals when the clerk started over. */
+  after: z.int().optional(),
+})
+
+/** The texts in the fields of the form, by `Row.key` or `Ranked.key`. */
+export type Fields = Readonly<z.infer<typeof FIELDS>>
+/** Says how a ballot file was read. */
+export type BroughtFile = Readonly<z.infer<typeof BROUGHT>>
+export type Typed = Readonly<z.infer<typeof TYPED>>
+
+export function typedFile({ path }: ElectionFolder): JsonFile<Typed> {
+  return new JsonFile(join(path, 'totals.json'), TYPED, { version: 1 })
+}

@@ -6,7 +6,6 @@ import { stat } from 'node:fs/promises'
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
-import { companionOf, isDraft } from '../../../core/ledger/index.ts'
 import { readText } from '../../office/files.ts'
 import type { Html } from '../../office/html.ts'
 import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
@@ -21,7 +20,6 @@ import { mistakesOf } from '../pages/draft/mistakes.ts'
 import { draftWords } from '../pages/draft/preview.ts'
 import { custodySection } from '../pages/elections/custody.ts'
 import { termsSection } from '../pages/elections/terms.ts'
-import { countedIn, exchangesWithVoters } from '../pages/enrolment/counted.ts'
 import { stack } from '../pages/frame/components.ts'
 import { electionZone } from '../pages/frame/subject.ts'
 import type { PageRequest } from '../pages/page.ts'
@@ -36,12 +34,11 @@ import { mailsSent } from '../store/mail.ts'
 import { paperFileOf } from '../store/paper.ts'
 import { isChangeable } from './changes/acts.ts'
 import { combine, papersAt } from './combined.ts'
+import { countedIn, exchangesWithVoters } from './enrolment/counted.ts'
 import type { Reading } from './network-cache.ts'
 import { waitingIn } from './paper/ticks.ts'
 import type { DeskFiles, Situation } from './tasks/index.ts'
-import { settleCodes } from './voters/code-sets.ts'
-import { settleComparedList } from './voters/compared-list.ts'
-import { inheritVoters } from './voters/copy-voters.ts'
+import { settledFiles } from './voters/settled.ts'
 
 /** An election with its files and its certified record. */
 export interface DeskElection {
@@ -68,28 +65,25 @@ export interface DeskElection {
   readonly isShownWhole: boolean
 }
 
-/** Reads an election. Returns undefined if neither the desk nor the network has it. */
-export async function loadElection(request: PageRequest, uuid: string): Promise<DeskElection | undefined> {
+/** Reads an election. Returns undefined if neither the desk nor the network has it. See {@link settledFiles}. */
+export async function loadElection(
+  request: PageRequest,
+  uuid: string,
+  settles = false,
+): Promise<DeskElection | undefined> {
   if (!isUuid(uuid)) return undefined
   const { network, now } = request
-  const folder = new ElectionFolder(request.folder, uuid)
+  const stored = new ElectionFolder(request.folder, uuid)
   const { value: papers, ...state } = await papersAt(network!, uuid)
   const [read, offices, held, hasDraft] = await Promise.all([
-    papers ? { ...state, value: await combine(folder, papers) } : network!.election(uuid),
+    papers ? { ...state, value: await combine(stored, papers) } : network!.election(uuid),
     network!.offices(),
     heldOffices(request.folder),
-    folder.hasDraft(),
+    stored.hasDraft(),
   ])
   if (read.value === undefined && !hasDraft) return undefined
   const accepted = read.value?.record.roll
-  if (accepted !== undefined) {
-    await settleCodes(folder, toHex(accepted.hash))
-    await settleComparedList(folder, toHex(accepted.hash))
-  }
-  const corrects = read.value && isDraft(read.value.record) && companionOf(read.value.record).corrects
-  const original = corrects ? (await network!.election(corrects)).value : undefined
-  if (original !== undefined) await inheritVoters(request.folder, original.record, folder)
-  const journal = await folder.journal.read()
+  const { folder, journal, originalMaker } = await settledFiles(request, stored, read.value?.record, settles)
   const reading = unlessTaken(read, journal)
   const draft = await folder.draft.read()
   const timeZone = await electionZone(request, uuid, reading.value?.record)
@@ -128,6 +122,7 @@ export async function loadElection(request: PageRequest, uuid: string): Promise<
     election: reading.value,
     papers: papers?.papers,
     files,
+    originalMaker,
     exchanges: exchanges?.map(({ read }) => read) ?? [],
     administrator: keyOf('administrator'),
     registrar: keyOf('registrar'),

@@ -30,6 +30,8 @@ export interface StoredList {
   readonly file: string
   readonly options: VoterOptions
   readonly voters: number
+  /** The content of a list that a corrected copy inherits, until the list is stored in the copy's folder. */
+  readonly bytes?: Uint8Array
 }
 
 /**
@@ -137,6 +139,11 @@ export class ElectionFolder {
   /** The path of the directory with the voting codes, the register and the roll. */
   get credentials(): string {
     return join(this.path, 'credentials')
+  }
+
+  /** Returns a view of this folder that reads the voting codes from another directory. */
+  withCodes(directory: string): ElectionFolder {
+    return Object.create(this, { credentials: { value: directory } })
   }
 
   /** Returns the path of the roll; undefined until the voting codes have been generated. */

@@ -14,7 +14,7 @@ import { readText } from '../../../office/files.ts'
 import { ROLL_BYTES_MAX } from '../../../office/limits.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
 import { isRollOf } from '../../../office/voters/roll-forms.ts'
-import type { ElectionFolder, StoredList } from '../../store/election.ts'
+import type { ElectionFolder, Journal, StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { useAddresses } from './newer-addresses.ts'
 
@@ -29,13 +29,15 @@ const turns = new Turns()
 
 /**
  * Makes `voters` the election's list of voters. Existing codes stay linked to the list from which they were
- * made.
+ * made, but get the new addresses, because their roll can still be accepted.
  */
 export function useList(folder: ElectionFolder, voters: StoredList): Promise<void> {
   return turns.take(async () => {
     const { voters: earlier } = await folder.journal.read()
     const hash = await hashInUse(folder)
     if (hash !== undefined && earlier !== undefined) await noteSet(folder, hash, earlier)
+    const { codeSets = {} } = await folder.journal.read()
+    for (const set of Object.keys(codeSets)) await useAddresses(folder, await placeOf(folder, set), voters)
     await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
   })
 }
@@ -58,24 +60,32 @@ export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
   return turns.take(() => switchTo(folder, hash))
 }
 
+/** Returns the folder with the accepted roll's codes, and the journal with that roll's list. Changes no file. */
+export function acceptedCodes(
+  folder: ElectionFolder,
+  acceptedHash: string,
+): Promise<{ readonly folder: ElectionFolder; readonly journal: Journal }> {
+  return turns.take(async () => {
+    const set = await setOf(folder, acceptedHash)
+    const journal = withAcceptedList(await folder.journal.read(), acceptedHash, set)
+    return { folder: set === undefined ? folder : folder.withCodes(await placeOf(folder, set)), journal }
+  })
+}
+
 /**
- * Switches to the set of codes that belongs to the accepted roll, and deletes the other sets. Also copies the
- * voters' addresses from the newest list of voters into the chosen set. If no set matches the accepted roll,
+ * Stores what {@link acceptedCodes} derives, and deletes the other sets. If no set matches the accepted roll,
  * nothing is deleted, because that roll may still contain credentials from one of the sets.
  */
 export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
   return turns.take(async () => {
-    const { codeSets: lists, voters: newest } = await folder.journal.read()
-    if (lists === undefined) return
-    const accepted = await setOf(folder, acceptedHash)
-    if (accepted === undefined) return
-    // Copy the addresses before `switchTo`, which replaces the newest list in the journal.
-    if (newest !== undefined && versionOf(newest) !== versionOf(lists[accepted])) {
-      const aside = directoryOf(folder, accepted)
-      await useAddresses(folder, (await exists(aside)) ? aside : folder.credentials, newest)
-      await folder.journal.change((before) => ({ ...before, newerVoters: newest }))
-    }
-    await switchTo(folder, accepted)
+    const set = await setOf(folder, acceptedHash)
+    const settle = (before: Journal): Journal => withAcceptedList(before, acceptedHash, set)
+    const stored = await folder.journal.read()
+    const { newerVoters } = settle(stored) === stored ? stored : await folder.journal.change(settle)
+    if (set === undefined) return
+    // Released desks have not copied the addresses when they imported the list.
+    if (newerVoters !== undefined) await useAddresses(folder, await placeOf(folder, set), newerVoters)
+    await switchTo(folder, set)
     const { codeSets = {} } = await folder.journal.read()
     for (const hash of Object.keys(codeSets))
       await rm(directoryOf(folder, hash), { recursive: true, force: true })
@@ -83,6 +93,22 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
     // has since compared the same roll with a different list.
     await folder.journal.change((before) => ({ ...before, codeSets: undefined, comparedLists: undefined }))
   })
+}
+
+/**
+ * Goes back to the list from which the accepted roll was made, or with which it was compared. A newer list could
+ * give other numbers to people who share a name, and the wrong person would then be struck off.
+ */
+function withAcceptedList(journal: Journal, acceptedHash: string, set: string | undefined): Journal {
+  const list = set === undefined ? journal.comparedLists?.[acceptedHash] : journal.codeSets?.[set]
+  const { voters } = journal
+  if (list === undefined || voters === undefined || versionOf(list) === versionOf(voters)) return journal
+  return { ...journal, voters: list, offered: undefined, newerVoters: voters }
+}
+
+/** Returns the directory of a set, which is either set aside or in use. */
+async function placeOf(folder: ElectionFolder, hash: string): Promise<string> {
+  return (await exists(directoryOf(folder, hash))) ? directoryOf(folder, hash) : folder.credentials
 }
 
 /** Finds the set of codes for the accepted roll, whether or not that roll omits weights of 1. */

@@ -2,28 +2,30 @@
 
 import { join } from 'node:path'
 import { Turns, utf8 } from '../../../../core/base/index.ts'
-import { type ElectionRecord, type Membership, membershipOf } from '../../../../core/ledger/index.ts'
+import type { Membership } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readInput } from '../../../office/files.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { allot } from '../../../office/series/allot.ts'
 import { tableOf } from '../../../office/voters/credentials.ts'
 import { readVoterList, type VoterOptions } from '../../../office/voters/voter-list.ts'
-import { ElectionFolder, type StoredList } from '../../store/election.ts'
-import type { DeskFolder } from '../../store/folder.ts'
+import type { ElectionFolder, Journal, StoredList } from '../../store/election.ts'
 import { differencesOf, storeList } from './list.ts'
 
 /** Two windows can open a corrected copy at the same time. */
 const turns = new Turns()
 
-/** Gives a corrected copy the list of its original. A ballot paper's list is a part of its series' list. */
-export function inheritVoters(
-  desk: DeskFolder,
-  original: ElectionRecord,
-  copy: ElectionFolder,
-): Promise<void> {
-  const paper = membershipOf(original)
-  return copyVoters(new ElectionFolder(desk, paper?.id ?? original.draft.uuid), copy, paper)
+/** Returns an earlier election's list and its settings of the letters. A ballot paper's list is a part of its series' list. */
+export async function inheritedVoters(
+  earlier: ElectionFolder,
+  { voters: stored, letters }: Journal,
+  paper?: Membership,
+): Promise<(Pick<Journal, 'letters'> & { readonly voters: ListFile }) | undefined> {
+  // The clerk may have deleted the list.
+  if (stored === undefined || !(await exists(join(earlier.path, stored.file)))) return undefined
+  const whole = { ...stored, bytes: await readInput(join(earlier.path, stored.file), VOTERS_BYTES_MAX) }
+  const voters = paper === undefined ? whole : partOf(whole, paper)
+  return voters && { voters, letters: letters?.date ? { ...letters, date: '' } : letters }
 }
 
 /** Copies the list of voters and the settings of the letters, unless the election has a list already. */
@@ -33,19 +35,13 @@ export function copyVoters(
   paper?: Membership,
 ): Promise<void> {
   return turns.take(async () => {
-    const { voters: stored, letters } = await earlier.journal.read()
-    if (stored === undefined || (await election.journal.read()).voters !== undefined) return
-    const path = join(earlier.path, stored.file)
-    // The clerk may have deleted the list.
-    if (!(await exists(path))) return
-    const whole = { ...stored, bytes: await readInput(path, VOTERS_BYTES_MAX) }
-    const list = paper === undefined ? whole : partOf(whole, paper)
-    if (list === undefined) return
-    const { bytes, ...voters } = list
+    if ((await election.journal.read()).voters !== undefined) return
+    const inherited = await inheritedVoters(earlier, await earlier.journal.read(), paper)
+    if (inherited === undefined) return
+    const { bytes, ...voters } = inherited.voters
     const file = await storeList(election, voters.file, bytes)
-    const undated = letters?.date ? { ...letters, date: '' } : letters
     await election.journal.change((journal) => ({
-      letters: undated,
+      letters: inherited.letters,
       ...journal,
       voters: { ...voters, file },
     }))

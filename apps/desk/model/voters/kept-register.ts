@@ -17,7 +17,6 @@ import { type Registered, readRegister } from '../../../office/voters/register.t
 import type { Voter } from '../../../office/voters/voter-list.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import type { DeskElection } from '../situation.ts'
-import { noteComparedList } from './compared-list.ts'
 
 /** Returns the path at which the register of a roll is kept. */
 export function keptPath({ path }: Pick<ElectionFolder, 'path'>, rollHash: Uint8Array): string {
@@ -92,4 +91,21 @@ export async function adoptIfFitting(
 
 function marksOf({ id = '', email = '' }: Pick<Voter, 'id' | 'email'>): string {
   return JSON.stringify([id, email.toLowerCase()])
+}
+
+/**
+ * Stores the list of voters that was compared with a roll. Overwrites an earlier list for that roll only if
+ * `replaces` is set.
+ */
+export async function noteComparedList(
+  { journal }: ElectionFolder,
+  rollHash: Uint8Array,
+  list: StoredList,
+  replaces: boolean,
+): Promise<void> {
+  const hash = toHex(rollHash)
+  await journal.change((before) => {
+    const kept = replaces ? list : (before.comparedLists?.[hash] ?? list)
+    return { ...before, comparedLists: { ...before.comparedLists, [hash]: kept } }
+  })
 }

@@ -3,6 +3,7 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Result } from '../../../../core/base/index.ts'
+import { exists } from '../../../../node/home/home.ts'
 import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files.ts'
 import { lastRead } from '../../../office/last-read.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
@@ -50,18 +51,25 @@ export async function storeList(
 /** Caches the last list, because a long one takes seconds to read. */
 const last = lastRead<ListView>()
 
-export function viewList(
+export async function viewList(
   { path }: ElectionFolder,
   list: StoredList | Omit<StoredList, 'voters'>,
 ): Promise<ListView> {
   const { file } = list
   // Only a list that the clerk has accepted has a number of voters.
   const options = { ...list.options, isInUse: 'voters' in list }
-  return last.read([join(path, file)], () => viewFile(join(path, file), options), options)
+  if (list.bytes !== undefined) return viewOf(list.bytes, options)
+  const read = async (): Promise<ListView> =>
+    viewOf(await readInput(join(path, file), VOTERS_BYTES_MAX), options)
+  return last.read([join(path, file)], read, options)
 }
 
-async function viewFile(path: string, options: VoterOptions): Promise<ListView> {
-  const bytes = await readInput(path, VOTERS_BYTES_MAX)
+/** Whether a list can be read. The clerk may have deleted its file. */
+export async function hasList({ path }: ElectionFolder, { file, bytes }: StoredList): Promise<boolean> {
+  return bytes !== undefined || exists(join(path, file))
+}
+
+function viewOf(bytes: Uint8Array, options: VoterOptions): ListView {
   const list = readVoterList(bytes, options)
   const read = readList(bytes, options)
   const isUnicode = read.ok && read.value.encoding === undefined

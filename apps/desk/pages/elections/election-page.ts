@@ -58,10 +58,9 @@ export function electionPage(page: ElectionPage): Page {
     const does = form.text('does')
     const action = Object.hasOwn(actions, does) ? actions[does] : page.submit
     if (readsAnew) request.network?.forget(uuid)
-    return withElection(request, uuid, path, async (local, election) => {
-      const answer = await action?.(local, election, form)
-      return answer ?? { goTo: linkTo(path, { election: uuid }) }
-    })
+    const answerOf: ElectionPage['show'] = async (local, election) =>
+      (await action?.(local, election, form)) ?? { goTo: linkTo(path, { election: uuid }) }
+    return withElection(request, uuid, path, answerOf, true)
   }
   const hasForms = page.actions !== undefined || page.submit !== undefined
   return hasForms ? { path, show, submit } : { path, show }
@@ -76,8 +75,9 @@ async function withElection(
   uuid: string,
   path: string,
   answerOf: ElectionPage['show'],
+  settles = false,
 ): Promise<PageResponse> {
-  const election = await loadElection(request, uuid)
+  const election = await loadElection(request, uuid, settles)
   if (election === undefined) return unknownElection(request)
   subjects.set(uuid, { name: election.name, timeZone: election.timeZone })
   return about(request, election, async (local): Promise<PageResponse> => {

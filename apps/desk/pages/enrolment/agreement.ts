@@ -8,6 +8,13 @@ import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { readInput } from '../../../office/files.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../../office/limits.ts'
+import {
+  type Counted,
+  countedIn,
+  evidencePath,
+  matchingRolls,
+  rollHashes,
+} from '../../model/enrolment/counted.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
@@ -26,7 +33,6 @@ import {
 import { button, choices, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest } from '../page.ts'
-import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from './counted.ts'
 
 /** Serves a stored evidence file for download, so that the clerk can pass it to another clerk. */
 export const evidencePage: Page = electionPage({

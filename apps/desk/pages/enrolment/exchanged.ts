@@ -10,6 +10,8 @@ import { isVoid } from '../../../../core/ledger/index.ts'
 import { isShortExchange } from '../../../office/exchange/compare.ts'
 import { writeExchangedRoll } from '../../../office/exchange/roll.ts'
 import { type Html, html } from '../../../office/html.ts'
+import { countedIn } from '../../model/enrolment/counted.ts'
+import { signOnce } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { heldExchanges, livingExchanges } from '../../model/tasks/enrolment.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
@@ -29,9 +31,7 @@ import {
   type PageResponse,
   type Screen,
 } from '../page.ts'
-import { countedIn } from './counted.ts'
 import { gapsHtml } from './gaps.ts'
-import { signOnce } from './signing.ts'
 
 export const exchangedPage: Page = electionPage({ path: 'exchanged', show: screenOf, submit })
 

@@ -8,10 +8,10 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from '../../../office/exchange/weights.ts'
 import type { Html } from '../../../office/html.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../../office/limits.ts'
+import type { MadeRoll } from '../../model/enrolment/counted.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { viewList } from '../../model/voters/list.ts'
 import { panel } from '../frame/components.ts'
-import type { MadeRoll } from './counted.ts'
 
 /**
  * Draws warnings if some voters belong to no exchange, or if an exchange has too few voters to hide who

@@ -13,6 +13,17 @@ import { OfficeError } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import type { Prompter } from '../../../office/prompter.ts'
+import { type Counted, countedIn, missingPath, rollHashes } from '../../model/enrolment/counted.ts'
+import {
+  bringEvidence,
+  confirmCount,
+  countAgain,
+  type Expected,
+  isStale,
+  removeEvidence,
+} from '../../model/enrolment/evidence.ts'
+import { type Overlap, overlapOfAll } from '../../model/enrolment/other-groups.ts'
+import { signAll } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { enrolledIn } from '../../model/tasks/enrolment.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
@@ -54,18 +65,7 @@ import {
   type Screen,
 } from '../page.ts'
 import { agreementOf, filesHtml, otherListHtml, removalHtml } from './agreement.ts'
-import { type Counted, countedIn, missingPath, rollHashes } from './counted.ts'
-import {
-  bringEvidence,
-  confirmCount,
-  countAgain,
-  type Expected,
-  isStale,
-  removeEvidence,
-} from './evidence.ts'
 import { gapsHtml } from './gaps.ts'
-import { type Overlap, overlapOfAll } from './other-groups.ts'
-import { signAll } from './signing.ts'
 
 export const enrolmentPage: Page = electionPage({
   path: 'enrolment',

@@ -9,6 +9,7 @@ import { publishRollFile } from '../../../office/voters/roll-signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { oldFilesOf } from '../../model/spares.ts'
 import { mayMakeCodes, type Situation, tasksOf } from '../../model/tasks/index.ts'
+import { replaceRoll, writeCodes } from '../../model/voters/codes.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { isPassphrase, signingOptions } from '../../store/keys.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -27,7 +28,6 @@ import {
 } from '../page.ts'
 import { publishPapers } from '../series/rolls.ts'
 import { filesHtml } from './files.ts'
-import { replaceRoll, writeCodes } from './replace.ts'
 import { tableLinks } from './table.ts'
 
 export const codesPage: Page = electionPage({

@@ -3,11 +3,9 @@
  * and uses the list only after the clerk agrees.
  */
 
-import { join } from 'node:path'
 import type { Refusal } from '../../../../core/base/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { exists } from '../../../../node/home/home.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { weightsWithoutExchange } from '../../../office/exchange/weights.ts'
 import { type Html, html, type Part, userText } from '../../../office/html.ts'
@@ -21,8 +19,9 @@ import { weightReport, weightWarning } from '../../../office/voters/weight-repor
 import type { DeskElection } from '../../model/situation.ts'
 import { isCosigned, mayReplaceRoll, type Situation } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
+import { replaceRoll } from '../../model/voters/codes.ts'
 import { adoptIfFitting } from '../../model/voters/kept-register.ts'
-import { differencesOf, type ListView, storeList, viewList } from '../../model/voters/list.ts'
+import { differencesOf, hasList, type ListView, storeList, viewList } from '../../model/voters/list.ts'
 import { offer, offerVersion } from '../../model/voters/offer.ts'
 import { isPassphrase } from '../../store/keys.ts'
 import { type Action, electionPage } from '../elections/election-page.ts'
@@ -56,7 +55,6 @@ import {
 import { allotmentHtml } from '../series/parts.ts'
 import { optionsForm, optionsFrom } from './choices.ts'
 import { outdatedPeopleHtml } from './outdated-list.ts'
-import { replaceRoll } from './replace.ts'
 import { tableLinks } from './table.ts'
 
 export const votersPage: Page = electionPage({
@@ -66,7 +64,7 @@ export const votersPage: Page = electionPage({
     bring: unlessFixed(bring),
     read: unlessFixed(readAgain),
     discard: unlessFixed((_, election) => offer(election, undefined)),
-    submit: unlessFixed(accept),
+    take: unlessFixed(accept),
   },
 })
 
@@ -101,7 +99,7 @@ async function screenOf(
     }
   }
   if (voters === undefined) return { title: t.title, errors, body: bringing(request, uuid, errors) }
-  if (!(await exists(join(folder.path, voters.file))))
+  if (!(await hasList(folder, voters)))
     return { title: t.title, errors, body: panel(texts.elections.obstacles['no-voters']) }
   const { list } = await viewList(folder, voters)
   // A registrar that has made no codes may change its list of voters even after a roll is accepted. Until

@@ -16,14 +16,14 @@ import { type CredentialsOptions, generateCredentials } from '../../../office/vo
 import { readRoll } from '../../../office/voters/roll.ts'
 import { signRollFile } from '../../../office/voters/roll-signing.ts'
 import { despiteCopies, publishRoll } from '../../../office/voters/roll-transactions.ts'
-import type { DeskElection } from '../../model/situation.ts'
-import { oldFilesOf } from '../../model/spares.ts'
-import { keepCodes, useCodes } from '../../model/voters/code-sets.ts'
+import type { PageRequest } from '../../pages/page.ts'
+import { publishPapers } from '../../pages/series/rolls.ts'
+import { noteSharedCodes } from '../../pages/voters/shared-codes.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { signingOptions } from '../../store/keys.ts'
-import type { PageRequest } from '../page.ts'
-import { publishPapers } from '../series/rolls.ts'
-import { noteSharedCodes } from './shared-codes.ts'
+import type { DeskElection } from '../situation.ts'
+import { oldFilesOf } from '../spares.ts'
+import { keepCodes, useCodes } from './code-sets.ts'
 
 /** Makes codes for `voters`, and publishes and signs their roll. An interrupted run starts afresh. */
 export async function replaceRoll(

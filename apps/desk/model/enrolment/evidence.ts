@@ -19,9 +19,9 @@ import { makeRolls } from '../../../enrolment/rolls/roll.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/files.ts'
 import type { Prompter } from '../../../office/prompter.ts'
+import { codeOf } from '../../pages/frame/problem.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
-import { codeOf } from '../frame/problem.ts'
 import {
   COUNTED,
   type Counted,

@@ -15,10 +15,10 @@ import { readInput, replaceFile } from '../../../office/files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { codesIn } from '../../../office/voters/forget.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
-import type { DeskElection } from '../../model/situation.ts'
-import { acceptedRolls } from '../../model/tasks/enrolment.ts'
-import { keptPath } from '../../model/voters/kept-register.ts'
 import type { ElectionFolder } from '../../store/election.ts'
+import type { DeskElection } from '../situation.ts'
+import { acceptedRolls } from '../tasks/enrolment.ts'
+import { keptPath } from '../voters/kept-register.ts'
 import {
   type Counted,
   countedIn,

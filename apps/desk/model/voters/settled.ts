@@ -1,0 +1,52 @@
+/**
+ * Decides which voting codes and which list of voters count. That follows from the accepted roll, and for a
+ * corrected copy from its original. Reading derives both; before a form is handled, they are written down.
+ */
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { companionOf, type ElectionRecord, isDraft, membershipOf } from '../../../../core/ledger/index.ts'
+import { ElectionFolder, type Journal } from '../../store/election.ts'
+import type { Desk } from '../desk.ts'
+import { acceptedCodes, settleCodes } from './code-sets.ts'
+import { copyVoters, inheritedVoters } from './copy-voters.ts'
+
+interface Settled {
+  readonly folder: ElectionFolder
+  readonly journal: Journal
+  readonly originalMaker?: Uint8Array | undefined
+}
+
+/** Returns an election's folder and journal as the record implies them. Changes files only if it `writes`. */
+export async function settledFiles(
+  desk: Desk,
+  stored: ElectionFolder,
+  record: ElectionRecord | undefined,
+  writes: boolean,
+): Promise<Settled> {
+  const own = await forRoll(stored, record, writes)
+  const corrects = record && isDraft(record) && companionOf(record).corrects
+  const original = corrects ? (await desk.network!.election(corrects)).value?.record : undefined
+  if (original === undefined) return own
+  const originalMaker = record!.draft.registrars.find(
+    (key) => original.roll && equalBytes(key, original.roll.registrar),
+  )
+  const paper = membershipOf(original)
+  const earlier = await forRoll(
+    new ElectionFolder(desk.folder, paper?.id ?? original.draft.uuid),
+    original,
+    writes,
+  )
+  if (writes) await copyVoters(earlier.folder, stored, paper)
+  const journal = writes ? await stored.journal.read() : own.journal
+  const inherited = journal.voters ? undefined : await inheritedVoters(earlier.folder, earlier.journal, paper)
+  return { ...own, originalMaker, journal: { ...inherited, ...journal } }
+}
+
+async function forRoll(
+  folder: ElectionFolder,
+  record: ElectionRecord | undefined,
+  writes: boolean,
+): Promise<Settled> {
+  if (record?.roll === undefined) return { folder, journal: await folder.journal.read() }
+  if (writes) await settleCodes(folder, toHex(record.roll.hash))
+  return acceptedCodes(folder, toHex(record.roll.hash))
+}

@@ -9,6 +9,7 @@ import {
   type Transaction,
   type TransactionOf,
 } from '../../core/ledger/index.ts'
+import { ACT_TEXTS } from '../compiled/acts.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import { actRequest, reasonText, requestText } from './changes.ts'
 import type { Act, Actor, ActTransaction } from './types.ts'
@@ -36,11 +37,7 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
   }
   switch (transaction.kind) {
     case 'draft':
-      return act(
-        'administrator',
-        transaction.administrator,
-        'drafted the election, and so fixed everything about it',
-      )
+      return act('administrator', transaction.administrator, ACT_TEXTS.draft)
     case 'rollChunk': {
       const { registrar, rollHash, index, count, entries } = transaction
       const what = count === 1 ? 'a roll' : `part ${index + 1} of ${count} of a roll`
@@ -59,7 +56,7 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
     case 'rollSignature':
       return act('registrar', transaction.registrar, ...signatureAct(transaction))
     case 'returnKey':
-      return act('registrar', transaction.registrar, 'shared the key of the return codes among the trustees')
+      return act('registrar', transaction.registrar, ACT_TEXTS.returnKey)
     case 'rollStrike': {
       const struck = transaction.credentials.map(toHex)
       const text = `struck off ${counted(struck.length, 'voter')} who voted on paper`
@@ -92,27 +89,27 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
       return act(
         'administrator',
         transaction.administrator,
-        `withdrew the draft. ${reasonText(transaction.reason)}`,
+        `${ACT_TEXTS.draftWithdrawal}. ${reasonText(transaction.reason)}`,
       )
     case 'change':
       return act('registrar', transaction.registrar, ...changeAct(transaction, registers.draft))
     case 'partialDecryption':
-      return act('trustee', transaction.trustee, 'decrypted its part of the sum of all ballots')
+      return act('trustee', transaction.trustee, ACT_TEXTS.partialDecryption)
     case 'mixingPart': {
       const { trustee, hash, index, step } = transaction
       const text = 'published a part of a shuffle or decryption of the ballots'
       return act('trustee', trustee, text, { work: { hash: toHex(hash), index, ...(step && { step }) } })
     }
     case 'ceremonyCertificate':
-      return step('registered its keys for the key ceremony')
+      return step(ACT_TEXTS.ceremonyCertificate)
     case 'ceremonyCommitment':
-      return step('committed itself to its part of the election key')
+      return step(ACT_TEXTS.ceremonyCommitment)
     case 'ceremonyDealing':
-      return step('revealed its part of the election key, and dealt every trustee an encrypted share')
+      return step(ACT_TEXTS.ceremonyDealing)
     case 'ceremonyKey':
-      return step('accepted its shares, and published its public key share')
+      return step(ACT_TEXTS.ceremonyKey)
     case 'trusteeKey':
-      return step('revealed its public key')
+      return step(ACT_TEXTS.trusteeKey)
     case 'ceremonyComplaint': {
       const accused = allTrustees(registers.draft)[transaction.dealer]?.name ?? 'somebody'
       return step(`complained that ${accused} had dealt it a bad share`)
@@ -131,9 +128,9 @@ type Told = readonly [text: string, more: Partial<Act>]
 
 function signatureAct({ rollHash, spares = [] }: TransactionOf<'rollSignature'>): Told {
   const hash = toHex(rollHash)
-  if (spares.length === 0) return ['signed the roll', { roll: { hash } }]
+  if (spares.length === 0) return [ACT_TEXTS.rollSignature, { roll: { hash } }]
   return [
-    `signed the roll, with ${counted(spares.length, 'spare code')}`,
+    `${ACT_TEXTS.rollSignature}, with ${counted(spares.length, 'spare code')}`,
     { roll: { hash, spares: spares.length } },
   ]
 }

@@ -1,7 +1,4 @@
-/**
- * Compares the audit of an archive with the certified record, and explains the audit's checks to people who
- * know no cryptography.
- */
+/** Compares the audit of an archive with the certified record. */
 
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import type { AnyResult } from '../../core/election/internal.ts'
@@ -65,30 +62,4 @@ export function claimedResult({ outcomes }: AuditReport): AnyResult | undefined 
     votes === undefined ? [] : [type === 'Lists' ? votes.flat() : votes],
   )
   return rows.length === 0 || rows.length < outcomes.length ? undefined : rows
-}
-
-/** A plain-language explanation of each audit check, keyed by the check's number. */
-export const PLAIN_WORDS: Readonly<Record<string, string>> = {
-  A01: 'The file with the public record is whole and can be read.',
-  A02: 'No part of the record was altered: each still has the fingerprint that it is filed under.',
-  A03: 'Every entry is complete and of a known kind.',
-  A04: 'Each entry names the one before it: none was taken out, put in or moved.',
-  A05: 'The entries come in the order of an election: opening, ballots, end of the voting, count.',
-  A06: 'Everything that an entry refers to is there, and nothing besides.',
-  A07: 'The questions and answers are complete and unambiguous.',
-  A08: 'The roll is in order: every voter has one valid entry.',
-  A09: 'The trustees’ keys are genuine: each trustee proved that it has the secret part of its own.',
-  A10: 'Ballots were encrypted under the key that all trustees made together, and under no other.',
-  A11: 'Every ballot is complete, and was made for this election.',
-  A12: 'Nobody voted who is not on the roll.',
-  A13: 'No ballot was put in twice.',
-  A14: 'Every ballot was signed by its voter, and proves that it has a permitted choice in it.',
-  A15: 'The encrypted sum is that of the ballots that count, each voter’s last one, and of no others.',
-  A16: 'Every trustee that decrypted its part of that sum did so once, and the proofs that came with it are valid.',
-  A17: 'As many trustees took part in decrypting as the election demands.',
-  A18: 'The result is what the decrypted sum says.',
-  A19: 'Every trustee that shuffled the ballots gave out the same votes that it got, in another order.',
-  A20:
-    'The ballots were shuffled in secret before they were decrypted, ' +
-    'so the public record does not say whose they are.',
 }

@@ -18,6 +18,7 @@ import {
   placeOfOwner,
   statusOf,
 } from '../../core/ledger/index.ts'
+import { ACT_TEXTS } from '../compiled/acts.ts'
 import type { CertifiedElection } from '../types.ts'
 import { counted, inAttempt } from './acts.ts'
 import { actRequest, actsOfChanges, isChangeable, requestText } from './changes.ts'
@@ -85,10 +86,9 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   const voting = isExchange ? 'exchange' : 'voting'
 
   placed.push(...ceremony.faults.map((fault) => leftOut(read, acts, fault)))
-  if (ceremony.step === 'done') add('keyMade', 'The election key was made of the trustees’ parts', lastPart)
+  if (ceremony.step === 'done') add('keyMade', ACT_TEXTS.keyMade, lastPart)
   if (roll !== undefined) add('rollAccepted', rollText(roll, acts[lastSignature]), lastSignature)
-  if (record.electionKey !== undefined)
-    add('frozen', 'Key and roll were ready: from here on nothing about the election could change', whenReady)
+  if (record.electionKey !== undefined) add('frozen', ACT_TEXTS.frozen, whenReady)
   const changes = changesIn(record, acts)
   placed.push(...changes)
   const byHand = changes.find(({ act }) => act.request?.kind === 'open')
@@ -114,9 +114,9 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
       lastDecryption,
     )
   if (turns.closing !== undefined && roll !== undefined && isRoster(record))
-    addAt('meetingEnded', 'The time for the meeting ended', turns.closing)
+    addAt('meetingEnded', ACT_TEXTS.meetingEnded, turns.closing)
   else if (statusOf(record) === 'abandoned') {
-    const text = `The election was abandoned: ${record.reason ?? 'no reason is given'}`
+    const text = `${ACT_TEXTS.abandoned}: ${record.reason ?? 'no reason is given'}`
     const fault = endOf(ceremony)
     if (board !== undefined) add('abandoned', text, lastDecryption)
     else if (!wasGivenUp(read)) addAt('abandoned', text, turns.opening ?? turns.closing)
@@ -131,10 +131,7 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
 }
 
 /** The texts that replace those which say that nothing can change. */
-const CHANGEABLE: Readonly<Partial<Record<Act['kind'], string>>> = {
-  draft: 'drafted the election, and so fixed its terms and the changes that registrars may make',
-  frozen: 'Key and roll were ready: from here on each change needed the registrars’ signatures',
-}
+const CHANGEABLE: Readonly<Partial<Record<Act['kind'], string>>> = ACT_TEXTS.changeable
 
 function asChangeable(act: Act): Act {
   const text = CHANGEABLE[act.kind]

@@ -80,6 +80,8 @@ export async function buildLocales(
     try {
       const compiled = compileMessages(Object.fromEntries(languages.map((one) => [one, filesIn(one)])))
       for (const [path, code] of modulesOf(part, compiled)) modules.set(path, HEAD + code)
+      if (part === 'results')
+        modules.set(`${CLIENT_TARGET}/acts.ts`, HEAD + actsModule(filesIn('en')[0]!.json))
     } catch (error) {
       problems.push((error as Error).message)
     }
@@ -195,4 +197,10 @@ function filesBelow(folder: string, pattern: RegExp): readonly string[] {
 
 function contentOf(file: string): string | undefined {
   return existsSync(file) ? readFileSync(file, 'utf8') : undefined
+}
+
+/** Returns a module with the English sentences of acts. The client needs no other text of the observers' pages. */
+function actsModule(results: unknown): string {
+  const { acts, changeable } = (results as { records: Record<string, object> }).records
+  return `export const ACT_TEXTS = ${JSON.stringify({ ...acts, changeable })} as const\n`
 }

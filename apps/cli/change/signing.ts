@@ -1,7 +1,8 @@
 /** The steps that all commands of `psephos change` share: show the requests, ask, sign, and report. */
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isSameChange, isSameRequest } from '../../../core/ledger/index.ts'
-import { electionName, registrarIndex, signRequests } from '../../office/changes/requests.ts'
+import { type ChangePlan, requireInTime, signChange } from '../../office/changes/plan.ts'
+import { electionName, registrarIndex } from '../../office/changes/requests.ts'
 import {
   type ChangeStatus,
   outcomeOf,
@@ -11,17 +12,12 @@ import {
 } from '../../office/changes/standing.ts'
 import { outcomeJson, outcomeLines, requestLines } from '../../office/changes/text.ts'
 import { OfficeError } from '../../office/error.ts'
-import type { Connection } from '../../office/network.ts'
-import type { OfficeOptions, SigningKey } from '../../office/offices.ts'
+import type { Session, SigningKey } from '../../office/offices.ts'
+import type { Approved } from '../../office/plan.ts'
+import { problemLine } from '../../office/problem.ts'
 import { count, indent } from '../../office/text.ts'
+import { confirmPlan } from '../confirm.ts'
 import type { Context } from '../context.ts'
-
-/** A registrar who is connected to the network. */
-export interface Registrar {
-  readonly connection: Connection
-  readonly key: SigningKey
-  readonly genesis: CertifiedGenesis
-}
 
 /** The result of a command, as `--json` prints it. */
 export interface Reported {
@@ -31,33 +27,41 @@ export interface Reported {
   readonly requests: readonly object[]
 }
 
-/** Shows requests and `notes`, signs them if the registrar agrees, and prints how they then stand. */
+/** Shows a plan and `notes`, signs it if the registrar agrees, and prints how its requests then stand. */
 export async function confirmAndSign(
-  { connection, key, genesis }: Registrar,
-  signings: readonly RequestedChange[],
+  session: Session,
+  plan: ChangePlan,
   notes: readonly string[],
-  options: Pick<OfficeOptions, 'timeout'>,
   context: Context,
 ): Promise<Reported> {
-  const preview = byElection(signings, (one) => [
+  if (plan.requests.length === 0) {
+    for (const problem of plan.problems) context.warn(problemLine(problem))
+    context.say('Nothing is left to sign.')
+    const made = plan.fulfilled.map((one) => outcomeOf(one))
+    return report(made, session.genesis, context)
+  }
+  const preview = byElection(plan.requests, (one) => [
     ...requestLines(one),
-    effectLine(one, key),
+    effectLine(one, session.key),
     ...rivalLines(one),
   ])
-  await requireAgreement([preview, '', ...notes, 'The reason stays public for ever.'], context)
-  const outcomes = await signRequests(connection, signings, key, options.timeout)
-  const reported = report(outcomes, genesis, context)
-  const lapsed = outcomes.find(({ state }) => state === 'lapsed')
-  if (lapsed === undefined) return reported
-  throw new OfficeError(
-    'change-invalid',
-    `your signature came too late for ${electionName(lapsed.record)}; see psephos change list`,
-  )
+  const warnings = plan.leftOut.map(({ record, why }) => `NOT CHANGED: ${electionName(record)}: ${why}.`)
+  const lines = [preview, '', ...notes, ...warnings, 'The reason stays public for ever.']
+  const outcomes = await signChange(await requireAgreement(plan, lines, context), session)
+  const reported = report(outcomes, session.genesis, context)
+  requireInTime(plan, outcomes)
+  if (warnings.length > 0) context.say(...warnings)
+  return { ...reported, made: reported.made && warnings.length === 0 }
 }
 
-export async function requireAgreement(lines: readonly string[], context: Context): Promise<void> {
+export async function requireAgreement(
+  plan: ChangePlan,
+  lines: readonly string[],
+  context: Context,
+): Promise<Approved<ChangePlan>> {
   if (context.isJson) context.progress(lines.join('\n'))
-  if (await context.agrees(lines.join('\n'))) return
+  const approved = await confirmPlan(context, plan, lines, 'agrees')
+  if (approved !== undefined) return approved
   throw new OfficeError('not-confirmed', 'nothing was signed. To sign, repeat the command with --yes')
 }
 

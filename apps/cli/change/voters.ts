@@ -1,14 +1,13 @@
 /** Implements `psephos change replace`, `proxy`, `add`, `remove` and `voters`. */
 import type { Client } from '../../../client/index.ts'
 import { isRoster, isSeriesId, seriesIdIn } from '../../../core/ledger/index.ts'
-import { planRequests } from '../../office/changes/requests.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { textOf, warn } from '../../office/message.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { type OfficeOptions, withOffice } from '../../office/offices.ts'
 import { type PapersRegisters, withPapersRegisters } from '../../office/series/people.ts'
 import { notePerson } from '../../office/spares/added.ts'
-import { type Decision, missedPapers, planChange, planNotes } from '../../office/spares/plan.ts'
+import { type Decision, missedPapers, planVoterChange, unseenProblems } from '../../office/spares/plan.ts'
 import { entryText } from '../../office/spares/words.ts'
 import { oneLine } from '../../office/text.ts'
 import { labelOf } from '../../office/voters/compare.ts'
@@ -36,44 +35,34 @@ type Run = (id: string, voter: string, options: Options, context: Context) => Pr
 const changing =
   (kind: Decision['kind']): Run =>
   (id, voter, options, context) =>
-    withOffice('registrar', options, context, async (connection, key, genesis) => {
-      const { client } = connection
+    withOffice('registrar', options, context, async (session) => {
+      const { client, key } = session
       const doubts = new Set<string>()
       const typed = kind === 'add' ? newVoter(voter, options) : undefined
-      const book = await withRegistersOf(client, id, options, async (registers) => {
+      const voters = await withRegistersOf(client, id, options, async (registers) => {
         for (const { read, register } of [...registers.papers, ...(registers.cancelled ?? [])]) {
           const own = { key: options.key, register: [register] }
-          for (const doubt of await checkRegisters(
-            connection,
-            read,
-            key,
-            own,
-            'so nothing was signed. Give that one',
-          ))
-            doubts.add(doubt)
+          const advice = 'so nothing was signed. Give that one'
+          for (const doubt of await checkRegisters(session, read, key, own, advice)) doubts.add(doubt)
         }
         if (typed !== undefined) await notePerson(registers, typed)
         return loadVoterRegister(registers)
       })
-      const person = typed ?? voterIn(book, voter)
+      const person = typed ?? voterIn(voters, voter)
       requireNameless(options.reason, person)
-      if (typed !== undefined) warnOfUnseen(book, context)
       const decision = {
         kind,
         person,
-        ...(typed && { weight: BigInt(options.weight ?? 1), papers: papersOf(book, options) }),
+        reason: options.reason,
+        ...(typed && { weight: BigInt(options.weight ?? 1), papers: papersOf(voters, options) }),
       }
-      const plan = await planChange(client, book, decision, key)
-      const notes = [...planNotes(decision, plan).map((note) => textOf(note, 'en')), ...doubts]
-      const signings = planRequests(plan.wishes, options.reason, key)
-      const reported =
-        signings.length === 0
-          ? { ok: true, made: true, requests: [] }
-          : await confirmAndSign({ connection, key, genesis }, signings, notes, options, context)
+      const plan = await planVoterChange(client, voters, decision, key)
+      const notes = plan.summary.map((line) => textOf(line))
+      if (plan.hasReturnCodes) notes.push(textOf((t) => t.returnCodes.handOut))
+      const reported = await confirmAndSign(session, plan, [...notes, ...doubts], context)
       const entries = (await withRegistersOf(client, id, options, loadVoterRegister)).changes
       const own = entries.filter((one) => one.person && personKey(one.person) === personKey(person))
       say(own, context)
-      for (const missed of plan.missed ?? []) warn(context, missed)
       const hasLetter =
         reported.made && own.every(({ spare, state }) => spare !== plan.spare || state === 'made')
       if (!reported.made) context.say(`psephos change voters ${id} shows when the change is made.`)
@@ -91,11 +80,11 @@ export function runVoters(
   context: Context,
 ): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
-    const book = await withRegistersOf(client, id, options, loadVoterRegister)
-    const [entries, unused] = [book.changes, book.unusedSpares.length]
-    warnOfUnseen(book, context)
+    const voters = await withRegistersOf(client, id, options, loadVoterRegister)
+    const [entries, unused] = [voters.changes, voters.unusedSpares.length]
+    for (const { message } of unseenProblems(voters)) warn(context, message)
     say(entries, context)
-    for (const missed of await missedPapers(client, book)) warn(context, missed)
+    for (const missed of await missedPapers(client, voters)) warn(context, missed)
     context.say(`Unused spare codes: ${unused}`)
     const changes = entries.map(({ person, spare, requests: _, ...entry }) => ({
       ...entry,
@@ -154,11 +143,6 @@ function papersOf({ elections }: VoterRegister, { paper = [] }: Options): readon
   if (chosen.length > 0 && chosen.length === paper.length) return chosen.map(({ uuid }) => uuid)
   const names = drafts.map(({ name }) => `"${oneLine(name)}"`).join(', ')
   throw usageError(`name the voter's ballot papers with --paper; there are ${names}`)
-}
-
-function warnOfUnseen(book: VoterRegister, context: Context): void {
-  const count = book.unseenAdditions
-  if (count > 0) warn(context, (t) => t.spares.unseen({ count }))
 }
 
 function say(entries: readonly VoterChangeRow[], context: Context): void {

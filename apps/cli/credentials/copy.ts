@@ -4,6 +4,7 @@ import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { copyCodes } from '../../office/spares/copy.ts'
 import type { CredentialsOptions } from '../../office/voters/credentials.ts'
 import type { Context } from '../context.ts'
+import { confirmVoters } from '../voters.ts'
 
 export function runCopy(
   oldCodes: string,
@@ -14,6 +15,7 @@ export function runCopy(
     const { election } = options
     const made = await copyCodes(
       client,
+      await confirmVoters(options.voters, options, context),
       { ...options, oldCodes, oldRegister: await registerIn(oldCodes) },
       context,
     )

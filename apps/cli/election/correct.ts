@@ -2,26 +2,21 @@
 import { join, parse } from 'node:path'
 import { stringify } from 'yaml'
 import { withdrawnName } from '../../../client/changes/index.ts'
-import { asResult, type Client, readDescription } from '../../../client/index.ts'
+import { type Client, readDescription } from '../../../client/index.ts'
 import {
   companionOf,
   type ElectionRecord,
   isRoster,
   isSeriesId,
-  isVoid,
   membershipOf,
   pollIdIn,
   provisionsOf,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
 import { copyWithFiles } from '../../office/appearance/copy.ts'
-import { electionsOf } from '../../office/changes/elections.ts'
-import {
-  checkedReason,
-  electionName,
-  requireWithdrawable,
-  withdrawDrafts,
-} from '../../office/changes/requests.ts'
+import { planDraftWithdrawal, signChange } from '../../office/changes/plan.ts'
+import { checkedReason, electionName } from '../../office/changes/requests.ts'
+import { electionsOf, electoratesWith } from '../../office/changes/scope.ts'
 import { copyOf, originalOf, pollCopyOf, whyUncorrectable } from '../../office/drafts/copy.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
@@ -38,20 +33,18 @@ export function runWithdraw(
   context: Context,
 ): Promise<void> {
   const reason = checkedReason(options.reason)
-  return withOffice('administrator', options, context, async (connection, key) => {
-    const records = (await electionsOf(connection.client, id)).filter((one) => !isVoid(one))
-    for (const record of records) requireWithdrawable(record, key)
+  return withOffice('administrator', options, context, async (session) => {
+    const plan = planDraftWithdrawal(await electionsOf(session.client, id), reason, session.key)
+    const records = plan.requests.map(({ record }) => record)
     if (records.length === 0) {
       context.say(`${id} has ended already, so nothing is left to withdraw.`)
       return context.end({ ok: true, withdrawn: [] })
     }
     const names = records.map((record) => `Election ${electionName(record)}`)
-    await requireAgreement(
-      [...names, `A withdrawn draft never opens. It stays public, with the reason: ${reason}`],
-      context,
-    )
-    const advice = await afterWithdrawal(connection.client, id, records[0]!)
-    await withdrawDrafts(connection, records, reason, key, options.timeout)
+    const lines = [...names, `A withdrawn draft never opens. It stays public, with the reason: ${reason}`]
+    const approved = await requireAgreement(plan, lines, context)
+    const advice = await afterWithdrawal(session.client, id, records[0]!)
+    await signChange(approved, session)
     context.say('', ...names.map((name) => `${name} is withdrawn.`), ...advice)
     context.end({ ok: true, withdrawn: records.map(({ draft }) => draft.uuid) })
   })
@@ -88,7 +81,7 @@ async function afterWithdrawal(
       `Correct the file of this copy, and draft it again. It still corrects election ${corrects}.`,
       'Letters that were printed for the withdrawn copy do not lead to the next one.',
     ]
-  if (await isElectorate(client, uuid))
+  if (await electoratesWith(client, uuid))
     return [
       'A poll is corrected as a whole. Once all its electorates have ended, draft your corrected file.',
       'The new poll needs another name, other questions or other times, and new letters.',
@@ -163,13 +156,8 @@ const NEW_CODES = [
   '3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.',
 ]
 
-async function isElectorate(client: Client, uuid: string): Promise<boolean> {
-  const id = pollIdIn(uuid)
-  return id !== undefined && (await asResult(client.poll(id))).ok
-}
-
 async function requireWhole(client: Client, uuid: string): Promise<void> {
-  if (await isElectorate(client, uuid))
+  if (await electoratesWith(client, uuid))
     throw usageError(
       `${uuid} is one electorate, and its copy would not be in the sum; copy the poll ${pollIdIn(uuid)}`,
     )

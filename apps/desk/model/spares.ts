@@ -7,13 +7,19 @@ import {
   isVoterChange,
   madeChanges,
   membershipOf,
+  openRequests,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
+import { requestId } from '../../office/changes/standing.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
+import { lastRead } from '../../office/last-read.ts'
 import { ROLL_BYTES_MAX } from '../../office/limits.ts'
+import { paperOf } from '../../office/series/papers.ts'
 import type { Paper, Registers } from '../../office/spares/added.ts'
 import { type CopyOptions, keepsCodes } from '../../office/spares/copy.ts'
+import { ADDED_FILE } from '../../office/spares/lines.ts'
 import { labelOf } from '../../office/voters/compare.ts'
 import { isRollOf } from '../../office/voters/roll-forms.ts'
 import {
@@ -21,6 +27,7 @@ import {
   type VoterChangeRow,
   type VoterRegister,
 } from '../../office/voters/voter-register.ts'
+import type { Desk } from './desk.ts'
 import type { NetworkCache } from './network-cache.ts'
 import type { DeskElection } from './situation.ts'
 import { keptPath } from './voters/kept-register.ts'
@@ -80,11 +87,25 @@ export async function oldFilesOf(
   return { oldRegister, ...(hasCodes && { oldCodes }) }
 }
 
+/** A long register takes seconds to read, and a mailing's page asks for it every second. */
+const last = lastRead<VoterRegister>()
+
 /** Loads an election's register of voters; undefined if this desk has none. */
 export async function voterRegisterOf(election: Published): Promise<VoterRegister | undefined> {
   const record = election.reading.value?.record
   const all = record && (await registerIn(election.folder.path, record))
-  return all === undefined ? undefined : loadVoterRegister(await knownRegisters(election, all))
+  if (all === undefined) {
+    last.forget()
+    return undefined
+  }
+  const registers = await knownRegisters(election, all)
+  const files = [all, join(all, '..', ADDED_FILE), ...registers.papers.map(({ register }) => register)]
+  const version = recordsOf(election).map((one) => [
+    statusOf(one),
+    [...madeChanges(one), ...openRequests(one, Date.now())].map(({ request }) => requestId(request)),
+    madeChanges(one).length,
+  ])
+  return last.read(files, () => loadVoterRegister(registers), version)
 }
 
 /** Like {@link voterRegisterOf}, but reads no file and returns undefined if no voter has changed. */
@@ -112,4 +133,11 @@ export async function spareLettersOf(election: Published): Promise<ReadonlyMap<s
     for (const id of requests) letters.set(id, letter)
   }
   return letters
+}
+
+/** Returns the id under which an election's voters change. Ballot papers and their copies share one. */
+export async function votersHomeOf({ network }: Desk, record: ElectionRecord): Promise<string> {
+  return (
+    (await paperOf(record, async (uuid) => (await network!.election(uuid)).value))?.id ?? record.draft.uuid
+  )
 }

@@ -12,17 +12,11 @@ import { OAUTH } from '../../office/mail/grants.ts'
 import { MAILS_PER_MINUTE } from '../../office/mail/limits.ts'
 import { readRecipients, registerIn } from '../../office/mail/recipients.ts'
 import type { MailServer } from '../../office/mail/server.ts'
-import { MAILINGS, type Mailing, type MailText } from '../../office/mail/text.ts'
+import { MAILINGS } from '../../office/mail/text.ts'
 import type { MailsSent } from '../model/tasks/task.ts'
 import type { ElectionFolder } from './election.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
-
-export interface ServerSettings extends MailServer {
-  readonly version: 1
-  /** Whether the server has accepted a test e-mail with these settings. */
-  readonly isTested: boolean
-}
 
 const SERVER = z.looseObject({
   version: z.literal(1),
@@ -35,27 +29,23 @@ const SERVER = z.looseObject({
   name: z.string().default(''),
   replyTo: z.string().default(''),
   pace: z.int().default(MAILS_PER_MINUTE),
+  /** Whether the server has accepted a test e-mail with these settings. */
   isTested: z.boolean().default(false),
-}) as z.ZodType<ServerSettings>
+})
+export type ServerSettings = MailServer & Pick<z.infer<typeof SERVER>, 'version' | 'isTested'>
 
 export function serverFile({ path }: DeskFolder): JsonFile<ServerSettings> {
   return new JsonFile(join(path, 'mail-server.json'), SERVER, { version: 1 })
-}
-
-/** The content of `mail.json`. */
-export interface MailSettings {
-  readonly version: 1
-  readonly texts: Readonly<Partial<Record<Mailing, MailText>>>
-  /** The mailings whose warning the clerk has accepted. */
-  readonly agreed: readonly Mailing[]
 }
 
 const TEXT = z.object({ subject: z.string(), text: z.string() })
 const SETTINGS = z.looseObject({
   version: z.literal(1),
   texts: z.partialRecord(z.enum(MAILINGS), TEXT).default({}),
+  /** The mailings whose warning the clerk has accepted. */
   agreed: z.array(z.enum(MAILINGS)).default([]),
-}) as z.ZodType<MailSettings>
+})
+export type MailSettings = z.infer<typeof SETTINGS>
 
 export function mailFile({ path }: ElectionFolder): JsonFile<MailSettings> {
   return new JsonFile(join(path, 'mail.json'), SETTINGS, { version: 1 })

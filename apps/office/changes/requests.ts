@@ -41,7 +41,7 @@ export interface ProposedChange {
 }
 
 type Network = Pick<Connection, 'client' | 'trust'>
-type Signer = Pick<SigningKey, 'publicKey'>
+export type Signer = Pick<SigningKey, 'publicKey'>
 
 /**
  * Returns the request to sign for each wish: a waiting one with the same change and reason, or else a new
@@ -85,51 +85,20 @@ function newRequest({ record, change }: ProposedChange, reason: string, now: num
   }
 }
 
-/** Signs requests, and waits until each has the signature, is made, or has become impossible. */
+/**
+ * Signs requests, or takes the signatures back. Waits until that is final, or each request is made or has become
+ * impossible.
+ */
 export async function signRequests(
   network: Network,
   signings: readonly RequestedChange[],
   key: SigningKey,
   timeoutS: number,
+  isRetraction = false,
 ): Promise<readonly ChangeStatus[]> {
   for (const signing of signings)
-    if (retractorsOf(signing).includes(requireRegistrar(signing.record, key)))
+    if (!isRetraction && retractorsOf(signing).includes(requireRegistrar(signing.record, key)))
       throw refused(signing.record, 'you have retracted from this request; ask for the change again')
-  return act(network, signings, { key, timeoutS, isRetraction: false })
-}
-
-/** Takes signatures back. An outcome is `made` if other registrars completed the request first. */
-export async function retractRequests(
-  network: Network,
-  signings: readonly RequestedChange[],
-  key: SigningKey,
-  timeoutS: number,
-): Promise<readonly ChangeStatus[]> {
-  return act(network, signings, { key, timeoutS, isRetraction: true })
-}
-
-/** Plans and signs requests in one step. */
-export async function requestChanges(
-  network: Network,
-  wishes: readonly ProposedChange[],
-  reason: string,
-  key: SigningKey,
-  timeoutS: number,
-): Promise<readonly ChangeStatus[]> {
-  return signRequests(network, planRequests(wishes, reason, key), key, timeoutS)
-}
-
-interface Act {
-  readonly key: SigningKey
-  readonly timeoutS: number
-  readonly isRetraction: boolean
-}
-
-async function act(
-  network: Network,
-  signings: readonly RequestedChange[],
-  { key, timeoutS, isRetraction }: Act,
-): Promise<readonly ChangeStatus[]> {
   const isDone = ({ record, request }: RequestedChange): boolean => {
     if (madeChanges(record).some((one) => isSameRequest(one.request, request))) return true
     const pending = record.changes?.pending.find((one) => isSameRequest(one.request, request))
@@ -177,14 +146,14 @@ export function requireWithdrawable(record: ElectionRecord, { publicKey }: Signe
     throw refused(record, 'its roll is accepted, so only the registrars can end it: psephos change cancel')
 }
 
-/** Withdraws drafts as their administrator, and returns the records once that is final. */
+/** Withdraws drafts as their administrator, and waits until that is final. */
 export async function withdrawDrafts(
   network: Network,
   records: readonly ElectionRecord[],
   reason: string,
   key: SigningKey,
   timeoutS: number,
-): Promise<readonly ElectionRecord[]> {
+): Promise<void> {
   const body = {
     kind: 'draftWithdrawal',
     administrator: key.publicKey,
@@ -197,23 +166,25 @@ export async function withdrawDrafts(
   await send(network, signed).catch((error) => partly(error, records))
   const isSettled = (record: ElectionRecord): boolean =>
     statusOf(record) === 'cancelled' || record.roll !== undefined
-  const withdrawn: ElectionRecord[] = []
   for (const { draft } of records) {
     const { record } = await network.client.waitFor(draft.uuid, isSettled, timeoutS * 1000)
     if (!isVoid(record))
       partly(refused(record, 'the registrars accepted its roll first, so only they can cancel it'), records)
-    withdrawn.push(record)
   }
-  return withdrawn
 }
 
 /** Returns a reason without blanks around it. Fails if the ledger would refuse it. */
 export function checkedReason(typed: string): string {
   const reason = typed.trim()
-  if (!isPlainLine(reason)) throw usageError('the reason must be one line of text, and not empty')
-  const bytes = utf8(reason).length
-  if (bytes <= MAX_CHANGE_REASON_BYTES) return reason
-  throw usageError(`the reason has ${bytes} bytes; shorten it to ${MAX_CHANGE_REASON_BYTES}`)
+  const fault = faultOfReason(reason)
+  if (fault === undefined) return reason
+  if (fault === 'noReason') throw usageError('the reason must be one line of text, and not empty')
+  throw usageError(`the reason has ${utf8(reason).length} bytes; shorten it to ${MAX_CHANGE_REASON_BYTES}`)
+}
+
+export function faultOfReason(reason: string): 'noReason' | 'longReason' | undefined {
+  if (!isPlainLine(reason)) return 'noReason'
+  return utf8(reason).length > MAX_CHANGE_REASON_BYTES ? 'longReason' : undefined
 }
 
 /** Returns the index of a registrar in an election's draft; -1 if the draft does not name the key. */

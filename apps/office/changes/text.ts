@@ -67,10 +67,7 @@ export function outcomeLines(outcome: ChangeStatus, genesis: Names): readonly st
     oneLine(registrarNames(record, indexes, genesis).join(', '))
   if (state === 'made') return [`The change is made. Signed by ${names(signers) || 'the administrator'}.`]
   const id = requestId(request)
-  if (state === 'lapsed') {
-    const fault = faultOfChange(record, request.change, Date.now()) ?? 'no signature under it holds'
-    return [`Request ${id} has changed nothing: ${fault}.`]
-  }
+  if (state === 'lapsed') return [lapseLine(outcome)]
   const awaited = awaitedBy(outcome)
   return [
     `NOT MADE YET. Request ${id} is signed by ${names(signers)}, and expires on ${localTime(request.expiresAt)}.`,
@@ -78,6 +75,11 @@ export function outcomeLines(outcome: ChangeStatus, genesis: Names): readonly st
       ? 'Too many registrars have retracted, so the change needs a new request.'
       : `It needs ${count(missing, 'more signature')} while the change is still possible. It waits for: ${names(awaited)}.`,
   ]
+}
+
+export function lapseLine({ record, request }: RequestedChange): string {
+  const fault = faultOfChange(record, request.change, Date.now()) ?? 'no signature under it holds'
+  return `Request ${requestId(request)} has changed nothing: ${fault}.`
 }
 
 export function outcomeJson(outcome: ChangeStatus, genesis: Names): object {

@@ -20,10 +20,10 @@ import { readAs, readBytesAs, requireFree, writeStacks } from '../files.ts'
 import * as limits from '../limits.ts'
 import { announcedEnd, machineTimeZone } from '../local-time.ts'
 import { type Message, warn } from '../message.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { headingKey } from '../reading/headings.ts'
-import { SPARE_CODES_FILE, spareIn } from '../spares/lines.ts'
 import { credentialsIn, type PrivateCredential, readCredentials } from '../voters/credentials-file.ts'
+import { readSpareCodes } from '../voters/register.ts'
 import { isRollOf, rollParts } from '../voters/roll-forms.ts'
 import { letterAddress } from './address.ts'
 import { addressDoubts, isPlaced } from './address-doubts.ts'
@@ -61,6 +61,8 @@ export interface LettersOptions {
   readonly letterhead?: boolean
   readonly language: string
   readonly timeZone?: string
+  /** The closing, if it can have moved since `draft` was saved. */
+  readonly closesAt?: number | undefined
   /** Whether to write the numbered letters of the spare codes instead of the voters' letters. */
   readonly spares?: boolean
 }
@@ -107,7 +109,11 @@ export async function readLetters(
     const { address: _, ...unaddressed } = content
     return {
       content: { ...unaddressed, isSpare: true },
-      voters: await spareLetters(directory, content),
+      voters: (await readSpareCodes(directory)).map(({ name, number, weight, credential }) => ({
+        name: phrasesIn(content.language.tag).spare({ number: number ?? name }),
+        credential,
+        columns: { weight: `${weight}` },
+      })),
       roll,
       doubts: [],
       assumedZone,
@@ -120,22 +126,6 @@ export async function readLetters(
   return { content, voters, roll, doubts, assumedZone, digitsFor }
 }
 
-async function spareLetters(
-  directory: string,
-  { language }: LetterContent,
-): Promise<readonly PrivateCredential[]> {
-  const lines = await readBytesAs(
-    join(directory, SPARE_CODES_FILE),
-    limits.CREDENTIALS_BYTES_MAX,
-    readCredentials,
-  )
-  return lines.map((line) => ({
-    name: phrasesIn(language.tag).spare({ number: spareIn(line)?.number ?? line.name }),
-    credential: line.credential,
-    columns: { weight: `${spareIn(line)?.weight}` },
-  }))
-}
-
 /**
  * Writes the letters for the credentials in a directory. Returns the number of letters, the files, and the
  * content that all letters share.
@@ -143,7 +133,7 @@ async function spareLetters(
 export async function writeLetters(
   directory: string,
   options: LettersOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<LetterContent & { readonly letters: number; readonly files: readonly string[] }> {
   const { out } = options
   await requireFree(out)
@@ -152,35 +142,35 @@ export async function writeLetters(
   const files = await writeStacks(
     out,
     { pages: voters.length, most: limits.LETTERS_IN_FILE_MAX },
-    (from, upTo) => lettersOf(ready, { from, upTo }, prompter),
+    (from, upTo) => lettersOf(ready, { from, upTo }, reporter),
     0o600,
   )
-  warnOfAddress(content, prompter)
-  for (const doubt of ready.doubts) warn(prompter, doubt)
+  warnOfAddress(content, reporter)
+  for (const doubt of ready.doubts) warn(reporter, doubt)
   if (ready.assumedZone !== undefined)
-    prompter.warn(
+    reporter.warn(
       `${options.draft} names no time zone, so the letters use this machine's, ${ready.assumedZone}. ` +
         'If the voters live in another one, write the letters again with --time-zone',
     )
   if (options.template !== undefined && content.back)
-    prompter.warn(
+    reporter.warn(
       `this election has return codes, so check that ${options.template} does not tell voters to vote again, ` +
         'or to wait for "You have voted". "psephos credentials template --return-codes" prints a text for such elections',
     )
   else if (options.template !== undefined && content.isOneBallot)
-    prompter.warn(
+    reporter.warn(
       `this election allows one ballot only, so check that ${options.template} does not tell voters to vote ` +
         'again. "psephos credentials template --one-ballot" prints a text for such elections',
     )
   if (roll.spares > 0)
-    prompter.progress(
+    reporter.progress(
       options.spares
         ? 'Seal each letter, write its number on the envelope, and lock them away.'
         : `Also print the ${roll.spares} spare letters, with --spares.`,
     )
   const people = roll.voters - roll.spares
   if (!options.spares && voters.length < people)
-    prompter.warn(`the roll has ${people} voters, but only ${voters.length} of them got a letter`)
+    reporter.warn(`the roll has ${people} voters, but only ${voters.length} of them got a letter`)
   return { ...content, letters: voters.length, files }
 }
 
@@ -226,7 +216,7 @@ async function readContent(
     )
   if (options.text === undefined) requireFields(options, template, back !== undefined)
   const address = letterAddress(columns)
-  const time = writeTime(announcedEnd(closesAt, zone))
+  const time = writeTime(announcedEnd(options.closesAt ?? closesAt, zone))
   return {
     language,
     template,
@@ -322,12 +312,12 @@ function requireFields(
 }
 
 /** Warns if the address of the voters' page appears only in the QR code. */
-function warnOfAddress({ pages, template }: LetterContent, prompter: Prompter): void {
+function warnOfAddress({ pages, template }: LetterContent, reporter: Reporter): void {
   if (pages === undefined || hasField(template, 'page') || hasField(template, 'where')) return
   const { host } = new URL(pages.link)
   const texts = template.flatMap(({ lines }) => lines.flat()).map((part) => ('text' in part ? part.text : ''))
   if (!texts.some((text) => text.toLowerCase().includes(host)))
-    prompter.warn(
+    reporter.warn(
       "the text of the letters does not name your voters' page, so people can only scan it; add {page} to the template",
     )
 }
@@ -339,17 +329,17 @@ function warnOfAddress({ pages, template }: LetterContent, prompter: Prompter): 
 export function* lettersOf(
   { content, voters, roll, digitsFor }: ReadyLetters,
   { from, upTo }: { readonly from: number; readonly upTo: number },
-  prompter: Pick<Prompter, 'signal' | 'progress'>,
+  reporter: Pick<Reporter, 'signal' | 'progress'>,
   isVoid: (code: string) => boolean = () => false,
 ): Generator<string> {
-  const signal = prompter.signal()
+  const signal = reporter.signal()
   const part = upTo - from < voters.length ? `, ${from + 1} to ${upTo} of ${voters.length}` : ''
   yield lettersHead(content, upTo - from, part)
   for (let i = from; i < upTo; i++) {
     const voter = voters[i]!
     if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request; no letters were written')
     if (i > 0 && i % limits.LETTERS_PROGRESS_EVERY === 0)
-      prompter.progress(`letters: ${i} of ${voters.length}`)
+      reporter.progress(`letters: ${i} of ${voters.length}`)
     if (isVoid(voter.credential)) continue
     const credential = publicCredential(credentialSecret(content.uuid, voter.credential))
     if (placeOnRoll(roll, credential) === undefined)

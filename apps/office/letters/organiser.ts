@@ -8,7 +8,7 @@ import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { PICTURE_FILE_BYTES_MAX } from '../appearance/limits.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { readInput } from '../files.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import type { Letterhead } from './letterhead.ts'
 
 /** The field `organiser` of a draft file, or of `election show --json`. */
@@ -35,12 +35,12 @@ export const ORGANISER: z.ZodType<WrittenOrganiser> = z.preprocess(
 export async function organiserField(
   client: Client,
   record: ElectionRecord,
-  prompter: Pick<Prompter, 'warn'>,
+  reporter: Pick<Reporter, 'warn'>,
 ): Promise<{ readonly organiser?: WrittenOrganiser }> {
   const { organiser } = companionOf(record).appearance ?? {}
   if (organiser === undefined) return {}
   const logo = await asResult(client.logo(record))
-  if (!logo.ok) prompter.warn(`letters will have no logo: ${logo.error.detail}`)
+  if (!logo.ok) reporter.warn(`letters will have no logo: ${logo.error.detail}`)
   return { organiser: { ...organiser, logo: logo.ok && logo.value ? pictureUrl(logo.value) : undefined } }
 }
 

@@ -6,7 +6,7 @@
 import { access } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
-import { toHex } from '../../../core/base/index.ts'
+import { present, toHex } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../error.ts'
@@ -14,9 +14,9 @@ import { readBytesAs } from '../files.ts'
 import { lastRead } from '../last-read.ts'
 import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
 import { textOf } from '../message.ts'
-import { isPerson } from '../spares/lines.ts'
-import { credentialsIn, type Holder, readCredentials, readHolders } from '../voters/credentials-file.ts'
+import { credentialsIn, type Holder, readCredentials } from '../voters/credentials-file.ts'
 import type { Person } from '../voters/directory.ts'
+import { readRegister } from '../voters/register.ts'
 import { returnSecretsIn } from '../voters/return-secret.ts'
 import { addressIn } from './addresses.ts'
 
@@ -55,7 +55,7 @@ export async function readRecipients(
   // The desk writes this file if its list of voters is newer than the register.
   const newer = join(directory, 'register-for-mails.csv')
   const source = (await exists(newer)) ? newer : path
-  const recipients = await last.read([source], () => readRegister(source))
+  const recipients = await last.read([source], () => recipientsIn(source))
   if (corrected.size === 0) return recipients
   return recipients.map((one) => {
     const address = corrected.get(one.voter)
@@ -63,18 +63,9 @@ export async function readRecipients(
   })
 }
 
-async function readRegister(path: string): Promise<readonly Recipient[]> {
-  const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
-  return holders.filter(isPerson).map(({ name, id, email, credential }) =>
-    recipientAt(
-      {
-        name,
-        voter: credential.toLowerCase(),
-        ...(id !== undefined && { id }),
-        ...(email !== undefined && { email }),
-      },
-      email ?? '',
-    ),
+async function recipientsIn(path: string): Promise<readonly Recipient[]> {
+  return (await readRegister('', path)).map(({ name, id, email, credentialOf }) =>
+    recipientAt({ name, voter: toHex(credentialOf()), ...present({ id, email }) }, email ?? ''),
   )
 }
 

@@ -1,13 +1,14 @@
 /** Finds the credentials that a voter has on each ballot paper. */
 import type { CertifiedElection, Client } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { fromHex, toHex } from '../../../core/base/index.ts'
 import { isVoid } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../error.ts'
-import { addedVoters, type Registers } from '../spares/added.ts'
+import type { Registers } from '../spares/added.ts'
 import { oneLine } from '../text.ts'
-import { finderOf, labelOf } from '../voters/compare.ts'
+import { labelOf } from '../voters/compare.ts'
 import { personKey } from '../voters/directory.ts'
-import { readRegister, readRegisterFile } from '../voters/register.ts'
+import { readRegisterFile } from '../voters/register.ts'
+import { loadVoterRegister } from '../voters/voter-register.ts'
 import { fetchPapers } from './papers.ts'
 import { REGISTERS_FILE, withRegisters } from './registers.ts'
 
@@ -60,10 +61,9 @@ export interface PaperPeople extends RegisteredPaper {
 
 /** Matches the register of each paper with the register of all voters. */
 export async function peopleOnPapers(registers: PapersRegisters): Promise<readonly PaperPeople[]> {
-  const { all, papers } = registers
+  const { people, elections } = await loadVoterRegister(registers)
   const known = new Map<string, string>()
-  const everybody = [...(await readRegister('', all)), ...(await addedVoters(registers))]
-  for (const person of everybody) {
+  for (const person of people) {
     if (known.has(personKey(person)))
       throw new OfficeError(
         'register-unfit',
@@ -76,21 +76,16 @@ export async function peopleOnPapers(registers: PapersRegisters): Promise<readon
       'register-unfit',
       'the register has a credential twice; use the one that you signed with',
     )
-  // The register of a corrected paper can write a voter differently, for example without the number.
-  const find = finderOf(everybody)
-  const found: PaperPeople[] = []
-  for (const paper of papers) {
+  return registers.papers.map((paper, i) => {
     const credentials = new Map<string, Uint8Array>()
     const unmatched: string[] = []
-    const added = await addedVoters(registers, paper)
-    for (const person of [...(await readRegister(paper.read.record.draft.uuid, paper.register)), ...added]) {
-      const key = known.get(personKey(find(person) ?? person))
+    for (const [credential, person] of elections[i]!.owners) {
+      const key = known.get(personKey(person))
       if (key === undefined || credentials.has(key)) unmatched.push(labelOf(person))
-      else credentials.set(key, person.credentialOf())
+      else credentials.set(key, fromHex(credential)!)
     }
-    found.push({ ...paper, credentials, unmatched })
-  }
-  return found
+    return { ...paper, credentials, unmatched }
+  })
 }
 
 /** Returns those of the voters who get a paper, each with the credential on that paper. */

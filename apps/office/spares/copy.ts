@@ -7,7 +7,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { companionOf, type ElectionRecord, membershipOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../error.ts'
 import { warn } from '../message.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { finderOf, labelOf } from '../voters/compare.ts'
 import {
   type CredentialsOptions,
@@ -22,7 +22,7 @@ import { POINT_BYTES, pointsFor } from '../voters/issue.ts'
 import { readRegisterFile } from '../voters/register.ts'
 import type { Voter } from '../voters/voter-list.ts'
 import { loadVoterRegister, type VoterRegister } from '../voters/voter-register.ts'
-import { votersIn } from '../voters/voters-in.ts'
+import type { VotersFile } from '../voters/voters-in.ts'
 import { lookalikesIn, singleRegister } from './added.ts'
 import { newSpares } from './lines.ts'
 
@@ -32,7 +32,7 @@ export interface OldFiles {
 }
 
 /** Loads the register of the election that `copy` corrects. */
-export async function originalBook(
+export async function originalRegister(
   client: Client,
   copy: ElectionRecord,
   { oldRegister }: OldFiles,
@@ -41,13 +41,13 @@ export async function originalBook(
   if (corrects === undefined)
     throw usageError(`${copy.draft.uuid} is no corrected copy; draft one with psephos election copy`)
   const { record } = await client.election(corrects)
-  const book = await loadVoterRegister(singleRegister(record, oldRegister))
-  const [first] = book.people
+  const former = await loadVoterRegister(singleRegister(record, oldRegister))
+  const [first] = former.people
   // Letters can be printed for a draft that never accepts their roll. Then only the seal names the election.
   const fits = record.roll
     ? first && (await client.voter(corrects, first.credentialOf())).isOnRoll
     : (await readRegisterFile('', oldRegister)).proven()?.uuid === corrects
-  if (fits) return book
+  if (fits) return former
   throw new OfficeError(
     'register-unfit',
     `${oldRegister} is not the register of the roll of ${corrects}; give that one`,
@@ -55,42 +55,44 @@ export async function originalBook(
 }
 
 /** Finds who each voter of a list was before. Among namesakes, an equal line wins, and then a valid code. */
-function formerPeople(list: readonly Voter[], book: VoterRegister): ReadonlyMap<Voter, Person> {
+function formerPeople(list: readonly Voter[], former: VoterRegister): ReadonlyMap<Voter, Person> {
   const find = finderOf(list)
-  const former = new Map<Voter, Person>()
-  for (const person of book.people) {
+  const people = new Map<Voter, Person>()
+  for (const person of former.people) {
     const voter = find(person)
     if (voter === undefined) continue
     const rank = (one: Person): number =>
-      personKey(one) === personKey(voter) ? 2 : Number(book.currentCode(one) !== undefined)
-    if (!former.has(voter) || rank(person) > rank(former.get(voter)!)) former.set(voter, person)
+      personKey(one) === personKey(voter) ? 2 : Number(former.currentCode(one) !== undefined)
+    if (!people.has(voter) || rank(person) > rank(people.get(voter)!)) people.set(voter, person)
   }
-  return former
+  return people
 }
 
 /** Returns a list without the removed voters, and with the added ones. */
 export function correctedList(
   list: readonly Voter[],
-  book: VoterRegister,
-  prompter: Prompter,
+  former: VoterRegister,
+  reporter: Reporter,
 ): readonly Voter[] {
-  const original = book.elections[0]!
+  const original = former.elections[0]!
   // The list may have voters of other ballot papers, or voters who were removed before an earlier copy.
   const isClosed =
     membershipOf(original.record) !== undefined || companionOf(original.record).corrects !== undefined
-  const before = formerPeople(list, book)
+  const before = formerPeople(list, former)
   const listed = new Set(before.values())
-  const kept = list.filter((voter) => (before.has(voter) ? book.currentCode(before.get(voter)!) : !isClosed))
-  const added = book.added.filter((person) => book.currentCode(person) && !listed.has(person))
+  const kept = list.filter((voter) =>
+    before.has(voter) ? former.currentCode(before.get(voter)!) : !isClosed,
+  )
+  const added = former.added.filter((person) => former.currentCode(person) && !listed.has(person))
   const newcomers = kept.filter((voter) => !before.has(voter))
   requireOnce(added, newcomers)
-  const lost = book.people
-    .slice(0, book.people.length - book.added.length)
-    .filter((one) => book.currentCode(one) && !listed.has(one))
+  const lost = former.people
+    .slice(0, former.people.length - former.added.length)
+    .filter((one) => former.currentCode(one) && !listed.has(one))
   if (lost.length > 0)
-    warn(prompter, (t) => t.spares.leftOut({ count: lost.length, names: lost.map(labelOf).join(', ') }))
+    warn(reporter, (t) => t.spares.leftOut({ count: lost.length, names: lost.map(labelOf).join(', ') }))
   const count = added.filter(({ isSeen }) => !isSeen).length
-  if (count > 0) warn(prompter, (t) => t.spares.unseen({ count }))
+  if (count > 0) warn(reporter, (t) => t.spares.unseen({ count }))
   return [...kept, ...added.map(({ name, id = '', weight }) => ({ name, id, weight }))]
 }
 
@@ -135,16 +137,17 @@ export function keepsCodes(original: ElectionRecord, copy: ElectionRecord): bool
 /** Writes the codes, register and roll of a corrected copy. Unused spare letters stay spares. */
 export async function copyCodes(
   client: Client,
+  list: VotersFile,
   options: CopyOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<CopiedCodes> {
   const { election, out } = options
   const { record } = await client.election(election)
-  const book = await originalBook(client, record, options)
-  const original = book.elections[0]!
+  const former = await originalRegister(client, record, options)
+  const original = former.elections[0]!
   const oldCodes = keepsCodes(original.record, record) ? options.oldCodes : undefined
-  const table = tableOf(await votersIn(options.voters, options, prompter))
-  const voters = correctedList(table.voters, book, prompter)
+  const table = tableOf(list)
+  const voters = correctedList(table.voters, former, reporter)
   const old = pointsFor(original.record.draft.uuid, oldCodes === undefined ? [] : await allCodesIn(oldCodes))
   const codes = new Map(
     old.credentials.map((code, i) => [
@@ -153,10 +156,12 @@ export async function copyCodes(
     ]),
   )
   const { spares: most = 0, returnCodes = false } = provisionsOf(record)
-  const keepsSpares = oldCodes !== undefined && book.spares.length > 0
-  const unused = keepsSpares ? book.unusedSpares.slice(0, most) : []
+  const keepsSpares = oldCodes !== undefined && former.spares.length > 0
+  const unused = keepsSpares ? former.unusedSpares.slice(0, most) : []
   const current = new Map<Voter, Uint8Array | undefined>([
-    ...[...formerPeople(voters, book)].map(([voter, person]) => [voter, book.currentCode(person)] as const),
+    ...[...formerPeople(voters, former)].map(
+      ([voter, person]) => [voter, former.currentCode(person)] as const,
+    ),
     ...unused.map((spare) => [spare, spare.credentialOf()] as const),
   ])
   const codeOf = (line: Voter): string | undefined => codes.get(toHex(current.get(line) ?? new Uint8Array()))
@@ -166,7 +171,7 @@ export async function copyCodes(
       await issueWithProgress(
         election,
         lines.filter((line) => !codeOf(line)),
-        prompter,
+        reporter,
       )
     ).credentials,
   ]

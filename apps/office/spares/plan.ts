@@ -5,6 +5,7 @@
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
+  type ElectionRecord,
   hasFinalTally,
   isBeforeClosing,
   isSameChange,
@@ -13,16 +14,18 @@ import {
   provisionsOf,
   type VoterChange,
 } from '../../../core/ledger/index.ts'
-import { type ProposedChange, registrarIndex } from '../changes/requests.ts'
+import { type ChangePlan, changePlan } from '../changes/plan.ts'
+import { planRequests, registrarIndex, type Signer } from '../changes/requests.ts'
 import { waitingRequests } from '../changes/standing.ts'
 import { OfficeError } from '../error.ts'
 import { type Message, textOf } from '../message.ts'
-import type { SigningKey } from '../offices.ts'
+import type { Problem } from '../problem.ts'
 import { exclusivePapers } from '../series/allot.ts'
 import { fetchPapers, paperOf } from '../series/papers.ts'
 import { oneLine } from '../text.ts'
 import { labelOf } from '../voters/compare.ts'
 import { type Person, personKey } from '../voters/directory.ts'
+import type { SpareLine } from '../voters/register.ts'
 import {
   type ElectionCodes,
   isLive,
@@ -39,22 +42,17 @@ export interface Decision {
   readonly weight?: bigint
   /** The uuids of a new voter's ballot papers. Default: all. */
   readonly papers?: readonly string[]
+  /** Default: the reason of a waiting request for the same change, or else `newReason`. */
+  readonly reason?: string | undefined
+  readonly newReason?: string
 }
 
-export interface Plan {
-  /** Empty if the person is added already. */
-  readonly wishes: readonly ProposedChange[]
+export interface VoterPlan extends ChangePlan {
+  /** Says which person changes, and how. */
+  readonly summary: readonly Message[]
   readonly spare: number | undefined
-  /** Whether the old code has a ballot that counts. */
-  readonly hasBallot: boolean
-  /** The number of the spare letter that the person has now. */
-  readonly held: number | undefined
-  /** The names of the papers for which the person needs a further spare letter. */
-  readonly ownLetters?: readonly string[]
-  /** The warnings of {@link missedPapers}. */
-  readonly missed?: readonly Message[]
   /** Whether the old letter has check numbers, which a cheating page may have seen. */
-  readonly hasReturnCodes?: boolean
+  readonly hasReturnCodes: boolean
 }
 
 /** Thrown if a person's change is impossible. The desk shows `words` in the clerk's language. */
@@ -66,23 +64,51 @@ export class Impossible extends OfficeError {
   }
 }
 
-type Signer = Pick<SigningKey, 'publicKey'>
-
-/** Plans a change. A new voter must be noted (`notePerson`) before the register is loaded. */
-export async function planChange(
+/**
+ * Plans a change. It has no requests if the person is added already. A new voter must be noted (`notePerson`)
+ * before the register is loaded.
+ */
+export async function planVoterChange(
   client: Pick<Client, 'voter' | 'election'>,
   register: VoterRegister,
   decision: Decision,
   signer: Signer,
-): Promise<Plan> {
+): Promise<VoterPlan> {
+  const { kind, person, weight = 1n, newReason } = decision
+  const { elections, spare, problems } = await chooseCodes(client, register, decision, signer)
+  const wishes = elections.map((codes) => ({
+    record: codes.record,
+    change: changeOn(register, codes, decision, spare ?? 0),
+  }))
+  const [waiting] = wishes.flatMap(({ record, change }) =>
+    waitingRequests([record]).filter(({ request }) => isSameChange(request.change, change)),
+  )
+  const reason = decision.reason ?? (newReason && (waiting?.request.reason ?? newReason))
+  const summary: Message[] = [(t) => t.spares.acts[kind]({ name: labelOf(person) })]
+  if (kind === 'add') summary.push((t) => t.spares.weight({ weight: `${weight}` }))
+  const hasReturnCodes =
+    ['replace', 'proxy'].includes(kind) && wishes.some(({ record }) => provisionsOf(record).returnCodes)
+  return { ...changePlan(planRequests(wishes, reason, signer)), problems, summary, spare, hasReturnCodes }
+}
+
+/** Chooses the elections that lack a person's change, and the spare that they give out. */
+async function chooseCodes(
+  client: Pick<Client, 'voter' | 'election'>,
+  register: VoterRegister,
+  decision: Decision,
+  signer: Signer,
+): Promise<{
+  elections: readonly ElectionCodes[]
+  spare?: number | undefined
+  problems: readonly Problem[]
+}> {
   const { kind, person, papers } = decision
   const name = labelOf(person)
+  const problems = kind === 'add' ? [...unseenProblems(register)] : []
   const noted = register.added.some((one) => personKey(one) === personKey(person))
   const live = register.elections.filter(isLive)
-  if (kind === 'add' && noted && live.length === 0)
-    return { wishes: [], spare: undefined, hasBallot: false, held: undefined }
-  if (!live.some(({ record }) => record.roll && provisionsOf(record).spares && isBeforeClosing(record)))
-    throw new Impossible((t) => t.spares.fixed)
+  if (kind === 'add' && noted && live.length === 0) return { elections: [], problems }
+  if (!live.some(({ record }) => takesVoterChanges(record))) throw new Impossible((t) => t.spares.fixed)
   await requireAllPapers(client, register)
   const missed = await missedPapers(client, register)
   const own = live.filter((codes) => register.currentCode(person, codes))
@@ -97,7 +123,7 @@ export async function planChange(
     kind === 'remove' ? undefined : numbers.find((number) => all.some((codes) => isUnusedOn(codes, number)))
   const elections = all.filter((codes) => begun === undefined || isUnusedOn(codes, begun))
   const [held] = numbers
-  if (elections.length === 0) return { wishes: [], spare: held, hasBallot: false, held }
+  if (elections.length === 0) return { elections, spare: held, problems }
   if (kind === 'add') {
     requireSamePapers(register, elections, person, signer)
     await requireCompatible(client, register, elections, person)
@@ -111,31 +137,35 @@ export async function planChange(
     weight = standing.weight
     hasBallot ||= standing.tracker !== undefined
   }
-  const wishesWith = (number = 0): readonly ProposedChange[] =>
-    elections.map((codes) => ({ record: codes.record, change: changeOn(register, codes, decision, number) }))
-  if (kind === 'remove') return { wishes: wishesWith(), spare: undefined, hasBallot, held, missed }
+  for (const message of missed) problems.push({ code: 'missed-paper', message })
+  if (hasBallot) problems.push({ code: 'has-ballot', message: (t) => t.spares.hasBallot })
+  if (held !== undefined)
+    problems.push({ code: 'has-spare', message: (t) => t.spares.held({ number: held }) })
+  if (kind === 'remove') return { elections, problems }
   const fitting = register.unusedSpares.filter(
     (one) => one.weight === weight && elections.every((codes) => isUnusedOn(codes, one.number)),
   )
-  const spare =
-    begun ??
-    bestSpare(
-      register,
-      fitting.map(({ number }) => number),
-      person,
-      signer,
-    )
+  const spare = begun ?? bestSpare(register, fitting, person, signer)
   // The register is another registrar's word, so the roll must confirm the weight.
   for (const { record, spares } of elections) {
     const entry = spare === undefined ? undefined : await client.voter(record.draft.uuid, spares.get(spare)!)
     if (!entry?.isOnRoll || entry.weight !== weight)
       throw new Impossible((t) => t.spares.usedUp({ weight: `${weight}` }))
   }
-  const ownLetters = elections
-    .filter((one) => one.hasOwnLetters)
-    .map(({ record }) => oneLine(record.draft.name))
-  const hasReturnCodes = kind !== 'add' && elections.some(({ record }) => provisionsOf(record).returnCodes)
-  return { wishes: wishesWith(spare), spare, hasBallot, held, ownLetters, missed, hasReturnCodes }
+  for (const { record } of elections.filter(({ hasOwnLetters }) => hasOwnLetters))
+    problems.push({
+      code: 'own-letters',
+      message: (t) => t.spares.ownLetters({ paper: oneLine(record.draft.name) }),
+    })
+  return { elections, spare, problems }
+}
+
+export function takesVoterChanges(record: ElectionRecord): boolean {
+  return record.roll !== undefined && provisionsOf(record).spares !== undefined && isBeforeClosing(record)
+}
+
+export function unseenProblems({ unseenAdditions: count }: VoterRegister): readonly Problem[] {
+  return count > 0 ? [{ code: 'unseen-additions', message: (t) => t.spares.unseen({ count }) }] : []
 }
 
 /**
@@ -231,7 +261,7 @@ function changeOn(
  */
 function bestSpare(
   register: VoterRegister,
-  numbers: readonly number[],
+  spares: readonly SpareLine[],
   person: Person,
   signer: Signer,
 ): number | undefined {
@@ -250,7 +280,9 @@ function bestSpare(
     }),
   )
   const on = (number: number): typeof claims => claims.filter((claim) => claim.number === number)
-  const allowed = numbers.filter((number) => on(number).every(({ isSame, bars }) => isSame || !bars))
+  const allowed = spares
+    .map(({ number }) => number)
+    .filter((number) => on(number).every(({ isSame, bars }) => isSame || !bars))
   return (
     allowed.find((number) => on(number).some(({ isSame }) => isSame)) ??
     allowed.find((number) => on(number).length === 0) ??
@@ -264,27 +296,4 @@ function requireNew({ people, added, spares }: VoterRegister, person: Person, ha
   if (hasCode && added.some((one) => toHex(tagOf(spares, one)) === tag)) return
   const known = lookalikesIn(people)(person)
   if (known !== undefined) throw new Impossible((t) => t.spares.onList({ name: labelOf(known) }))
-}
-
-/** Returns the reason of a waiting request for one of these wishes. */
-export function waitingReason(wishes: readonly ProposedChange[]): string | undefined {
-  return wishes.flatMap(({ record, change }) =>
-    waitingRequests([record]).filter(({ request }) => isSameChange(request.change, change)),
-  )[0]?.request.reason
-}
-
-/** Returns what a registrar must know before signing a plan. */
-export function planNotes(
-  { kind, person, weight = 1n }: Decision,
-  { hasBallot, held, ownLetters = [], missed = [], hasReturnCodes = false }: Plan,
-): readonly Message[] {
-  const notes: (Message | false)[] = [
-    (t) => t.spares.acts[kind]({ name: labelOf(person) }),
-    kind === 'add' && ((t) => t.spares.weight({ weight: `${weight}` })),
-    hasBallot && ((t) => t.spares.hasBallot),
-    held !== undefined && ((t) => t.spares.held({ number: held })),
-    hasReturnCodes && ((t) => t.returnCodes.handOut),
-  ]
-  for (const paper of ownLetters) notes.push((t) => t.spares.ownLetters({ paper }))
-  return [...notes.filter((note) => note !== false), ...missed]
 }

@@ -4,7 +4,7 @@ import { rollEntries } from '../../../core/election/index.ts'
 import { type ElectionRecord, hasSignedRoll, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { warn } from '../message.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import type { ComparedVoter } from '../voters/compare.ts'
 import type { SpareLine } from '../voters/register.ts'
 import type { RollFile } from '../voters/roll.ts'
@@ -34,7 +34,7 @@ export function compareSpares(roll: RollFile, lines: readonly SpareLine[]): read
 export function requireSpares(
   { hash, spares = [] }: RollFile,
   record: ElectionRecord,
-  prompter: Prompter,
+  reporter: Reporter,
 ): void {
   const most = provisionsOf(record).spares ?? 0
   if (spares.length > most)
@@ -48,5 +48,5 @@ export function requireSpares(
       'roll-differs',
       'the registrars have accepted other spare codes than this roll file names; ask them why',
     )
-  if (spares.length === 0) warn(prompter, (t) => t.spares.none)
+  if (spares.length === 0) warn(reporter, (t) => t.spares.none)
 }

@@ -4,6 +4,8 @@
  * - `register.csv` or `credentials.csv`, written by `credentials generate`
  * - a file of the entries that voters made with `credentials enrol` and handed in
  */
+
+import { join } from 'node:path'
 import { fromHex } from '../../../core/base/index.ts'
 import {
   credentialSecret,
@@ -12,11 +14,11 @@ import {
   type SealedLine,
 } from '../../../core/election/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
-import { readInput } from '../files.ts'
+import { readBytesAs, readInput } from '../files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
 import { readTextBytes } from '../reading/text.ts'
-import { isPerson, type Spare, spareIn } from '../spares/lines.ts'
-import { readHolders } from './credentials-file.ts'
+import { isPerson, SPARE_CODES_FILE, type Spare, spareIn } from '../spares/lines.ts'
+import { type PrivateCredential, readCredentials, readHolders } from './credentials-file.ts'
 import type { Person } from './directory.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
 import { openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
@@ -97,4 +99,13 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
     spares,
     proven: () => (seal === undefined ? undefined : openSeal(lines(), seal)),
   }
+}
+
+/** Reads the spares of a directory of credentials, with their secret codes. */
+export async function readSpareCodes(
+  directory: string,
+): Promise<readonly (Partial<Spare> & PrivateCredential)[]> {
+  const path = join(directory, SPARE_CODES_FILE)
+  const lines = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)
+  return lines.map((line) => ({ ...line, ...spareIn(line) }))
 }

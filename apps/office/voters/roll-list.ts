@@ -15,7 +15,7 @@ import {
 } from '../exchange/groups.ts'
 import { warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
-import { correctedList, type OldFiles, originalBook } from '../spares/copy.ts'
+import { correctedList, type OldFiles, originalRegister } from '../spares/copy.ts'
 import { compareSpares, requireSpares } from '../spares/signed.ts'
 import {
   type ComparedPeople,
@@ -183,8 +183,8 @@ async function expectedVoters(
   if (place === undefined || listed === undefined)
     throw usageError('--old-register needs the election and your list of voters (--voters)')
   const { client, record, signer } = place
-  const book = await originalBook(client, record, { oldRegister })
-  const { draft, roll } = book.sheets[0]!.record
+  const book = await originalRegister(client, record, { oldRegister })
+  const { draft, roll } = book.elections[0]!.record
   if (roll === undefined)
     throw usageError(
       `${draft.uuid} accepted no roll, so leave out --old-register. ` +

@@ -1,5 +1,6 @@
 /** Joins a registrar's own registers with the certified changes, to say which person has which code now. */
 import { equalBytes, present, toHex } from '../../../core/base/index.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import {
   currentCredential,
   type ElectionRecord,
@@ -68,6 +69,8 @@ export interface VoterRegister {
   /** Returns the public credential that is valid for a person. Default: in the first election. */
   currentCode(person: Person, election?: ElectionCodes): Uint8Array | undefined
   status(person: Person): VoterStatus
+  /** Like `status`, for the secret code of a letter. It counts as revoked once any election refuses it. */
+  statusOfLetter(code: string): VoterStatus
   /** Returns the person whom a change is about; undefined if the registrar's own files do not say. */
   personIn(election: ElectionCodes, change: VoterChange): Person | undefined
 }
@@ -121,6 +124,15 @@ export async function loadVoterRegister(registers: Registers): Promise<VoterRegi
     find,
     currentCode: (person, election = elections[0]!) => credentialOn(election, person),
     status: (person) => statuses.get(personKey(find(person) ?? person)) ?? {},
+    statusOfLetter: (code) => {
+      for (const { record, owners } of elections) {
+        const credential = publicCredential(credentialSecret(record.draft.uuid, code))
+        if (revocationOf(record, credential) === undefined) continue
+        const owner = owners.get(toHex(credential))
+        return { revoked: 'replaced', ...(owner && statuses.get(personKey(owner))) }
+      }
+      return {}
+    },
     personIn,
   }
 }

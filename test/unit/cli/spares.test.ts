@@ -27,7 +27,8 @@ function run({ as, path }: SparesScene, registrar: 1 | 2, ...args: readonly stri
 async function agree(scene: SparesScene, kind: string, ...args: readonly string[]): Promise<string> {
   const first = succeeded(await run(scene, 1, 'change', kind, scene.uuid, ...args, '--reason', 'Why'))
   assert.match(first, /Hand out no letter yet/)
-  return succeeded(await run(scene, 2, 'change', kind, scene.uuid, ...args))
+  const second = await run(scene, 2, 'change', kind, scene.uuid, ...args)
+  return second.stderr + succeeded(second)
 }
 
 describe('spare codes by commands', () => {
@@ -47,7 +48,7 @@ describe('spare codes by commands', () => {
     withSpares(async (scene) => {
       await signed(scene)
       scene.vote(codesIn(scene.path('codes/credentials.csv'))[2]!)
-      assert.match(await agree(scene, 'replace', 'Cy'), /Cy \(13\).*It will not count.*letter no\. 2/s)
+      assert.match(await agree(scene, 'replace', 'Cy'), /It will not count.*Cy \(13\).*letter 2 to/s)
       assert.equal(scene.record().voted, 0)
       scene.vote(codesIn(scene.path('codes/spare-codes.csv'))[1]!)
       assert.deepEqual([scene.record().voted, eligibleOf(scene.record())?.voters], [1, 5])
@@ -190,10 +191,10 @@ describe('spare codes by commands', () => {
           succeeded(await as('registrar 1', ...args, '--register', zip, '--yes'))
           return succeeded(await as('registrar 2', ...args, '--register', zip, '--yes'))
         }
-        assert.match(await both('change', 'replace', id, 'Ben', '--reason', 'Lost'), /letter no\. 1\.\n$/)
+        assert.match(await both('change', 'replace', id, 'Ben', '--reason', 'Lost'), /letter 1 to .*\n$/)
         assert.match(
           await both('change', 'add', id, 'Eve', '--paper', 'South', '--reason', 'New'),
-          /letter no\. 2/,
+          /letter 2 to/,
         )
         await both('roll', 'strike', id, await scene.save('paper.csv', 'Name\nEve\nBen\n'))
         assert.deepEqual(
@@ -245,7 +246,7 @@ describe('spare codes by commands', () => {
         const replace = ['change', 'replace', id, 'Cy', '--reason', 'Stolen', '--register', zip]
         succeeded(await as('registrar 1', ...replace, '--yes'))
         const { stdout, stderr } = await as('registrar 2', ...replace, '--yes')
-        assert.match(stdout, /"South" has ended.*Done\./s)
+        assert.match(stdout, /Give spare letter 1 to Cy/)
         assert.match(stderr, /"South" has ended.*repeat/)
         const listed = await as('', 'change', 'voters', id, '--register', zip)
         assert.match(told(listed), /"South" has ended/)
@@ -260,7 +261,7 @@ describe('spare codes by commands', () => {
         succeeded(await as('registrar 1', 'roll', 'publish', copy, roll))
         const old = ['--register', register, '--old-register', join(out, south, 'register.csv')]
         succeeded(await as('registrar 2', 'roll', 'sign', copy, roll, ...list, ...old))
-        assert.match(await both(...replace, '--register', register), /letter no\. 1\.\n$/)
+        assert.match(await both(...replace, '--register', register), /letter 1 to .*\n$/)
         assert.equal(recordOf(chain, copy).changes?.made.length, 1)
 
         for (const uuid of [memberUuid(id, 0), copy]) await both('change', 'cancel', uuid, '--reason', 'Typo')

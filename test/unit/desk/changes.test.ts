@@ -1,9 +1,10 @@
 /** Changes of plans at the desk: the options of a draft, requests, and corrected copies. */
 import { strict as assert } from 'node:assert'
-import { scopeOf } from '../../../apps/desk/pages/changes/scope.ts'
 import { mistakesOf } from '../../../apps/desk/pages/draft/mistakes.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { scopeOf } from '../../../apps/office/changes/scope.ts'
 import { requestId } from '../../../apps/office/changes/standing.ts'
+import { OfficeError } from '../../../apps/office/error.ts'
 import {
   type ChangeRequest,
   closingOf,
@@ -17,6 +18,7 @@ import { WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf } from '../../support/desk/draft-editor.ts'
+import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
 import { extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 
@@ -72,13 +74,13 @@ describe('changes of plans at the desk', () => {
   it('stop if a ballot paper cannot be read, but not if it was never drafted @long', () =>
     withPapers(async ({ records }) => {
       const record = records()[0]!
-      const [{ uuid }, reading] = [record.draft, { value: { record } }]
-      const scopeWith = (others: object): ReturnType<typeof scopeOf> => {
-        const network = { election: async (one: string) => (one === uuid ? reading : others) }
-        return scopeOf({ network } as never, { uuid, reading } as never)
+      const scopeWith = (code: string): ReturnType<typeof scopeOf> => {
+        const election = async (uuid: string): Promise<object> =>
+          uuid === record.draft.uuid ? { record } : Promise.reject(new OfficeError(code, uuid))
+        return scopeOf({ election } as never, [record])
       }
-      await assert.rejects(scopeWith({ problem: { code: 'no-peer' } }), /all ballot papers/)
-      assert.deepEqual((await scopeWith({})).all, [record])
+      await assert.rejects(scopeWith('no-peer'), { code: 'no-peer' })
+      assert.deepEqual((await scopeWith('unknown-election')).all, [record])
     }))
 
   it('mark the wrong options of a draft', () => {
@@ -94,12 +96,13 @@ describe('changes of plans at the desk', () => {
       const { browser, chain } = scene
       assert.deepEqual(provisionsOf(recordOf(chain, election)), {})
       const { text } = await browser.open(`changes?election=${election}`)
-      assert.deepEqual(text.match(/(?<=act=)\w+/g), ['draft', 'cancel'])
-      const withdrawn = await ask(browser, { election, act: 'draft' })
+      assert.deepEqual(text.match(/(?<=act=)\w+/g), ['correct', 'draft'])
+      const withdrawn = await ask(browser, { election, act: 'correct' })
       assert.match(withdrawn.text, /The administrator withdrew this election.*A &lt;storm&gt;/s)
       assert.doesNotMatch(withdrawn.text, /Letters stay valid/)
       const { copy = '' } = formFields(withdrawn.text)
       await browser.send('copy', { election, copy })
+      assert.equal(formFields((await browser.open(`changes?election=${election}`)).text).copy, copy)
       assert.match(
         (await browser.open(`publish?election=${copy}`)).text,
         /corrected copy of.*cannot be extended/s,
@@ -131,6 +134,7 @@ describe('changes of plans at the desk', () => {
     withPublished(LATER, async ({ browser, chain }, election) => {
       const reason = 'x'.repeat(MAX_CHANGE_REASON_BYTES)
       const preview = await browser.send('change', { election, ...MOVE, reason })
+      await browser.send('lock', {})
       for (const [more, message] of [
         [{ 'end-time': '18:01' }, /end-date-mistake/],
         [{ reason: '' }, /Give the reason/],
@@ -144,6 +148,18 @@ describe('changes of plans at the desk', () => {
       const page = `request?election=${election}&request=${requestId(waiting(chain, election)[0]!)}`
       await confirm(browser, await browser.open(page), { does: 'retract' })
       assert.deepEqual(waiting(chain, election), [])
+    }))
+
+  it('sign no extension of an end that has moved meanwhile @long', () =>
+    withPublished(LATER, async (scene, election) => {
+      const { browser, chain } = scene
+      const preview = await browser.send('change', { election, ...MOVE, reason: 'A storm' })
+      const again = await assertStaleSignsNothing(scene, preview, async () => {
+        await ask(browser, { election, ...MOVE, 'end-time': '12:00' })
+        cosign(chain, election)
+      })
+      await browser.sign(again)
+      assert.equal(waiting(chain, election).length, 1)
     }))
 
   it('reach all groups of a poll @long', () =>
@@ -176,8 +192,9 @@ describe('changes of plans at the desk', () => {
         `request?election=${election}&request=${requestId(request)}&does=sign`,
       )
       assert.match(preview.text, /does not apply to all parts/)
-      extend(chain, [aSignature(chain, election, 2, request)])
-      const again = await confirm(browser, preview)
+      const again = await assertStaleSignsNothing({ browser, chain }, preview, () =>
+        extend(chain, [aSignature(chain, election, 2, request)]),
+      )
       assert.match(again.text, /Nothing was signed/)
       assert.match(
         (await confirm(browser, again)).text,
@@ -196,6 +213,8 @@ describe('changes of plans at the desk', () => {
         })
         await confirm(browser, offered, { does: 'take' })
         const election = records()[1]!.draft.uuid
+        const papers = await browser.open(`change?election=${id}&act=correct`)
+        assert.ok(papers.text.includes(`change?election=${election}`))
         await ask(browser, { election, ...MOVE })
         assert.deepEqual(
           records().map(({ draft }) => waiting(chain, draft.uuid).length),

@@ -229,7 +229,7 @@ describe('return codes at the desk', () => {
         for (const does of ['undo', 'count', 'count', 'count', 'undo'])
           await browser.send('calls', { election, does })
         const change = await browser.send('spares', { election, voter, cause: 'lost', does: 'check' })
-        assert.match(words(change), /only in person.*sealed.*must not mention check numbers.*is lost/)
+        assert.match(words(change), /is lost.*in person.*sealed.*must not mention check numbers/)
         const reasons = await browser.send('spares', { election, name: 'Ada', does: 'find' })
         assert.equal(reasons.text.match(/name="cause"/g)?.length, 4, 'no public reason reveals a complaint')
 

@@ -1,9 +1,9 @@
 /** What the desk offers while the count of an election is on hold. */
 import assert from 'node:assert/strict'
+import { type ElectionMail, isInTime } from '../../../apps/desk/model/mail.ts'
 import { MAIL_BEFORE, MAIL_DURING } from '../../../apps/desk/model/tasks/mail.ts'
 import type { Situation } from '../../../apps/desk/model/tasks/task.ts'
 import { entriesOf } from '../../../apps/desk/pages/elections/poll.ts'
-import { isInTime, type MailVisit } from '../../../apps/desk/pages/mail/view.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, electorateUuid, statusOf } from '../../../core/ledger/index.ts'
 import { openWithCodes } from '../../support/client/voters-with-codes.ts'
@@ -22,7 +22,7 @@ function openThenHeld(): readonly ElectionRecord[] {
 describe('the desk during a hold', () => {
   it('sends no e-mail that calls people to vote', () => {
     const maySend = (record: ElectionRecord): boolean =>
-      isInTime({ election: { reading: { value: { record } } } } as MailVisit, 'codes')
+      isInTime({ election: { reading: { value: { record } } } } as ElectionMail, 'codes')
     assert.deepEqual(openThenHeld().map(maySend), [true, false])
   })
 

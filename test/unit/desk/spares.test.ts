@@ -6,6 +6,7 @@ import { utf8 } from '../../../core/base/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
+import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
 
 type Shown = { readonly text: string }
@@ -19,7 +20,7 @@ async function bring(browser: Browser, election: string): Promise<void> {
 
 async function sign(browser: Browser, fields: Record<string, string>): Promise<string> {
   const preview = await browser.send('spares', { ...fields, does: 'check' })
-  return words(await browser.send('spares', { ...formFields(preview.text), does: 'sign', passphrase }))
+  return words(await browser.sign(preview))
 }
 
 describe('spare codes at the desk', () => {
@@ -48,14 +49,11 @@ describe('spare codes at the desk', () => {
       )
       assert.match(words(await browser.send('voting', { election, name: 'Eve' })), /registrars can add you/)
       const voter = voterIn(await browser.send('spares', { election, does: 'find', name: 'Ada' }))
-      const unseen = await browser.send('spares', {
-        election,
-        voter,
-        cause: 'remove',
-        does: 'sign',
-        passphrase,
-      })
-      assert.match(words(unseen), /Read this page again/)
+      const removal = await browser.send('spares', { election, voter, cause: 'remove' })
+      const again = await assertStaleSignsNothing({ ...scene, browser }, removal, () =>
+        scene.vote(codes(election, 'credentials.csv')[0]!),
+      )
+      assert.deepEqual(problemCodes(again), ['has-ballot'])
       assert.match(
         await sign(browser, { election, voter, cause: 'stolen' }),
         /Ada \(11\)\. Signatures are missing/,
@@ -76,7 +74,7 @@ describe('spare codes at the desk', () => {
       assert.match(words(await browser.open(`all-voters?election=${election}`)), /Ada 11 1 Code replaced/)
       const reprint = async (name: string): Promise<string> =>
         words(await browser.send('letters', { election, does: 'find', name }))
-      assert.match(await reprint('Ada'), /letter of \W*Ada.* is void\. Only spare letter no\. 1 /)
+      assert.match(await reprint('Ada'), /letter of \W*Ada.* is void\..*Only spare letter no\. 1 /)
       assert.doesNotMatch(await reprint('Ben'), /is void/)
       const batch = words(await browser.open(`letters-file?election=${election}&batch=1`))
       assert.doesNotMatch(batch, /Ada/)
@@ -84,7 +82,7 @@ describe('spare codes at the desk', () => {
       const [spare] = codes(election, 'spare-codes.csv')
       scene.vote(spare!)
       browser = await scene.restart()
-      assert.match(words(await browser.open(`spares?election=${election}`)), /Hand out spare letter no\. 1/)
+      assert.match(words(await browser.open(`spares?election=${election}`)), /Give spare letter 1 to Ada/)
       assert.match(
         words(await browser.send('voting', { election, voter })),
         /1 of 5.*has arrived, and it counts/,
@@ -143,15 +141,18 @@ describe('spare codes at the desk', () => {
       browser = await scene.restart()
       const page = await browser.open(`spares?election=${election}`)
       assert.match(words(page), /not typed: 1.*Remove Ben \(12\).*unknown person/)
-      assert.match(
-        await sign(browser, { election, cause: 'remove', voter: voterIn(page) }),
-        /for good\. Done/,
-      )
+      const id = /request=(\w+)/.exec(page.text)![1]
+      const preview = await browser.open(`request?election=${election}&request=${id}&does=sign`)
+      assert.match(words(preview), /Remove Ben \(12\).*Why.*last signature/)
+      assert.match(words(await browser.sign(preview)), /for good\. Done/)
       assert.match(
         words(await browser.send('spares', { election, cause: 'add', person: 'Dora' })),
         /is or was on/,
       )
-      assert.match(await sign(browser, { election, cause: 'add', person: 'Eve' }), /Add Eve\. Done.*no\. 1/)
+      assert.match(
+        await sign(browser, { election, cause: 'add', person: 'Eve' }),
+        /Give spare letter 1 to Eve/,
+      )
       const find = (name: string): Promise<Shown> => browser.send('paper', { election, does: 'find', name })
       assert.match(words(await find('Ben')), /have removed this person/)
       await browser.send('paper', { election, voter: voterIn(await find('Eve')) })

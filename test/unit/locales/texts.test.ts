@@ -2,10 +2,8 @@
 import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { TEXTS as RESULTS } from '../../../apps/locales/compiled/results.ts'
 import { LANGUAGES, rangeValues } from '../../../apps/locales/index.ts'
 import { visible } from '../../../apps/office/html.ts'
-import { PLAIN_WORDS } from '../../../client/index.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const PARTS = readdirSync(join(ROOT, 'apps/locales/en')).map((name) => name.replace('.json', ''))
@@ -70,10 +68,6 @@ describe('the texts', () => {
       }
     })
   }
-
-  it('describe the checks of an audit in the words of the report', () => {
-    assert.deepEqual(RESULTS.recount.words, PLAIN_WORDS)
-  })
 
   it('name the kind of a range', () => {
     const kinds = [rangeValues(2, 2), rangeValues(0, 2), rangeValues(1, 2)].map(({ range }) => range)

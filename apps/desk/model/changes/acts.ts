@@ -1,81 +1,106 @@
-/** Says which changes a clerk can ask for now, and which elections each one affects. */
+/** Says which changes a clerk can ask for now. */
+
 import { equalBytes } from '../../../../core/base/index.ts'
-import { isLists } from '../../../../core/election/index.ts'
 import {
   closingOf,
   type ElectionRecord,
   faultOfChange,
   isRoster,
-  type PlanChange,
   provisionsOf,
   statusOf,
-  type Withdrawal,
 } from '../../../../core/ledger/index.ts'
-import { type ProposedChange, registrarIndex } from '../../../office/changes/requests.ts'
-import type { Situation } from '../tasks/index.ts'
+import { registrarIndex } from '../../../office/changes/requests.ts'
+import {
+  affectedBy,
+  type Candidate,
+  candidatesOf,
+  isChangeable,
+  type Scope,
+  scopeOf,
+} from '../../../office/changes/scope.ts'
+import type { RequestedChange } from '../../../office/changes/standing.ts'
+import type { Desk } from '../desk.ts'
+import type { DeskElection } from '../situation.ts'
+import type { Situation } from '../tasks/task.ts'
 
-export interface Scope {
-  /** The visited election, or the ballot papers for which it stands. A roster brings its motions. */
-  readonly own: readonly ElectionRecord[]
-  /** All groups of its poll or all papers of its series. They share their closing. */
-  readonly all: readonly ElectionRecord[]
-  readonly isPoll: boolean
+/** The changes as clerks know them, in the order of the menu. `correct` begins like `draft` or `cancel`. */
+export const ACTS = {
+  reopen: 'move',
+  count: 'close',
+  move: 'move',
+  correct: 'cancel',
+  withdraw: 'withdraw',
+  shorten: 'move',
+  close: 'close',
+  draft: 'cancel',
+  cancel: 'cancel',
+} as const
+export type Act = keyof typeof ACTS
+
+export async function scopeAt({ network }: Desk, { members }: DeskElection): Promise<Scope> {
+  const own = members.map(({ record }) => record)
+  return scopeOf((await network!.connection()).client, own)
 }
 
-/** The changes as clerks know them. On hold, a move is `reopen` and a closing is `count`. */
-export const ACTS = ['reopen', 'count', 'move', 'close', 'withdraw', 'draft', 'cancel'] as const
-export type Act = (typeof ACTS)[number]
-
-/** Returns the act that a registrar's change amounts to; undefined if another page asks for it. */
-export function actOf(record: ElectionRecord, kind: PlanChange['kind']): Act | undefined {
-  if (statusOf(record) === 'on-hold' && kind === 'move') return 'reopen'
-  if (statusOf(record) === 'on-hold' && kind === 'close') return 'count'
-  return ACTS.find((act) => act === kind)
-}
-
-export function isChangeable(record: ElectionRecord, now: number): boolean {
-  return faultOfChange(record, { kind: 'cancel' }, now) === undefined
+/** Returns the act that a registrar's request amounts to; undefined if another page asks for it. */
+export function actOf({ record, request: { change } }: RequestedChange): Act | undefined {
+  const isOnHold = statusOf(record) === 'on-hold'
+  if (change.kind === 'close') return isOnHold ? 'count' : 'close'
+  if (change.kind === 'move' && isOnHold) return 'reopen'
+  if (change.kind === 'move') return change.to < change.from ? 'shorten' : 'move'
+  return change.kind === 'cancel' || change.kind === 'withdraw' ? change.kind : undefined
 }
 
 /** Returns the elections in which this clerk's act would be signed; none if the act is not on offer. */
-export function subjectsOf(
-  act: Act,
-  { own, all, isPoll }: Scope,
-  { now, administrator, registrar }: Situation,
-): readonly ElectionRecord[] {
-  const isOfPaper = !isPoll && ['draft', 'cancel', 'withdraw'].includes(act)
-  // A meeting's end cannot move, and its motions are closed on the meeting's page.
-  if (!isOfPaper && own.some(isRoster)) return []
-  const live = (isOfPaper ? own : all).filter((record) => isChangeable(record, now))
+export function subjectsOf(act: Act, scope: Scope, situation: Situation): readonly ElectionRecord[] {
+  const { now, administrator, registrar } = situation
+  const kind = ACTS[act]
+  // A meeting's end cannot move, and its motions are closed and corrected on the meeting's page.
+  if (scope.own.some(isRoster) && (kind === 'move' || kind === 'close' || act === 'correct')) return []
+  if (act === 'correct') return scope.isPoll ? [] : subjectsOf(endingOf(scope, situation), scope, situation)
+  const live = affectedBy(kind, scope).filter((record) => isChangeable(record, now))
   if (act === 'draft')
     return live.every((one) => !one.roll && administrator && equalBytes(one.administrator, administrator))
       ? live
       : []
   const signable = live.filter((one) => registrar && registrarIndex(one, { publicKey: registrar }) >= 0)
   const allows = (record: ElectionRecord): boolean => {
-    if (act === 'withdraw') return candidatesOf(record, now).length > 0
-    if (act === actOf(record, 'close')) return faultOfChange(record, { kind: 'close' }, now) === undefined
-    if (act === actOf(record, 'move')) return (provisionsOf(record).closing?.latest ?? 0) > now
-    return act === 'cancel'
+    if (kind === 'cancel') return true
+    if (kind === 'withdraw') return standingCandidates([record], false, now).length > 0
+    if ((statusOf(record) === 'on-hold') !== (act === 'reopen' || act === 'count')) return false
+    if (kind === 'close') return faultOfChange(record, { kind }, now) === undefined
+    const { from, to } = closingRange(act, [record], now)
+    return provisionsOf(record).closing !== undefined && from < to
   }
   return signable.some(allows) ? signable : []
 }
 
-/** Returns the answers, lists and candidates on lists that can withdraw. */
-export function candidatesOf(record: ElectionRecord, now: number): readonly Withdrawal[] {
-  const all = record.draft.questions.flatMap((asked, question) =>
-    [...asked.answers.keys()].flatMap((answer) => {
-      const whole = { kind: 'withdraw', question, answer } as const
-      const listed = isLists(asked) ? asked.answers[answer]!.slice(1) : []
-      return [whole, ...listed.map((_, candidate) => ({ ...whole, candidate }))]
-    }),
-  )
-  return all.filter((change) => faultOfChange(record, change, now) === undefined)
+/** Returns the act that ends the election with the fewest signatures. */
+export function endingOf(scope: Scope, situation: Situation): 'draft' | 'cancel' {
+  return subjectsOf('draft', scope, situation).length > 0 ? 'draft' : 'cancel'
 }
 
-/** Returns the moves that give all these elections the closing `to`. */
-export function movesTo(records: readonly ElectionRecord[], to: number): readonly ProposedChange[] {
-  return records
-    .filter((record) => closingOf(record) !== to)
-    .map((record) => ({ record, change: { kind: 'move', from: closingOf(record), to } }))
+/** Returns the candidates who can still withdraw. */
+export function standingCandidates(
+  records: readonly ElectionRecord[],
+  isPoll: boolean,
+  now: number,
+): readonly Candidate[] {
+  return candidatesOf(records, isPoll).filter(({ wishes }) =>
+    wishes.some(({ record, change }) => faultOfChange(record, change, now) === undefined),
+  )
+}
+
+/** Returns the times between which an act can put the closing of all these elections. */
+export function closingRange(
+  act: Act,
+  records: readonly ElectionRecord[],
+  now: number,
+): { from: number; to: number } {
+  const ranges = records.flatMap((record) => provisionsOf(record).closing ?? [])
+  const from = Math.max(now, ...ranges.map(({ earliest }) => earliest))
+  const to = Math.min(...ranges.map(({ latest }) => latest))
+  const closings = records.map(closingOf)
+  if (act === 'shorten') return { from, to: Math.min(to, Math.max(...closings)) }
+  return { from: Math.max(from, Math.min(...closings)), to }
 }

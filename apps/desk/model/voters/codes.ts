@@ -16,6 +16,7 @@ import { type CredentialsOptions, generateCredentials } from '../../../office/vo
 import { readRoll } from '../../../office/voters/roll.ts'
 import { signRollFile } from '../../../office/voters/roll-signing.ts'
 import { despiteCopies, publishRoll } from '../../../office/voters/roll-transactions.ts'
+import { readVoters } from '../../../office/voters/voters-in.ts'
 import type { PageRequest } from '../../pages/page.ts'
 import { publishPapers } from '../../pages/series/rolls.ts'
 import { noteSharedCodes } from '../../pages/voters/shared-codes.ts'
@@ -110,7 +111,12 @@ async function generate(
   const { spares = 0, returnCodes = false } = record ? provisionsOf(record) : {}
   if (old === undefined) return generateCredentials({ ...options, spares, returnCodes }, quiet)
   const { client } = await request.network!.connection()
-  const { newLetters } = await copyCodes(client, { ...options, ...old }, prompter)
+  const { newLetters } = await copyCodes(
+    client,
+    await readVoters(options.voters, options),
+    { ...options, ...old },
+    prompter,
+  )
   const names = newLetters.join(', ')
   if (old.oldCodes !== undefined) {
     await noteSharedCodes(request.folder, folder, old.oldCodes)

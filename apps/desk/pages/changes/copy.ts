@@ -3,23 +3,24 @@
 import { withdrawnName } from '../../../../client/changes/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { type ElectionRecord, statusOf, withdrawalsOf } from '../../../../core/ledger/index.ts'
+import { electoratesWith } from '../../../office/changes/scope.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/drafts/copy.ts'
 import type { Html } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/report/custody.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
-import { inheritVoters } from '../../model/voters/copy-voters.ts'
-import { ElectionFolder } from '../../store/election.ts'
+import type { Situation } from '../../model/tasks/task.ts'
+import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { draftLinks } from '../draft/links.ts'
 import { pollDraftOf, type Source, sourceOf } from '../draft/source.ts'
 import { surroundingsOf } from '../draft/surroundings.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { newId, OFFICERS } from '../elections/new.ts'
-import { actions, linkButton, panel, paragraph, stack } from '../frame/components.ts'
+import { actions, linkButton, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm, hidden, postForm } from '../frame/fields.ts'
+import type { LocalTexts } from '../frame/format.ts'
 import { linkTo, type Page, type PageRequest } from '../page.ts'
 import { changeWords } from './parts.ts'
-import { scopeOf } from './scope.ts'
 
 export const copyPage: Page = electionPage({
   path: 'copy',
@@ -30,7 +31,6 @@ export const copyPage: Page = electionPage({
     const copy = new ElectionFolder(request.folder, form.text('copy'))
     if (!(await copy.hasDraft())) {
       const content = await copyInto(copy)
-      await inheritVoters(request.folder, election.reading.value!.record, copy)
       await copy.draft.change(() => ({ ...content, uuid: copy.uuid }))
     }
     return { goTo: linkTo('draft', { election: copy.uuid }) }
@@ -47,7 +47,7 @@ async function correctionOf(
   const record = reading.value?.record
   if (!record?.safeguards || papers !== undefined || whyUncorrectable(record) !== undefined) return undefined
   if (administrator === undefined || !equalBytes(administrator, record.administrator)) return undefined
-  if ((await scopeOf(request, election)).isPoll) return undefined
+  if (await electoratesWith((await request.network!.connection()).client, uuid)) return undefined
   const copy = copyOf(record, (await surroundingsOf(request)).genesis)
   // The desk's own draft also says how voters get access, but leaves the officers to the network's defaults.
   const officers = Object.fromEntries(OFFICERS.map((key) => [key, copy[key]]))
@@ -64,25 +64,26 @@ export async function copyHtml(
   election: DeskElection,
   record: ElectionRecord,
 ): Promise<Html> {
-  const { plans: t, elections, digits } = request.texts
+  const { plans: t, elections } = request.texts
   const { uuid, situation } = election
   const successor = record.course?.successor
   if (successor !== undefined)
     return paragraph(linkButton(linkTo('election', { election: successor }), t.toCopy))
   const mayCopy = (await correctionOf(request, election)) !== undefined
-  // The desk keeps only the codes of an accepted roll.
-  const hasCodes = mayCopy && !situation.files.logsIn && record.roll !== undefined
+  const letters = mayCopy && lettersOfCopyHtml(request.texts, situation, record)
+  const begun = mayCopy && (await unpublishedCopyOf(request, record))
   const from = (statusOf(record) === 'cancelled' && (await pollDraftOf(request, uuid))) || uuid
   const words = await changeWords(request.texts, record)
   const withdrawn = withdrawalsOf(record).map((one) => words.name(withdrawnName(one, record.draft)))
   return stack([
     (mayCopy || situation.files.hasDraft) &&
-      withdrawn.map((name) => panel(lineHtml(t.copyWithdrawn({ name })))),
-    hasCodes && paragraph(hasDigits(situation) ? digits.copyStory : t.copyStory),
-    mayCopy && electionForm('copy', uuid, [newId('copy'), actions(button(t.copy))]),
+      withdrawn.map((name) => paragraph(lineHtml(t.copyWithdrawn({ name })))),
+    letters,
+    mayCopy &&
+      electionForm('copy', uuid, [begun ? hidden('copy', begun) : newId('copy'), actions(button(t.copy))]),
     !situation.files.hasDraft && draftLinks(request.texts, uuid, record),
     situation.files.hasDraft && [
-      hasCodes && !hasDigits(situation) && paragraph(t.againStory),
+      letters && !hasDigits(situation) && paragraph(t.againStory),
       postForm('new', [
         newId(),
         hidden('from', from),
@@ -91,4 +92,26 @@ export async function copyHtml(
       ]),
     ],
   ])
+}
+
+/** Says whether the letters stay valid in a copy. The desk keeps only the codes of an accepted roll. */
+export function lettersOfCopyHtml(
+  texts: LocalTexts,
+  situation: Situation,
+  { roll }: ElectionRecord,
+): Html | false {
+  const { copyStory } = hasDigits(situation) ? texts.digits : texts.plans
+  return !situation.files.logsIn && roll !== undefined && paragraph(copyStory)
+}
+
+/** Finds the correction that the clerk has begun, so that the button leads back to it. */
+async function unpublishedCopyOf(
+  { folder, network }: PageRequest,
+  record: ElectionRecord,
+): Promise<string | undefined> {
+  for (const uuid of await electionsIn(folder)) {
+    const draft = await new ElectionFolder(folder, uuid).draft.read().catch(() => undefined)
+    if (draft?.corrects === originalOf(record) && !(await network!.election(uuid)).value) return uuid
+  }
+  return undefined
 }

@@ -2,7 +2,9 @@
 
 import { type ChangeWords, changeText } from '../../../../client/changes/index.ts'
 import { isVoterChange } from '../../../../core/ledger/index.ts'
-import { registrarIndex, retractRequests, signRequests } from '../../../office/changes/requests.ts'
+import { planCosigning, planRetraction } from '../../../office/changes/plan.ts'
+import { registrarIndex } from '../../../office/changes/requests.ts'
+import type { Scope } from '../../../office/changes/scope.ts'
 import {
   awaitedBy,
   type ChangeStatus,
@@ -13,28 +15,18 @@ import {
 } from '../../../office/changes/standing.ts'
 import { type Html, html, listed } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/report/custody.ts'
-import { actOf, type Scope } from '../../model/changes/acts.ts'
+import { scopeAt } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import type { Situation } from '../../model/tasks/index.ts'
-import { isPassphrase } from '../../store/keys.ts'
+import { votersHomeOf } from '../../model/spares.ts'
+import type { Situation } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import {
-  actions,
-  details,
-  largePanel,
-  linkButton,
-  paragraph,
-  remark,
-  subheading,
-} from '../frame/components.ts'
-import { button, electionForm, hidden, passphraseField, readyText } from '../frame/fields.ts'
+import { details, linkButton, paragraph, remark, sheet, subheading } from '../frame/components.ts'
+import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { seenField, wasSeen } from '../frame/seen.ts'
 import { toMeeting } from '../meeting/entries.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
-import { proposalHtml } from './parts.ts'
-import { beginSigning, scopeOf } from './scope.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { changeSigningPage } from './signing.ts'
 
 export const requestPage: Page = electionPage({
   path: 'request',
@@ -83,15 +75,13 @@ export function requestHtml(
   const until = formatOf(texts).time(lapsesAt(outcomes[0]!))
   const waiting = { names: namesOf(awaited), needed: missing, isSome: missing < awaited.length, until }
   const to = (does: string): string => linkTo('request', { election: uuid, request: id, does })
-  // Only the page for spare codes can show which person a request is about.
-  const signing = isVoterChange(asked.change) ? linkTo('spares', { election: record.draft.uuid }) : to('sign')
-  return largePanel([
+  return sheet([
     subheading(lineHtml(changeText(asked.change, record.draft, words))),
     paragraph(lineHtml(words.changes.reason({ reason: words.name(asked.reason) }))),
     paragraph(html`${t.appliesTo}: ${listed(outcomes.map((one) => one.record.draft.name))}`),
     paragraph(html`${t.signedBy}: ${namesOf(signers)}`),
     remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
-    openTo('sign', outcomes, situation).length > 0 && paragraph(linkButton(signing, t.check)),
+    openTo('sign', outcomes, situation).length > 0 && paragraph(linkButton(to('sign'), t.check)),
     openTo('retract', outcomes, situation).length > 0 && [
       details(askThem, readyText(texts, `text-${id}`, askThem, t.message({ election: name, until }))),
       paragraph(linkButton(to('retract'), t.retract, 'secondary')),
@@ -105,45 +95,27 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const t = texts.plans
   const id = form?.text('request') ?? query.request ?? ''
   const does = (form?.text('does') ?? query.does) === 'sign' ? 'sign' : 'retract'
-  const scope = await scopeOf(request, election)
+  const scope = await scopeAt(request, election)
   const signings = openTo(does, requestsIn(scope, now).get(id) ?? [], situation)
   const common = { title: t[does], back: [linkTo('changes', { election: uuid }), t.title] as const }
   if (signings.length === 0) return { ...common, body: paragraph(t.gone) }
   const { record, request: asked } = signings[0]!
-  const { change, reason } = asked
+  const { change } = asked
+  // Only the page for spare codes can show which person a request is about.
   if (does === 'sign' && isVoterChange(change))
-    return { goTo: linkTo('spares', { election: record.draft.uuid }) }
+    return { goTo: linkTo('spares', { election: await votersHomeOf(request, record), request: id }) }
   // Only the meeting's page checks that a motion's codes are still valid.
   const meeting = does === 'sign' && change.kind === 'open' && toMeeting(record)
   if (meeting) return meeting
-  const act = actOf(record, change.kind)
-  // The same request may reach further elections after the preview. The clerk has not agreed to those.
-  const seen = [id, act, signings.map((one) => one.record.draft.uuid)]
-  const preview = async (errors: FieldErrors): Promise<PageResponse> => ({
-    ...common,
-    errors,
-    body: electionForm('request', uuid, [
-      await proposalHtml(request, scope, {
-        act,
-        reason,
-        wishes: signings.map((one) => ({ ...one, change })),
-      }),
-      does === 'sign' && paragraph(t.ownCheck),
-      hidden('request', id),
-      seenField(seen),
-      passphraseField(texts, 'registrar', errors, does === 'sign' ? 'signed' : 'never'),
-      actions(button(t[does], does)),
-    ]),
+  const records = signings.map((one) => one.record)
+  const plan = (does === 'sign' ? planCosigning : planRetraction)(records, id, {
+    publicKey: situation.registrar!,
   })
-  if (form === undefined) return preview({})
-  if (!wasSeen(form, seen)) return preview({ '': t.outdated })
-  const passphrase = form.exact('passphrase')
-  if (!(await isPassphrase(request.folder, 'registrar', passphrase)))
-    return preview({ passphrase: texts.errors['passphrase-wrong'] })
-  const send = does === 'sign' ? signRequests : retractRequests
-  return beginSigning(
+  const signing = { plan, path: 'request', fields: { request: id, does } }
+  return changeSigningPage(
     request,
-    { uuid, scope, office: 'registrar', passphrase },
-    (connection, key, timeoutS) => send(connection, signings, key, timeoutS),
+    election,
+    { ...signing, note: does === 'sign' && paragraph(t.ownCheck) },
+    form,
   )
 }

@@ -3,9 +3,9 @@
  * each change.
  */
 
+import { isChangeable } from '../../../office/changes/scope.ts'
 import { html, userText } from '../../../office/html.ts'
 import { readTime } from '../../../office/reading/times.ts'
-import { isChangeable } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { proofreaderOf } from '../../store/checks.ts'
 import type { DraftContent } from '../../store/draft.ts'

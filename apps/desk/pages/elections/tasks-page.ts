@@ -11,12 +11,13 @@ import {
   madeChanges,
   statusOf,
 } from '../../../../core/ledger/index.ts'
+import { isChangeable } from '../../../office/changes/scope.ts'
 import { type Html, html } from '../../../office/html.ts'
-import { isChangeable } from '../../model/changes/acts.ts'
 import { type DeskElection, loadElection, takenId } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { mayLogIn } from '../../model/tasks/enrolment.ts'
-import { type Task, type TaskId, tasksOf } from '../../model/tasks/index.ts'
+import { tasksOf } from '../../model/tasks/index.ts'
+import type { Task, TaskId } from '../../model/tasks/task.ts'
 import { copyHtml } from '../changes/copy.ts'
 import { courseHtml } from '../changes/page.ts'
 import { draftLinks } from '../draft/links.ts'

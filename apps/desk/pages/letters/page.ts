@@ -4,24 +4,15 @@
  */
 
 import { join } from 'node:path'
-import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
-import {
-  type ElectionRecord,
-  isVoterChange,
-  madeChanges,
-  revocationOf,
-} from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { OWN_COLUMNS } from '../../../office/letters/address-doubts.ts'
 import { lettersOf } from '../../../office/letters/letters.ts'
 import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
 import { textOf as messageText } from '../../../office/message.ts'
-import { SPARE_CODES_FILE } from '../../../office/spares/lines.ts'
-import { labelOf } from '../../../office/voters/compare.ts'
 import { nameKey } from '../../../office/voters/names.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { recordsOf } from '../../model/spares.ts'
+import { changedRegisterOf } from '../../model/spares.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import type { LetterSettings } from '../../store/election.ts'
@@ -52,7 +43,6 @@ import {
   type PageResponse,
   type Screen,
 } from '../page.ts'
-import { bookOf } from '../spares/sign.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { sharedCodesHtml } from '../voters/shared-codes.ts'
 import { ELECTION_FILE, lettersFile, lettersIfAny, lettersIn } from './ready.ts'
@@ -78,22 +68,11 @@ export const lettersFilePage: Page = electionPage({
     if (query.sample !== undefined) return sampleOf(request.texts, ready)
     const [from, upTo] = rangeOf(query, ready.voters.length)
     if (!(from >= 0 && upTo <= ready.voters.length && from < upTo)) return unknownElection(request)
-    const changed = recordsWithVoterChanges(election)
-    const isVoid = (code: string): boolean =>
-      query.batch !== undefined && changed.some((record) => isRevoked(record, code))
+    const register = query.batch === undefined ? undefined : await changedRegisterOf(election)
+    const isVoid = (code: string): boolean => register?.statusOfLetter(code).revoked !== undefined
     return lettersFile(lettersOf(ready, { from, upTo }, work.prompter, isVoid), 'none')
   },
 })
-
-function recordsWithVoterChanges(election: DeskElection): readonly ElectionRecord[] {
-  return recordsOf(election).filter((record) =>
-    madeChanges(record).some(({ request }) => isVoterChange(request.change)),
-  )
-}
-
-function isRevoked(record: ElectionRecord, code: string): boolean {
-  return revocationOf(record, publicCredential(credentialSecret(record.draft.uuid, code))) !== undefined
-}
 
 function rangeOf({ spares, letter, batch }: PageRequest['query'], count: number): readonly [number, number] {
   if (spares !== undefined) return [0, count]
@@ -130,27 +109,34 @@ async function screenOf(
   const outdated = outdatedListHtml(texts, election)
   if (!isReady) return { ...common, body: [outdated, paragraph(t.settings), editing] }
   const ready = await lettersIfAny(request, election)
+  const doubts = ready?.doubts.map((doubt) => paragraph(messageText(doubt, texts.tag))) ?? []
   const lacksKey = withoutReturnKey(situation).length > 0
   const toKey = linkTo('return-key', { election: uuid })
   return {
     ...common,
+    notices: [
+      {
+        rank: 'act',
+        when: lacksKey,
+        content: paragraph(withLink(texts.digits.key.first, toKey, texts.elections.tasks['return-key'])),
+      },
+      { rank: 'act', when: doubts.length > 0, content: doubts },
+    ],
     body: [
       outdated,
-      lacksKey && panel(withLink(texts.digits.key.first, toKey, texts.elections.tasks['return-key'])),
       paragraph(t.story),
-      hasDigits(situation) && panel(texts.digits.letters.bothSides),
+      hasDigits(situation) && paragraph(texts.digits.letters.bothSides),
       paragraph(t.zone({ zone: election.timeZone })),
-      ready?.doubts.map((doubt) => panel(messageText(doubt, texts.tag))),
       paragraph(linkButton(linkTo('letter-text', { election: uuid }), t.text.title, 'secondary')),
-      recordsWithVoterChanges(election).length > 0 && paragraph(texts.spares.leftOut),
+      (await changedRegisterOf(election)) && paragraph(texts.spares.leftOut),
       batches(request, election, ready?.voters.length ?? journal.voters?.voters ?? 0),
-      (await exists(join(folder.credentials, SPARE_CODES_FILE))) && [
+      (ready?.roll.spares ?? 0) > 0 && [
         paragraph(texts.spares.printStory),
         paragraph(link(linkTo('letters-file', { election: uuid, spares: 1 }), texts.spares.print, NEW_TAB)),
       ],
       heading(t.again),
       paragraph(t.againStory),
-      hasDigits(situation) && panel(texts.digits.letters.lost),
+      hasDigits(situation) && paragraph(texts.digits.letters.lost),
       electionForm('letters', uuid, [
         field({ name: 'name', label: t.name, type: 'search' }, errors),
         actions(button(t.find, 'find', 'secondary')),
@@ -220,21 +206,26 @@ const FOUND_MAX = 20
 
 /** Finds voters' letters by searching for part of a name. */
 async function find(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
-  const t = request.texts.letters
+  const { letters: t, spares } = request.texts
   const wanted = nameKey(form.text('name'))
   if (wanted === '') return screenOf(request, election, { name: t.noName })
   const { voters } = await lettersIn(request, election)
   const matches = voters.flatMap((voter, letter) =>
     nameKey(voter.name).includes(wanted) ? [{ voter, letter }] : [],
   )
+  const register = await changedRegisterOf(election)
   const rows = matches.slice(0, FOUND_MAX).map(({ voter, letter }) => {
     const about = Object.entries(voter.columns ?? {}).flatMap(([column, cell]) =>
       OWN_COLUMNS.includes(column) || cell === '' ? [] : [cell],
     )
-    return withDetail(
-      link(linkTo('letters-file', { election: election.uuid, letter }), userText(voter.name), NEW_TAB),
-      about.slice(0, 3).join(', '),
-    )
+    const { revoked, letter: number } = register?.statusOfLetter(voter.credential) ?? {}
+    if (revoked === 'removed') about.unshift(spares.removed)
+    else if (number !== undefined) about.unshift(spares.validSpare({ number }))
+    const address = linkTo('letters-file', { election: election.uuid, letter })
+    const name = revoked
+      ? spares.notAgain({ name: voter.name })
+      : link(address, userText(voter.name), NEW_TAB)
+    return withDetail(name, about.slice(0, 3).join(', '))
   })
   const found = stack([
     paragraph(
@@ -243,24 +234,7 @@ async function find(request: PageRequest, election: DeskElection, form: Form): P
         : t.found({ count: matches.length }),
       { role: 'status' },
     ),
-    await voidLettersHtml(request, election, wanted),
     list(rows, 'rows'),
   ])
   return screenOf(request, election, {}, { found })
-}
-
-/** Warns of each found voter whose first code is revoked, and names the spare letter that is valid now. */
-async function voidLettersHtml(
-  request: PageRequest,
-  election: DeskElection,
-  wanted: string,
-): Promise<readonly Html[]> {
-  const t = request.texts.spares
-  if (recordsWithVoterChanges(election).length === 0) return []
-  const book = await bookOf(request, election)
-  return (book ? book.changes : []).flatMap(({ kind, person, spare, state }) => {
-    if (state !== 'made' || kind === 'add' || !person || !nameKey(person.name).includes(wanted)) return []
-    const instead = spare === undefined ? t.removed : t.validSpare({ number: spare })
-    return [panel(`${t.notAgain({ name: labelOf(person) })} ${instead}`)]
-  })
 }

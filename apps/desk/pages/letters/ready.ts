@@ -2,14 +2,10 @@
 
 import { join } from 'node:path'
 import { parsePageAddress } from '../../../../client/index.ts'
-import { isoTime } from '../../../../core/base/index.ts'
 import { closingOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
-import { readText, replaceFile } from '../../../office/files.ts'
 import type { LetterKind, ReadyLetters } from '../../../office/letters/letters.ts'
-import { SHOWN_BYTES_MAX } from '../../../office/limits.ts'
-import { toJson } from '../../../office/text.ts'
 import { keptLetters } from '../../model/letters.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
@@ -19,15 +15,6 @@ import type { Download, PageRequest } from '../page.ts'
 /** The file with the election's data for the letters, as `psephos election show --json` prints it. */
 export const ELECTION_FILE = 'election.json'
 
-/** Writes a moved closing into that file, so that later letters state it. */
-async function followClosing({ folder, reading: { value } }: DeskElection): Promise<void> {
-  if (value === undefined || provisionsOf(value.record).closing === undefined) return
-  const path = join(folder.path, ELECTION_FILE)
-  const text = await readText(path, SHOWN_BYTES_MAX)
-  const moved = toJson({ ...JSON.parse(text), closesAt: isoTime(closingOf(value.record)) })
-  if (moved !== text) await replaceFile(path, moved)
-}
-
 export async function lettersIn(
   { texts }: PageRequest,
   election: DeskElection,
@@ -36,7 +23,7 @@ export async function lettersIn(
   const { folder, journal } = election
   const { letters } = journal
   if (letters === undefined) throw new OfficeError('no-letters', texts.letters.settings)
-  await followClosing(election)
+  const record = election.reading.value?.record
   const { timeZone } = election
   const { language, contact, page } = letters
   const isPage = letterKind(letters) === 'page'
@@ -45,6 +32,7 @@ export async function lettersIn(
     draft: join(folder.path, ELECTION_FILE),
     language,
     timeZone,
+    closesAt: record && provisionsOf(record).closing && closingOf(record),
     spares,
     text: journal.letterTexts?.[textKey(letters)],
     date: letters.date || undefined,

@@ -8,6 +8,15 @@ import type { Recipient } from '../../../office/mail/recipients.ts'
 import { waitingAmong } from '../../../office/mail/send.ts'
 import { faultsOf, type Mailing, type MailText } from '../../../office/mail/text.ts'
 import { votersTexts } from '../../languages.ts'
+import {
+  type ElectionMail,
+  isEarly,
+  isInTime,
+  isReady,
+  loadMail,
+  mailingOf,
+  needsWarning,
+} from '../../model/mail.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { mailFile } from '../../store/mail.ts'
@@ -21,15 +30,12 @@ import {
   linkButton,
   panel,
   paragraph,
-  reminder,
   sheet,
   stack,
   withLink,
 } from '../frame/components.ts'
 import { button, field, hidden } from '../frame/fields.ts'
-import { finalNote } from '../frame/final.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { seenField, wasSeen } from '../frame/seen.ts'
 import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
@@ -53,25 +59,14 @@ import {
   tryNow,
   writerOf,
 } from './sending.ts'
-import {
-  isEarly,
-  isInTime,
-  isReady,
-  type MailVisit,
-  mailingOf,
-  needsWarning,
-  obstacleText,
-  sentTextOf,
-  textOf,
-  visitMail,
-} from './view.ts'
+import { obstacleText, sentTextOf, textOf } from './view.ts'
 
 export const mailingPage: Page = electionPage({
   path: 'mailing',
   show: async (request, election) => {
     const mailing = mailingOf(election, request.query.mailing ?? '')
     if (mailing === undefined) return unknownElection(request)
-    const mails = await visitMail(request, election)
+    const mails = await loadMail(request, election)
     return progressScreen(request, mails, mailing) ?? screenOf(request, mails, mailing)
   },
   submit,
@@ -79,7 +74,7 @@ export const mailingPage: Page = electionPage({
 
 async function screenOf(
   request: PageRequest,
-  mails: MailVisit,
+  mails: ElectionMail,
   mailing: Mailing,
   errors: FieldErrors = {},
   form?: Form,
@@ -96,7 +91,7 @@ async function screenOf(
     return {
       ...common,
       body: [
-        reminder(t.warnings[mailing]),
+        paragraph(t.warnings[mailing]),
         mailingForm(mails, mailing, [
           actions(button(t.agree[mailing], 'agree'), linkButton(common.back[0], texts.back, 'secondary')),
         ]),
@@ -117,7 +112,7 @@ async function screenOf(
 /** Draws the next step towards sending: setting up the server, writing the text, or checking an example. */
 async function nextStep(
   request: PageRequest,
-  mails: MailVisit,
+  mails: ElectionMail,
   mailing: Mailing,
   errors: FieldErrors,
   form?: Form,
@@ -143,7 +138,7 @@ async function nextStep(
 
 async function writing(
   request: PageRequest,
-  mails: MailVisit,
+  mails: ElectionMail,
   mailing: Mailing,
   errors: FieldErrors,
   form?: Form,
@@ -178,9 +173,9 @@ async function writing(
   ])
 }
 
-/** Returns the e-mail's text and the mail server's settings, which the clerk approves with the example. */
-async function seenIn(request: PageRequest, mails: MailVisit, mailing: Mailing): Promise<unknown> {
-  return [await textOf(request, mails, mailing), mails.server]
+/** Returns the version of the e-mail's text and the mail server's settings, which the clerk approves with the example. */
+async function seenIn(request: PageRequest, mails: ElectionMail, mailing: Mailing): Promise<string> {
+  return versionOf([await textOf(request, mails, mailing), mails.server])
 }
 
 interface Example {
@@ -193,7 +188,7 @@ interface Example {
 
 async function example(
   request: PageRequest,
-  mails: MailVisit,
+  mails: ElectionMail,
   { mailing, first, count, errors }: Example,
 ): Promise<Html> {
   const { texts } = request
@@ -216,9 +211,10 @@ async function example(
       await writing(request, mails, mailing, errors),
       mailingForm(mails, mailing, [button(t.resetText, 'reset', 'plain')]),
     ]),
-    finalNote(texts, 'now', t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })),
+    paragraph(t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })),
+    paragraph(texts.signing.final, { class: 'effect' }),
     mailingForm(mails, mailing, [
-      seenField(await seenIn(request, mails, mailing)),
+      hidden('seen', await seenIn(request, mails, mailing)),
       askForSecret(request, server, errors),
       actions(button(mailing === 'absent' ? t.sendAbsent : t.send({ count, mailing }), 'send')),
     ]),
@@ -229,7 +225,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   const { work } = request
   const mailing = mailingOf(election, form.text('mailing'))
   if (mailing === undefined) return unknownElection(request)
-  const mails = await visitMail(request, election)
+  const mails = await loadMail(request, election)
   const file = mailFile(mails.election.folder)
   const place = placeOf(mails, mailing)
   const goOn = { goTo: place }
@@ -272,13 +268,13 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
 
 async function send(
   request: PageRequest,
-  mails: MailVisit,
+  mails: ElectionMail,
   mailing: Mailing,
   form: Form,
 ): Promise<PageResponse> {
   const { texts, folder } = request
   if (!isReady(mails, mailing)) return { goTo: placeOf(mails, mailing) }
-  if (!wasSeen(form, await seenIn(request, mails, mailing)))
+  if (form.text('seen') !== (await seenIn(request, mails, mailing)))
     return screenOf(request, mails, mailing, { '': texts.mail.changedElsewhere })
   const password = await secretFrom(request, mails.server, form)
   if (password === undefined) return screenOf(request, mails, mailing, missingSecret(request, mails.server))

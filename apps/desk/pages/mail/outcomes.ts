@@ -7,6 +7,7 @@ import type { MailState } from '../../../office/mail/record.ts'
 import { failedAddresses } from '../../../office/mail/returned.ts'
 import type { Mailing } from '../../../office/mail/text.ts'
 import { nameKey } from '../../../office/voters/names.ts'
+import type { ElectionMail } from '../../model/mail.ts'
 import { bookOf } from '../../store/mail.ts'
 import type { Form } from '../forms.ts'
 import {
@@ -27,21 +28,20 @@ import {
 import { button, field, hidden } from '../frame/fields.ts'
 import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
 import { mailingForm } from './parts.ts'
-import type { MailVisit } from './view.ts'
 
 /** Maximum number of names in one list. */
 const NAMES_SHOWN = 50
 const FOUND_MAX = 20
 
 /** Returns the voters whose e-mail has this state. */
-function votersWith(mails: MailVisit, mailing: Mailing, what: MailState['what']): readonly Recipient[] {
+function votersWith(mails: ElectionMail, mailing: Mailing, what: MailState['what']): readonly Recipient[] {
   return mails.recipients.filter(({ voter }) => mails.record.stateOf(mailing, voter).what === what)
 }
 
 /** Shows what has happened to a mailing's e-mails. Returns undefined if sending has not begun. */
 export function outcomes(
   request: PageRequest,
-  mails: MailVisit,
+  mails: ElectionMail,
   mailing: Mailing,
   errors: FieldErrors,
   form?: Form,
@@ -124,7 +124,7 @@ function names(
 }
 
 /** Lists the voters who need a letter, because their codes cannot be sent by e-mail. */
-export function needLetters(request: PageRequest, mails: MailVisit): Html | undefined {
+export function needLetters(request: PageRequest, mails: ElectionMail): Html | undefined {
   const t = request.texts.mail
   const { recipients, record, election } = mails
   const voters = recipients.filter(({ voter, address }) => {
@@ -139,7 +139,7 @@ export function needLetters(request: PageRequest, mails: MailVisit): Html | unde
 }
 
 /** Says how many e-mails the server has postponed, and why. */
-function later({ texts }: PageRequest, mails: MailVisit, mailing: Mailing): Html | undefined {
+function later({ texts }: PageRequest, mails: ElectionMail, mailing: Mailing): Html | undefined {
   const reasons = votersWith(mails, mailing, 'waiting').flatMap(({ voter }) => {
     const { reason } = mails.record.stateOf(mailing, voter)
     return reason === undefined ? [] : [reason]
@@ -149,7 +149,7 @@ function later({ texts }: PageRequest, mails: MailVisit, mailing: Mailing): Html
     : panel(texts.mail.later({ count: reasons.length, reason: reasons[0] }), { dir: 'auto' })
 }
 
-function refused(request: PageRequest, mails: MailVisit, mailing: Mailing): Html | undefined {
+function refused(request: PageRequest, mails: ElectionMail, mailing: Mailing): Html | undefined {
   const t = request.texts.mail
   const voters = votersWith(mails, mailing, 'refused')
   if (voters.length === 0) return undefined
@@ -163,7 +163,7 @@ function refused(request: PageRequest, mails: MailVisit, mailing: Mailing): Html
 /** Lists the voters whose names contain `name`, each with a link to send the e-mail again. */
 function found(
   { texts }: PageRequest,
-  { recipients, election }: MailVisit,
+  { recipients, election }: ElectionMail,
   mailing: Mailing,
   name: string,
 ): Html {
@@ -199,7 +199,7 @@ function found(
  */
 export async function decide(
   { texts }: PageRequest,
-  mails: MailVisit,
+  mails: ElectionMail,
   mailing: Mailing,
   form: Form,
 ): Promise<FieldErrors | undefined> {

@@ -3,6 +3,7 @@
 import { type Html, html, userText } from '../../../office/html.ts'
 import type { Mailing } from '../../../office/mail/text.ts'
 import { textOf } from '../../../office/message.ts'
+import { type ElectionMail, isEarly, isInTime, loadMail, mailingsOf } from '../../model/mail.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { bookOf } from '../../store/mail.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -25,17 +26,17 @@ import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { serverFirst } from './parts.ts'
 import { placeOf } from './sending.ts'
-import { isEarly, isInTime, type MailVisit, mailingsOf, obstacleText, visitMail } from './view.ts'
+import { obstacleText } from './view.ts'
 
 export const mailPage: Page = electionPage({
   path: 'mail',
-  show: async (request, election) => screenOf(request, await visitMail(request, election)),
+  show: async (request, election) => screenOf(request, await loadMail(request, election)),
 })
 
 /** Maximum number of names in the list of voters without an address. */
 const NAMES_SHOWN = 200
 
-function screenOf(request: PageRequest, mails: MailVisit): Screen {
+function screenOf(request: PageRequest, mails: ElectionMail): Screen {
   const { texts, work } = request
   const { election, recipients, record, server } = mails
   const t = texts.mail
@@ -108,16 +109,16 @@ function screenOf(request: PageRequest, mails: MailVisit): Screen {
  */
 export const unreachedPage: Page = electionPage({
   path: 'unreached',
-  show: async (request, election) => unreachedScreen(request, await visitMail(request, election)),
+  show: async (request, election) => unreachedScreen(request, await loadMail(request, election)),
   submit: async (request, election, form) => {
-    const { record } = await visitMail(request, election)
+    const { record } = await loadMail(request, election)
     const voter = form.text('voter')
     if (record.failures.has(voter)) await bookOf(election.folder).note({ what: 'reached', voter })
     return undefined
   },
 })
 
-function unreachedScreen({ texts }: PageRequest, { election, recipients, record }: MailVisit): Screen {
+function unreachedScreen({ texts }: PageRequest, { election, recipients, record }: ElectionMail): Screen {
   const t = texts.mail
   const { uuid } = election
   const rows = recipients.flatMap(({ name, id, voter, address = '' }): readonly Html[] => {

@@ -3,18 +3,18 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import type { Mailing } from '../../../office/mail/text.ts'
+import type { ElectionMail } from '../../model/mail.ts'
 import { type Content, linkButton, paragraph, stack } from '../frame/components.ts'
 import { electionFileForm, hidden } from '../frame/fields.ts'
 import { linkTo } from '../page.ts'
-import type { MailVisit } from './view.ts'
 
 /** Draws a form for the page of a mailing. */
-export function mailingForm({ election }: MailVisit, mailing: Mailing, content: Content): Html {
+export function mailingForm({ election }: ElectionMail, mailing: Mailing, content: Content): Html {
   return electionFileForm('mailing', election.uuid, [hidden('mailing', mailing), content])
 }
 
 /** Draws a note that the mail server must be set up first, with a link to its settings. */
-export function serverFirst(texts: Texts, { election }: MailVisit): Html {
+export function serverFirst(texts: Texts, { election }: ElectionMail): Html {
   const t = texts.mail
   return stack([
     paragraph(t.serverFirst),

@@ -9,6 +9,7 @@ import { Codes, type Recipient, registerIn } from '../../../office/mail/recipien
 import { type Ends, sendMailing } from '../../../office/mail/send.ts'
 import { type Mailing, type MailText, writeMail } from '../../../office/mail/text.ts'
 import { readParticipation } from '../../../office/voters/participation.ts'
+import { type ElectionMail, isReady, loadMail } from '../../model/mail.ts'
 import { loadElection } from '../../model/situation.ts'
 import type { Work } from '../../model/work.ts'
 import { bookOf } from '../../store/mail.ts'
@@ -18,10 +19,10 @@ import { codeOf } from '../frame/problem.ts'
 import { linkTo, type PageRequest, type Screen } from '../page.ts'
 import { mailingForm } from './parts.ts'
 import { withSecret } from './secret.ts'
-import { isReady, isWebPage, type MailVisit, sentTextOf, visitMail } from './view.ts'
+import { isWebPage, sentTextOf } from './view.ts'
 
 /** Returns the URL of a mailing's page. The URL also identifies the background job that sends the mailing. */
-export function placeOf({ election }: MailVisit, mailing: Mailing): string {
+export function placeOf({ election }: ElectionMail, mailing: Mailing): string {
   return linkTo('mailing', { election: election.uuid, mailing })
 }
 
@@ -52,7 +53,7 @@ export interface Order {
 }
 
 /** Starts or resumes sending a mailing. If the mail server is busy, the mailing waits and then continues. */
-export async function startSending(request: PageRequest, mails: MailVisit, order: Order): Promise<void> {
+export async function startSending(request: PageRequest, mails: ElectionMail, order: Order): Promise<void> {
   const { folder, work } = request
   const { mailing, password, only } = order
   const place = placeOf(mails, mailing)
@@ -100,19 +101,19 @@ async function waitForServer(controls: Controls, { pause, stop }: Ends): Promise
  */
 async function reload(
   request: PageRequest,
-  before: MailVisit,
+  before: ElectionMail,
   mailing: Mailing,
-): Promise<MailVisit | undefined> {
+): Promise<ElectionMail | undefined> {
   const election = await loadElection({ ...request, now: Date.now() }, before.election.uuid)
   if (election === undefined || election.reading.problem !== undefined) return undefined
-  const mails = await visitMail(request, election)
+  const mails = await loadMail(request, election)
   return isReady(mails, mailing) && isDeepStrictEqual(mails.server, before.server) ? mails : undefined
 }
 
 /** Returns the recipients of a mailing: all voters, or those who have not voted yet. */
 async function recipientsOf(
   { network }: PageRequest,
-  { election, recipients }: MailVisit,
+  { election, recipients }: ElectionMail,
   mailing: Mailing,
   prompter: Parameters<typeof readParticipation>[3],
 ): Promise<readonly Recipient[]> {
@@ -136,7 +137,7 @@ const RIGHT_TO_LEFT = /[\p{Script=Arabic}\p{Script=Hebrew}]/u
  * `codes` mailing.
  */
 export async function writerOf(
-  mails: MailVisit,
+  mails: ElectionMail,
   mailing: Mailing,
   text: MailText,
   falseCode?: string,
@@ -155,7 +156,7 @@ export async function writerOf(
 /** Shows a mailing's progress and a button to pause it. Undefined if the mailing is not being sent. */
 export function progressScreen(
   { texts, work }: PageRequest,
-  mails: MailVisit,
+  mails: ElectionMail,
   mailing: Mailing,
 ): Screen | undefined {
   const place = placeOf(mails, mailing)

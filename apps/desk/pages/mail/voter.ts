@@ -7,18 +7,17 @@ import { userText } from '../../../office/html.ts'
 import { addressIn } from '../../../office/mail/addresses.ts'
 import type { Recipient } from '../../../office/mail/recipients.ts'
 import type { Mailing } from '../../../office/mail/text.ts'
+import { type ElectionMail, isReady, loadMail, mailingOf } from '../../model/mail.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { bookOf } from '../../store/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, facts, panel } from '../frame/components.ts'
+import { actions, facts, panel, paragraph } from '../frame/components.ts'
 import { button, electionFileForm, field, hidden } from '../frame/fields.ts'
-import { finalNote } from '../frame/final.ts'
 import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
 import { serverFirst } from './parts.ts'
 import { askForSecret, missingSecret, rememberSecret, secretFrom } from './secret.ts'
 import { placeOf, progressScreen, startSending } from './sending.ts'
-import { isReady, type MailVisit, mailingOf, visitMail } from './view.ts'
 
 export const mailVoterPage: Page = electionPage({
   path: 'mail-voter',
@@ -32,7 +31,7 @@ export const mailVoterPage: Page = electionPage({
 })
 
 interface Found {
-  readonly mails: MailVisit
+  readonly mails: ElectionMail
   readonly mailing: Mailing
   readonly recipient: Recipient
 }
@@ -47,7 +46,7 @@ async function find(
   name: string,
   voter: string,
 ): Promise<Found | undefined> {
-  const [mails, mailing] = [await visitMail(request, election), mailingOf(election, name)]
+  const [mails, mailing] = [await loadMail(request, election), mailingOf(election, name)]
   const recipient = mails.recipients.find((one) => one.voter === voter)
   return mailing === undefined || recipient === undefined ? undefined : { mails, mailing, recipient }
 }
@@ -82,7 +81,7 @@ function screenOf(
               hidden('voter', voter),
               field({ name: 'address', label: t.address, hint: t.addressHint, value: typed, more }, errors),
               askForSecret(request, server, errors),
-              finalNote(texts),
+              paragraph(texts.signing.final, { class: 'effect' }),
               actions(button(t.sendTo({ name }))),
             ]),
     ],

@@ -10,7 +10,7 @@ import {
   statusOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
-import { requestChanges } from '../../../office/changes/requests.ts'
+import { planRequests, signRequests } from '../../../office/changes/requests.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { withOffice } from '../../../office/offices.ts'
 import type { Prompter } from '../../../office/prompter.ts'
@@ -150,7 +150,12 @@ async function closeAndCount(request: PageRequest, uuid: string, prompter: Promp
     const { record } = await client.election(uuid)
     const wish = { record, change: { kind: 'close' } } as const
     if (isUnderWay(record))
-      await requestChanges(connection, [wish], request.texts.practice.title, key, FINALITY_TIMEOUT_S)
+      await signRequests(
+        connection,
+        planRequests([wish], request.texts.practice.title, key),
+        key,
+        FINALITY_TIMEOUT_S,
+      )
     await client.waitFor(uuid, hasResult, FINALITY_TIMEOUT_S * 1000)
   })
   request.network!.forget(uuid)

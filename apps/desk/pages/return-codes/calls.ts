@@ -14,7 +14,7 @@ import { hasDigits, printsDigits } from '../../model/tasks/digits.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { type Action, electionPage } from '../elections/election-page.ts'
-import { actions, heading, lead, linkButton, list, panel, paragraph, stack } from '../frame/components.ts'
+import { actions, heading, lead, linkButton, list, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
@@ -54,8 +54,8 @@ async function show({ texts }: PageRequest, election: DeskElection): Promise<Pag
   const canTest = tasksOf(situation).some(({ id, state }) => id === 'return-key' && state === 'done')
   return {
     title: t.title,
+    notices: [{ rank: 'know', content: paragraph(t.rule) }],
     body: [
-      panel(t.rule),
       paragraph(texts.voting.whatToSay),
       list([...t.say, ...(until ? [t.sayTryAgain, t.sayCome({ until })] : [t.sayOver])]),
       until &&

@@ -6,17 +6,18 @@ import { toHex } from '../../../../core/base/index.ts'
 import { provisionsOf } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
-import { paperOf } from '../../../office/series/papers.ts'
+import { unseenProblems } from '../../../office/spares/plan.ts'
 import { entryText } from '../../../office/spares/words.ts'
-import { personKey } from '../../../office/voters/directory.ts'
 import type { VoterChangeRow, VoterRegister } from '../../../office/voters/voter-register.ts'
 import { paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { recordsOf } from '../../model/spares.ts'
+import { recordsOf, votersHomeOf } from '../../model/spares.ts'
+import { hasDigits } from '../../model/tasks/digits.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, heading, list, panel, paragraph, stack } from '../frame/components.ts'
+import { formOf, withFields } from '../forms.ts'
+import { actions, details, heading, lead, list, panel, paragraph, withLink } from '../frame/components.ts'
 import { button, checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import {
@@ -28,21 +29,35 @@ import {
   type Screen,
 } from '../page.ts'
 import { FOUND_MAX } from '../polling/look-up.ts'
-import { bookOf, type Cause, takeDecision } from './sign.ts'
+import { type Cause, signersRegister, takeDecision } from './sign.ts'
 
 export const sparesPage: Page = electionPage({
   path: 'spares',
-  show: async (request, election) => {
-    // The copy of a ballot paper shares its spares with the other papers.
-    const record = election.papers === undefined ? election.reading.value?.record : undefined
-    const paper = await paperOf(record, async (uuid) => (await request.network!.election(uuid)).value)
-    return paper ? { goTo: linkTo('spares', { election: paper.id }) } : screenOf(request, election)
-  },
+  show,
   actions: { find },
   submit: (request, election, form) =>
     takeDecision(request, election, form, (errors) => screenOf(request, election, errors, form)),
   readsAnew: true,
 })
+
+async function show(request: PageRequest, election: DeskElection): Promise<PageResponse> {
+  const [record] = recordsOf(election)
+  const home = record && (await votersHomeOf(request, record))
+  if (home && home !== election.uuid) return { goTo: linkTo('spares', { election: home }) }
+  // The parameter `request` leads straight to the signature. Only a new voter must be typed at each desk.
+  const id = request.query.request
+  const register = id === undefined ? undefined : await signersRegister(request, election)
+  const row = register?.changes.find(({ requests }) => requests.includes(id!))
+  const voter = row && isJoinable(row) && register!.find(row.person!)
+  if (!voter) return screenOf(request, election)
+  const fields = { voter: toHex(voter.credentialOf()), cause: row.kind === 'replace' ? 'lost' : row.kind }
+  const form = withFields(formOf(new FormData()), fields)
+  return takeDecision(request, election, form, (errors) => screenOf(request, election, errors))
+}
+
+function isJoinable({ state, kind, person }: VoterChangeRow): boolean {
+  return state === 'waiting' && kind !== 'add' && person !== undefined
+}
 
 async function screenOf(
   request: PageRequest,
@@ -55,18 +70,31 @@ async function screenOf(
   const { title, ...t } = texts.spares
   if (!recordsOf(election).some((record) => record.roll && provisionsOf(record).spares))
     return { title, body: panel(textOf((all) => all.spares.fixed, texts.tag)) }
-  const book = await bookOf(request, election)
-  if (book === undefined) return { title, body: panel(t.noRegister) }
-  const count = book.unseenAdditions
-  const rows = book.changes.toReversed().map((entry) => entryHtml(request, uuid, book, entry))
+  const register = await signersRegister(request, election)
+  if (register === undefined) return { title, body: panel(t.noRegister) }
+  const rows = register.changes.toReversed().map((row) => {
+    const text = textOf(entryText(row), texts.tag)
+    const signing = linkTo('spares', { election: uuid, request: row.requests[0]! })
+    return isJoinable(row) ? withLink(text, signing, t.review) : text
+  })
+  // The waiting changes and the latest made one stand first.
+  const current = register.changes.filter(({ state }) => state === 'waiting').length + 1
+  const isAdding =
+    form?.text('cause') === 'add' ||
+    register.changes.some(({ kind, state }) => kind === 'add' && state === 'waiting')
   return {
     title,
     errors,
+    notices: unseenProblems(register).map(({ code, message }) => ({
+      rank: 'act',
+      content: paragraph(textOf(message, texts.tag), { 'data-code': code }),
+    })),
     body: [
       workReport(request, linkTo('spares', { election: uuid })),
-      count > 0 && panel(textOf((all) => all.spares.unseen({ count }), texts.tag)),
-      paragraph(t.unused({ count: book.unusedSpares.length })),
-      rows.length > 0 && list(rows, 'rows'),
+      rows.slice(0, current).map(lead),
+      rows.length > 0 &&
+        hasDigits(election.situation) &&
+        paragraph(textOf((all) => all.returnCodes.handOut, texts.tag)),
       heading(t.change),
       electionForm('spares', uuid, [
         field(
@@ -75,9 +103,13 @@ async function screenOf(
         ),
         actions(button(texts.voting.find, 'find', 'secondary')),
       ]),
-      heading(t.add),
-      paragraph(t.addStory),
-      additionForm(request, election, book, errors, form),
+      details(
+        t.add,
+        [paragraph(t.addStory), additionForm(request, election, register, errors, form)],
+        isAdding,
+      ),
+      paragraph(t.unused({ count: register.unusedSpares.length })),
+      rows.length > current && list(rows.slice(current), 'rows'),
     ],
   }
 }
@@ -105,29 +137,6 @@ function additionForm(
         checkbox(draft.uuid, draft.name, form?.text(draft.uuid) === 'yes'),
       ),
     actions(button(texts.continue, 'check', 'secondary')),
-  ])
-}
-
-function entryHtml(
-  { texts }: PageRequest,
-  uuid: string,
-  { people }: VoterRegister,
-  entry: VoterChangeRow,
-): Html {
-  const { kind, person, state } = entry
-  const voter =
-    state === 'waiting' &&
-    kind !== 'add' &&
-    person &&
-    people.find((one) => personKey(one) === personKey(person))
-  return stack([
-    paragraph(textOf(entryText(entry), texts.tag)),
-    voter &&
-      electionForm('spares', uuid, [
-        hidden('voter', toHex(voter.credentialOf())),
-        hidden('cause', kind === 'replace' ? 'lost' : kind),
-        button(texts.spares.review, 'check', 'secondary'),
-      ]),
   ])
 }
 

@@ -1,5 +1,6 @@
 /** The report of an election: what it says, and that no name in it can do more than be read. */
 import { strict as assert } from 'node:assert'
+import { TEXTS as RESULT_TEXTS } from '../../../../apps/locales/compiled/results.ts'
 import { LANGUAGES, type Language } from '../../../../apps/locales/index.ts'
 import { foundersOf } from '../../../../apps/office/names.ts'
 import { archiveFacts } from '../../../../apps/office/report/archive.ts'
@@ -7,7 +8,7 @@ import type { ReportContent } from '../../../../apps/office/report/figures.ts'
 import { reportPage } from '../../../../apps/office/report/page.ts'
 import { pollPage } from '../../../../apps/office/report/poll-page.ts'
 import { loadWords } from '../../../../apps/office/report/words.ts'
-import { actsForPeople, PLAIN_WORDS } from '../../../../client/index.ts'
+import { actsForPeople } from '../../../../client/index.ts'
 import { AUDIT_CHECKS } from '../../../../core/election/audit/findings.ts'
 import { auditArchive, choiceNames } from '../../../../core/election/index.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
@@ -167,7 +168,7 @@ describe('the report of an election', () => {
   })
 
   it('has plain words for every check of the audit', () => {
-    assert.deepEqual(Object.keys(PLAIN_WORDS), Object.keys(AUDIT_CHECKS))
+    assert.deepEqual(Object.keys(RESULT_TEXTS.recount.words), Object.keys(AUDIT_CHECKS))
   })
 
   it('says loudly what failed', () => {

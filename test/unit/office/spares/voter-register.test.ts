@@ -35,7 +35,7 @@ function inTown(use: (town: Town) => Promise<void>): Promise<void> {
     const both: Town['both'] = async (...args) => {
       succeeded(await scene.as('registrar 1', ...args, '--yes'))
       const second = await scene.as('registrar 2', ...args, '--yes')
-      return succeeded(second) + second.stderr
+      return second.stderr + succeeded(second)
     }
     const files = [path('registers.zip'), '--voters', path('../voters.csv')]
     succeeded(await scene.as('registrar 1', 'roll', 'publish', scene.id, ...files))
@@ -86,10 +86,10 @@ describe('a spare letter @long', () => {
       const south = town.records()[2]!.draft.uuid
       await both('change', 'add', id, 'Eve', '--paper', 'South', '--reason', 'New', ...zip)
       const copy = await correct(town, south)
-      assert.match(await both('change', 'replace', id, 'Ben', '--reason', 'Lost', ...zip), /letter no\. 2/)
+      assert.match(await both('change', 'replace', id, 'Ben', '--reason', 'Lost', ...zip), /letter 2 to/)
       await acceptCopy(town, south, copy)
       const files = [...zip, path('copy/register.csv')]
-      assert.match(await both('change', 'replace', id, 'Eve', '--reason', 'Lost', ...files), /letter no\. 3/)
+      assert.match(await both('change', 'replace', id, 'Eve', '--reason', 'Lost', ...files), /letter 3 to/)
     }))
 
   it('is not signed for other papers than those that wait for the new voter', () =>
@@ -99,7 +99,7 @@ describe('a spare letter @long', () => {
       succeeded(await as('registrar 1', ...add, 'Mayor', 'South'))
       for (const papers of [['Mayor'], ['Mayor', '<North>'], ['Mayor', '<North>', 'South']])
         assert.match((await as('registrar 2', ...add, ...papers)).stderr, /papers: Mayor, South\./)
-      assert.match(succeeded(await as('registrar 2', ...add, 'Mayor', 'South')), /letter no\. 1/)
+      assert.match(succeeded(await as('registrar 2', ...add, 'Mayor', 'South')), /letter 1 to/)
     }))
 
   it('does not vote in two wards', () =>
@@ -123,7 +123,7 @@ describe('a spare letter @long', () => {
       files.push(path('copy/register.csv'))
       await refuses('<North>')
       await both('change', 'remove', id, 'Eve', '--reason', 'Mistake', ...files)
-      assert.match(await both(...add('Eve (2)', '--paper', 'Mayor', '<North>')), /letter no\. 2/)
+      assert.match(await both(...add('Eve (2)', '--paper', 'Mayor', '<North>')), /letter 2 to/)
     }))
 
   it('does not make two people of a new voter who gets a further paper after a new code', () =>
@@ -133,7 +133,7 @@ describe('a spare letter @long', () => {
       await both('change', 'add', id, 'Eve', '--paper', 'South', '--reason', 'New', ...zip)
       for (const { draft } of records()) extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
       await both('roll', 'strike', id, await save('ben.csv', 'Name\nBen\n'), ...zip)
-      assert.match(await both('change', 'replace', id, 'Eve', '--reason', 'Stolen', ...zip), /letter no\. 3/)
+      assert.match(await both('change', 'replace', id, 'Eve', '--reason', 'Stolen', ...zip), /letter 3 to/)
       await both('roll', 'strike', id, await save('eve.csv', 'Name\nEve\n'), ...zip)
       const struck = records().map(({ paper }) => paper?.struck)
       assert.deepEqual(struck, [2, 1, 1])
@@ -169,7 +169,7 @@ describe('a spare letter @long', () => {
       const struck = await both('roll', 'strike', id, paper, ...files)
       assert.deepEqual([town.records()[0]!.changes?.made.length, recordOf(chain, copy).paper?.struck], [3, 2])
       assert.match(struck, /"South" has people.*Fay \(16\)/s)
-      assert.match(told, /"South" has its own spare letters.*letter no\. 2/s)
+      assert.match(told, /"South" has its own spare letters.*letter 2 to/s)
     }))
 
   it('is not signed while another paper has a request to give it to another voter', () =>

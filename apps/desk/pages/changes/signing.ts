@@ -1,0 +1,77 @@
+/** Shows any change on the signing page. */
+
+import { changeText } from '../../../../client/changes/index.ts'
+import { type ChangePlan, requireInTime, signChange } from '../../../office/changes/plan.ts'
+import { isChangeable } from '../../../office/changes/scope.ts'
+import { lapsesAt, outcomeOf, type RequestedChange, retractorsOf } from '../../../office/changes/standing.ts'
+import { listed, userText } from '../../../office/html.ts'
+import { lineHtml } from '../../../office/report/custody.ts'
+import { type Signatures, signaturesOf } from '../../../office/requests/signatures.ts'
+import { actOf, scopeAt } from '../../model/changes/acts.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import type { Form } from '../forms.ts'
+import { type Content, facts, lead, paragraph } from '../frame/components.ts'
+import { type Signing, signingPage } from '../frame/signing.ts'
+import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
+import { changeWords } from './parts.ts'
+
+type ChangeSigning = Pick<Signing<ChangePlan>, 'plan' | 'path' | 'fields' | 'more'> & {
+  /** Stands in for the public name of the change. */
+  readonly about?: Content
+  readonly note?: Content
+}
+
+export async function changeSigningPage(
+  request: PageRequest,
+  election: DeskElection,
+  signing: ChangeSigning,
+  form?: Form,
+): Promise<PageResponse> {
+  const { texts, now } = request
+  const { plan, path, fields, about, note } = signing
+  const t = texts.plans
+  const isRetraction = plan.act === 'retraction'
+  const first = plan.requests[0]!
+  const act = plan.act === 'draft-withdrawal' ? 'draft' : isRetraction ? undefined : actOf(first)
+  const words = await changeWords(texts, first.record)
+  const names = plan.requests.map(({ record, request }) => changeText(request.change, record.draft, words))
+  const records = plan.requests.map(({ record }) => record)
+  const live = (await scopeAt(request, election)).all.filter((record) => isChangeable(record, now))
+  // A sum would count a voter once for each ballot paper.
+  const turnouts = records.map(({ draft, voted }) =>
+    records.length > 1 ? `${draft.name}: ${words.format.number(voted)}` : words.format.number(voted),
+  )
+  const next = linkTo(path === 'spares' ? path : 'changes', { election: election.uuid })
+  const button = isRetraction ? t.retract : t.sign
+  const page: Signing<ChangePlan> = {
+    ...signing,
+    title: act === undefined ? button : t.acts[act],
+    back: [next, texts.back],
+    summary: [
+      about ?? (act !== 'draft' && [...new Set(names)].map((name) => lead(lineHtml(name)))),
+      act && paragraph(t.effects[act]),
+      facts([
+        [t.reason, userText(first.request.reason)],
+        live.length > 1 && [t.appliesTo, listed(records.map(({ draft }) => draft.name))],
+        act !== undefined && act !== 'draft' && [t.voted, listed(turnouts)],
+      ]),
+      act && records.length < live.length && paragraph(t.someParts),
+      note,
+    ],
+    signatures: plan.act === 'change' ? signaturesUnder(plan.requests) : undefined,
+    canBeUndone: isRetraction,
+    button,
+    fields: { ...fields, election: election.uuid },
+    sign: async (approved, session) => requireInTime(plan, await signChange(approved, session)),
+    next,
+  }
+  return signingPage(request, page, form)
+}
+
+/** Returns the signatures of the request that lacks the fewest, because that one becomes final first. */
+function signaturesUnder(requests: readonly RequestedChange[]): Signatures {
+  const nearest = requests.map((one) => outcomeOf(one)).sort((a, b) => a.missing - b.missing)[0]!
+  const { record, signers } = nearest
+  const { awaited } = signaturesOf(record, [...signers, ...retractorsOf(nearest)])
+  return { ...signaturesOf(record, signers, Math.min(...requests.map(lapsesAt))), awaited }
+}

@@ -1,0 +1,116 @@
+/** Finds the elections that a change is about. */
+import type { Client } from '../../../client/index.ts'
+import { asResult } from '../../../client/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  faultOfChange,
+  isRoster,
+  isSeriesId,
+  membershipOf,
+  type PlanChange,
+  pollIdIn,
+  type Withdrawal,
+} from '../../../core/ledger/index.ts'
+import { orFail } from '../error.ts'
+import { pollOf } from '../records/poll-text.ts'
+import { fetchSeries } from '../series/fetch.ts'
+import type { ProposedChange } from './requests.ts'
+
+/** Returns an election, all electorates of a poll, or the members of a series as last corrected. */
+export async function electionsOf(client: Client, id: string): Promise<readonly ElectionRecord[]> {
+  if (isSeriesId(id)) {
+    const { members } = await fetchSeries(client, id)
+    return members.map(({ read }) => read.record)
+  }
+  const poll = await pollOf(client, id)
+  return poll?.electorates.map(({ read }) => read.record) ?? [(await client.election(id)).record]
+}
+
+export interface Scope {
+  /** The chosen election, or all ballot papers of the chosen series. A roster brings its motions. */
+  readonly own: readonly ElectionRecord[]
+  /** All groups of its poll or all papers of its series. They share their closing. */
+  readonly all: readonly ElectionRecord[]
+  readonly isPoll: boolean
+}
+
+/** Reads the elections that belong with `own`. Throws if one cannot be read, so that no change misses it. */
+export async function scopeOf(client: Client, own: readonly ElectionRecord[]): Promise<Scope> {
+  const alone = { own, all: own, isPoll: false }
+  if (own.length !== 1) return alone
+  const record = own[0]!
+  const member = membershipOf(record)
+  if (member?.series.kind === 'papers') return { ...alone, all: await electionsOf(client, member.id) }
+  if (isRoster(record)) {
+    const motions = (await electionsOf(client, member!.id)).slice(1)
+    const all = [record, ...motions.filter((motion) => isChangeable(motion, Date.now()))]
+    return { ...alone, own: all, all }
+  }
+  const all = await electoratesWith(client, record.draft.uuid)
+  return all === undefined ? alone : { own, all, isPoll: true }
+}
+
+/** Returns the electorates of an election's poll; undefined if it is in none, or only looks like it. */
+export async function electoratesWith(
+  client: Client,
+  uuid: string,
+): Promise<readonly ElectionRecord[] | undefined> {
+  const id = pollIdIn(uuid)
+  if (id === undefined) return undefined
+  const poll = await asResult(client.poll(id))
+  if (!poll.ok && poll.error.code === 'unknown-election') return undefined
+  const all = orFail(poll).electorates.map(({ read }) => read.record)
+  return all.some(({ draft }) => draft.uuid === uuid) ? all : undefined
+}
+
+export function isChangeable(record: ElectionRecord, now: number): boolean {
+  return faultOfChange(record, { kind: 'cancel' }, now) === undefined
+}
+
+/** Returns the elections that must change together. Only a ballot paper has its own text and candidates. */
+export function affectedBy(kind: PlanChange['kind'], { own, all, isPoll }: Scope): readonly ElectionRecord[] {
+  return !isPoll && (kind === 'cancel' || kind === 'withdraw') ? own : all
+}
+
+/** An answer, a list or a candidate on a list, with its withdrawal from each election that has it. */
+export interface Candidate {
+  readonly id: string
+  readonly name: string
+  readonly wishes: readonly (ProposedChange & { readonly change: Withdrawal })[]
+}
+
+/** Lists the candidates. A poll's electorates share one ballot, but two papers can have two of one name. */
+export function candidatesOf(records: readonly ElectionRecord[], isPoll: boolean): readonly Candidate[] {
+  const all = new Map<string, Candidate>()
+  for (const record of records)
+    for (const [question, { answers }] of record.draft.questions.entries())
+      for (const [answer, row] of answers.entries())
+        for (const [i, name] of [row].flat().entries()) {
+          const change: Withdrawal = {
+            kind: 'withdraw',
+            question,
+            answer,
+            ...(i > 0 && { candidate: i - 1 }),
+          }
+          const id = [isPoll ? 'all' : record.draft.uuid, question, answer, change.candidate].join()
+          all.set(id, { id, name, wishes: [...(all.get(id)?.wishes ?? []), { record, change }] })
+        }
+  return [...all.values()]
+}
+
+/** What a registrar wants to happen to some elections. */
+export type Intent =
+  | { readonly kind: 'cancel' | 'close' }
+  | { readonly kind: 'move'; readonly to: number }
+  | { readonly kind: 'withdraw'; readonly candidate: Candidate }
+
+/** Returns the change that an intent means in each election. */
+export function wishesOf(records: readonly ElectionRecord[], intent: Intent): readonly ProposedChange[] {
+  if (intent.kind === 'withdraw') return intent.candidate.wishes
+  if (intent.kind === 'move')
+    return records.map((record) => ({ record, change: { ...intent, from: closingOf(record) } }))
+  return records
+    .filter((record) => intent.kind === 'cancel' || records.length === 1 || !isRoster(record))
+    .map((record) => ({ record, change: { kind: intent.kind } }))
+}

@@ -64,8 +64,8 @@ describe("a registrar's desk after the vote @long", () => {
         await type(browser, election)
         const both = await type(browser, election)
         assert.match(both, /Sign the totals of 1 paper ballot</)
-        const seen = /name="seen" value="(\w+)"/.exec(both)?.[1] ?? ''
-        const signed = await browser.send('totals', { election, seen, does: 'sign', passphrase: PASSPHRASE })
+        assert.match(both, /Sign the totals/)
+        const signed = await browser.send('totals', { election, does: 'sign', passphrase: PASSPHRASE })
         assert.match(signed.text, /Waiting for registrar-2/)
         const count = join(directory, 'count.json')
         writeFileSync(count, '{"ballots": 1, "result": [[0, 1]]}')

@@ -10,6 +10,7 @@ import type { ElectionDraft } from '../../core/ledger/index.ts'
 import { elections } from '../../core/ledger/state/state.ts'
 import { type Browser, type DeskScene, PASSPHRASE, type Reply } from '../support/desk/desk.ts'
 import { beginDraft, formFields, WRITTEN } from '../support/desk/desk-drafts.ts'
+import { signingForm } from '../support/desk/signing-form.ts'
 import {
   aDraft,
   anOpenElection,
@@ -85,9 +86,9 @@ async function count(browser: Browser, election: string): Promise<Reply> {
   for (;;) {
     const page = await browser.open(`totals?election=${election}`)
     const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1]
-    if (seen === undefined) return page
-    const does = page.text.includes('id="ballots"') ? 'type' : 'sign'
-    await browser.send('totals', { ...COUNTED, election, seen, does, passphrase: PASSPHRASE })
+    if (signingForm(page.text)) await browser.sign(page)
+    else if (seen === undefined) return page
+    else await browser.send('totals', { ...COUNTED, election, seen, does: 'type' })
   }
 }
 

@@ -20,13 +20,14 @@ import { table } from '../../office/text.ts'
 import { type CollectOptions, collectRoll } from '../../office/voters/collect.ts'
 import type { CredentialsOptions, IssuedFiles } from '../../office/voters/credentials.ts'
 import { generateCredentials } from '../../office/voters/credentials.ts'
-import { forgetCredentials } from '../../office/voters/forget.ts'
+import { forgetCredentials, planForgetting } from '../../office/voters/forget.ts'
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/voters/matches.ts'
 import { requireKeysSent } from '../../office/voters/return-key.ts'
 import { generateTickets, type TicketsOptions } from '../../office/voters/tickets.ts'
 import { testTrustees } from '../../office/voters/trustees-test.ts'
 import type { Context } from '../context.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
+import { confirmVoters } from '../voters.ts'
 
 type GenerateOptions = CredentialsOptions & { readonly draft?: string }
 
@@ -67,7 +68,8 @@ async function withReturnCodes(options: GenerateOptions): Promise<CredentialsOpt
 /** Makes a ticket for each voter's letter, and a roll for each exchange. */
 export async function runTickets(file: string, options: TicketsOptions, context: Context): Promise<void> {
   const { out } = options
-  const { election, exchanges: made } = await generateTickets(file, options, context)
+  const list = await confirmVoters(options.voters, options, context)
+  const { election, exchanges: made } = await generateTickets(file, list, options, context)
   warnOfUnchecked(file, context)
   const voters = made.reduce((sum, one) => sum + one.voters, 0)
   context.say(
@@ -245,7 +247,10 @@ export async function runForget(
   context: Context,
 ): Promise<void> {
   await requireKeysSent(directory, options, context)
-  const { files, done } = await forgetCredentials(directory, options, context)
+  const plan = await planForgetting(directory, options.keepRegister)
+  const files = plan.files.length
+  const done = await context.agrees(plan.text)
+  if (done) await forgetCredentials(plan)
   context.say(
     done
       ? `\n${files} files were deleted.`

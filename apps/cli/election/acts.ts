@@ -1,13 +1,10 @@
 /** Implements `psephos election draft` for administrators, and `psephos election paper` for registrars. */
 
 import { isoTime } from '../../../core/base/index.ts'
-import { agreedTotals, allTrustees } from '../../../core/ledger/index.ts'
+import { allTrustees } from '../../../core/ledger/index.ts'
 import { type DraftOptions, draftFromFile } from '../../office/drafts/draft.ts'
 import { type ListedExchange, listedExchanges } from '../../office/exchange/view.ts'
 import { clockTime, localTime } from '../../office/local-time.ts'
-import type { OfficeOptions } from '../../office/offices.ts'
-import { statePaperCount } from '../../office/records/paper-count.ts'
-import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
 import { oneLine, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { printerAdvice } from '../roll/return-key.ts'
@@ -107,26 +104,4 @@ function tableOf(exchanges: readonly ListedExchange[]): string {
       ]
     }),
   ])
-}
-
-export async function runPaper(
-  uuid: string,
-  file: string,
-  options: OfficeOptions,
-  context: Context,
-): Promise<void> {
-  const { totals, by, record, genesis, fate } = await statePaperCount(uuid, file, options, context)
-  context.say(
-    `${by} says of the election "${oneLine(record.draft.name)}": ${totals.ballots} paper ballots.`,
-    paperText(record) ?? '',
-    ...fateText(record, fate),
-  )
-  context.end({
-    ok: true,
-    election: uuid,
-    agreed: agreedTotals(record) !== undefined,
-    fate,
-    registrarThreshold: record.draft.registrarThreshold,
-    paper: paperView(record, genesis),
-  })
 }

@@ -84,7 +84,7 @@ export function defineElection(program: Command): void {
     .option('--yes', 'do it without asking')
     .timeout()
     .explain(PAPER_HELP)
-    .runs(async () => (await import('./acts.ts')).runPaper)
+    .runs(async () => (await import('./paper.ts')).runPaper)
 }
 
 const PAPER_HELP = `

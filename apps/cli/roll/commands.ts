@@ -178,7 +178,7 @@ voter's credential, and whether a ballot was cast with it.`)
       'psephos roll strike UUID station-3.csv --register ./letters/register.csv ' +
         '--key ./town/registrar-1.key --home ./town/node-1',
     )
-    .runs(async () => (await import('./roll.ts')).runStrike)
+    .runs(async () => (await import('./strike.ts')).runStrike)
   roll
     .command('voted')
     .network()

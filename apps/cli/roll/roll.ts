@@ -1,11 +1,10 @@
-/** Implements `psephos roll check`, `publish`, `sign` and `strike`. */
+/** Implements `psephos roll check`, `publish` and `sign`. */
 
 import { toHex } from '../../../core/base/index.ts'
-import { isSeriesId, MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { isSeriesId } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/garbage.ts'
 import { usageError } from '../../office/error.ts'
 import { custodyText } from '../../office/records/custody.ts'
-import { votersAre } from '../../office/records/paper-text.ts'
 import { withoutSpares } from '../../office/voters/roll.ts'
 import type {
   CheckedRoll,
@@ -14,9 +13,8 @@ import type {
   SigningOptions,
 } from '../../office/voters/roll-signing.ts'
 import { checkRoll, publishRollFile, signRollFile } from '../../office/voters/roll-signing.ts'
-import { type StrikeOptions, strikeVoters } from '../../office/voters/strike.ts'
 import type { Context } from '../context.ts'
-import { runCheckPapers, runSignPapers, runStrikePapers } from '../series/registrar.ts'
+import { runCheckPapers, runSignPapers } from '../series/registrar.ts'
 import { RETURN_KEY_ADVICE } from './return-key.ts'
 
 export async function runCheck(file: string, options: RollCheckOptions, context: Context): Promise<void> {
@@ -134,54 +132,4 @@ function report(
     ...(signed.awaitsReturnKey ? RETURN_KEY_ADVICE : []),
   )
   context.end({ ok: true, election, voters, hash, ...signed })
-}
-
-export async function runStrike(
-  uuid: string,
-  file: string,
-  options: StrikeOptions,
-  context: Context,
-): Promise<void> {
-  if (isSeriesId(uuid)) return runStrikePapers(uuid, file, options, context)
-  const { voters, struck: done } = await strikeVoters(uuid, file, options, context)
-  if (done === undefined) {
-    context.say('\nNobody was struck off. To strike them off, repeat the command with --yes')
-    return context.end({ ok: true, done: false, voters })
-  }
-  const { lists, record } = done
-  const { registrarThreshold } = record.draft
-  const { named = 0, struck = 0, withdrawn = 0 } = record.paper ?? {}
-  const { waiting = 0, absent = 0 } = record.tickets ?? {}
-  const undecided = undecidedStrikes(record)
-  const outcome = lists === 0 ? 'You had already struck off all of them.' : 'Done, and final.'
-  context.say(
-    `\n${outcome} In all, ${votersAre(struck)} struck off now; ${withdrawn} of them had cast a ballot.`,
-    ...(waiting === 0
-      ? []
-      : [
-          `${waiting} more will be: the trustees open their tickets in batches of at least ` +
-            `${MIN_BATCH_TICKETS} of the same exchange, and the rest after the closing. ` +
-            'The count waits for that.',
-        ]),
-    ...(absent === 0
-      ? []
-      : [`${absent} have never handed in a credential, so they could not vote electronically.`]),
-    ...(undecided === 0
-      ? []
-      : [
-          `${undecided} more are not struck off until ${registrarThreshold} registrars have named them: ` +
-            'each registrar runs this command, with a list that they have checked.',
-        ]),
-  )
-  const { tickets } = record
-  const counts = {
-    voters,
-    lists,
-    named,
-    struck,
-    withdrawn,
-    registrarThreshold,
-    ...(tickets && { tickets: { named: tickets.named, waiting, absent, opened: tickets.opened } }),
-  }
-  context.end({ ok: true, done: true, election: uuid, ...counts })
 }

@@ -1,17 +1,39 @@
 /** `psephos roll voted`: writes a list of who has voted, and whether they voted on paper. */
-import {
-  type AttendanceOptions,
-  checkAttendanceRegister,
-  writeAttendance,
-} from '../../office/voters/attendance.ts'
+
+import { warn } from '../../office/message.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { withOffice } from '../../office/offices.ts'
+import { type AttendanceOptions, writeAttendance } from '../../office/voters/attendance.ts'
+import { checkRegisters } from '../../office/voters/strike.ts'
 import type { Context } from '../context.ts'
 
-export async function runVoted(uuid: string, options: AttendanceOptions, context: Context): Promise<void> {
-  await checkAttendanceRegister(uuid, options, context)
-  const { voters, electronic, paper } = await writeAttendance(uuid, options, context)
+type VotedOptions = AttendanceOptions & NetworkOptions & { readonly key?: string }
+
+export async function runVoted(uuid: string, options: VotedOptions, context: Context): Promise<void> {
+  if (!(await isRegisterChecked(uuid, options, context))) warn(context, (t) => t.registerUnchecked)
+  const { voters, electronic, paper } = await withNetwork(options, context, ({ client }) =>
+    writeAttendance(client, uuid, options, context),
+  )
   context.say(
     `${electronic + paper} of ${voters} voters have voted, ${paper} of them on paper. ` +
       `${options.out} lists their names. Delete this file when you no longer need it.`,
   )
   context.end({ ok: true, election: uuid, file: options.out, voters, electronic, paper })
+}
+
+/** Fails if the holder of `--key` signed the roll with another register. Returns false if that is unknown. */
+async function isRegisterChecked(uuid: string, options: VotedOptions, context: Context): Promise<boolean> {
+  const { key, register } = options
+  if (key === undefined) return false
+  const advice = 'so no list was written. Give that register'
+  const doubts = await withOffice('registrar', { ...options, key, timeout: 0 }, context, async (session) =>
+    checkRegisters(
+      session,
+      await session.client.election(uuid),
+      session.key,
+      { key, register: [register] },
+      advice,
+    ),
+  )
+  return doubts.length === 0
 }

@@ -1,13 +1,10 @@
 /** Implements `psephos credentials generate` and the `roll` commands for several ballot papers. */
 
 import { toHex } from '../../../core/base/index.ts'
-import { undecidedStrikes } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { withNetwork } from '../../office/network.ts'
-import { withOffice } from '../../office/offices.ts'
 import { generatePapers } from '../../office/series/codes.ts'
 import { fetchPapers, loadPapers } from '../../office/series/papers.ts'
-import { withPapersRegisters } from '../../office/series/people.ts'
 import {
   comparePapers,
   type PaperRolls,
@@ -15,16 +12,12 @@ import {
   showPapers,
   signPapers,
 } from '../../office/series/rolls.ts'
-import { strikeOffPapers } from '../../office/series/strike.ts'
-import { addedVoters } from '../../office/spares/added.ts'
 import { table } from '../../office/text.ts'
 import type { CredentialsOptions } from '../../office/voters/credentials.ts'
-import { readPaperVoters, warnOfRepeated } from '../../office/voters/paper-voters.ts'
 import { awaitsReturnKey } from '../../office/voters/return-key.ts'
 import { withoutSpares } from '../../office/voters/roll.ts'
 import type { RollCheckOptions } from '../../office/voters/roll-signing.ts'
 import { standingOf } from '../../office/voters/roll-transactions.ts'
-import { requireAllStruck, type StrikeOptions } from '../../office/voters/strike.ts'
 import type { Context } from '../context.ts'
 import { RETURN_KEY_ADVICE } from '../roll/return-key.ts'
 
@@ -115,37 +108,4 @@ function reportRolls(id: string, { all, papers }: PaperRolls, context: Context):
     compared: all.compared,
     papers: views,
   })
-}
-
-export async function runStrikePapers(
-  id: string,
-  file: string,
-  options: StrikeOptions,
-  context: Context,
-): Promise<void> {
-  await withOffice('registrar', options, context, (connection, registrar) =>
-    withPapersRegisters(connection.client, id, options.register ?? [], async (registers) => {
-      const added = await addedVoters(registers)
-      const voters = await readPaperVoters(id, file, [registers.all], { ...options, added }, context)
-      warnOfRepeated(file, voters, context)
-      const struck = await strikeOffPapers(connection, registrar, { registers, voters }, options, context)
-      if (struck === undefined) {
-        context.say('\nNobody was struck off. To strike them off, repeat the command with --yes')
-        return context.end({ ok: true, done: false, voters: voters.length })
-      }
-      requireAllStruck(struck)
-      const papers = struck.records.map((record) => ({
-        election: record.draft.uuid,
-        name: record.draft.name,
-        struck: record.paper?.struck ?? 0,
-        undecided: undecidedStrikes(record),
-      }))
-      const rows = papers.map(({ name, struck, undecided }) => [name, struck, undecided])
-      context.say(
-        '\nDone, and final.',
-        table([['ballot paper', 'struck off', 'awaiting other registrars'], ...rows]),
-      )
-      context.end({ ok: true, done: true, election: id, voters: voters.length, papers })
-    }),
-  )
 }

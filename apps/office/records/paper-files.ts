@@ -20,7 +20,7 @@ import { readKnownBallots } from '../counting/known.ts'
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { readStructured } from '../reading/structured.ts'
 import { count, oneLine } from '../text.ts'
 import { ballotsIn, sheetOf } from './paper-figures.ts'
@@ -136,7 +136,7 @@ export async function totalsFrom(
   file: string,
   given: PaperCount,
   record: ElectionRecord,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<ReadTotals> {
   const { ballots, counts, rankings = {} } = given
   const isDetailed = (given.weight ?? given.invalid ?? given.rankings) !== undefined
@@ -160,7 +160,7 @@ export async function totalsFrom(
           )
     const { piles = [], spoiled = 0 } = read ?? {}
     for (const line of read?.account ?? []) account.push(oneLine(`${name}: ${line}`))
-    for (const line of read?.warnings ?? []) prompter.warn(oneLine(`${name}: ${line}`))
+    for (const line of read?.warnings ?? []) reporter.warn(oneLine(`${name}: ${line}`))
     const inFile = ballotsIn(piles) + spoiled
     const stated = given.invalid?.[i]
     if (inFile > ballots) fail(`"ballots" is ${ballots}, but ${name} has ${inFile}; count again`)

@@ -20,6 +20,8 @@ import {
   unspentStatements,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
+import type { Problem } from '../problem.ts'
+import { oneLine } from '../text.ts'
 
 /** The latest totals of a registrar. */
 export type StatedTotals = NonNullable<ElectionRecord['paper']>['totals'][number]
@@ -53,19 +55,6 @@ export function fateOf(record: ElectionRecord, { registrar, totals }: StatedTota
   if (excessOverRoll(record, totals) !== undefined) return 'over-roll'
   if (agreed === undefined) return 'waiting'
   return unspentStatements(record).some((open) => open.registrar === registrar) ? 'challenging' : 'overruled'
-}
-
-/** Returns the statements of other registrars that differ from `totals`, and are not overruled. */
-export function rivalTotals(
-  record: ElectionRecord,
-  registrar: Uint8Array,
-  totals: PaperTotals,
-): readonly StatedTotals[] {
-  const own = lastTotals(record, registrar)
-  return (record.paper?.totals ?? []).filter(
-    (stated) =>
-      stated !== own && !areSameTotals(stated.totals, totals) && fateOf(record, stated) !== 'overruled',
-  )
 }
 
 /** The progress of the registrars towards agreed totals. Registrars are identified by public key. */
@@ -113,23 +102,19 @@ export function revealsVotes({ ballots, counts, details }: PaperTotals): boolean
   return counts.some(reveals) || (details?.numbers ?? []).some(shareANumber)
 }
 
-/** A possible mistake in totals. `question` counts from 0. */
-export type Doubt =
-  /** There are more votes than the ballots can contain. The network refuses such totals. */
-  | { readonly kind: 'impossible'; readonly question: number }
-  /**
-   * The non-blank ballots contain more or fewer votes than the question allows. A total that is too low may
-   * still be correct if some ballots were empty or invalid.
-   */
-  | { readonly kind: 'too-many' | 'too-few'; readonly question: number }
-  /** The votes and the invalid ballots do not add up to all ballots. The network refuses such totals. */
-  | { readonly kind: 'unbalanced'; readonly question: number }
-  /** The ballots cannot have this weight, or there are too many piles. The network refuses such totals. */
-  | { readonly kind: 'wrong-weight' | 'too-large' }
-  /** There are more ballots or votes than the roll allows. The network refuses such totals. */
-  | { readonly kind: 'over-roll' }
-  /** The number of ballots differs from the number of voters struck off. */
-  | { readonly kind: 'other-number'; readonly struck: number }
+type TotalsFault =
+  | 'impossible'
+  | 'too-many'
+  | 'too-few'
+  | 'unbalanced'
+  | 'wrong-weight'
+  | 'too-large'
+  | 'over-roll'
+
+/** Whether the network refuses totals with this problem. Empty or invalid ballots can explain the others. */
+export function isRefused({ code }: Problem): boolean {
+  return !['too-many', 'too-few', 'other-number'].includes(code)
+}
 
 /**
  * Returns the minimum and maximum number of votes on one ballot. If the question offers lists of candidates,
@@ -144,30 +129,38 @@ function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'
  * Checks totals against the rules of each question and against the number of voters who were struck off.
  * Totals without details are checked against the rules only if each ballot counts once.
  */
-export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readonly Doubt[] {
+export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readonly Problem[] {
   const { draft, roll } = record
   const { ballots, counts } = totals
-  if (excessOverRoll(record, totals) !== undefined) return [{ kind: 'over-roll' }]
+  const fault = (code: TotalsFault, question?: number): readonly Problem[] => {
+    if (question === undefined) return [{ code, message: (t) => t.totals[code] }]
+    const asked = oneLine(draft.questions[question]!.question)
+    return [{ code, field: ['counts', question], message: (t) => `${asked} ${t.totals[code]}` }]
+  }
+  if (excessOverRoll(record, totals) !== undefined) return fault('over-roll')
   const struck = votersOnPaper(record)
-  const number: readonly Doubt[] = ballots === struck ? [] : [{ kind: 'other-number', struck }]
+  const number: readonly Problem[] =
+    ballots === struck
+      ? []
+      : [{ code: 'other-number', message: (t) => t.totals.otherNumber({ ballots, struck }) }]
   if (totals.details !== undefined) {
     const question = unbalancedQuestion(draft.questions, totals)
-    if (question !== undefined) return [{ kind: 'unbalanced', question }]
+    if (question !== undefined) return fault('unbalanced', question)
     if (faultOfTotals(record, totals) === undefined) return number
     // An election has weights or piles, but never both.
-    return [{ kind: roll?.isWeighted === true ? 'wrong-weight' : 'too-large' }]
+    return fault(roll?.isWeighted === true ? 'wrong-weight' : 'too-large')
   }
   if (roll?.isWeighted === true) return number
-  const doubts = draft.questions.flatMap((asked, question): readonly Doubt[] => {
+  const doubts = draft.questions.flatMap((asked, question): readonly Problem[] => {
     const { blank, min, max } = boundsOf(asked)
     const row = counts[question] ?? []
     const sum = row.reduce((all, count) => all + count, 0n)
     if (row.some((count) => count > ballots) || sum > BigInt(ballots) * BigInt(Math.max(1, max)))
-      return [{ kind: 'impossible', question }]
+      return fault('impossible', question)
     const blanks = blank ? (row[0] ?? 0n) : 0n
     const filled = BigInt(ballots) - blanks
-    if (sum - blanks > filled * BigInt(max)) return [{ kind: 'too-many', question }]
-    return sum - blanks < filled * BigInt(min) ? [{ kind: 'too-few', question }] : []
+    if (sum - blanks > filled * BigInt(max)) return fault('too-many', question)
+    return sum - blanks < filled * BigInt(min) ? fault('too-few', question) : []
   })
   return [...doubts, ...number]
 }

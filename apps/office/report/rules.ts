@@ -141,6 +141,7 @@ export function standingHtml(record: ElectionRecord, words: Words): Part {
   if (status === 'abandoned')
     return html`${t.abandoned} ${reason === undefined ? t.noReason : inEnglish(words, reason)}.`
   const figures = recordFigures(record)
-  if (!hasResult(record) || !lacksPaperVotes(figures)) return t[status]
+  if (!hasResult(record)) return t[status]
+  if (!lacksPaperVotes(figures)) return figures.paper?.totals === undefined ? t.tallied : t.withPaper
   return figures.paper?.totals === undefined ? t.withoutPaper : t.withoutPaperRankings
 }

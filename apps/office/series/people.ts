@@ -87,14 +87,3 @@ export async function peopleOnPapers(registers: PapersRegisters): Promise<readon
     return { ...paper, credentials, unmatched }
   })
 }
-
-/** Returns those of the voters who get a paper, each with the credential on that paper. */
-export function onPaper<T extends { readonly credential: Uint8Array }>(
-  { credentials }: PaperPeople,
-  voters: readonly T[],
-): readonly T[] {
-  return voters.flatMap((voter) => {
-    const credential = credentials.get(toHex(voter.credential))
-    return credential === undefined ? [] : [{ ...voter, credential }]
-  })
-}

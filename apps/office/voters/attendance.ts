@@ -4,17 +4,14 @@
  * people who have not voted, so it is only made on request.
  */
 
+import type { Client } from '../../../client/index.ts'
 import { requireFree } from '../files.ts'
-import { warn } from '../message.ts'
-import type { NetworkOptions } from '../network.ts'
-import { withOffice } from '../offices.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { writeTable } from '../spreadsheet.ts'
 import { tableFormatOf } from '../table-format.ts'
 import { type Participant, readParticipation } from './participation.ts'
-import { checkRegisters } from './strike.ts'
 
-export interface AttendanceOptions extends NetworkOptions {
+export interface AttendanceOptions {
   /** The path of the register, which says which voter has which credential. */
   readonly register: string
   /** The path of the new list. It must end in .csv or .xlsx. */
@@ -46,47 +43,17 @@ export interface Attendance {
   readonly paper: number
 }
 
-/**
- * Fails unless the given register is the one that the registrar used when signing the roll. `key` is that
- * registrar's key. Warns if the register cannot be checked.
- */
-export async function checkAttendanceRegister(
-  uuid: string,
-  { key, register, ...network }: AttendanceOptions & { readonly key?: string },
-  prompter: Prompter,
-): Promise<void> {
-  const advice = 'so no list was written. Give that register'
-  const isChecked =
-    key !== undefined &&
-    (await withOffice(
-      'registrar',
-      { ...network, key, timeout: 0 },
-      prompter,
-      async (connection, signingKey) => {
-        const election = await connection.client.election(uuid)
-        const doubts = await checkRegisters(
-          connection,
-          election,
-          signingKey,
-          { key, register: [register] },
-          advice,
-        )
-        return doubts.length === 0
-      },
-    ))
-  if (!isChecked) warn(prompter, (t) => t.registerUnchecked)
-}
-
 /** Writes the list of people who have voted so far to a new file that only its owner can read. */
 export async function writeAttendance(
+  client: Client,
   uuid: string,
-  { register, out, ...network }: AttendanceOptions,
-  prompter: Prompter,
+  { register, out }: AttendanceOptions,
+  reporter: Reporter,
   texts: AttendanceTexts = ENGLISH,
 ): Promise<Attendance> {
   tableFormatOf(out)
   await requireFree(out)
-  const voters = await readParticipation(uuid, register, network, prompter)
+  const voters = await readParticipation(client, uuid, register, reporter)
   const { heading, rows } = attendanceTable(voters, texts)
   await writeTable(out, heading, rows, 0o600)
   const count = (wanted: Participant['way']): number => voters.filter(({ way }) => way === wanted).length

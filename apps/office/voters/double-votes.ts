@@ -3,12 +3,11 @@
  * also counts.
  */
 
-import { asResult, type Client } from '../../../client/index.ts'
+import type { Client } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { currentCredential, firstCredential } from '../../../core/ledger/index.ts'
-import { interrupted, OfficeError, orFail } from '../error.ts'
-import { type NetworkOptions, withNetwork } from '../network.ts'
-import type { Prompter } from '../prompter.ts'
+import { interrupted, OfficeError } from '../error.ts'
+import type { Reporter } from '../prompter.ts'
 import type { PaperVoter } from './paper-voters.ts'
 
 /** Maximum number of voters that are looked up at once, so that a single node is not overloaded. */
@@ -46,33 +45,28 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
  * Returns the paper voters who also have an electronic ballot that counts. Fails if only a voter's ticket is
  * known, because a ticket does not show whether the voter voted.
  */
-export function votedTwice(
+export async function votedTwice(
+  client: Client,
   uuid: string,
   voters: readonly (PaperVoter & { readonly isTicket?: boolean | undefined })[],
-  options: NetworkOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<readonly PaperVoter[]> {
-  return withNetwork(options, prompter, async ({ client }) => {
-    const { record } = await client.election(uuid)
-    const twice: PaperVoter[] = []
-    for (let from = 0; from < voters.length; from += AT_ONCE) {
-      if (prompter.signal().aborted) interrupted(prompter.signal().reason)
-      const some = voters.slice(from, from + AT_ONCE)
-      const standings = await Promise.all(
-        some.map(({ credential }) =>
-          asResult(client.voter(uuid, currentCredential(record, credential) ?? credential)),
-        ),
+  const { record } = await client.election(uuid)
+  const twice: PaperVoter[] = []
+  for (let from = 0; from < voters.length; from += AT_ONCE) {
+    if (reporter.signal().aborted) interrupted(reporter.signal().reason)
+    const some = voters.slice(from, from + AT_ONCE)
+    const found = await Promise.all(
+      some.map(({ credential }) => client.voter(uuid, currentCredential(record, credential) ?? credential)),
+    )
+    const stranger = some.find(({ isTicket }, i) => isTicket || !found[i]!.isOnRoll)
+    if (stranger !== undefined)
+      throw new OfficeError(
+        'credential-unknown',
+        `nobody can tell whether "${stranger.name}" also voted electronically: only the ticket is ` +
+          'known, not the credential. Take paper ballots out of the count that can still be told apart',
       )
-      const found = standings.map(orFail)
-      const stranger = some.find(({ isTicket }, i) => isTicket || !found[i]!.isOnRoll)
-      if (stranger !== undefined)
-        throw new OfficeError(
-          'credential-unknown',
-          `nobody can tell whether "${stranger.name}" also voted electronically: only the ticket is ` +
-            'known, not the credential. Take paper ballots out of the count that can still be told apart',
-        )
-      twice.push(...some.filter((_, i) => found[i]!.tracker !== undefined))
-    }
-    return twice
-  })
+    twice.push(...some.filter((_, i) => found[i]!.tracker !== undefined))
+  }
+  return twice
 }

@@ -11,7 +11,6 @@ import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../error.ts'
 import { unreadable } from '../files.ts'
 import { LETTERS_HEAD_BYTES, LETTERS_MARK } from '../letters/page.ts'
-import type { Prompter } from '../prompter.ts'
 import { ADDED_FILE, SPARE_CODES_FILE } from '../spares/lines.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
 import { MATCHES_FILES } from './matches.ts'
@@ -60,15 +59,15 @@ export async function registersIn(directory: string): Promise<readonly string[]>
   return paths.filter((_, i) => found[i])
 }
 
-/**
- * Shows which files will be deleted and what is lost with them. Deletes the files if the user agrees. Call
- * `requireKeysSent` first.
- */
-export async function forgetCredentials(
-  directory: string,
-  { keepRegister = false }: { readonly keepRegister?: boolean },
-  prompter: Pick<Prompter, 'agrees'>,
-): Promise<{ readonly files: number; readonly done: boolean }> {
+/** The private files of a directory, and a text that says what is lost with them. */
+interface Forgetting {
+  readonly places: readonly string[]
+  readonly files: readonly string[]
+  readonly text: string
+}
+
+/** Finds the files to delete. Call `requireKeysSent` first. */
+export async function planForgetting(directory: string, keepRegister = false): Promise<Forgetting> {
   const places = await placesIn(directory)
   const found = await Promise.all(places.map((place) => privateFilesOf(place, keepRegister)))
   // Delete the per-voter files first and the lists last. If the deletion is interrupted, the next run finds
@@ -85,12 +84,13 @@ export async function forgetCredentials(
       'PRINT THE SPARE LETTERS FIRST (credentials letters --spares). Giving them out needs the register.',
     )
   const loss = keepRegister ? LOSS.replace(LOST_REGISTER, '') : LOSS
-  if (!(await prompter.agrees(`These files will be deleted:\n${names.join('\n')}\n\n${loss}`)))
-    return { files: files.length, done: false }
+  return { places, files, text: `These files will be deleted:\n${names.join('\n')}\n\n${loss}` }
+}
+
+export async function forgetCredentials({ places, files }: Forgetting): Promise<void> {
   await deletePrivate(files)
   // `voters/` stays if it contains other files.
   for (const place of places) await rmdir(join(place, 'voters')).catch(() => {})
-  return { files: files.length, done: true }
 }
 
 /** Returns `directory` and its subdirectories for exchanges or ballot papers. */

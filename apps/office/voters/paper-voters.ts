@@ -10,7 +10,7 @@ import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { PAPER_FAULTS_MAX, VOTERS_BYTES_MAX } from '../limits.ts'
 import { textOf } from '../message.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { cellsOf, labelOf } from './compare.ts'
 import type { Person } from './directory.ts'
 import { enrolledBeside, missingBeside } from './missing.ts'
@@ -27,8 +27,8 @@ import {
 } from './paper-list.ts'
 import { CREDENTIAL_BYTES, type Registered, readRegister } from './register.ts'
 import { readScans } from './scans.ts'
-import { readVoterList, type Voter, type VoterOptions } from './voter-list.ts'
-import { votersIn } from './voters-in.ts'
+import { readVoterList, type Voter } from './voter-list.ts'
+import type { VotersFile } from './voters-in.ts'
 
 /** A voter who voted on paper. */
 export interface PaperVoter {
@@ -64,12 +64,7 @@ export interface PaperVoter {
 }
 
 /** Options for reading a list of the voters who voted on paper. */
-export interface PaperOptions extends VoterOptions {
-  /**
-   * The polling station's name or number. Set this to read a file of scanned paper codes. The file must then
-   * contain nothing else.
-   */
-  readonly station?: string | undefined
+export interface PaperOptions {
   /**
    * The path of the list of all voters. Without this option, the lists of voters who did not enrol
    * (`missing.csv`, next to the registers) are used instead.
@@ -79,33 +74,35 @@ export interface PaperOptions extends VoterOptions {
   readonly added?: readonly Registered[]
 }
 
+/** Reads a file that has only the paper codes that `station` has scanned. Returns each voter once. */
+export async function scannedVoters(
+  uuid: string,
+  file: string,
+  registers: readonly string[],
+  { station, ...options }: PaperOptions & { readonly station: string },
+): Promise<readonly PaperVoter[]> {
+  const scans = await readScans(file, { uuid, station })
+  const holderOf = holdersAmong(await readRegisters(uuid, registers, options))
+  return eachOnce(
+    scans.map(({ line, credential }) => [
+      line,
+      { ...byCredential(credential, holderOf(credential)), isCode: true },
+    ]),
+  )
+}
+
 /**
  * Reads the voters in a polling station's list, and looks them up in the registers by voter number, e-mail
  * address or name. Returns each voter once.
  */
 export async function readPaperVoters(
   uuid: string,
-  file: string,
+  list: VotersFile,
   registers: readonly string[],
   options: PaperOptions,
-  prompter: Pick<Prompter, 'confirms' | 'warn'>,
+  reporter: Pick<Reporter, 'warn'>,
 ): Promise<readonly PaperVoter[]> {
-  const { station } = options
-  if (station !== undefined) {
-    const scans = await readScans(file, { uuid, station })
-    const holderOf = holdersAmong(await readRegisters(uuid, registers, options))
-    return eachOnce(
-      scans.map(({ line, credential }) => [
-        line,
-        { ...byCredential(credential, holderOf(credential)), isCode: true },
-      ]),
-    )
-  }
-  // This list gives nobody a code, so the warnings about shared numbers and addresses do not apply.
-  const list = await votersIn(file, options, {
-    confirms: (lines) => prompter.confirms(lines),
-    warn: () => {},
-  })
+  const { path: file } = list
   const people = await readRegisters(uuid, registers, options)
   const holderOf = holdersAmong(people)
   const all = await listedVoters(registers, options)
@@ -117,7 +114,7 @@ export async function readPaperVoters(
       ? electorateWithMissing(people, [...all, ...(await enrolledBeside(registers))])
       : electorateOf(people, all)
   const rows = matchPaperList(list, electorate, isWhole)
-  for (const doubt of readingDoubtsOf(rows)) prompter.warn(`${file}: ${textOf(doubt)}`)
+  for (const doubt of readingDoubtsOf(rows)) reporter.warn(`${file}: ${textOf(doubt)}`)
   const notes = rows.flatMap((row) =>
     'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
   )
@@ -147,16 +144,6 @@ export async function readPaperVoters(
           'also give the register that says who has which credential, with --register FILE'
       : `${file}: no register has a credential for ${listed(faults)}; nobody was struck off`,
   )
-}
-
-/** Warns of each voter who is on several lines of the file. */
-export function warnOfRepeated(file: string, voters: readonly PaperVoter[], prompter: Prompter): void {
-  for (const { name, registered = name, lines } of voters)
-    if (lines !== undefined)
-      prompter.warn(
-        `${file}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
-          'Find out whether more than one paper ballot was handed out for this voter.',
-      )
 }
 
 /** Returns each voter once, with the line numbers if the voter is in the file more than once. */

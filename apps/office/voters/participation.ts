@@ -19,8 +19,7 @@ import { fetchArchive } from '../audit/export.ts'
 import { sourceOfShared } from '../audit/file-source.ts'
 import { withTemporaryFile } from '../audit/temporary-file.ts'
 import { OfficeError, ofFile } from '../error.ts'
-import { type NetworkOptions, withNetwork } from '../network.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { peopleOnPapers, withPapersRegisters } from '../series/people.ts'
 import { REGISTERS_FILE } from '../series/registers.ts'
 import { addedVoters, singleRegister } from '../spares/added.ts'
@@ -42,31 +41,29 @@ export interface Participant extends Person {
  * the register file.
  */
 export async function readParticipation(
+  client: Client,
   uuid: string,
   register: string,
-  options: NetworkOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<readonly Participant[]> {
   const people = await readRegister(uuid, register)
-  return withNetwork(options, prompter, async ({ client }) => {
-    const { electronic, paper, removed, added } = isSeriesId(uuid)
-      ? await votersOfPapers(client, uuid, register, prompter)
-      : await votersOf(client, uuid, register, prompter)
-    const voters = [...people, ...added].map(({ credentialOf, ...person }): Participant => {
-      const credential = toHex(credentialOf())
-      const way = paper.has(credential) ? 'paper' : electronic.has(credential) ? 'electronic' : 'none'
-      return { ...person, credential, way }
-    })
-    const known = new Set(voters.map(({ credential }) => credential))
-    const strangers = [...electronic, ...paper].filter((credential) => !known.has(credential)).length
-    if (strangers === 0)
-      return voters.filter(({ credential, way }) => way !== 'none' || !removed.has(credential))
-    throw new OfficeError(
-      'register-differs',
-      `${strangers} people have voted who are not in ${register}: ` +
-        'it belongs to another roll than the one that the registrars have accepted',
-    )
+  const { electronic, paper, removed, added } = isSeriesId(uuid)
+    ? await votersOfPapers(client, uuid, register, reporter)
+    : await votersOf(client, uuid, register, reporter)
+  const voters = [...people, ...added].map(({ credentialOf, ...person }): Participant => {
+    const credential = toHex(credentialOf())
+    const way = paper.has(credential) ? 'paper' : electronic.has(credential) ? 'electronic' : 'none'
+    return { ...person, credential, way }
   })
+  const known = new Set(voters.map(({ credential }) => credential))
+  const strangers = [...electronic, ...paper].filter((credential) => !known.has(credential)).length
+  if (strangers === 0)
+    return voters.filter(({ credential, way }) => way !== 'none' || !removed.has(credential))
+  throw new OfficeError(
+    'register-differs',
+    `${strangers} people have voted who are not in ${register}: ` +
+      'it belongs to another roll than the one that the registrars have accepted',
+  )
 }
 
 /** The first credentials, in hexadecimal, of those who have voted or were removed. */
@@ -74,8 +71,8 @@ interface Voted extends Readonly<Record<'electronic' | 'paper' | 'removed', Read
   readonly added: readonly Registered[]
 }
 
-async function votersOf(client: Client, uuid: string, register: string, prompter: Prompter): Promise<Voted> {
-  const electronic = await voterCredentials(client, uuid, prompter)
+async function votersOf(client: Client, uuid: string, register: string, reporter: Reporter): Promise<Voted> {
+  const electronic = await voterCredentials(client, uuid, reporter)
   // Read the struck-off voters after the ballots, so that a voter who is struck off between the two reads
   // is listed as a paper voter.
   const paper = await client.struckOff(uuid)
@@ -101,12 +98,12 @@ async function votersOf(client: Client, uuid: string, register: string, prompter
 }
 
 /** Finds those who have voted on any ballot paper of a series. `registers.zip` lies beside the register. */
-function votersOfPapers(client: Client, id: string, register: string, prompter: Prompter): Promise<Voted> {
+function votersOfPapers(client: Client, id: string, register: string, reporter: Reporter): Promise<Voted> {
   return withPapersRegisters(client, id, [join(dirname(register), REGISTERS_FILE)], async (registers) => {
     const all = { electronic: new Set<string>(), paper: new Set<string>(), removed: new Set<string>() }
     for (const { read, register: own, credentials } of await peopleOnPapers(registers)) {
       const owners = new Map([...credentials].map(([owner, credential]) => [toHex(credential), owner]))
-      const voted = await votersOf(client, read.record.draft.uuid, own, prompter)
+      const voted = await votersOf(client, read.record.draft.uuid, own, reporter)
       for (const way of ['electronic', 'paper', 'removed'] as const)
         for (const credential of voted[way]) all[way].add(owners.get(credential) ?? credential)
     }
@@ -121,12 +118,12 @@ function votersOfPapers(client: Client, id: string, register: string, prompter: 
 async function voterCredentials(
   client: Client,
   uuid: string,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<ReadonlySet<string>> {
   const { board, ballots } = (await client.election(uuid)).record
   if (board === undefined || ballots === 0) return new Set()
   return withTemporaryFile(async (file) => {
-    await fetchArchive(client, uuid, file, prompter)
+    await fetchArchive(client, uuid, file, reporter)
     const credentials = new Set<string>()
     for (const ballot of archivedBallots(sourceOfShared(file.shared())))
       credentials.add(ofFile('the archive', ballot).credential)

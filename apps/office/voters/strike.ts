@@ -14,10 +14,9 @@ import {
   currentCredential,
   type ElectionRecord,
   hasResult,
+  isBeforeCount,
   isDraft,
   isRoster,
-  MIN_BATCH_TICKETS,
-  provisionsOf,
   signTransaction,
   splitStrikes,
   splitTicketStrikes,
@@ -30,117 +29,115 @@ import {
 import { isFailure, OfficeError, orFail } from '../error.ts'
 import { PROPAGATION_MS } from '../limits.ts'
 import type { Connection } from '../network.ts'
-import { type OfficeOptions, type SigningKey, withOffice } from '../offices.ts'
-import { type Prompter, slowProgress } from '../prompter.ts'
-import { rankingsText } from '../records/paper-text.ts'
-import { fetchAdded } from '../spares/added.ts'
+import type { Session, SigningKey } from '../offices.ts'
+import type { Approved, Plan } from '../plan.ts'
+import type { Problem } from '../problem.ts'
+import { type Reporter, slowProgress } from '../prompter.ts'
+import type { PaperPeople } from '../series/people.ts'
 import { oneLine } from '../text.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
+import { quotedNames } from './compare.ts'
 import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
-import { listed, type PaperVoter, readPaperVoters, warnOfRepeated } from './paper-voters.ts'
+import { listed, type PaperVoter } from './paper-voters.ts'
 import { linesIn, readRegisterFile } from './register.ts'
-import { withoutUnusedRegisters } from './unused-registers.ts'
-import type { VoterOptions } from './voter-list.ts'
-
-export interface StrikeOptions extends OfficeOptions, VoterOptions {
-  readonly register?: readonly string[]
-  /**
-   * The path of the list of all voters. The list is used to detect when a voter in a register has the same
-   * name as a voter who is in no register.
-   */
-  readonly voters?: string
-  /** Whether to accept a register other than the one that this registrar used to sign the roll. */
-  readonly despiteRegister?: boolean
-}
-
-/**
- * The outcome of striking voters off. `lists` is the number of lists sent that struck off at least one new
- * voter. `record` is the election's record afterwards.
- */
-interface Struck {
-  readonly lists: number
-  readonly record: ElectionRecord
-  /** The voters who could not be struck off because they are on no roll. All other voters are struck off. */
-  readonly leftOut: readonly LeftOut[]
-}
-
-export interface LeftOut extends PaperVoter {
-  readonly code: 'unknown-credential' | 'unknown-ticket'
-}
 
 /** Maximum number of lists to send before waiting until they are final. That many take up a few blocks. */
 const LISTS_AT_ONCE = 16
 
-/** The number of voters in the file, and the outcome. `struck` is undefined if the user declined. */
-interface Strike {
-  readonly voters: number
-  readonly struck?: Struck
+/** An election in which voters cast ballots. A ballot paper also says which credentials its voters have. */
+export interface BallotBox extends Partial<Pick<PaperPeople, 'credentials' | 'unmatched'>> {
+  readonly read: CertifiedElection
 }
 
-/** Reads a file that lists the voters who voted on paper, and strikes them off if the user agrees. */
-export async function strikeVoters(
-  uuid: string,
-  file: string,
-  given: StrikeOptions,
-  prompter: Prompter,
-): Promise<Strike> {
-  const options = {
-    ...given,
-    register: await withoutUnusedRegisters(uuid, given.register ?? [], given, prompter),
+/** Turns a credential of the register of all voters into the voter's credential in a box, if there is one. */
+export function credentialIn({ credentials }: BallotBox, registered: Uint8Array): Uint8Array | undefined {
+  return credentials === undefined ? registered : credentials.get(toHex(registered))
+}
+
+/** A voter's public key in one election. */
+interface Strike {
+  readonly voter: PaperVoter
+  readonly key: Uint8Array
+}
+
+/** The strikes of one election. */
+type Strikes = Readonly<Record<'credentials' | 'tickets', readonly Strike[]>>
+
+/** `content` and `records` are in the order of `elections`. */
+export interface StrikePlan extends Plan<readonly Strikes[]> {
+  readonly records: readonly ElectionRecord[]
+}
+
+/** Plans to strike voters off in each box that has them and is still open. */
+export async function planStrikes(
+  connection: Pick<Connection, 'client'>,
+  boxes: readonly BallotBox[],
+  voters: readonly PaperVoter[],
+  reporter?: Reporter,
+): Promise<StrikePlan> {
+  const strangers = voters.filter(({ credential }) => !boxes.some((box) => credentialIn(box, credential)))
+  if (strangers.length > 0)
+    throw new OfficeError(
+      'unknown-credential',
+      `no ballot paper that takes place has ${quotedNames(strangers.map(({ name }) => name))}, ` +
+        'so nobody was struck off; take them off the list',
+    )
+  const theirs = boxes.filter(
+    (box) => !box.credentials || voters.some((one) => credentialIn(box, one.credential)),
+  )
+  const open = theirs.filter(({ read }) => isBeforeCount(read.record))
+  for (const { read } of open.length > 0 ? open : theirs) requireOpen(read.record)
+  const problems: Problem[] = []
+  for (const box of boxes) {
+    const [paper, names] = [oneLine(box.read.record.draft.name), box.unmatched?.join(', ')]
+    if (names)
+      problems.push({ code: 'people-unmatched', message: (t) => t.papers.unmatched({ paper, names }) })
+    if (theirs.includes(box) && !open.includes(box))
+      problems.push({ code: 'paper-closed', message: (t) => t.papers.closed({ paper }) })
   }
-  const added = await fetchAdded(uuid, options, prompter)
-  const voters = await readPaperVoters(uuid, file, options.register, { ...options, added }, prompter)
-  warnOfRepeated(file, voters, prompter)
-  const strike = await strikePaperVoters(uuid, voters, file, options, prompter)
-  requireAllStruck(strike.struck)
-  return strike
+  const content = await Promise.all(open.map((box) => splitByKind(connection, box, voters, reporter)))
+  const records = open.map(({ read }) => read.record)
+  const elections = records.map(({ draft }) => draft.uuid)
+  return { act: 'strike', office: 'registrar', elections, content, problems, records }
+}
+
+/** The outcome in one election. */
+export interface Struck {
+  /** Number of sent lists that named at least one new voter. */
+  readonly lists: number
+  readonly record: ElectionRecord
+  /** The voters who are on no roll. All other voters are struck off. */
+  readonly leftOut: readonly LeftOut[]
+}
+
+interface LeftOut extends Strike {
+  readonly code: 'unknown-credential' | 'unknown-ticket'
+}
+
+/** Signs the strikes of each election, and waits until they are final. */
+export async function signStrikes(plan: Approved<StrikePlan>, session: Session): Promise<readonly Struck[]> {
+  const struck: Struck[] = []
+  for (const [i, strikes] of plan.content.entries())
+    struck.push(await strikeOff(session, plan.records[i]!, strikes))
+  return struck
 }
 
 /** Fails if any voter could not be struck off. The error names the voters. */
-export function requireAllStruck(struck: Pick<Struck, 'leftOut'> | undefined): void {
-  const [first] = struck?.leftOut ?? []
+export function requireAllStruck(struck: readonly Struck[]): void {
+  const leftOut = struck.flatMap((one) => one.leftOut)
+  const [first] = leftOut
   if (first === undefined) return
-  const faults = struck!.leftOut.map(({ name, credential, code }) =>
+  const faults = leftOut.map(({ voter: { name, credential }, code }) =>
     code === 'unknown-ticket'
       ? `"${name}" is not on the roll of this election or of its exchanges; ` +
         'is this the register of an exchange that was held?'
       : `"${name}" is not on the roll of this election: ` +
         `the credential ${toHex(credential)} is not on the roll`,
   )
-  throw new OfficeError(first.code, `${listed(faults)}. You have struck off all other voters of the list`)
-}
-
-/**
- * Strikes off `voters` if the user agrees. `source` is the name of the file that they were read from, and is
- * shown in the prompt.
- */
-export function strikePaperVoters(
-  uuid: string,
-  voters: readonly PaperVoter[],
-  source: string,
-  options: StrikeOptions,
-  prompter: Prompter,
-): Promise<Strike> {
-  return withOffice('registrar', options, prompter, async (connection, registrar) => {
-    const before = await connection.client.election(uuid)
-    requireOpen(before.record)
-    const doubts = await checkRegisters(connection, before, registrar, options)
-    const named = await splitByKind(connection, before, voters, prompter)
-    const what = [
-      `${voters.length} voters in ${source} will be struck off the election ` +
-        `"${oneLine(before.record.draft.name)}".`,
-      ...namesText(voters),
-      ...(await weightsText(connection, before.record, voters)),
-      ...(await invalidCodesText(connection, before.record, voters)),
-      ...doubts,
-      ...ticketsText(named.tickets.length),
-      ...rankingsText(before.record),
-      'After that, no electronic ballot from them counts. This cannot be undone.',
-    ]
-    if (!(await prompter.agrees(what.join('\n')))) return { voters: voters.length }
-    const struck = await strikeOff(connection, before.record, named, registrar, options.timeout, prompter)
-    return { voters: voters.length, struck }
-  })
+  throw new OfficeError(
+    first.code,
+    `${listed([...new Set(faults)])}. You have struck off all other voters of the list`,
+  )
 }
 
 const STRIKE_ADVICE =
@@ -158,7 +155,7 @@ export async function checkRegisters(
     key,
     register: files = [],
     despiteRegister = false,
-  }: Pick<StrikeOptions, 'key' | 'register' | 'despiteRegister'>,
+  }: { readonly key: string; readonly register?: readonly string[]; readonly despiteRegister?: boolean },
   advice: string = STRIKE_ADVICE,
 ): Promise<readonly string[]> {
   if (files.length === 0) return []
@@ -183,83 +180,30 @@ export async function checkRegisters(
   return []
 }
 
-const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'
-
-/** Lists every name for the user to check, because a workbook can display one name but contain another. */
-export function namesText(voters: readonly PaperVoter[]): readonly string[] {
-  const nameless = voters.filter(({ isNameless }) => isNameless).length
-  return [
-    ...voters.map(({ name, label = name, registered, isUnconfirmed }) => {
-      const warning = isUnconfirmed ? UNCONFIRMED : ''
-      return registered ? `  "${name}" is ${registered}${warning}` : `  ${label}`
-    }),
-    ...(nameless === 0
-      ? []
-      : [
-          `NOT CHECKED: whose ballots ${nameless} of them are. ` +
-            'The file has only their credentials or telephone codes, and no register names them.',
-        ]),
-  ]
-}
-
-/** Lists each scanned code's weight, because a voter could show the code of a voter with fewer votes. */
-async function weightsText(
-  { client }: Pick<Connection, 'client'>,
-  { draft, roll }: ElectionRecord,
-  voters: readonly PaperVoter[],
-): Promise<readonly string[]> {
-  const lines: string[] = []
-  for (const { name, credential } of roll?.isWeighted ? voters.filter(({ isCode }) => isCode) : []) {
-    const standing = await client.voter(draft.uuid, credential)
-    if (standing.isOnRoll) lines.push(`  "${name}" has weight ${standing.weight}`)
-  }
-  return lines.length === 0 ? [] : ['For each code, hand out a paper ballot of its weight only:', ...lines]
-}
-
-/** Names scanned codes that are not valid now. A thief can show a code that was replaced. */
-async function invalidCodesText(
-  { client }: Pick<Connection, 'client'>,
-  record: ElectionRecord,
-  voters: readonly PaperVoter[],
-): Promise<readonly string[]> {
-  const lines: string[] = []
-  for (const { name, credential } of provisionsOf(record).spares ? voters.filter(({ isCode }) => isCode) : [])
-    if ((await client.status(record.draft.uuid, credential)).whyInvalid !== undefined)
-      lines.push(`NOT VALID: "${name}" is revoked or an unused spare. Hand out no paper ballot for it.`)
-  return lines
-}
-
-/** The voters to strike off, split into those identified by a credential and those identified by a ticket. */
-interface Named {
-  readonly credentials: readonly PaperVoter[]
-  readonly tickets: readonly PaperVoter[]
-  /** The exchanges that took place and have a result. */
-  readonly held: readonly ElectionRecord[]
-}
-
 /**
  * Splits the voters into those with a credential on the election's roll and those with a ticket for an
  * exchange. If a voter has several tickets, uses the ticket for the exchange that took place.
  */
 async function splitByKind(
   { client }: Pick<Connection, 'client'>,
-  election: CertifiedElection,
+  box: BallotBox,
   voters: readonly PaperVoter[],
-  prompter: Prompter,
-): Promise<Named> {
+  reporter: Pick<Reporter, 'progress'> = { progress: () => {} },
+): Promise<Strikes> {
+  const { read: election } = box
   const exchanges = await client.exchanges(election)
-  if (exchanges.length === 0 && voters.every(({ others }) => others === undefined))
-    return { credentials: voters, tickets: [], held: [] }
   const { uuid } = election.record.draft
   const held = heldExchanges(exchanges).filter(hasResult)
   const isExchanged = canBeExchanged(heldExchanges(exchanges), election.record.roll?.voters ?? 0)
-  const tell = slowProgress(prompter)
-  const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
+  const tell = slowProgress(reporter)
+  const [credentials, tickets]: [Strike[], Strike[]] = [[], []]
   for (const [i, voter] of voters.entries()) {
-    const { name, credential: first, others = [], isCode } = voter
+    const { name, others = [], isCode } = voter
+    const first = credentialIn(box, voter.credential)
+    if (first === undefined) continue
     // A scanned code is always a credential, even if the same public key is also another voter's ticket.
-    if (isCode) {
-      credentials.push({ name, credential: first })
+    if (isCode || box.credentials || exchanges.length + others.length === 0) {
+      credentials.push({ voter, key: first })
       continue
     }
     const onRollOf = async (where: string): Promise<Uint8Array | undefined> => {
@@ -276,26 +220,16 @@ async function splitByKind(
     if (credential !== undefined || others.length > 0)
       for (const { draft } of held) ticket ??= await onRollOf(draft.uuid)
     if (credential !== undefined || exchanges.length === 0)
-      credentials.push({ name, credential: credential ?? first })
+      credentials.push({ voter, key: credential ?? first })
     if (ticket !== undefined || (credential === undefined && exchanges.length > 0))
-      tickets.push({ name, credential: ticket ?? first })
+      tickets.push({ voter, key: ticket ?? first })
     tell(() => `${i + 1} of ${voters.length} voters looked up`)
   }
-  return { credentials, tickets, held }
-}
-
-function ticketsText(tickets: number): readonly string[] {
-  return tickets === 0
-    ? []
-    : [
-        `Nobody knows the credentials of ${tickets} of them. So the trustees open their tickets ` +
-          `in batches of at least ${MIN_BATCH_TICKETS} of the same exchange, and the rest after the closing.`,
-        "A ticket that is opened alone shows its voter's credential, and whether a ballot was cast with it.",
-      ]
+  return { credentials, tickets }
 }
 
 /** Fails unless voters can be struck off now. */
-export function requireOpen(record: ElectionRecord): void {
+function requireOpen(record: ElectionRecord): void {
   const { draft } = record
   if (isRoster(record))
     throw new OfficeError(
@@ -314,27 +248,24 @@ export function requireOpen(record: ElectionRecord): void {
 }
 
 /** Packs credentials and tickets into lists of paper voters, sends them, and waits until they are final. */
-export async function strikeOff(
-  connection: Pick<Connection, 'client' | 'trust'>,
+async function strikeOff(
+  session: Session,
   before: ElectionRecord,
-  { credentials, tickets, held }: Named,
-  { publicKey, privateKey }: SigningKey,
-  timeoutS: number,
-  prompter: Prompter,
+  { credentials, tickets }: Strikes,
 ): Promise<Struck> {
+  const { publicKey, privateKey } = session.key
   const { draft } = before
   const number = draft.registrars.findIndex((key) => equalBytes(key, publicKey))
   const listsIn = ({ paper, tickets }: ElectionRecord): number =>
     (paper?.lists[number] ?? 0) + (tickets?.lists[number] ?? 0)
-  const keysOf = (voters: readonly PaperVoter[]): readonly Uint8Array[] => [
-    ...new Map(voters.map(({ credential }) => [toHex(credential), credential])).values(),
+  const keysOf = (strikes: readonly Strike[]): readonly Uint8Array[] => [
+    ...new Map(strikes.map(({ key }) => [toHex(key), key])).values(),
   ]
-  const removed = credentials.filter(({ credential }) => currentCredential(before, credential) === undefined)
+  const removed = credentials.filter(({ key }) => currentCredential(before, key) === undefined)
   const lists = [
     ...splitStrikes(draft.uuid, publicKey, keysOf(credentials.filter((one) => !removed.includes(one)))),
     ...splitTicketStrikes(draft.uuid, publicKey, keysOf(tickets)),
   ]
-  const names = new Map([...credentials, ...tickets].map(({ name, credential }) => [toHex(credential), name]))
   const leftOut: LeftOut[] = removed.map((one) => ({ ...one, code: 'unknown-credential' }))
   let sent = 0
   let pending: List[] = []
@@ -348,17 +279,19 @@ export async function strikeOff(
     return { taken: [], unknown: [] }
   }
   for (const [i, list] of lists.entries()) {
-    const { taken, unknown } = await sendKnown(connection, list, held, privateKey).catch(noteDoubt)
+    const { taken, unknown } = await sendKnown(session, list).catch(noteDoubt)
     sent += taken.length
     pending.push(...taken)
     const code = list.kind === 'rollStrike' ? 'unknown-credential' : 'unknown-ticket'
-    for (const credential of unknown) leftOut.push({ name: names.get(toHex(credential))!, credential, code })
+    const missed = new Set(unknown.map(toHex))
+    for (const one of list.kind === 'rollStrike' ? credentials : tickets)
+      if (missed.has(toHex(one.key))) leftOut.push({ ...one, code })
     if ((i + 1) % LISTS_AT_ONCE !== 0 && i + 1 < lists.length) continue
     const isDone = (now: ElectionRecord): boolean => listsIn(now) >= listsIn(before) + sent
-    const signed = pending.map((one) => signTransaction(connection.trust.networkId, one, privateKey))
-    record = await waitForLists(connection, draft.uuid, signed, isDone, timeoutS)
+    const signed = pending.map((one) => signTransaction(session.trust.networkId, one, privateKey))
+    record = await waitForLists(session, draft.uuid, signed, isDone)
     pending = []
-    prompter.progress(`list ${i + 1} of ${lists.length} is final`)
+    session.reporter.progress(`list ${i + 1} of ${lists.length} is final`)
   }
   if (doubt !== undefined) throw doubt
   return { record, lists: sent, leftOut }
@@ -370,27 +303,27 @@ type List = Unsigned<TransactionOf<'rollStrike'>> | Unsigned<TransactionOf<'tick
 
 /** Sends a list of paper voters. If it is refused because some are on no roll, resends it without them. */
 async function sendKnown(
-  connection: Pick<Connection, 'client' | 'trust'>,
+  session: Session,
   list: List,
-  held: readonly ElectionRecord[],
-  privateKey: SigningKey['privateKey'],
 ): Promise<{ readonly taken: readonly List[]; readonly unknown: readonly Uint8Array[] }> {
   try {
-    return { taken: (await sendList(connection, list, privateKey)) ? [list] : [], unknown: [] }
+    return { taken: (await sendList(session, list)) ? [list] : [], unknown: [] }
   } catch (error) {
     if (!(isFailure(error) && UNKNOWN.includes(error.code))) throw error
   }
+  const { client } = session
+  const held = heldExchanges(await client.exchanges(await client.election(list.uuid))).filter(hasResult)
   const keys = list.kind === 'rollStrike' ? list.credentials : list.tickets
   const [known, unknown]: [Uint8Array[], Uint8Array[]] = [[], []]
   for (const key of keys) {
     const places = list.kind === 'rollStrike' ? [list.uuid] : exchangesFor(key, held)
     let isOnRoll = false
-    for (const place of places) isOnRoll ||= await isOfVoter(connection, place, key)
+    for (const place of places) isOnRoll ||= await isOfVoter(session, place, key)
     const kind = isOnRoll ? known : unknown
     kind.push(key)
   }
   const rest = list.kind === 'rollStrike' ? { ...list, credentials: known } : { ...list, tickets: known }
-  return { taken: known.length > 0 && (await sendList(connection, rest, privateKey)) ? [rest] : [], unknown }
+  return { taken: known.length > 0 && (await sendList(session, rest)) ? [rest] : [], unknown }
 }
 
 /** Returns the exchanges for the group that a ticket belongs to. The ledger searches only these for it. */
@@ -402,13 +335,9 @@ function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): read
 }
 
 /** Signs and sends a list. Returns false if all its voters are already struck off. */
-async function sendList(
-  connection: Pick<Connection, 'client' | 'trust'>,
-  list: List,
-  privateKey: SigningKey['privateKey'],
-): Promise<boolean> {
+async function sendList(session: Session, list: List): Promise<boolean> {
   try {
-    await send(connection, [signTransaction(connection.trust.networkId, list, privateKey)])
+    await send(session, [signTransaction(session.trust.networkId, list, session.key.privateKey)])
     return true
   } catch (error) {
     if (!isFailure(error)) throw error
@@ -442,11 +371,10 @@ async function isOfVoter(
  * other registrars have sent lists with the same tickets, and their lists become final first.
  */
 async function waitForLists(
-  { client }: Pick<Connection, 'client'>,
+  { client, timeoutS }: Session,
   uuid: string,
   lists: readonly Transaction[],
   isDone: (record: ElectionRecord) => boolean,
-  timeoutS: number,
 ): Promise<ElectionRecord> {
   const until = performance.now() + timeoutS * 1000
   for (;;) {

@@ -19,7 +19,7 @@ import { interrupted, OfficeError, usageError } from '../error.ts'
 import { weightsWithoutExchange } from '../exchange/weights.ts'
 import { readText, writeNewFile } from '../files.ts'
 import { DRAFT_BYTES_MAX } from '../limits.ts'
-import { type Prompter, slowProgress } from '../prompter.ts'
+import { type Reporter, slowProgress } from '../prompter.ts'
 import {
   type CredentialsOptions,
   entriesOf,
@@ -30,7 +30,7 @@ import {
   writeRoll,
 } from './credentials.ts'
 import { issueOnThreads, type NewCredentials, pointsFor } from './issue.ts'
-import { votersIn } from './voters-in.ts'
+import type { VoterList } from './voter-list.ts'
 
 export type TicketsOptions = Omit<CredentialsOptions, 'election' | 'reserve' | 'listOnly'> & {
   /** The uuids of exchanges that are full. No letters are made for their groups. */
@@ -73,13 +73,14 @@ export interface ExchangeLetters extends IssuedFiles {
  */
 export async function generateTickets(
   file: string,
+  list: VoterList,
   options: TicketsOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<{ readonly election: string; readonly exchanges: readonly ExchangeLetters[] }> {
   const { out } = options
   const shown = await readElection(file)
   const { election, exchanges } = shown
-  const table = tableOf(await votersIn(options.voters, options, prompter))
+  const table = tableOf(list)
   const left = weightsWithoutExchange(exchanges, table.voters)
   if (left.length > 0)
     throw new OfficeError(
@@ -96,7 +97,7 @@ export async function generateTickets(
     const voters = table.voters.filter((_, i) => dealt[i] === exchange)
     if (voters.length === 0) continue
     const reserve = exchanges.find((one) => isReserveOf({ ...one, election }, exchange))
-    const issued = await issueTickets(exchange, reserve?.uuid, voters.length, prompter)
+    const issued = await issueTickets(exchange, reserve?.uuid, voters.length, reporter)
     const directory = join(out, exchange.uuid)
     const linkOf = linksFor({ ...options, election: exchange.uuid })
     const inReserve = reserve && pointsFor(reserve.uuid, issued.credentials)
@@ -174,14 +175,14 @@ function issueTickets(
   { uuid, group, groups }: Listed,
   reserve: string | undefined,
   count: number,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<NewCredentials> {
-  const tell = slowProgress(prompter)
+  const tell = slowProgress(reporter)
   const among = { group, groups, ...(reserve !== undefined && { reserve }) }
   return issueOnThreads(
     { uuid, count, ...(groups > 1 && { among }) },
     (done) => tell(() => `tickets: ${done} of ${count}`),
-    prompter.signal(),
+    reporter.signal(),
   ).catch(interrupted)
 }
 

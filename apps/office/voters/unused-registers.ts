@@ -1,8 +1,9 @@
 /** Skips the registers of exchanges that did not take place, such as an unused reserve exchange. */
+
+import type { Client } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { hashesOf, rollOfRegister } from '../exchange/groups.ts'
-import { type NetworkOptions, withNetwork } from '../network.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { heldExchanges } from './fixed-registers.ts'
 import { readRegister } from './register.ts'
 
@@ -11,31 +12,27 @@ import { readRegister } from './register.ts'
  * If there is only one file, it is always kept.
  */
 export async function withoutUnusedRegisters(
+  client: Client,
   uuid: string,
   files: readonly string[],
-  options: NetworkOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<readonly string[]> {
   if (files.length < 2) return files
-  return withNetwork(options, prompter, async ({ client }) => {
-    const exchanges = await client.exchanges(await client.election(uuid))
-    const held = heldExchanges(exchanges)
-    const unused = exchanges.flatMap(({ read: { record } }) =>
-      held.includes(record) ? [] : hashesOf(record),
-    )
-    if (held.length === 0 || unused.length === 0) return files
-    const kept: string[] = []
-    for (const file of files) {
-      const { entries, hash } = rollOfRegister(await readRegister(uuid, file))
-      let isUsed = !unused.some((one) => equalBytes(one, hash))
-      // Keep the register if its first ticket is on the roll of an exchange that took place. Do so even if
-      // the register also matches the roll hash of an unused exchange, because a single registrar can publish
-      // the same tickets as the roll of a reserve exchange.
-      for (const { credential } of entries.slice(0, 1))
-        for (const { draft } of held) isUsed ||= (await client.voter(draft.uuid, credential)).isOnRoll
-      if (isUsed) kept.push(file)
-      else prompter.warn(`${file} is skipped, because it is the register of an exchange that was not held.`)
-    }
-    return kept
-  })
+  const exchanges = await client.exchanges(await client.election(uuid))
+  const held = heldExchanges(exchanges)
+  const unused = exchanges.flatMap(({ read: { record } }) => (held.includes(record) ? [] : hashesOf(record)))
+  if (held.length === 0 || unused.length === 0) return files
+  const kept: string[] = []
+  for (const file of files) {
+    const { entries, hash } = rollOfRegister(await readRegister(uuid, file))
+    let isUsed = !unused.some((one) => equalBytes(one, hash))
+    // Keep the register if its first ticket is on the roll of an exchange that took place. Do so even if
+    // the register also matches the roll hash of an unused exchange, because a single registrar can publish
+    // the same tickets as the roll of a reserve exchange.
+    for (const { credential } of entries.slice(0, 1))
+      for (const { draft } of held) isUsed ||= (await client.voter(draft.uuid, credential)).isOnRoll
+    if (isUsed) kept.push(file)
+    else reporter.warn(`${file} is skipped, because it is the register of an exchange that was not held.`)
+  }
+  return kept
 }

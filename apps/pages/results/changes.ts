@@ -57,7 +57,8 @@ function standingLines(words: Words, record: ElectionRecord): readonly string[] 
   if (exchangeIn(draft.questions) !== undefined) return [texts.exchange]
   if (status === 'decrypting' && record.mixing !== undefined) return [texts.mixing]
   const figures = recordFigures(record)
-  if (!hasResult(record) || !lacksPaperVotes(figures)) return [texts.standing[status]]
+  if (!hasResult(record)) return [texts.standing[status]]
+  if (!lacksPaperVotes(figures)) return [figures.paper?.totals ? texts.withPaper : texts.standing.tallied]
   return [figures.paper?.totals === undefined ? texts.withoutPaper : texts.withoutPaperRankings]
 }
 

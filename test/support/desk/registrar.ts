@@ -33,14 +33,15 @@ export async function bringList(browser: Browser, election: string, list: string
   return (await browser.send('voters', fields)).text
 }
 
-/** Imports another registrar's file of voters on paper, and returns the next page. */
+/** Imports another registrar's file of voters on paper, and returns the page of these voters. */
 export async function takeOver(
   browser: Browser,
   election: string,
   ...lines: readonly string[]
 ): Promise<string> {
   const file = Buffer.from(`name,about,credential,code\n${lines.join('\n')}\n`)
-  return (await browser.send('paper', { election, does: 'take-over', file })).text
+  const reply = await browser.send('paper', { election, does: 'take-over', file })
+  return (reply.page.startsWith('strike') ? await browser.open(`paper?election=${election}`) : reply).text
 }
 
 /** Signs the strike of the voters who are ticked off, and returns the next page. */
@@ -49,8 +50,7 @@ export async function strike(
   election: string,
   more: Readonly<Record<string, string>> = {},
 ): Promise<string> {
-  const seen = seenIn((await browser.open(`strike?election=${election}`)).text)
-  return (await browser.send('strike', { election, seen, passphrase: PASSPHRASE, ...more })).text
+  return (await browser.send('strike', { election, passphrase: PASSPHRASE, ...more })).text
 }
 
 /**

@@ -18,7 +18,8 @@ import { unwrap } from '../../../core/base/index.ts'
 import { auditArchive } from '../../../core/election/audit/index.ts'
 import { compareCredentials, publicCredentialsJson, sourceOf } from '../../../core/election/index.ts'
 import { agreedTotals } from '../../../core/ledger/index.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { atADesk, type Browser, type DeskScene } from '../../support/desk/desk.ts'
+import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import {
   aBallot,
   aDecryption,
@@ -137,11 +138,17 @@ describe('the paper ballots at the desk', () => {
       assert.doesNotMatch(page.text, /id="ballots"/)
       page = await type(browser, page.text, election, ['1', '0'])
       page = await type(browser, page.text, election, ['1', '0'])
-      assert.match(page.text, /fewer answers than expected.*Sign the totals of 2 paper ballots/s)
-      const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
-      const wrong = await browser.send('totals', { election, seen, does: 'sign', passphrase: 'wrong' })
+      assert.deepEqual(problemCodes(page), ['too-few', 'totals-revealing'])
+      const retype = async (...numbers: string[]): Promise<void> => {
+        let form = await browser.send('totals', { election, does: 'restart' })
+        for (let i = 0; i < 2; i++) form = await type(browser, form.text, election, numbers)
+      }
+      const stale = await assertStaleSignsNothing({ browser, chain }, page, () => retype('2', '0', '0', '1'))
+      assert.equal(stale.status, 422)
+      await retype('2', '0', '1', '0')
+      const wrong = await browser.sign(page, 'wrong')
       assert.match(wrong.text, /passphrase is wrong/)
-      page = await browser.send('totals', { election, seen, does: 'sign', passphrase: PASSPHRASE })
+      page = await browser.sign(page)
       assert.match(page.text, /You have signed these totals.*Waiting for registrar 2.*Hello/s)
 
       const other = { ballots: 2, counts: [[0n, 2n, 0n]] }

@@ -102,10 +102,10 @@ describe('the desk of a polling station', () => {
         keyedElection(chain, draft, aRoll(2))
         const election = draft.uuid
         const { text } = await browser.open(`paper-codes?election=${election}`)
-        assert.match(text, /value="take-over"/)
+        assert.match(text, /view=take-over/)
         assert.doesNotMatch(text, /paper-codes\?/)
         const scanned = await browser.send('paper-codes', { election, station: '3', code: 'x', only: 'yes' })
-        assert.match(scanned.text, /value="take-over"/)
+        assert.match(scanned.text, /view=take-over/)
         const file = Buffer.from(`name,about,credential,code\nAda,3,${'ab'.repeat(32)},x\n`)
         const imported = await browser.send('paper', { election, does: 'take-over', file })
         assert.match(imported.text, /This file has codes from voters’ phones/)
@@ -131,9 +131,7 @@ describe('the desk of a polling station', () => {
       const browser = await scene.restart()
       const code = paperCodeText(createPaperCode(election, 'Room 3', ada, seededRandom('a code')))
       await browser.send('paper-codes', { election, station: 'Room 3', code, only: 'yes' })
-      const { text } = await browser.open(`strike?election=${election}`)
-      const seen = /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
-      await browser.send('strike', { election, seen, passphrase: PASSPHRASE })
+      await browser.send('strike', { election, passphrase: PASSPHRASE })
       const file = (await browser.open(`paper-file?election=${election}`)).text
       await rm(join(place, 'paper.json'))
       const takeOver = async (content: string): Promise<string> =>

@@ -61,12 +61,10 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
       assert.equal(voter, toHex(ticketOf(1)))
       const ticked = await browser.send('paper', { election: ELECTION, voter })
       assert.match(ticked.text, /1 voter is ticked off/)
-      const page = await browser.open(`strike?election=${ELECTION}`)
-      const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
-      const done = await browser.send('strike', { election: ELECTION, seen, passphrase: PASSPHRASE })
+      const done = await browser.send('strike', { election: ELECTION, passphrase: PASSPHRASE })
       assert.match(
         done.text,
-        /You have struck off 1 voter.*Striking off 1 voter does not count yet.*registrar 2/s,
+        /1 paper voter can still be counted twice.*Ask registrar 2 to sign by.*You have signed for 1/s,
       )
       extend(chain, [aTicketStrike(chain, 'registrar 2', [1])])
       assert.equal(recordOf(chain, ELECTION).tickets?.waiting, 1)
@@ -82,9 +80,7 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
         await anOpenVote(scene)
         const browser = await scene.restart()
         await browser.send('paper', { election: ELECTION, voter: toHex(ticketOf(1)) })
-        const page = await browser.open(`strike?election=${ELECTION}`)
-        const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
-        await browser.send('strike', { election: ELECTION, seen, passphrase: PASSPHRASE })
+        await browser.send('strike', { election: ELECTION, passphrase: PASSPHRASE })
         extend(chain, [aTicketStrike(chain, 'registrar 2', isStruck ? [1, 2] : [2])])
         closeElection(chain, ELECTION)
         const { text } = await (await scene.restart()).open(`paper?election=${ELECTION}`)

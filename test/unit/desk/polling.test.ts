@@ -1,11 +1,12 @@
 /** The desk while people vote: help on the telephone, voters on paper, and the list of who has voted. */
 import { strict as assert } from 'node:assert'
-import { readdir, readFile, writeFile } from 'node:fs/promises'
+import { copyFile, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { findPeople, looksLikeCode } from '../../../apps/desk/model/paper/search.ts'
 import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import {
   aDraft,
   aPreparation,
@@ -96,8 +97,7 @@ async function choose(browser: Browser, page: string, name: string, about: strin
 
 /** Strikes off everybody who is ticked. */
 async function strike(browser: Browser, trust = ''): Promise<string> {
-  const seen = /name="seen" value="(\w+)"/.exec((await browser.open(`strike?election=${election}`)).text)?.[1]
-  return (await browser.send('strike', { election, seen: seen ?? '', trust, passphrase: PASSPHRASE })).text
+  return (await browser.send('strike', { election, trust, passphrase: PASSPHRASE })).text
 }
 
 describe('the desk while people vote', () => {
@@ -169,15 +169,15 @@ describe('the desk while people vote', () => {
       assert.match(ticked.text, /3 voters are ticked off/)
       assert.ok(!ticked.text.includes('Benn'))
       const untick = { election, does: 'untick', voter: personIn(ben.text, '13') }
-      assert.match((await browser.send('paper', untick)).text, /2 voters are ticked off/)
-
-      assert.match(
-        (await browser.send('strike', { election, passphrase: PASSPHRASE })).text,
-        /The list has changed/,
+      const preview = await browser.open(`strike?election=${election}`)
+      const stale = await assertStaleSignsNothing({ browser, chain }, preview, () =>
+        browser.send('paper', untick),
       )
+      assert.match(stale.text, /Strike off 2 voters/)
+      await browser.send('paper', { election, does: 'drop', unclear: 'Ada Müller (99)' })
       assert.match(
         await strike(browser),
-        /You have struck off 2 voters.*Striking off 2 voters does not count yet.*registrar 2/s,
+        /2 paper voters can still be counted twice.*Ask registrar 2 to sign by.*You have signed for 2/s,
       )
       assert.equal(recordOf(chain, election).voted, 1)
       // As if the desk had been killed before it noted the end.
@@ -185,7 +185,7 @@ describe('the desk while people vote', () => {
       const notes = join(scene.folder, 'elections', election, 'paper.json')
       const { sent, ...rest } = JSON.parse(await readFile(notes, 'utf8')) as { readonly sent: unknown }
       await writeFile(notes, JSON.stringify({ ...rest, waiting: sent }))
-      assert.match(await strike(browser), /You have struck off 2 voters/)
+      assert.match(await strike(browser), /You have signed for 2 voters/)
       assert.equal(chain.blocks.length, before)
       const file = await browser.open(`paper-file?election=${election}`)
       const credentials = file.text.match(/[0-9a-f]{64}/g) ?? []
@@ -215,7 +215,7 @@ describe('the desk while people vote', () => {
         )
         assert.match(
           (await browser.open(`paper?election=${election}`)).text,
-          /You also need to strike off 1 voter on paper/,
+          /1 paper voter can still be counted twice.*Import the file from registrar 1/s,
         )
         const lineOf = (voter: number): string => `Ada,Hill 3,${toHex(publicCredential(secretOf(voter)))}`
         const take = (...lines: readonly string[]): ReturnType<Browser['send']> =>
@@ -226,12 +226,56 @@ describe('the desk while people vote', () => {
           })
         assert.match((await take('Ada,Hill 3,secret')).text, /not a list of voters on paper/)
         assert.match((await take(lineOf(7))).text, /not on the list of this election/)
-        assert.match((await take(lineOf(1))).text, /1 voter is ticked off/)
-        assert.match(await strike(browser, 'yes'), /You have struck off 1 voter/)
+        assert.match((await take(lineOf(1))).text, /Ada.*not checked/)
+        assert.match(await strike(browser, 'yes'), /You have signed for 1 voter/)
         assert.equal(recordOf(chain, election).paper?.struck, 1)
       },
       { registrar: 'registrar 2' },
     ))
+
+  it('passes one encrypted file with all strikes, which the second registrar opens and signs @long', () =>
+    atADesk(async (scene) => {
+      await anOpenVote(scene)
+      const first = await scene.restart()
+      assert.match(
+        await choose(first, 'paper', 'ben', '13'),
+        /1 paper voter can still.*then ask registrar 2/s,
+      )
+      await strike(first)
+      await choose(first, 'paper', 'cy', '14')
+      assert.doesNotMatch(await strike(first), /type="(search|file)"/)
+      const { bytes: file, text } = await first.send('paper', { election, does: 'handover' })
+      assert.doesNotMatch(text, /Hill 3/)
+      await atADesk(
+        async (other) => {
+          await copyFile(join(scene.folder, 'desk.json'), join(other.folder, 'desk.json'))
+          const second = await other.restart()
+          const fields = { election, does: 'take-over', file }
+          assert.equal((await second.send('paper', fields)).status, 422)
+          assert.match((await second.send('paper', { ...fields, passphrase: PASSPHRASE })).text, /Ben.*Cy/s)
+          const preview = await second.send('strike', { election, trust: 'yes' })
+          assert.doesNotMatch((await second.sign(preview, '')).text, /counted twice/)
+          assert.equal(recordOf(scene.chain, election).paper?.struck, 2)
+        },
+        { registrar: 'registrar 2' },
+      )
+    }))
+
+  it('stops reminding of a mistaken strike, until a further voter is named @long', () =>
+    atADesk(async (scene) => {
+      await anOpenVote(scene)
+      for (const voter of [0, 1]) {
+        extend(scene.chain, [aVoterOnPaper(scene, await credentialsOf(scene), voter, 'registrar 2')])
+        const browser = await scene.restart()
+        const { text } = await browser.open(`paper?election=${election}`)
+        assert.match(text, /counted twice/)
+        const counters = /name="counters" value="([^"]*)"/.exec(text)![1]!
+        assert.doesNotMatch(
+          (await browser.send('paper', { election, does: 'dismiss', counters })).text,
+          /counted twice/,
+        )
+      }
+    }))
 
   it('says who may have voted twice if the strike came too late @long', () =>
     atADesk(async (scene) => {

@@ -12,9 +12,8 @@ import {
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import type { DeskFolder } from '../../store/folder.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
-import type { NetworkCache } from '../network-cache.ts'
+import type { Desk } from '../desk.ts'
 import { waitingIn } from './ticks.ts'
 
 /**
@@ -42,14 +41,9 @@ export interface PaperStatus {
   readonly isChecked: boolean
 }
 
-export interface DeskSources {
-  readonly folder: DeskFolder
-  readonly network: NetworkCache | undefined
-}
-
 /** Reads the status. `records` has the election `id`, or the ballot papers of the series `id`. */
 export async function paperStatus(
-  desk: DeskSources,
+  desk: Desk,
   id: string,
   records: readonly ElectionRecord[],
 ): Promise<PaperStatus> {
@@ -94,7 +88,7 @@ export function copiesAmong(records: readonly ElectionRecord[]): readonly string
 
 /** Returns the ticks from before a correction, until the clerk has decided on them. A copy has no strikes. */
 export async function uncopiedTicks(
-  desk: DeskSources,
+  desk: Desk,
   id: string,
   records: readonly ElectionRecord[],
 ): Promise<readonly KnownVoter[]> {
@@ -103,10 +97,7 @@ export async function uncopiedTicks(
   return isSeriesId(id) ? sent : earlierTicks(desk, records[0])
 }
 
-async function earlierTicks(
-  desk: DeskSources,
-  copy: ElectionRecord | undefined,
-): Promise<readonly KnownVoter[]> {
+async function earlierTicks(desk: Desk, copy: ElectionRecord | undefined): Promise<readonly KnownVoter[]> {
   const uuid = copy && companionOf(copy).corrects
   if (uuid === undefined) return []
   const file = await paperFileOf(new ElectionFolder(desk.folder, uuid)).read()

@@ -119,7 +119,12 @@ async function recipientsOf(
 ): Promise<readonly Recipient[]> {
   if (mailing !== 'absent') return recipients
   const register = await registerIn(election.folder.credentials)
-  const people = await readParticipation(election.uuid, register, network!.options, prompter)
+  const people = await readParticipation(
+    (await network!.connection()).client,
+    election.uuid,
+    register,
+    prompter,
+  )
   const absent = new Set(people.filter(({ way }) => way === 'none').map(({ credential }) => credential))
   return recipients.filter(({ voter }) => absent.has(voter))
 }

@@ -21,23 +21,12 @@ import {
   isDue,
   makeAttendance,
 } from '../../store/attendance.ts'
-import { isPassphrase } from '../../store/keys.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import {
-  actions,
-  facts,
-  linkButton,
-  NEW_TAB,
-  panel,
-  paragraph,
-  reminder,
-  stack,
-  table,
-} from '../frame/components.ts'
-import { button, electionForm, field, passphraseField } from '../frame/fields.ts'
-import { finalNote } from '../frame/final.ts'
+import { actions, facts, linkButton, NEW_TAB, panel, paragraph, stack, table } from '../frame/components.ts'
+import { button, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { unlocked, unlockField } from '../frame/unlock.ts'
 import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
@@ -120,7 +109,19 @@ async function screenOf(
   const common = { title: t.title, errors }
   const report = workReport(request, linkTo('attendance', { election: uuid }))
   const until = await attendanceUntil(folder)
-  if (until !== undefined) return { ...common, body: [report, await madeHtml(request, election, until)] }
+  if (until !== undefined)
+    return {
+      ...common,
+      notices: [
+        {
+          rank: 'act',
+          when: isDue(until, request.now),
+          deadline: Date.parse(until),
+          content: paragraph(t.isDue),
+        },
+      ],
+      body: [report, await madeHtml(request, election, until)],
+    }
   const record = situation.election?.record
   if (record === undefined || !hasCountBegun(record)) return { ...common, body: panel(t.notYet) }
   const { deletedAt } = await attendanceFile(folder).read()
@@ -130,11 +131,11 @@ async function screenOf(
     return { ...common, body: [gone, panel(t.noRegister)] }
   return {
     ...common,
+    notices: [{ rank: 'know', content: paragraph(t.danger) }],
     body: [
       report,
       gone,
       paragraph(t.story),
-      panel(t.danger),
       electionForm('attendance', uuid, [
         field(
           { name: 'reason', label: t.reasonField, hint: t.reasonHint, value: form?.text('reason') ?? '' },
@@ -150,7 +151,7 @@ async function screenOf(
           },
           errors,
         ),
-        passphraseField(texts, 'registrar', errors, 'never'),
+        await unlockField(request, 'registrar', errors),
         actions(button(t.make, 'make')),
       ]),
     ],
@@ -166,7 +167,6 @@ async function madeHtml(
   const { reason } = await attendanceFile(folder).read()
   const day = formatOf(texts).day(until)
   return stack([
-    isDue(until, now) && reminder(t.isDue),
     facts([
       [t.reason, userText(reason)],
       [t.until, day],
@@ -179,7 +179,7 @@ async function madeHtml(
     ),
     paragraph(t.copies),
     electionForm('attendance', uuid, [
-      finalNote(texts),
+      paragraph(texts.signing.final),
       actions(button(t.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary')),
     ]),
   ])
@@ -190,7 +190,7 @@ async function destroy({ now }: PageRequest, { folder }: DeskElection): Promise<
 }
 
 async function make(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
-  const { texts, folder: desk, network, work, now } = request
+  const { texts, network, work, now } = request
   const { uuid, folder, situation } = election
   const t = texts.attendance
   const place = linkTo('attendance', { election: uuid })
@@ -199,17 +199,17 @@ async function make(request: PageRequest, election: DeskElection, form: Form): P
   const mayMake = hasCountBegun(situation.election?.record) && isRegistrar(situation)
   if (isThere || register === undefined || !mayMake) return { goTo: place }
   const [reason, until] = [form.text('reason'), form.text('until')]
+  const opened = await unlocked(request, 'registrar', form)
   const errors = {
     ...(reason === '' && { reason: t.noReason }),
     ...((!/^\d{4}-\d\d-\d\d$/.test(until) || !(Date.parse(until) > now)) && { until: t.noDay }),
-    ...(!(await isPassphrase(desk, 'registrar', form.exact('passphrase'))) && {
-      passphrase: texts.errors['passphrase-wrong'],
-    }),
+    ...('errors' in opened && opened.errors),
   } as FieldErrors
   if (Object.keys(errors).length > 0) return screenOf(request, election, errors, form)
-  await work.begin(place, (prompter) =>
+  const { client } = await network!.connection()
+  await work.begin(place, (reporter) =>
     makeAttendance(folder, { reason, until }, (out) =>
-      writeAttendance(uuid, { ...network!.options, register, out }, prompter, t.table),
+      writeAttendance(client, uuid, { register, out }, reporter, t.table),
     ),
   )
   return { goTo: place }

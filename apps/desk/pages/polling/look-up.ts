@@ -5,6 +5,8 @@
  * This reveals whether a person has voted. So the clerk first selects one person, and the desk asks the
  * network about that person only. Names are sent in POST requests, to keep them out of the browser's history.
  */
+
+import type { VoterStanding } from '../../../../client/index.ts'
 import { fromHex } from '../../../../core/base/index.ts'
 import {
   currentCredential,
@@ -14,9 +16,11 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
-import { type BallotBox, boxesOf } from '../../model/paper/boxes.ts'
+import { type BallotBox, credentialIn } from '../../../office/voters/strike.ts'
+import { boxesOf } from '../../model/paper/boxes.ts'
 import { type DeskElectorate, peopleOf } from '../../model/paper/people.ts'
 import { aboutOf, findPeople, looksLikeCode } from '../../model/paper/search.ts'
+import { tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { recordsOf } from '../../model/spares.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
@@ -38,41 +42,56 @@ import {
 import { button, electionForm, field } from '../frame/fields.ts'
 import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
-import { caseOf, type VoterCase } from './case.ts'
 
 /** Maximum number of people that a search shows. */
 export const FOUND_MAX = 20
 
 /** The outcome of a search: either HTML to show, or form errors. */
-interface Help {
+export interface SearchResult {
   readonly found?: Html
   readonly errors?: FieldErrors
 }
 
 /** Draws the search form and its results. */
-export async function helpHtml(request: PageRequest, election: DeskElection, help: Help): Promise<Html> {
+export async function helpHtml(
+  request: PageRequest,
+  election: DeskElection,
+  help: SearchResult,
+): Promise<Html> {
   const t = request.texts.voting
   const { uuid } = election
   if ((await peopleOf(election)) === undefined) return stack([heading(t.help), panel(t.noRegister)])
   return section({ id: 'help', tabindex: '-1' }, [
     heading(t.help),
     paragraph(t.helpStory),
-    panel(t.reveals),
-    electionForm('voting#help', uuid, [
-      field(
-        { name: 'name', label: t.name, hint: t.nameHint, type: 'search', more: { autocomplete: 'off' } },
-        help.errors,
-      ),
-      actions(button(t.find, 'find', 'secondary')),
-    ]),
+    paragraph(t.reveals),
+    searchForm(request.texts, 'voting#help', uuid, help.errors),
     help.found,
+  ])
+}
+
+export function searchForm(
+  texts: Texts,
+  path: string,
+  uuid: string,
+  errors?: FieldErrors,
+  text = texts.voting.find,
+): Html {
+  const { name: label, nameHint: hint } = texts.voting
+  return electionForm(path, uuid, [
+    field({ name: 'name', label, hint, type: 'search', more: { autocomplete: 'off' } }, errors),
+    actions(button(text, 'find', 'secondary')),
   ])
 }
 
 /**
  * Handles the search form: searches for a name, or shows the state of the selected person.
  */
-export async function takeHelp(request: PageRequest, election: DeskElection, form: Form): Promise<Help> {
+export async function takeHelp(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): Promise<SearchResult> {
   const t = request.texts.voting
   const { people = [], absent = [] } = (await peopleOf(election)) ?? {}
   const credential = form.text('voter')
@@ -137,8 +156,8 @@ export function voterButton({ name, about, credential }: KnownVoter): Html {
 
 async function standingHtml(request: PageRequest, election: DeskElection, voter: KnownVoter): Promise<Html> {
   const parts = [subheading(withDetail(userText(voter.name), userText(voter.about)))]
-  for (const box of await boxesOf(request, election))
-    if (box.credentialOf(voter.credential) !== undefined)
+  for (const box of await boxesOf(election))
+    if (credentialIn(box, fromHex(voter.credential)!))
       parts.push(await standingIn(box, request, election, voter))
   return stack([parts, callsLink(request.texts, election) ?? sparesLink(request, election)])
 }
@@ -158,17 +177,16 @@ async function standingIn(
   const { texts, network } = request
   const { uuid, folder } = election
   const t = texts.voting
-  const record = recordsOf(election).find(({ draft }) => draft.uuid === box.uuid)!
-  const current = currentCredential(record, fromHex(box.credentialOf(voter.credential)!)!)
-  const top = box.paper !== undefined && subheading(userText(box.paper))
+  const { record } = box.read
+  const current = currentCredential(record, credentialIn(box, fromHex(voter.credential)!)!)
+  const top = election.papers && subheading(userText(record.draft.name))
   if (current === undefined) return stack([top, lead(texts.spares.removed)])
-  const reading = await network!.voter(box.uuid, current)
+  const reading = await network!.voter(record.draft.uuid, current)
   const hasSpare = issueOf(record, current) !== undefined
   // Do not fall back to a cached answer, because the voter may have voted since.
   if (reading.value === undefined || reading.problem !== undefined)
     return stack([top, panel(texts.errors['no-peer'])])
-  const { waiting, sent } = await paperFileOf(folder).read()
-  const isTicked = [...waiting, ...sent].some(({ credential }) => credential === voter.credential)
+  const isTicked = tickedIn(await paperFileOf(folder).read())(voter)
   const standing = caseOf(reading.value, isTicked)
   return stack([
     top,
@@ -220,4 +238,21 @@ export function nameHtml(texts: Texts, { name, about, code }: KnownVoter, isUnch
   const label = code === undefined ? undefined : `${texts.paper.station} `
   const mark = isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined
   return html`${userText(name)} ${quiet(html`${label}${userText(about)}`)}${mark}`
+}
+
+/** The state of a voter whose code does not work. */
+type VoterCase = 'not-on-roll' | 'on-paper' | 'ticked' | 'voted' | 'not-voted'
+
+/**
+ * Returns the state of a voter. `isTicked` says whether this desk has ticked the voter off for voting on
+ * paper.
+ */
+function caseOf(
+  { isOnRoll, isStruckOff, tracker }: Pick<VoterStanding, 'isOnRoll' | 'isStruckOff' | 'tracker'>,
+  isTicked: boolean,
+): VoterCase {
+  if (!isOnRoll) return 'not-on-roll'
+  if (isStruckOff) return 'on-paper'
+  if (isTicked) return 'ticked'
+  return tracker === undefined ? 'not-voted' : 'voted'
 }

@@ -3,9 +3,10 @@
  * other if the election requires several registrars to strike off each such voter.
  */
 
-import { csvLine, equalBytes, fromHex } from '../../../../core/base/index.ts'
-import { closingOf, type ElectionRecord, hasResult, undecidedStrikes } from '../../../../core/ledger/index.ts'
+import { csvLine, fromHex, utf8 } from '../../../../core/base/index.ts'
+import { hasResult } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { isHandover } from '../../../office/handover.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { readHolders } from '../../../office/voters/credentials-file.ts'
 import { CREDENTIAL_BYTES } from '../../../office/voters/register.ts'
@@ -20,77 +21,67 @@ import type { KnownVoter } from '../../store/paper.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, heading, linkButton, list, paragraph, stack, withDetailBelow } from '../frame/components.ts'
-import { button, electionFileForm, electionForm, field, hidden, readyText } from '../frame/fields.ts'
+import {
+  actions,
+  type Content,
+  details,
+  list,
+  paragraph,
+  stack,
+  withDetailBelow,
+  withLink,
+} from '../frame/components.ts'
+import { button, electionFileForm, electionForm, field, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
+import { unlockField } from '../frame/unlock.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest } from '../page.ts'
 
-/**
- * Downloads a file for the other registrars. The file lists the voters that this registrar has struck off.
- */
+const PLAIN_NAME = 'voters-on-paper.csv'
+const STEP = 'strikes'
+
+/** Lists all voters that this registrar has struck off, so that a later file replaces each earlier one. */
+async function sentCsv({ folder }: DeskElection): Promise<Uint8Array> {
+  const { sent } = await paperFileOf(folder).read()
+  const lines = sent.map(({ name, about, credential, code = '' }) => csvLine([name, about, credential, code]))
+  return utf8(`\ufeff${['name,about,credential,code', ...lines].join('\n')}\n`)
+}
+
+/** Downloads the file without encryption, for registrars who use commands or an older desk. */
 export const paperFilePage: Page = electionPage({
   path: 'paper-file',
-  show: async (_, election) => {
-    const { sent } = await paperFileOf(election.folder).read()
-    const lines = sent.map(({ name, about, credential, code = '' }) =>
-      csvLine([name, about, credential, code]),
-    )
-    return {
-      content: `\ufeff${['name,about,credential,code', ...lines].join('\n')}\n`,
-      type: 'text/csv; charset=utf-8',
-      saveAs: 'voters-on-paper.csv',
-    }
-  },
+  show: async (_, election) => ({
+    content: await sentCsv(election),
+    type: 'text/csv; charset=utf-8',
+    saveAs: PLAIN_NAME,
+  }),
 })
 
-/**
- * Says which other registrars must strike off the same voters. Offers a file that lists these voters, and a
- * message to send to those registrars.
- */
-export function othersHtml(
-  { texts }: PageRequest,
-  { uuid, name, situation }: DeskElection,
-  record: ElectionRecord,
-  { sent }: PaperFile,
-): Html | undefined {
-  const { draft } = record
-  const count = undecidedStrikes(record)
-  if (count === 0 || sent.length === 0) return undefined
-  const t = texts.paper
-  const others = draft.registrars.filter((key) => !equalBytes(key, situation.registrar!))
-  const names = formatOf(texts).names(others.map(situation.nameOf))
-  return stack([
-    heading(t.others),
-    paragraph(t.othersStory({ count, needed: draft.registrarThreshold - 1, names })),
-    paragraph(linkButton(linkTo('paper-file', { election: uuid }), t.saveFile)),
-    paragraph(t.fileStory),
-    readyText(
-      texts,
-      'ask',
-      t.askThem,
-      t.askText({ election: name, until: formatOf(texts).time(closingOf(situation.election!.record)) }),
-    ),
-  ])
+export async function saveFile(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): ReturnType<typeof handoverDownload> {
+  return handoverDownload(request, election, form, STEP, { [PLAIN_NAME]: await sentCsv(election) })
+}
+
+export async function saveHtml(
+  request: PageRequest,
+  election: DeskElection,
+  errors: FieldErrors,
+): Promise<Content> {
+  const t = request.texts.paper
+  const plain = withLink(t.fileStory, linkTo('paper-file', { election: election.uuid }), PLAIN_NAME)
+  return [await handoverForm(request, election, 'paper', errors), details(t.plainFile, paragraph(plain))]
 }
 
 /** Draws the form that imports another registrar's file. */
-export function takeOverHtml({ texts }: PageRequest, uuid: string, errors: FieldErrors): Html {
-  const t = texts.paper
-  return stack([
-    heading(t.takeOver),
-    electionFileForm('paper', uuid, [
-      field(
-        {
-          name: 'file',
-          label: t.takeOverFile,
-          hint: t.takeOverHint,
-          type: 'file',
-          more: { accept: '.csv,.xlsx' },
-        },
-        errors,
-      ),
-      actions(button(t.takeOverButton, 'take-over', 'secondary')),
-    ]),
+export async function takeOverHtml(request: PageRequest, uuid: string, errors: FieldErrors): Promise<Html> {
+  const t = request.texts.paper
+  return electionFileForm('paper', uuid, [
+    field({ name: 'file', label: t.takeOverFile, type: 'file' }, errors),
+    await unlockField(request, 'registrar', errors),
+    actions(button(t.takeOverButton, 'take-over')),
   ])
 }
 
@@ -112,7 +103,7 @@ export function sourcesHtml({ texts }: PageRequest, uuid: string, file: PaperFil
       electionForm('paper', uuid, [hidden('source', source), untick]),
     ])
   })
-  return stack([heading(t.takenFiles), list(rows, 'rows')])
+  return details(t.takenFiles, list(rows, 'rows'))
 }
 
 /**
@@ -130,16 +121,21 @@ export function sourceHtml({ paper }: Texts, sources: readonly string[], source:
  * register (`people`). With return codes, also rejects a file that has a code from a phone.
  */
 export async function takeOver(
-  { texts, network }: PageRequest,
+  request: PageRequest,
   election: DeskElection,
   { people, absent }: DeskElectorate,
   form: Form,
 ): Promise<FieldErrors> {
+  const { texts, network } = request
   const t = texts.paper
   const { uuid, folder } = election
   const file = await form.file('file')
   if (file === undefined) return { file: t.noFile }
-  const voters = votersIn(file.bytes)
+  const opened = isHandover(file.bytes)
+    ? await handoverParts(request, election, form, STEP, file.bytes)
+    : undefined
+  if (opened && 'errors' in opened) return opened.errors
+  const voters = votersIn(opened?.parts[PLAIN_NAME] ?? file.bytes)
   if (voters === undefined || voters.length === 0) return { file: t.badFile }
   if (hasDigits(election.situation) && voters.some(({ code }) => code !== undefined))
     return { file: t.onlyNames }

@@ -17,10 +17,11 @@
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { firstCredential, isUnusedSpare, revocationOf } from '../../../../core/ledger/index.ts'
-import { type Html, html, userText } from '../../../office/html.ts'
+import { html, userText } from '../../../office/html.ts'
 import { readPaperCode } from '../../../office/voters/paper-codes.ts'
 import { ownerOfCode } from '../../model/paper/checked.ts'
 import { paperPeopleOf } from '../../model/paper/people.ts'
+import { isStrikeable } from '../../model/paper/strike.ts'
 import { ticked } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
@@ -28,17 +29,11 @@ import type { KnownVoter } from '../../store/paper.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, link, panel, paragraph } from '../frame/components.ts'
+import { actions, panel, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm, field } from '../frame/fields.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
-import { isStrikeable } from './strike.ts'
 
 export const paperCodesPage: Page = electionPage({ path: 'paper-codes', show: screenOf, submit })
-
-/** Draws the link to the page for scanning codes. The link appears on the page about voting on paper. */
-export function paperCodesLink({ texts }: PageRequest, uuid: string): Html {
-  return paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title))
-}
 
 /**
  * Whether the desk has accepted a scanned code whose owner is not among `people`. Ticking voters off by name
@@ -78,7 +73,7 @@ async function screenOf(
       last && panel(html`${t.taken} ${userText(last.name)}`, { role: 'status' }),
       weight && panel(t.weight({ votes: weight }), { role: 'status' }),
       paragraph(t.story),
-      panel(t.oneDesk),
+      paragraph(t.oneDesk),
       electionForm('paper-codes', uuid, [
         choices({ name: 'only', legend: t.onlyQuestion, value: only, options }, errors),
         field({ name: 'station', label: t.station, hint: t.stationHint, value: station }, errors),

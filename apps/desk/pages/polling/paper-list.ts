@@ -14,20 +14,11 @@ import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { ticked, tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { storeList, viewList } from '../../model/voters/list.ts'
+import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Form } from '../forms.ts'
-import {
-  actions,
-  countedLines,
-  details,
-  facts,
-  panel,
-  paragraph,
-  stack,
-  withDetail,
-} from '../frame/components.ts'
-import { button, electionFileForm, electionForm, field } from '../frame/fields.ts'
-import { seenField, wasSeen } from '../frame/seen.ts'
+import { actions, countedLines, details, facts, paragraph, stack, withDetail } from '../frame/components.ts'
+import { button, electionFileForm, electionForm, field, hidden } from '../frame/fields.ts'
 import type { FieldErrors, PageRequest, Screen } from '../page.ts'
 import { optionsForm, optionsFrom } from '../voters/choices.ts'
 import { refused } from '../voters/page.ts'
@@ -117,10 +108,10 @@ export async function previewScreen(
       added.length < voters.length && [t.alreadyTicked, voters.length - added.length],
       unclear.length > 0 && [t.unclear, some(unclear.map((one) => doubtText(texts, one)))],
     ]),
-    ...warnings.map((warning) => panel(textOf(warning, texts.tag))),
-    unclear.length > 0 && panel(t.unclearStory),
+    ...warnings.map((warning) => paragraph(textOf(warning, texts.tag))),
+    unclear.length > 0 && paragraph(t.unclearStory),
     electionForm('paper', uuid, [
-      seenField(offered),
+      hidden('seen', versionOf(offered)),
       actions(button(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take')),
     ]),
   ])
@@ -162,7 +153,7 @@ export async function takeList(
       break
     case 'take': {
       // If another window has changed the list meanwhile, show the preview again instead of accepting it.
-      if (offered === undefined || !wasSeen(form, offered)) break
+      if (offered === undefined || form.text('seen') !== versionOf(offered)) break
       const { list } = await viewList(folder, offered)
       if (!list.ok) break
       const { voters, unclear } = matchesOf(electorate, list.value)

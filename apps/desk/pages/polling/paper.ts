@@ -3,11 +3,22 @@
  * ticked-off voters are collected and later struck off together (`strike.ts`).
  */
 
-import { closingOf, hasCountBegun, isDraft, isVoid, undecidedStrikes } from '../../../../core/ledger/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
+import { hasCountBegun, isDraft, isVoid, undecidedStrikes } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { type DeskElectorate, paperElectorateOf } from '../../model/paper/people.ts'
+import { lookForTwice } from '../../model/paper/late.ts'
+import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
+import {
+  countersOf,
+  type PaperStatus,
+  type PaperStep,
+  paperStatus,
+  uncopiedTicks,
+} from '../../model/paper/status.ts'
+import { carryOver } from '../../model/paper/strike.ts'
 import {
   sourcesIn,
   ticked,
@@ -18,6 +29,7 @@ import {
   withoutSource,
 } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { recordsOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
@@ -28,6 +40,8 @@ import type { Form } from '../forms.ts'
 import {
   actions,
   attributesOf,
+  type Content,
+  details,
   facts,
   heading,
   link,
@@ -40,10 +54,11 @@ import {
   section,
   stack,
 } from '../frame/components.ts'
-import { button, electionForm, field, hidden, rowButton } from '../frame/fields.ts'
+import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf, leftText } from '../frame/format.ts'
+import { workReport } from '../frame/working.ts'
 import {
-  type FieldErrors,
+  type DeskNotice,
   linkTo,
   type Page,
   type PageRequest,
@@ -51,10 +66,10 @@ import {
   type Screen,
 } from '../page.ts'
 import { comparingOf } from '../voters/compare.ts'
-import { lateHtml, lookForTwice } from './late.ts'
-import { absentHtml, FOUND_MAX, nameHtml, voterButton } from './look-up.ts'
-import { othersHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
-import { hasNamelessCodes, paperCodesLink } from './paper-codes.ts'
+import { lateHtml } from './late.ts'
+import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterButton } from './look-up.ts'
+import { saveFile, saveHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
+import { hasNamelessCodes } from './paper-codes.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
 import { rankingsHtml } from './strike.ts'
 
@@ -68,30 +83,22 @@ const COUNTDOWN_MS = 48 * 3_600_000
 /** Maximum number of recently ticked voters that the page shows. */
 const LATEST = 5
 
-/** The pages whose background work strikes off or looks up voters. */
-const WORKING_PAGES = ['strike', 'paper']
+export const paperPage: Page = electionPage({ path: 'paper', show: screenOf, submit })
 
-export const paperPage: Page = electionPage({
-  path: 'paper',
-  show: screenOf,
-  submit,
-  waitsFor: WORKING_PAGES,
-})
+/** The page shows one task: ticking off, opening a registrar's file, or saving the own one. */
+const VIEWS = ['tick', 'take-over', 'handover'] as const
+type View = (typeof VIEWS)[number]
 
-function isWorking({ work }: PageRequest, uuid: string): boolean {
-  return WORKING_PAGES.some((path) => work.at(linkTo(path, { election: uuid }))?.state === 'running')
-}
-
-/** The outcome of a submitted form: either search results or form errors. */
-interface FormResult {
-  readonly found?: Html
-  readonly errors?: FieldErrors
+const VIEW_OF_STEP: Partial<Record<PaperStep, View>> = {
+  'awaits-me': 'take-over',
+  'awaits-others': 'handover',
 }
 
 async function screenOf(
   request: PageRequest,
   election: DeskElection,
-  outcome: FormResult = {},
+  outcome: SearchResult = {},
+  wanted: string | undefined = request.query.view,
 ): Promise<Screen> {
   const { texts, now } = request
   const { uuid, reading, situation, folder } = election
@@ -104,43 +111,112 @@ async function screenOf(
     return { ...common, body: panel(texts.elections.obstacles['not-ready']) }
   if (!isRegistrar(situation)) return { ...common, body: panel(t.notRegistrar) }
   const file = await paperFileOf(folder).read()
-  if (hasCountBegun(record)) return { ...common, body: await lateHtml(request, election, record, file) }
+  const report = workReport(request, linkTo('paper', { election: uuid }))
+  if (hasCountBegun(record))
+    return { ...common, body: [heading(t.lateTitle), report, await lateHtml(request, election, file)] }
   const electorate = await paperElectorateOf(election)
   if (electorate !== undefined && file.offered !== undefined)
     return previewScreen(request, election, electorate, file)
-  const people = electorate?.people
-  const closesAt = record.course?.heldUntil ?? closingOf(record)
-  const left = closesAt - now
-  const undecided = undecidedStrikes(record)
+  const status = await paperStatus(request, uuid, recordsOf(election))
+  const { step } = status
+  const asOf =
+    reading.problem && texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })
+  const notices: DeskNotice[] = [
+    riskNotice(texts, election, status),
+    { rank: 'know', when: asOf !== undefined, content: paragraph(asOf) },
+  ]
+  if (step === 'uncopied') {
+    const buttons = actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary'))
+    return { ...common, notices, body: electionForm('paper', uuid, [paragraph(t.uncopied), buttons]) }
+  }
+  const hasOthers = record.draft.registrars.length > 1
+  const titles = {
+    tick: t.tick,
+    'take-over': (hasOthers || electorate === undefined) && t.takeOver,
+    handover: hasOthers && status.sent > 0 && t.saveFile,
+  }
+  const offered = VIEWS.filter((one) => titles[one])
+  const view = offered.find((one) => one === wanted) ?? (step && VIEW_OF_STEP[step]) ?? 'tick'
+  const links = offered
+    .filter((one) => one !== view)
+    .map((one) => link(linkTo('paper', { election: uuid, view: one }), `${titles[one]}`))
+  const dismissal = [
+    hidden('counters', countersOf(recordsOf(election))),
+    button(t.dismiss, 'dismiss', 'secondary'),
+  ]
   return {
     ...common,
+    notices,
     body: [
-      reading.problem &&
-        panel(texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })),
-      paragraph(t.story),
-      rankingsHtml(texts, record),
-      left < COUNTDOWN_MS &&
-        facts([[t.left, html`<span${attributesOf({ 'data-until': closesAt })}>${leftText(left)}</span>`]]),
-      remark(t.margin({ minutes: MARGIN_MINUTES })),
-      file.sent.length < undecided && panel(t.youAreAwaited({ count: undecided })),
-      await otherListHtml(request, election),
-      people === undefined
-        ? await noRegisterHtml(request, election)
-        : [
-            searchHtml(request, uuid, outcome),
-            unclearHtml(request, uuid, file),
-            bringHtml(request, uuid, errors),
-          ],
-      (people === undefined || record.draft.registrars.length > 1) && takeOverHtml(request, uuid, errors),
-      election.papers === undefined &&
-        !hasDigits(situation) &&
-        (people === undefined || logsIn(situation)) &&
-        paperCodesLink(request, uuid),
-      waitingHtml(request, uuid, file, people),
-      sourcesHtml(request, uuid, file),
-      othersHtml(request, election, record, file),
+      report,
+      status.sent > 0 && paragraph(t.struck({ count: status.sent })),
+      view === 'tick' && (await tickHtml(request, election, file, status, outcome)),
+      view === 'take-over' && (await takeOverHtml(request, uuid, errors)),
+      view === 'handover' && (await saveHtml(request, election, errors)),
+      links.length > 0 && list(links),
+      step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),
     ],
   }
+}
+
+/** Says how many voters can still be counted twice, who must act, and by when. */
+function riskNotice(
+  texts: Texts,
+  { situation }: DeskElection,
+  { step, atRisk, deadline }: PaperStatus,
+): DeskNotice {
+  const { record } = situation.election!
+  const format = formatOf(texts)
+  const others = record.draft.registrars.filter((key) => !equalBytes(key, situation.registrar!))
+  const isFirst = record.draft.registrarThreshold > 1 && undecidedStrikes(record) === 0
+  const turn = step === 'awaits-others' ? 'others' : step === 'awaits-me' ? 'file' : isFirst ? 'both' : 'own'
+  const content = deadline !== undefined && [
+    paragraph(html`<strong>${texts.paper.atRisk({ count: atRisk })}</strong>`),
+    paragraph(
+      texts.paper.turn({
+        turn,
+        names: format.names(others.map(situation.nameOf)),
+        time: format.time(deadline),
+      }),
+    ),
+  ]
+  return { rank: 'act', when: step !== undefined, deadline, content }
+}
+
+async function tickHtml(
+  request: PageRequest,
+  election: DeskElection,
+  file: PaperFile,
+  { deadline = 0 }: PaperStatus,
+  { found, errors = {} }: SearchResult,
+): Promise<Content> {
+  const { texts, now } = request
+  const { uuid, situation } = election
+  const t = texts.paper
+  const people = await paperPeopleOf(election)
+  const left = html`<span${attributesOf({ 'data-until': deadline })}>${leftText(deadline - now)}</span>`
+  const takesCodes = !election.papers && !hasDigits(situation) && (people === undefined || logsIn(situation))
+  return [
+    file.waiting.length + file.sent.length === 0 && [
+      paragraph(t.story),
+      rankingsHtml(texts, situation.election!.record),
+    ],
+    deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
+    await otherListHtml(request, election),
+    people === undefined
+      ? await noRegisterHtml(request, election)
+      : section({ id: 'tick', tabindex: '-1' }, [
+          heading(t.tick),
+          searchForm(texts, 'paper#tick', uuid, errors, t.find),
+          found,
+        ]),
+    unclearHtml(request, uuid, file),
+    waitingHtml(request, uuid, file, people),
+    sourcesHtml(request, uuid, file),
+    people && bringHtml(request, uuid, errors),
+    takesCodes && paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title)),
+    remark(t.margin({ minutes: MARGIN_MINUTES })),
+  ]
 }
 
 /**
@@ -150,28 +226,7 @@ async function screenOf(
 async function noRegisterHtml({ texts }: PageRequest, election: DeskElection): Promise<Html> {
   const compare = paragraph(link(linkTo('compare', { election: election.uuid }), texts.compare.keep))
   const canKeep = (await comparingOf(election)) === 'keep'
-  return stack([panel(texts.paper.noRegister), canKeep && compare])
-}
-
-function searchHtml({ texts }: PageRequest, uuid: string, { found, errors }: FormResult): Html {
-  const t = texts.paper
-  return section({ id: 'tick', tabindex: '-1' }, [
-    heading(t.tick),
-    electionForm('paper#tick', uuid, [
-      field(
-        {
-          name: 'name',
-          label: texts.voting.name,
-          hint: texts.voting.nameHint,
-          type: 'search',
-          more: { autocomplete: 'off' },
-        },
-        errors,
-      ),
-      actions(button(t.find, 'find')),
-    ]),
-    found,
-  ])
+  return stack([paragraph(texts.paper.noRegister), canKeep && compare])
 }
 
 /** Lists the unclear names from imported lists, so that the clerk can search for each name. */
@@ -212,7 +267,6 @@ function waitingHtml(
   people: readonly RegisteredVoter[] | undefined,
 ): Html {
   const t = texts.paper
-  const { sent } = file
   const waiting = waitingIn(file)
   const latest = waiting.slice(-LATEST).toReversed()
   const unchecked = uncheckedAmong(latest, people)
@@ -225,14 +279,12 @@ function waitingHtml(
   })
   const onlyLatest = waiting.length > LATEST ? paragraph(t.latest({ count: LATEST })) : undefined
   const tickedOff = stack([
-    paragraph(t.notStruck),
     paragraph(linkButton(linkTo('strike', { election: uuid }), t.goOn({ count: waiting.length }))),
     onlyLatest,
     list(rows, 'batches'),
   ])
   return section({ id: 'waiting', tabindex: '-1' }, [
     heading(waiting.length === 0 ? t.nobodyWaiting : t.waiting({ count: waiting.length })),
-    sent.length > 0 && paragraph(t.struck({ count: sent.length })),
     waiting.length > 0 && tickedOff,
   ])
 }
@@ -244,7 +296,8 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   if (record === undefined || !isRegistrar(situation)) return { goTo }
   const does = form.text('does')
   if (hasCountBegun(record)) {
-    if (does === 'twice') await lookForTwice(request, election, record)
+    if (does === 'twice')
+      await request.work.begin(goTo, (reporter) => lookForTwice(request, election, reporter))
     return { goTo }
   }
   const paper = paperFileOf(folder)
@@ -255,27 +308,37 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   // already received a paper ballot and must be struck off.
   const isBarred = (file: PaperFile): boolean => form.text('unclear') === '' && hasNamelessCodes(file, people)
   const barred = { errors: { name: request.texts.paperCodes.afterCodes } }
-  if (does === 'find' && isBarred(await paper.read())) return screenOf(request, election, barred)
-  if (does === 'find') return screenOf(request, election, await find(request, election, electorate, form))
+  if (does === 'find' && isBarred(await paper.read())) return screenOf(request, election, barred, 'tick')
+  if (does === 'find')
+    return screenOf(request, election, await find(request, election, electorate, form), 'tick')
+  if (does === 'handover') {
+    const saved = await saveFile(request, election, form)
+    return 'errors' in saved ? screenOf(request, election, saved, does) : saved
+  }
   // A tick cannot be removed while voters are being struck off.
-  if (does.startsWith('untick') && isWorking(request, uuid)) return { goTo }
+  if (does.startsWith('untick') && request.work.at(goTo)?.state === 'running') return { goTo }
   if (does === 'untick') await paper.change((file) => unticked(file, [form.text('voter')]))
   else if (does === 'untick-file') await paper.change((file) => withoutSource(file, form.text('source')))
+  else if (does === 'carry')
+    await carryOver(election, await uncopiedTicks(request, uuid, recordsOf(election)))
+  else if (does === 'no-carry') await carryOver(election, [])
+  else if (does === 'dismiss') await paper.change((file) => ({ ...file, dismissed: form.text('counters') }))
   else if (does === 'drop') await paper.change((file) => ticked(file, [], [form.text('unclear')]))
   else if (form.text('voter') !== '') {
     const chosen = people.filter(({ credential }) => credential === form.text('voter'))
     const after = await paper.change((file) =>
       isBarred(file) ? file : ticked(file, chosen, [form.text('unclear')]),
     )
-    if (isBarred(after)) return screenOf(request, election, barred)
+    if (isBarred(after)) return screenOf(request, election, barred, 'tick')
     // Focus the search field for the next voter.
     return { goTo: `${goTo}#name` }
+  } else if (does === 'take-over') {
+    const errors = await takeOver(request, election, electorate, form)
+    if (Object.keys(errors).length > 0) return screenOf(request, election, { errors }, does)
+    return { goTo: linkTo('strike', { election: uuid }) }
   } else {
-    const errors =
-      does === 'take-over'
-        ? await takeOver(request, election, electorate, form)
-        : await takeList(request, election, electorate, form)
-    if (Object.keys(errors).length > 0) return screenOf(request, election, { errors })
+    const errors = await takeList(request, election, electorate, form)
+    if (Object.keys(errors).length > 0) return screenOf(request, election, { errors }, 'tick')
   }
   return { goTo }
 }
@@ -286,7 +349,7 @@ async function find(
   { uuid, folder }: DeskElection,
   { people, absent }: DeskElectorate,
   form: Form,
-): Promise<FormResult> {
+): Promise<SearchResult> {
   const { texts } = request
   const t = texts.paper
   const name = form.text('name')

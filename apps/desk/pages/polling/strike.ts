@@ -1,82 +1,66 @@
-/**
- * The page that strikes off all ticked-off voters. It asks for the registrar's passphrase. If a run is
- * interrupted, it can safely be repeated, because voters who are already struck off are skipped.
- */
+/** The page that signs the strikes of all ticked-off voters. */
 
-import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
-import { type ElectionRecord, takesStrikes } from '../../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { undecidedStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
 import { takesPaperRankings } from '../../../office/records/paper-figures.ts'
-import { requireAllStruck, strikePaperVoters } from '../../../office/voters/strike.ts'
-import { strikeAtDesk } from '../../model/paper/boxes.ts'
-import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { paperPeopleOf } from '../../model/paper/people.ts'
-import { struckOff, waitingIn } from '../../model/paper/ticks.ts'
+import { requestDeadline } from '../../../office/requests/requests.ts'
+import { signaturesOf } from '../../../office/requests/signatures.ts'
+import { planTicks, signTicks, type TicksPlan, untickUnchecked } from '../../model/paper/strike.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { isPassphrase, signingOptions } from '../../store/keys.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, list, panel, paragraph, stack } from '../frame/components.ts'
-import { button, choices, electionForm, passphraseField } from '../frame/fields.ts'
-import { seenField, wasSeen } from '../frame/seen.ts'
-import { workReport } from '../frame/working.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { actions, heading, list, paragraph } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
+import { type Signing, signingPage } from '../frame/signing.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { nameHtml } from './look-up.ts'
 
-export const strikePage: Page = electionPage({ path: 'strike', show: checking, submit })
+export const strikePage: Page = electionPage({
+  path: 'strike',
+  show: signing,
+  submit: signing,
+  waitsFor: ['paper'],
+})
 
-async function checking(
-  request: PageRequest,
-  election: DeskElection,
-  errors: FieldErrors = {},
-): Promise<PageResponse> {
+async function signing(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, folder, situation } = election
   const t = texts.paper
-  const file = await paperFileOf(folder).read()
-  const { unclear } = file
-  const waiting = waitingIn(file)
-  const back = linkTo('paper', { election: uuid })
-  if (waiting.length === 0 || !isStrikeable(situation)) return { goTo: back }
-  const unchecked = new Set(uncheckedAmong(waiting, await paperPeopleOf(election)))
-  const trust = unchecked.size === 0 ? undefined : trustHtml(texts, errors)
-  const fields = [
-    seenField(waiting),
-    trust,
-    passphraseField(texts, 'registrar', errors, 'now', t.forGood),
-    actions(button(t.strike({ count: waiting.length }))),
-  ]
-  return {
-    title: t.strikeTitle,
-    back: [back, t.title],
-    errors,
-    body: [
-      workReport(request, linkTo('strike', { election: uuid })),
+  const fields = { election: election.uuid }
+  const next = linkTo('paper', fields)
+  const trust = form?.text('trust') ?? ''
+  if (trust === 'no') await untickUnchecked(election)
+  const plan = await planTicks(request, election)
+  if (plan === undefined) return { goTo: next }
+  const { ticks, unchecked, records } = plan
+  const { unclear } = await paperFileOf(election.folder).read()
+  const names = ticks.map((voter) => nameHtml(texts, voter, unchecked.has(voter)))
+  const common = { title: t.strikeTitle, back: [next, t.title] as const }
+  if (unchecked.size > 0 && trust !== 'yes')
+    return { ...common, body: [list(names, 'numbers'), trustForm(texts, election)] }
+  // The network does not say who has named whom, so only the first signer knows who must follow.
+  const isFirst = records.every((one) => undecidedStrikes(one) === 0) && !ticks.some(({ source }) => source)
+  const page: Signing<TicksPlan> = {
+    ...common,
+    plan,
+    summary: [
       paragraph(t.strikeStory),
-      list(
-        waiting.map((voter) => nameHtml(texts, voter, unchecked.has(voter))),
-        'numbers',
-      ),
-      unclear.length > 0 && panel(t.unclearLeft({ count: unclear.length })),
-      rankingsHtml(texts, situation.election!.record),
-      electionForm('strike', uuid, fields),
+      list(names, 'numbers'),
+      records.map((one) => rankingsHtml(texts, one)).find(Boolean),
     ],
+    more: unclear.length > 0 && paragraph(t.unclearLeft({ count: unclear.length })),
+    signatures: isFirst ? signaturesOf(records[0]!, [], requestDeadline('strikes', records)) : undefined,
+    button: t.strike({ count: ticks.length }),
+    path: 'strike',
+    fields: { ...fields, ...(trust === 'yes' && { trust }) },
+    sign: (approved, session) => signTicks(election, approved, session),
+    next,
   }
-}
-
-/**
- * Asks whether the clerk trusts the names that come from another registrar and that this desk cannot check.
- */
-function trustHtml({ paper: t }: Texts, errors: FieldErrors): Html {
-  const options = [
-    { value: 'yes', text: t.trust },
-    { value: 'no', text: t.noTrust },
-  ]
-  const question = choices({ name: 'trust', legend: t.trustQuestion, options }, errors)
-  return stack([panel(t.uncheckedStory), question])
+  return signingPage(request, page, form)
 }
 
 /**
@@ -84,62 +68,17 @@ function trustHtml({ paper: t }: Texts, errors: FieldErrors): Html {
  * undefined if the election has no questions of these kinds.
  */
 export function rankingsHtml(texts: Texts, record: ElectionRecord): Html | undefined {
-  if (takesPaperRankings(record)) return panel(texts.paperTotals.published)
-  return record.draft.questions.some(isNumbers) ? panel(texts.paper.rankings) : undefined
+  if (takesPaperRankings(record)) return paragraph(texts.paperTotals.published)
+  return record.draft.questions.some(isNumbers) ? paragraph(texts.paper.rankings) : undefined
 }
 
-/** Whether the clerk can still strike off voters. */
-export function isStrikeable({ election, registrar }: DeskElection['situation']): boolean {
-  return registrar !== undefined && takesStrikes(election?.record)
-}
-
-async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
-  const { texts, folder: desk, network, work } = request
-  const { uuid, folder, situation } = election
-  const paper = paperFileOf(folder)
-  const waiting = waitingIn(await paper.read())
-  const place = linkTo('strike', { election: uuid })
-  if (waiting.length === 0 || !isStrikeable(situation)) return { goTo: place }
-  if (!wasSeen(form, waiting)) return checking(request, election, { '': texts.paper.changed })
-  const trust = form.text('trust')
-  const people = await paperPeopleOf(election)
-  const unchecked = uncheckedAmong(waiting, people)
-  if (unchecked.length > 0 && trust === 'no') {
-    // Remove only the lines that this desk cannot check. If the same voter also has a checked line from
-    // another source, that line stays.
-    await paper.change((before) => {
-      const gone = new Set(uncheckedAmong(before.waiting, people))
-      return { ...before, waiting: before.waiting.filter((line) => !gone.has(line)) }
-    })
-    return { goTo: place }
-  }
-  if (unchecked.length > 0 && trust !== 'yes')
-    return checking(request, election, { trust: texts.paper.noAnswer })
-  const passphrase = form.exact('passphrase')
-  if (!(await isPassphrase(desk, 'registrar', passphrase)))
-    return checking(request, election, { passphrase: texts.errors['passphrase-wrong'] })
-  const options = signingOptions(request, 'registrar')
-  const voters = waiting.map(({ name, credential, code }) => ({
-    name,
-    credential: fromHex(credential)!,
-    isCode: code !== undefined,
-  }))
-  await work.begin(
-    place,
-    async (prompter) => {
-      try {
-        const struck = election.papers
-          ? await strikeAtDesk(request, election, voters, prompter)
-          : (await strikePaperVoters(uuid, voters, paper.path, options, prompter)).struck
-        const leftOut = new Set(struck?.leftOut.map(({ credential }) => toHex(credential)))
-        const done = waiting.filter(({ credential }) => !leftOut.has(credential))
-        await paper.change((before) => struckOff(before, done))
-        requireAllStruck(struck)
-      } finally {
-        network!.forget(uuid)
-      }
-    },
-    passphrase,
-  )
-  return { goTo: place }
+/** Asks whether the clerk relies on the names that this desk cannot check. */
+function trustForm({ paper: t, tag }: Texts, { uuid }: DeskElection): Html {
+  const answer = (value: string, text: string): Html =>
+    button(text, undefined, 'secondary', { name: 'trust', value })
+  return electionForm('strike', uuid, [
+    paragraph(textOf((all) => all.uncheckedNames, tag)),
+    heading(t.trustQuestion),
+    actions(answer('no', t.noTrust), answer('yes', t.trust)),
+  ])
 }

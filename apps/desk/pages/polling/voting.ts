@@ -22,10 +22,10 @@ import { facts, link, panel, paragraph, stack } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
-import { helpHtml, takeHelp } from './look-up.ts'
+import { helpHtml, type SearchResult, takeHelp } from './look-up.ts'
 import { turnoutOf, turnoutText } from './turnout.ts'
 
 export const votingPage: Page = electionPage({
@@ -38,7 +38,7 @@ export const votingPage: Page = electionPage({
 async function screenOf(
   request: PageRequest,
   election: DeskElection,
-  help: { readonly found?: Html; readonly errors?: FieldErrors } = {},
+  help: SearchResult = {},
 ): Promise<PageResponse> {
   const { texts, now } = request
   const { uuid, reading, situation } = election

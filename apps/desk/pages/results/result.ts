@@ -8,6 +8,7 @@ import { isNumbers } from '../../../../core/election/index.ts'
 import { agreedTotals, closingOf, type ElectionRecord, votersOnPaper } from '../../../../core/ledger/index.ts'
 import { makePrivateDirectory } from '../../../office/files.ts'
 import { type Html, html } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
 import { withNetwork } from '../../../office/network.ts'
 import { keepRecord } from '../../../office/report/certified.ts'
 import { publicText, votersTexts } from '../../languages.ts'
@@ -87,7 +88,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
       isPaperMissing && panel(html`${whyMissing} ${totalsLink}`),
       agreed !== undefined &&
         agreed.ballots !== struck &&
-        panel(texts.paperTotals.otherNumber({ ballots: agreed.ballots, struck })),
+        panel(textOf((all) => all.totals.otherNumber({ ballots: agreed.ballots, struck }), texts.tag)),
       await resultHtml(texts, figures),
       paragraph(linkButton(linkTo('kept', { election: uuid, file: 'table' }), t.saveTable, 'secondary')),
       heading(t.recount),

@@ -6,6 +6,7 @@ import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { PAPER_FAULTS_MAX } from '../../../office/limits.ts'
+import { textOf } from '../../../office/message.ts'
 import {
   ballotParts,
   ballotsIn,
@@ -13,7 +14,7 @@ import {
   labelParts,
   type Row,
 } from '../../../office/records/paper-figures.ts'
-import { doubtsAbout } from '../../../office/records/paper-standing.ts'
+import { doubtsAbout, isRefused } from '../../../office/records/paper-standing.ts'
 import {
   numberIn,
   numbersIn,
@@ -53,7 +54,6 @@ import {
   withDetailBelow,
 } from '../frame/components.ts'
 import { button, electionForm, field, fieldGroup, hidden } from '../frame/fields.ts'
-import { seenField } from '../frame/seen.ts'
 import type { FieldErrors, PageRequest } from '../page.ts'
 import { broughtHtml, type Counting } from './totals-parts.ts'
 import { type Cells, differencesTable, placeOf } from './totals-tables.ts'
@@ -89,7 +89,7 @@ export function typing(
   const isCorrecting = isLong && typed.compared !== undefined
   const done = button(t[`${person}Done`], 'type')
   const form = [
-    seenField(progressOf(typed)),
+    hidden('seen', progressOf(typed)),
     hidden('version', versionOf(fields)),
     rows.filter(({ question }) => question === undefined).map(fieldOf),
     groups,
@@ -215,7 +215,7 @@ export function mistakesIn(texts: Texts, counting: Counting, fields: Fields): Fi
 }
 
 function impossibleIn(
-  { paperTotals: t }: Texts,
+  { paperTotals: t, tag }: Texts,
   { record, sheet, typed }: Counting,
   totals: PaperTotals,
 ): FieldErrors {
@@ -223,19 +223,18 @@ function impossibleIn(
   const left = rankedLeft(sheet, typed)
   const keyOf = (question?: number): string =>
     (left.find(({ index }) => index === question) ?? rows.find((row) => row.question === question))?.key ?? ''
-  const found = doubtsAbout(record, totals).flatMap((doubt) => {
-    if (doubt.kind === 'over-roll') return [[keyOf(), t.overRoll]]
-    if (doubt.kind === 'wrong-weight' || doubt.kind === 'too-large') return [[keyOf(), t.doubts[doubt.kind]]]
-    if (doubt.kind !== 'impossible' && doubt.kind !== 'unbalanced') return []
-    const { kind, question } = doubt
-    if (!rankedOf(sheet).some(({ index }) => index === question)) return [[keyOf(question), t.doubts[kind]]]
+  const refused = doubtsAbout(record, totals).filter(isRefused)
+  const found = refused.map(({ field: path, message }) => {
+    const question = path && Number(path[1])
+    if (question === undefined || !rankedOf(sheet).some(({ index }) => index === question))
+      return [keyOf(question), textOf(message, tag)]
     const { numbers, invalid } = totals.details!
     const sums = {
       entered: ballotsIn(numbers[question]!),
       invalid: Number(invalid[question]),
       ballots: totals.ballots,
     }
-    return [[keyOf(question), t.otherSum(sums)]]
+    return [keyOf(question), t.otherSum(sums)]
   })
   return Object.fromEntries(found)
 }

@@ -3,32 +3,34 @@
  * signs, and the view afterwards.
  */
 
-import {
-  agreedTotals,
-  areSameTotals,
-  type ElectionRecord,
-  type PaperTotals,
-} from '../../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
+import { planTotals, signTotals, type TotalsPlan } from '../../../office/records/paper-count.ts'
 import { ballotsIn, type CountingSheet } from '../../../office/records/paper-figures.ts'
-import {
-  type Doubt,
-  doubtsAbout,
-  fateOf,
-  lastTotals,
-  revealsVotes,
-  rivalTotals,
-} from '../../../office/records/paper-standing.ts'
-import { progressOf, rankedOf, type Step, totalsOf } from '../../model/paper/typed.ts'
+import { fateOf, lastTotals } from '../../../office/records/paper-standing.ts'
+import { rankedOf, type Step, totalsOf } from '../../model/paper/typed.ts'
 import { pilesIn } from '../../model/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import type { Typed } from '../../store/totals.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
-import { actions, largePanel, linkButton, list, panel, paragraph, stack } from '../frame/components.ts'
-import { button, electionForm, passphraseField } from '../frame/fields.ts'
-import { seenField } from '../frame/seen.ts'
-import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
+import type { Form } from '../forms.ts'
+import {
+  type Content,
+  details,
+  largePanel,
+  lead,
+  linkButton,
+  list,
+  paragraph,
+  stack,
+} from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
+import { type Signing, signingPage } from '../frame/signing.ts'
+import { workReport } from '../frame/working.ts'
+import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
 import { differencesHtml, totalsHtml } from './totals-tables.ts'
 
 /** This registrar's progress in typing and signing the paper totals. */
@@ -57,59 +59,53 @@ export function broughtHtml({ paperTotals: t }: PageRequest['texts'], { sheet, t
   return stack(panels)
 }
 
-/** Draws the paper totals, warnings about implausible numbers, and the form for signing. */
+/** Shows the typed totals for signing, or signs them. */
 export function signing(
-  { texts }: PageRequest,
+  request: PageRequest,
   election: DeskElection,
   counting: Counting,
-  errors: FieldErrors,
-): Html {
+  form?: Form,
+): Promise<PageResponse> {
+  const { texts } = request
   const t = texts.paperTotals
   const { record, sheet, registrar, typed } = counting
-  const totals = totalsOf(sheet, typed)!
-  const doubts = doubtsAbout(record, totals).map((doubt) => doubtText(texts, record, totals, doubt))
-  const warning = largePanel([paragraph(t.doubtful), list(doubts)])
-  return stack([
-    broughtHtml(texts, counting),
-    paragraph(typed.files === undefined ? t.same : t.sameWithFile),
-    totalsHtml(texts, sheet, totals),
-    doubts.length > 0 && warning,
-    rivalsHtml(texts, election, counting, totals),
-    rankedOf(sheet).length > 0 && paragraph(t.published),
-    revealsVotes(totals) && panel(t.revealing),
-    lastTotals(record, registrar) !== undefined && paragraph(t.replaces),
-    electionForm('totals', election.uuid, [
-      seenField(progressOf(typed)),
-      passphraseField(texts, 'registrar', errors, 'never'),
-      actions(button(t.sign({ ballots: totals.ballots }), 'sign')),
-    ]),
-    // Below the form, so that the clerk does not take these totals for the ones to sign.
-    othersAgreedHtml(texts, counting, totals),
-  ])
+  const plan = planTotals(record, registrar, totalsOf(sheet, typed)!)
+  const { totals } = plan.content
+  const fields = { election: election.uuid }
+  const page: Signing<TotalsPlan> = {
+    title: t.title,
+    plan,
+    summary: [
+      workReport(request, linkTo('totals', fields)),
+      paragraph(typed.files === undefined ? t.same : t.sameWithFile),
+      totalsHtml(texts, sheet, totals),
+      rivalsHtml(texts, election, counting, plan),
+      rankedOf(sheet).length > 0 && paragraph(t.published),
+      plan.replaced && paragraph(t.replaces),
+    ],
+    more: [
+      typed.files && details(texts.details, broughtHtml(texts, counting)),
+      // Below the button, so that the clerk does not take these totals for the ones to sign.
+      othersAgreedHtml(texts, counting, plan),
+      restartForm(texts, election),
+    ],
+    signatures: plan.signatures,
+    canBeUndone: true,
+    button: t.sign({ ballots: totals.ballots }),
+    path: 'totals',
+    fields: { ...fields, does: 'sign' },
+    sign: signTotals,
+    next: linkTo('totals', fields),
+  }
+  return signingPage(request, page, form)
 }
 
-/** Shows the totals that the registrars have agreed on, if they differ from `totals`. */
-function othersAgreedHtml(
-  texts: PageRequest['texts'],
-  { record, sheet }: Counting,
-  totals: PaperTotals,
-): Html | undefined {
-  const agreed = agreedTotals(record)
-  if (agreed === undefined || areSameTotals(agreed, totals)) return undefined
-  return stack([paragraph(texts.paperTotals.othersAgreed), totalsHtml(texts, sheet, agreed)])
+export function restartForm(texts: Texts, { uuid }: DeskElection): Html {
+  return electionForm('totals', uuid, button(texts.paperTotals.restart, 'restart', 'plain'))
 }
 
-function doubtText(
-  { paperTotals: t }: PageRequest['texts'],
-  record: ElectionRecord,
-  totals: PaperTotals,
-  doubt: Doubt,
-): Html {
-  if (doubt.kind === 'over-roll') return html`${t.overRoll}`
-  if (doubt.kind === 'other-number')
-    return html`${t.otherNumber({ ballots: totals.ballots, struck: doubt.struck })}`
-  if (!('question' in doubt)) return html`${t.doubts[doubt.kind]}`
-  return html`${userText(record.draft.questions[doubt.question]!.question)} ${t.doubts[doubt.kind]}`
+function othersAgreedHtml(texts: Texts, { sheet }: Counting, { agreed }: TotalsPlan): Content {
+  return agreed && [paragraph(texts.paperTotals.othersAgreed), totalsHtml(texts, sheet, agreed)]
 }
 
 /**
@@ -124,39 +120,38 @@ export function standing(request: PageRequest, election: DeskElection, counting:
   const own = lastTotals(record, registrar)!
   const { totals } = own
   const fate = fateOf(record, own)
+  const plan = planTotals(record, registrar, totals)
   const verdicts = {
     agreed: t.agreed,
     waiting: t.stated,
     challenging: t.challenging,
     overruled: t.overruled,
-    'over-roll': t.overRoll,
+    'over-roll': textOf((all) => all.totals['over-roll'], texts.tag),
   }
   const task = tasksOf(situation).find(({ id }) => id === 'totals')
   const result = linkTo('result', { election: uuid })
   const toResult = paragraph(linkButton(result, texts.elections.tasks.result))
   return stack([
-    panel(verdicts[fate]),
+    lead(verdicts[fate]),
+    fate !== 'agreed' && plan.rivals.length > 0 && paragraph(textOf((all) => all.totals.differ, texts.tag)),
     totalsHtml(texts, sheet, totals),
-    othersAgreedHtml(texts, counting, totals),
-    rivalsHtml(texts, election, counting, totals),
-    totals.details === undefined && sheet.hasDetails && panel(t.withoutRankings),
+    othersAgreedHtml(texts, counting, plan),
+    rivalsHtml(texts, election, counting, plan),
+    totals.details === undefined && sheet.hasDetails && paragraph(t.withoutRankings),
     task && awaitedHtml(request, election, task),
     task?.state === 'done' && toResult,
   ])
 }
 
-/** Shows where the totals of other registrars differ from `totals`. */
+/** Shows where the totals of other registrars differ from this registrar's. */
 function rivalsHtml(
-  texts: PageRequest['texts'],
+  texts: Texts,
   { situation }: DeskElection,
-  { record, sheet, registrar }: Counting,
-  totals: PaperTotals,
-): Html | undefined {
-  const differences = rivalTotals(record, registrar, totals).map((stated) => {
-    const name = situation.nameOf(record.draft.registrars[stated.registrar]!)
-    return differencesHtml(texts, sheet, totals, stated.totals, name)
+  counting: Counting,
+  plan: TotalsPlan,
+): Content {
+  return plan.rivals.map((stated) => {
+    const name = situation.nameOf(counting.record.draft.registrars[stated.registrar]!)
+    return differencesHtml(texts, counting.sheet, plan.content.totals, stated.totals, name)
   })
-  return differences.length === 0
-    ? undefined
-    : largePanel([paragraph(texts.paperTotals.disagree), differences])
 }

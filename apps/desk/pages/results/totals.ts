@@ -3,9 +3,7 @@
  * registrar signs them. All registrars must state the same totals.
  */
 
-import { companionOf } from '../../../../core/ledger/index.ts'
-import { userText } from '../../../office/html.ts'
-import { statePaperTotals } from '../../../office/records/paper-count.ts'
+import { agreedTotals } from '../../../../core/ledger/index.ts'
 import { sheetOf } from '../../../office/records/paper-figures.ts'
 import { readPaperRankings } from '../../../office/records/paper-files.ts'
 import { fateOf, lastTotals } from '../../../office/records/paper-standing.ts'
@@ -19,7 +17,6 @@ import {
   stepOf,
   takeFields,
   takesFiles,
-  totalsOf,
   withDraft,
 } from '../../model/paper/typed.ts'
 import { linesOf } from '../../model/paper/typed-lines.ts'
@@ -27,25 +24,15 @@ import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { versionOf } from '../../store/json-file.ts'
-import { isPassphrase, signingOptions } from '../../store/keys.ts'
 import { type BroughtFile, type Fields, type Typed, typedFile } from '../../store/totals.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/tasks-page.ts'
 import type { Form } from '../forms.ts'
-import { lead, panel } from '../frame/components.ts'
-import { button, electionForm } from '../frame/fields.ts'
-import { wasSeen } from '../frame/seen.ts'
+import { panel, paragraph } from '../frame/components.ts'
 import { workReport } from '../frame/working.ts'
-import {
-  type FieldErrors,
-  linkTo,
-  type Page,
-  type PageRequest,
-  type PageResponse,
-  type Screen,
-} from '../page.ts'
+import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { fileKey, mistakesIn, typing } from './totals-form.ts'
-import { type Counting, signing, standing } from './totals-parts.ts'
+import { type Counting, restartForm, signing, standing } from './totals-parts.ts'
 
 export const totalsPage: Page = electionPage({
   path: 'totals',
@@ -76,7 +63,7 @@ async function screenOf(
   request: PageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
-): Promise<Screen> {
+): Promise<PageResponse> {
   const { texts } = request
   const { uuid, situation } = election
   const t = texts.paperTotals
@@ -91,24 +78,28 @@ async function screenOf(
     }
   }
   const { step, typed, record } = counting
-  const { series, corrects } = companionOf(record)
+  if (step === 'sign') return signing(request, election, counting)
   const isBegun =
     step !== 'first' || Object.keys({ ...typed.settled, ...typed.piles, ...typed.compared }).length > 0
-  const parts = { first: typing, second: typing, sign: signing, stated: standing }
   return {
     title: step === 'second' ? t.secondTitle : t.title,
     errors,
+    notices: [
+      {
+        rank: 'know',
+        when: step !== 'stated' && agreedTotals(record) !== undefined,
+        content: paragraph(t.agreed),
+      },
+    ],
     body: [
-      // Wards can have the same question and answers. A corrected copy can be a ward's paper, too.
-      (series ?? corrects) !== undefined && lead(userText(record.draft.name)),
       workReport(request, linkTo('totals', { election: uuid })),
-      parts[step](request, election, counting, errors),
-      isBegun && electionForm('totals', uuid, button(t.restart, 'restart', 'plain')),
+      step === 'stated' ? standing(request, election, counting) : typing(request, election, counting, errors),
+      isBegun && restartForm(texts, election),
     ],
   }
 }
 
-async function restart(_visit: PageRequest, election: DeskElection): Promise<undefined> {
+async function restart(_request: PageRequest, election: DeskElection): Promise<undefined> {
   const counting = await countingOf(election)
   if (counting === undefined) return
   const after = lastTotals(counting.record, counting.registrar)?.number
@@ -121,12 +112,12 @@ async function restart(_visit: PageRequest, election: DeskElection): Promise<und
  */
 async function countingSeen(election: DeskElection, form: Form): Promise<Counting | undefined> {
   const counting = await countingOf(election)
-  return counting && wasSeen(form, progressOf(counting.typed)) ? counting : undefined
+  return counting && form.text('seen') === progressOf(counting.typed) ? counting : undefined
 }
 
 /** Changes the typed totals, unless another window has taken a step since the form was drawn. */
 function changeSeen({ folder }: DeskElection, form: Form, update: (typed: Typed) => Typed): Promise<Typed> {
-  return typedFile(folder).change((now) => (wasSeen(form, progressOf(now)) ? update(now) : now))
+  return typedFile(folder).change((now) => (form.text('seen') === progressOf(now) ? update(now) : now))
 }
 
 function fieldsOf({ sheet, typed }: Counting, form: Form): Fields {
@@ -135,7 +126,7 @@ function fieldsOf({ sheet, typed }: Counting, form: Form): Fields {
 }
 
 /** Saves the form while a person types. The answer has no version if another window has saved since. */
-async function quietly(_visit: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+async function quietly(_request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
   const counting = await countingSeen(election, form)
   const draftVersion = (typed: Typed): string => versionOf(typed.drafts?.[personOf(typed)] ?? {})
   let version: string | undefined
@@ -200,19 +191,6 @@ async function sign(
   election: DeskElection,
   form: Form,
 ): Promise<PageResponse | undefined> {
-  const { texts, network, work } = request
-  const { uuid } = election
-  const counting = await countingSeen(election, form)
-  if (counting?.step !== 'sign') return undefined
-  const passphrase = form.exact('passphrase')
-  if (!(await isPassphrase(request.folder, 'registrar', passphrase)))
-    return screenOf(request, election, { passphrase: texts.errors['passphrase-wrong'] })
-  const totals = totalsOf(counting.sheet, counting.typed)!
-  const options = signingOptions(request, 'registrar')
-  await work.begin(
-    linkTo('totals', { election: uuid }),
-    (prompter) => statePaperTotals(uuid, totals, options, prompter).finally(() => network!.forget(uuid)),
-    passphrase,
-  )
-  return undefined
+  const counting = await countingOf(election)
+  return counting?.step === 'sign' ? signing(request, election, counting, form) : undefined
 }

@@ -33,7 +33,7 @@ export async function signersRegister(
   const all = (await registerOf(election)) ?? (await keptRegister(election))
   if (all === undefined || !isRegistrar(election.situation)) return undefined
   return loadVoterRegister(
-    await (election.papers ? papersRegisters(request, election) : knownRegisters(election, all)),
+    await (election.papers ? papersRegisters(election) : knownRegisters(election, all)),
   )
 }
 

@@ -2,6 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
+import { isAmong } from '../../../../apps/desk/model/paper/late.ts'
 import {
   sourcesIn,
   struckOff,
@@ -10,7 +11,6 @@ import {
   waitingIn,
   withoutSource,
 } from '../../../../apps/desk/model/paper/ticks.ts'
-import { isAmong } from '../../../../apps/desk/pages/polling/late.ts'
 import type { KnownVoter, PaperFile } from '../../../../apps/desk/store/paper.ts'
 import { isoTime, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../../core/election/index.ts'

@@ -271,9 +271,8 @@ describe('a telephone code for a credential that is also a ticket', () => {
       await browser.send('paper', { election, does: 'take-over', file })
       await browser.send('paper', { election, voter, unclear: 'Benn' })
       const page = (await browser.open(`strike?election=${election}`)).text
-      const seen = seenIn(page)
       assert.match(page, /name="trust"/)
-      const { text } = await browser.send('strike', { election, seen, trust: 'no' })
+      const { text } = await browser.send('strike', { election, trust: 'no' })
       assert.match(text, /<ol><li><bdi>Ben/)
     }))
 

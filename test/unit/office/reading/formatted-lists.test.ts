@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { confirmPaperVoters } from '../../../../apps/cli/roll/strike.ts'
 import { textsFor } from '../../../../apps/desk/languages.ts'
 import { viewList } from '../../../../apps/desk/model/voters/list.ts'
 import { previewScreen } from '../../../../apps/desk/pages/polling/paper-list.ts'
@@ -17,7 +18,6 @@ import { comparePeople } from '../../../../apps/office/voters/compare.ts'
 import { readHolders } from '../../../../apps/office/voters/credentials-file.ts'
 import { Directory } from '../../../../apps/office/voters/directory.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/voters/paper-list.ts'
-import { readPaperVoters } from '../../../../apps/office/voters/paper-voters.ts'
 import { readVoterList, type VoterList } from '../../../../apps/office/voters/voter-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
@@ -292,7 +292,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
         const added = ids.map((id, i) => ({ name: `Ada ${i}`, id, credentialOf: () => Uint8Array.of(i) }))
         const warnings: string[] = []
         const prompter = { confirms: async () => true, warn: (text: string) => warnings.push(text) }
-        assert.equal((await readPaperVoters('', file, [], { added }, prompter)).length, 1)
+        assert.equal((await confirmPaperVoters('', file, [], { added }, prompter)).length, 1)
         assert.match(warnings.join(), warning)
         const { body } = await previewScreen(
           { texts: await textsFor('en') } as never,

@@ -42,9 +42,9 @@ describe('totals of paper ballots', () => {
 
   it('raise a doubt where they do not fit the rules of a question, or the voters struck off', () => {
     const kinds = (all: PaperTotals): readonly string[] =>
-      doubtsAbout(record, all).map((doubt) => Object.values(doubt).join(' '))
+      doubtsAbout(record, all).map(({ code, field = [] }) => [code, ...field.slice(1)].join(' '))
     assert.deepEqual(kinds(totals(4, [1, 2, 1], [4, 3, 1])), [])
-    assert.deepEqual(kinds(totals(5, [1, 2, 2], [4, 3, 1])), ['other-number 4'])
+    assert.deepEqual(kinds(totals(5, [1, 2, 2], [4, 3, 1])), ['other-number'])
     assert.deepEqual(kinds(totals(4, [1, 1, 1], [1, 1, 1])), ['too-few 0', 'too-few 1'])
     assert.deepEqual(kinds(totals(4, [1, 4, 0], [5, 0, 0])), ['impossible 0', 'impossible 1'])
   })
@@ -69,7 +69,7 @@ describe('totals of paper ballots', () => {
           const transaction = aPaperCount(chain, uuid, 'registrar 1', all)
           const checked = checkTransaction(chain.state, transaction, chain.state.head.time + 1)
           assert.equal(
-            doubtsAbout(record, all).some(({ kind }) => kind === 'impossible'),
+            doubtsAbout(record, all).some(({ code }) => code === 'impossible'),
             !checked.ok,
           )
         },

@@ -145,7 +145,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
         await takeOver(browser, election, `Ada,Another street,${ADA}`),
         /Another street|not checked/,
       )
-      assert.match(await strike(browser, election), /You have struck off 1 voter/)
+      assert.match(await strike(browser, election), /You have signed for 1 voter/)
 
       const folder = join(scene.folder, 'elections', election)
       const kept = (await readdir(folder)).filter((name) => name.startsWith('register'))
@@ -165,7 +165,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
       assert.match(asked, /Ada.*\(not checked\).*could link a name to another voter/s)
       assert.match(await strike(browser, election, { trust: 'no' }), /Nobody is ticked off now/)
       await takeOver(browser, election, `Ada,11,${ADA}`)
-      assert.match(await strike(browser, election, { trust: 'yes' }), /You have struck off 1 voter/)
+      assert.match(await strike(browser, election, { trust: 'yes' }), /You have signed for 1 voter/)
     }, SECOND))
 
   it('keeps the register of an accepted roll before the opening, and not after it @long', async () => {

@@ -3,9 +3,10 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { confirmPaperVoters } from '../../../../apps/cli/roll/strike.ts'
 import { orFail } from '../../../../apps/office/error.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/voters/paper-list.ts'
-import { type PaperVoter, readPaperVoters } from '../../../../apps/office/voters/paper-voters.ts'
+import type { PaperVoter } from '../../../../apps/office/voters/paper-voters.ts'
 import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import {
@@ -50,7 +51,7 @@ function read(list: string, files: Files): Promise<readonly PaperVoter[]> {
     }
     const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
     const prompter = { confirms: async () => true, warn: assert.fail }
-    return readPaperVoters(UUID, path('../list.csv'), [path('register.csv')], options, prompter)
+    return confirmPaperVoters(UUID, path('../list.csv'), [path('register.csv')], options, prompter)
   })
 }
 

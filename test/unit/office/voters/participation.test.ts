@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { withNetwork } from '../../../../apps/office/network.ts'
 import { type Participant, readParticipation } from '../../../../apps/office/voters/participation.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { publicCredential } from '../../../../core/election/index.ts'
@@ -46,7 +47,9 @@ function participation(voters: readonly number[], lies?: Lies): Promise<readonly
       )
       await writeFile(register, `name,credential,number\n${lines.join('\n')}\n`)
       await writeFile(genesis, genesisFile(chain.genesis))
-      return await readParticipation(uuid, register, { genesis, peer: [node.address] }, DESK)
+      return await withNetwork({ genesis, peer: [node.address] }, DESK, ({ client }) =>
+        readParticipation(client, uuid, register, DESK),
+      )
     } finally {
       await node.stop()
     }

@@ -98,7 +98,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       const source = /name="source" value="([^"]+)"/.exec(page)?.[1] ?? ''
       const { text } = await browser.send('paper', { election, does: 'untick-file', source })
       assert.match(text, /1 voter is ticked off/)
-      assert.match(await strike(browser, election), /You have struck off 1 voter/)
+      assert.match(await strike(browser, election), /You have signed for 1 voter/)
     }, SECOND))
 
   it('signs the other ticks if one that it kept earlier is on no roll @long', () =>
@@ -116,7 +116,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       assert.match(await strike(scene.browser, election), /invented&\S+ is not on the roll/)
       assert.equal(namedIn(scene), 1)
       const { text } = await scene.browser.open(`paper?election=${election}`)
-      assert.match(text, /1 voter is ticked off.*You have struck off 1 voter/s)
+      assert.match(text, /You have signed for 1 voter.*1 voter is ticked off/s)
     }, SECOND))
 
   it('does not take a telephone code in it as checked, nor its station as a name @long', () =>

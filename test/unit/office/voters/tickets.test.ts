@@ -4,6 +4,7 @@ import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { generateTickets } from '../../../../apps/office/voters/tickets.ts'
+import { readVoters } from '../../../../apps/office/voters/voters-in.ts'
 import { createUuid } from '../../../../core/election/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
@@ -20,7 +21,8 @@ describe('letters for an election that lacks a group of its exchange', () => {
       const exchange = { uuid, weight: 1, group: 0, groups: 4, isReserve: false, opensAt: '', closesAt: '' }
       await writeFile(file, JSON.stringify({ election, name: 'Pool', exchanges: [exchange] }))
       await writeFile(voters, 'name\nAda\nBen\n')
-      const making = generateTickets(file, { voters, out: join(directory, 'out') }, aPrompter())
+      const list = await readVoters(voters, {})
+      const making = generateTickets(file, list, { voters, out: join(directory, 'out') }, aPrompter())
       await assert.rejects(making, {
         code: 'voters-invalid',
         message: /only 1 of the 4 groups of weight 1/,
@@ -43,8 +45,9 @@ describe('a group of an exchange', () => {
         .map((uuid, i) => ({ uuid, weight: 1, group: i % 2, groups: 2, isReserve: i > 1, ...times }))
       await writeFile(show, JSON.stringify({ election: town.terms.election, name: 'E', exchanges }))
       await writeFile(voters, ['name', ...Array.from({ length: 12 }, (_, i) => `Voter v${i}`)].join('\n'))
+      const list = await readVoters(voters, {})
       const make = (skip: readonly string[]) =>
-        generateTickets(show, { voters, out: join(directory, 'out'), skip }, aPrompter())
+        generateTickets(show, list, { voters, out: join(directory, 'out'), skip }, aPrompter())
       await assert.rejects(make(['other']), /no such exchange/)
       await assert.rejects(make(town.uuids.slice(0, 2)), /no exchange is left/)
       const made = await make([town.uuids[2]!])

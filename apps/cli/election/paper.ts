@@ -1,0 +1,125 @@
+/** Implements `psephos election paper`. */
+
+import { isNumbers } from '../../../core/election/index.ts'
+import { agreedTotals, type ElectionRecord, type PaperTotals } from '../../../core/ledger/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { readBytesAs } from '../../office/files.ts'
+import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limits.ts'
+import { nameOf } from '../../office/names.ts'
+import { type OfficeOptions, type Session, withOffice } from '../../office/offices.ts'
+import { planTotals, signTotals, type TotalsPlan } from '../../office/records/paper-count.ts'
+import {
+  type CountingSheet,
+  differencesOf,
+  type Figure,
+  figuresOf,
+  labelParts,
+  type RowWords,
+  sheetOf,
+} from '../../office/records/paper-figures.ts'
+import { readPaperCount, totalsFrom } from '../../office/records/paper-files.ts'
+import { fateOf, lastTotals } from '../../office/records/paper-standing.ts'
+import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
+import { oneLine } from '../../office/text.ts'
+import { confirmPlan } from '../confirm.ts'
+import type { Context } from '../context.ts'
+
+export async function runPaper(
+  uuid: string,
+  file: string,
+  options: OfficeOptions,
+  context: Context,
+): Promise<void> {
+  const count = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, (bytes) =>
+    readPaperCount(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`)),
+  )
+  await withOffice('registrar', options, context, async (session) => {
+    const { client, genesis, key } = session
+    let { record } = await client.election(uuid)
+    const { totals, account } = await totalsFrom(file, count, record, context)
+    const plan = planTotals(record, key.publicKey, totals)
+    if (sheetOf(record).hasDetails && totals.details === undefined) context.warn(WITHOUT_RANKINGS)
+    if (!plan.isStated) {
+      const approved = await confirmPlan(context, plan, [...account, ...planLines(session, record, plan)])
+      if (approved === undefined)
+        throw new OfficeError(
+          'not-confirmed',
+          'no count was stated; correct the totals, then state them again',
+        )
+      record = await signTotals(approved, session)
+    }
+    const by = nameOf(genesis, 'registrar', key.publicKey)
+    const fate = fateOf(record, lastTotals(record, key.publicKey)!)
+    context.say(
+      `${by} says of the election "${oneLine(record.draft.name)}": ${totals.ballots} paper ballots.`,
+      paperText(record) ?? '',
+      ...fateText(record, fate),
+    )
+    context.end({
+      ok: true,
+      election: uuid,
+      agreed: agreedTotals(record) !== undefined,
+      fate,
+      registrarThreshold: record.draft.registrarThreshold,
+      paper: paperView(record, genesis),
+    })
+  })
+}
+
+function planLines({ genesis }: Session, record: ElectionRecord, plan: TotalsPlan): readonly string[] {
+  const { totals } = plan.content
+  const sheet = sheetOf(record)
+  const other = (start: string, count: PaperTotals | undefined): readonly string[] =>
+    count === undefined ? [] : [`${start} of ${count.ballots} ballots:`, ...countLines(sheet, count)]
+  return [
+    `${totals.ballots} paper ballots of the election "${oneLine(record.draft.name)}":`,
+    ...countLines(sheet, totals),
+    ...other('This replaces your earlier count', plan.replaced),
+    ...other('The registrars have agreed on another count,', plan.agreed),
+    ...plan.rivals.flatMap((stated) => {
+      const name = nameOf(genesis, 'registrar', record.draft.registrars[stated.registrar]!)
+      return [`${oneLine(name)} has stated other totals:`, ...differenceLines(sheet, totals, stated.totals)]
+    }),
+    ...(totals.details?.numbers.some((piles) => piles.length > 0) ? [PUBLISHED] : []),
+  ]
+}
+
+const WITHOUT_RANKINGS =
+  'this count lacks the rankings and grades on paper, so the result will name no winner for them; ' +
+  'add "rankings" to the file (psephos election paper --help)'
+const PUBLISHED = 'Each of these rankings and grades becomes public when you state the count.'
+
+const WORDS: RowWords = {
+  ballots: 'paper ballots',
+  weight: 'their total weight',
+  blank: '(blank)',
+  invalid: '(invalid)',
+  emptyOrInvalid: '(empty or invalid)',
+}
+
+function figureText(sheet: CountingSheet, figure: Figure): string {
+  const label = oneLine(labelParts(sheet, figure, WORDS).join(', '))
+  const { kind, value } = figure
+  return kind === 'pile' && value !== undefined ? `${value} x ${label}` : `${label}: ${value ?? 'missing'}`
+}
+
+function countLines(sheet: CountingSheet, totals: PaperTotals): readonly string[] {
+  const figures = figuresOf(sheet, totals)
+  const weight = figures.filter(({ kind }) => kind === 'weight').map((one) => `  ${figureText(sheet, one)}`)
+  const questions = sheet.questions.flatMap((question, i) => [
+    `  ${oneLine(question.question)}`,
+    ...figures.filter((one) => one.question === i).map((one) => `    ${figureText(sheet, one)}`),
+    ...(isNumbers(question) && totals.details === undefined ? ['    not part of this count'] : []),
+  ])
+  return [...weight, ...questions]
+}
+
+function differenceLines(sheet: CountingSheet, own: PaperTotals, other: PaperTotals): readonly string[] {
+  const differences = differencesOf(sheet, own, other)
+  const lines = differences.slice(0, PAPER_DIFFERENCES_MAX).map((one) => {
+    const place = one.question === undefined ? '' : `question ${one.question + 1}, `
+    return `  ${place}${figureText(sheet, one)} (theirs: ${one.other ?? 'missing'})`
+  })
+  const more = differences.length - lines.length
+  return more === 0 ? lines : [...lines, `  and ${more} more`]
+}

@@ -1,0 +1,214 @@
+/** Implements `psephos roll strike`. */
+
+import type { CertifiedElection } from '../../../client/index.ts'
+import { isSeriesId, MIN_BATCH_TICKETS, provisionsOf, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { warn } from '../../office/message.ts'
+import { type OfficeOptions, type Session, withOffice } from '../../office/offices.ts'
+import { rankingsText, votersAre } from '../../office/records/paper-text.ts'
+import { peopleOnPapers, withPapersRegisters } from '../../office/series/people.ts'
+import { type Added, addedVoters, singleRegister } from '../../office/spares/added.ts'
+import { oneLine, table } from '../../office/text.ts'
+import {
+  type PaperOptions,
+  type PaperVoter,
+  readPaperVoters,
+  scannedVoters,
+} from '../../office/voters/paper-voters.ts'
+import {
+  type BallotBox,
+  checkRegisters,
+  planStrikes,
+  requireAllStruck,
+  type StrikePlan,
+  type Struck,
+  signStrikes,
+} from '../../office/voters/strike.ts'
+import { withoutUnusedRegisters } from '../../office/voters/unused-registers.ts'
+import type { VoterOptions } from '../../office/voters/voter-list.ts'
+import { confirmPlan } from '../confirm.ts'
+import type { Context } from '../context.ts'
+import { confirmVoters } from '../voters.ts'
+
+interface StrikeOptions extends OfficeOptions, ListOptions {
+  readonly register?: readonly string[]
+  /** Whether to accept a register other than the one that this registrar used to sign the roll. */
+  readonly despiteRegister?: boolean
+}
+
+/** With `station`, the file has the paper codes that this polling station has scanned. */
+type ListOptions = PaperOptions & VoterOptions & { readonly station?: string | undefined }
+
+/** The boxes of an election, the files that name its voters, and the doubts about these files. */
+interface Electorate {
+  readonly boxes: readonly BallotBox[]
+  readonly registers: readonly string[]
+  readonly added: readonly Added[]
+  readonly doubts: readonly string[]
+}
+
+export function runStrike(id: string, file: string, options: StrikeOptions, context: Context): Promise<void> {
+  return withOffice('registrar', options, context, (session) =>
+    withElectorate(session, id, options, async ({ boxes, registers, added, doubts }) => {
+      const count = added.filter(({ isSeen }) => !isSeen).length
+      if (count > 0) warn(context, (t) => t.spares.unseen({ count }))
+      const voters = await confirmPaperVoters(id, file, registers, { ...options, added }, context)
+      for (const { name, registered = name, lines } of voters)
+        if (lines !== undefined)
+          context.warn(
+            `${file}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
+              'Find out whether more than one paper ballot was handed out for this voter.',
+          )
+      const plan = await planStrikes(session, boxes, voters, context)
+      const lines = [
+        ...plan.records.map(({ draft }, i) => {
+          const { credentials, tickets } = plan.content[i]!
+          const { size } = new Set([...credentials, ...tickets].map(({ voter }) => voter))
+          return `${size} voters in ${file} will be struck off the election "${oneLine(draft.name)}".`
+        }),
+        ...namesText(voters),
+        ...(await codesText(session, plan)),
+        ...ticketsText(plan.content.flatMap(({ tickets }) => tickets).length),
+        ...new Set([...doubts, ...plan.records.flatMap(rankingsText)]),
+        'After that, no electronic ballot from them counts. This cannot be undone.',
+      ]
+      const approved = await confirmPlan(context, plan, lines, 'agrees')
+      if (approved === undefined) {
+        context.say('\nNobody was struck off. To strike them off, repeat the command with --yes')
+        return context.end({ ok: true, done: false, voters: voters.length })
+      }
+      const struck = await signStrikes(approved, session)
+      requireAllStruck(struck)
+      const counts = isSeriesId(id) ? reportPapers(struck, context) : reportElection(struck[0]!, context)
+      context.end({ ok: true, done: true, election: id, voters: voters.length, ...counts })
+    }),
+  )
+}
+
+/** Checks the registers of `--register`, and runs `use` while they are unpacked. */
+async function withElectorate(
+  session: Session,
+  id: string,
+  options: StrikeOptions,
+  use: (electorate: Electorate) => Promise<void>,
+): Promise<void> {
+  const { client, key, reporter } = session
+  const check = (read: CertifiedElection, register: readonly string[]): Promise<readonly string[]> =>
+    checkRegisters(session, read, key, { ...options, register })
+  if (isSeriesId(id))
+    return withPapersRegisters(client, id, options.register ?? [], async (files) => {
+      const boxes = await peopleOnPapers(files)
+      const doubts = (await Promise.all(boxes.map(({ read, register }) => check(read, [register])))).flat()
+      await use({ boxes, registers: [files.all], added: await addedVoters(files), doubts })
+    })
+  const read = await client.election(id)
+  const registers = await withoutUnusedRegisters(client, id, options.register ?? [], reporter)
+  const additions = await Promise.all(registers.map((file) => addedVoters(singleRegister(read.record, file))))
+  const added = additions.find(({ length }) => length > 0) ?? []
+  await use({ boxes: [{ read }], registers, added, doubts: await check(read, registers) })
+}
+
+/** Returns the voters in a polling station's file. Throws if the user says that it was misread. */
+export async function confirmPaperVoters(
+  uuid: string,
+  file: string,
+  registers: readonly string[],
+  { station, ...options }: ListOptions,
+  prompter: Pick<Context, 'confirms' | 'warn'>,
+): Promise<readonly PaperVoter[]> {
+  if (station !== undefined) return scannedVoters(uuid, file, registers, { ...options, station })
+  // This list gives nobody a code, so the warnings about shared numbers and addresses do not apply.
+  const list = await confirmVoters(file, options, { ...prompter, warn: () => {} })
+  return readPaperVoters(uuid, list, registers, options, prompter)
+}
+
+const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'
+
+/** Lists every name for the user to check, because a workbook can display one name but contain another. */
+function namesText(voters: readonly PaperVoter[]): readonly string[] {
+  const nameless = voters.filter(({ isNameless }) => isNameless).length
+  return [
+    ...voters.map(({ name, label = name, registered, isUnconfirmed }) => {
+      const warning = isUnconfirmed ? UNCONFIRMED : ''
+      return registered ? `  "${name}" is ${registered}${warning}` : `  ${label}`
+    }),
+    ...(nameless === 0
+      ? []
+      : [
+          `NOT CHECKED: whose ballots ${nameless} of them are. ` +
+            'The file has only their credentials or telephone codes, and no register names them.',
+        ]),
+  ]
+}
+
+function ticketsText(tickets: number): readonly string[] {
+  return tickets === 0
+    ? []
+    : [
+        `Nobody knows the credentials of ${tickets} of them. So the trustees open their tickets ` +
+          `in batches of at least ${MIN_BATCH_TICKETS} of the same exchange, and the rest after the closing.`,
+        "A ticket that is opened alone shows its voter's credential, and whether a ballot was cast with it.",
+      ]
+}
+
+/** Describes scanned codes, because a voter could show a code that has fewer votes, or that was replaced. */
+async function codesText({ client }: Session, { records, content }: StrikePlan): Promise<readonly string[]> {
+  const [weights, invalid]: [string[], string[]] = [[], []]
+  for (const [i, record] of records.entries())
+    for (const { voter, key } of content[i]!.credentials.filter((one) => one.voter.isCode)) {
+      const standing = record.roll?.isWeighted ? await client.voter(record.draft.uuid, key) : undefined
+      if (standing?.isOnRoll) weights.push(`  "${voter.name}" has weight ${standing.weight}`)
+      if (provisionsOf(record).spares && (await client.status(record.draft.uuid, key)).whyInvalid)
+        invalid.push(
+          `NOT VALID: "${voter.name}" is revoked or an unused spare. Hand out no paper ballot for it.`,
+        )
+    }
+  if (weights.length > 0) weights.unshift('For each code, hand out a paper ballot of its weight only:')
+  return [...weights, ...invalid]
+}
+
+/** Prints the outcome for several ballot papers, and returns its JSON. */
+function reportPapers(outcomes: readonly Struck[], context: Context): object {
+  const papers = outcomes.map(({ record }) => ({
+    election: record.draft.uuid,
+    name: record.draft.name,
+    struck: record.paper?.struck ?? 0,
+    undecided: undecidedStrikes(record),
+  }))
+  const rows = papers.map(({ name, struck, undecided }) => [name, struck, undecided])
+  context.say(
+    '\nDone, and final.',
+    table([['ballot paper', 'struck off', 'awaiting other registrars'], ...rows]),
+  )
+  return { papers }
+}
+
+/** Prints the outcome for one election, and returns its JSON. */
+function reportElection({ lists, record }: Struck, context: Context): object {
+  const { registrarThreshold } = record.draft
+  const { named = 0, struck = 0, withdrawn = 0 } = record.paper ?? {}
+  const { waiting = 0, absent = 0 } = record.tickets ?? {}
+  const undecided = undecidedStrikes(record)
+  const outcome = lists === 0 ? 'You had already struck off all of them.' : 'Done, and final.'
+  context.say(
+    `\n${outcome} In all, ${votersAre(struck)} struck off now; ${withdrawn} of them had cast a ballot.`,
+    ...(waiting === 0
+      ? []
+      : [
+          `${waiting} more will be: the trustees open their tickets in batches of at least ` +
+            `${MIN_BATCH_TICKETS} of the same exchange, and the rest after the closing. ` +
+            'The count waits for that.',
+        ]),
+    ...(absent === 0
+      ? []
+      : [`${absent} have never handed in a credential, so they could not vote electronically.`]),
+    ...(undecided === 0
+      ? []
+      : [
+          `${undecided} more are not struck off until ${registrarThreshold} registrars have named them: ` +
+            'each registrar runs this command, with a list that they have checked.',
+        ]),
+  )
+  const { tickets } = record
+  const opening = tickets && { tickets: { named: tickets.named, waiting, absent, opened: tickets.opened } }
+  return { lists, named, struck, withdrawn, registrarThreshold, ...opening }
+}

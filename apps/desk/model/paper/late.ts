@@ -1,0 +1,72 @@
+/** Finds the people who voted on paper but were not struck off in time. They might have voted twice. */
+
+import { fromHex, toHex } from '../../../../core/base/index.ts'
+import type { Reporter } from '../../../office/prompter.ts'
+import { type StruckKeys, struckKeys, votedTwice } from '../../../office/voters/double-votes.ts'
+import { credentialIn } from '../../../office/voters/strike.ts'
+import { type DoubleVoter, type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import type { Desk } from '../desk.ts'
+import type { DeskElection } from '../situation.ts'
+import { recordsOf } from '../spares.ts'
+import { boxesOf } from './boxes.ts'
+import { mayLackStrikes } from './status.ts'
+import { waitingIn } from './ticks.ts'
+
+/** Returns the voters who are ticked off here, and whose strike this desk cannot be sure of. */
+export function doubtfulIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
+  return [...waitingIn(file), ...(mayLackStrikes(recordsOf(election)) ? file.sent : [])]
+}
+
+/** Returns the doubtful voters who are not struck off. Other registrars may have struck them off. */
+export async function lateIn(
+  desk: Desk,
+  election: DeskElection,
+  file: PaperFile,
+): Promise<readonly KnownVoter[]> {
+  const doubtful = doubtfulIn(election, file)
+  if (doubtful.length === 0 || !recordsOf(election).some((one) => one.paper ?? one.tickets)) return doubtful
+  const { client } = await desk.network!.connection()
+  const boxes = await boxesOf(election)
+  const struck = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
+  return doubtful.filter((voter) =>
+    boxes.some((box, i) => {
+      const key = credentialIn(box, fromHex(voter.credential)!)
+      return key !== undefined && !isAmong(struck[i]!, { ...voter, credential: toHex(key) })
+    }),
+  )
+}
+
+/**
+ * Whether a voter is struck off. Credentials and tickets are looked up separately, because one public key can
+ * be one voter's credential and another voter's ticket.
+ */
+export function isAmong(
+  { credentials, tickets }: StruckKeys,
+  { credential, code, isTicket }: KnownVoter,
+): boolean {
+  if (isTicket) return tickets.has(credential)
+  // Earlier releases did not store `isTicket`. So if the voter was ticked off by name, `credential` might
+  // hold a ticket even without that flag.
+  return credentials.has(credential) || (code === undefined && tickets.has(credential))
+}
+
+/** Finds the voters who have voted both on paper and electronically, and saves them in `paper.json`. */
+export async function lookForTwice(desk: Desk, election: DeskElection, reporter: Reporter): Promise<void> {
+  const paper = paperFileOf(election.folder)
+  const { client } = await desk.network!.connection()
+  const late = await lateIn(desk, election, await paper.read())
+  const twice = new Map<KnownVoter, DoubleVoter>()
+  for (const box of await boxesOf(election)) {
+    const { uuid, name } = box.read.record.draft
+    const own = late.flatMap((voter) => {
+      const credential = credentialIn(box, fromHex(voter.credential)!)
+      return credential === undefined ? [] : [{ ...voter, credential, voter }]
+    })
+    const found = new Set(await votedTwice(client, uuid, own, reporter))
+    for (const { voter } of own.filter((one) => found.has(one))) {
+      const { papers = [] } = twice.get(voter) ?? {}
+      twice.set(voter, election.papers ? { ...voter, papers: [...papers, name] } : voter)
+    }
+  }
+  await paper.change((before) => ({ ...before, twice: [...twice.values()] }))
+}

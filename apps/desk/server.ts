@@ -211,24 +211,28 @@ async function notice(reply: FastifyReply, texts: Texts, title: string, story: s
 /** The desk's connection to its network. The connection is opened on first use. */
 interface OpenNetwork {
   readonly current: () => Promise<NetworkCache | undefined>
+  readonly savePeers: () => Promise<void>
   readonly stop: () => Promise<void>
 }
 
 function networkOf(folder: DeskFolder): OpenNetwork {
   let network: NetworkCache | undefined
+  const savePeers = async (): Promise<void> => {
+    const peers = network?.unsavedPeers
+    if (peers === undefined) return
+    network!.unsavedPeers = undefined
+    // If the disk is full, the desk learns the addresses again at its next start.
+    await folder.settings.change((settings) => ({ ...settings, peers })).catch(() => undefined)
+  }
   return {
+    savePeers,
     current: async () => {
       const trust = network === undefined ? await folder.trust() : undefined
       if (trust !== undefined)
-        network ??= new NetworkCache(
-          trust,
-          folder.genesisPath,
-          (await folder.settings.read()).peers,
-          (peers) => folder.settings.change((settings) => ({ ...settings, peers })),
-        )
+        network ??= new NetworkCache(trust, folder.genesisPath, (await folder.settings.read()).peers)
       return network
     },
-    stop: async () => network?.stop(),
+    stop: () => savePeers().then(() => network?.stop()),
   }
 }
 
@@ -255,6 +259,7 @@ function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply
     const path = parts.slice(isPractice ? 1 : 0).join('/')
     const asset = isAsset(path) ? await readAsset(path) : undefined
     if (asset !== undefined) return void (await reply.type(asset.type).send(asset.content))
+    if (http.method === 'POST') await connection.savePeers()
     const isReal = !isPractice || SHARED_PAGES.includes(path)
     const desk = isReal
       ? { folder, work, keyring, network: await connection.current() }

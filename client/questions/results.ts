@@ -16,12 +16,12 @@ import {
   recount,
   statusOf,
   verifyPoll,
-  votersOnPaper,
 } from '../../core/ledger/index.ts'
 import { encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE } from '../limits.ts'
 import { askProved, electionCheck, type Reader, readElection } from '../reads.ts'
+import { gapInSum, recordFigures } from '../result/figures.ts'
 import type { CertifiedElection, CertifiedPoll, Electorate } from '../types.ts'
 
 /**
@@ -81,7 +81,7 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
     id,
     name: names.value.poll,
     electorates,
-    isComplete: electorates.every((one) => one.result !== undefined && !isPaperMissing(one)),
+    isComplete: electorates.every((one) => gapOf(one) === undefined),
     ...(others.length > 0 && { otherDescriptions: others.map(({ name }) => name) }),
     ...(sum && { sum }),
     ...(counts && { paper: { ballots, counts } }),
@@ -155,15 +155,12 @@ async function readAll(reader: Reader, id: string): Promise<readonly CertifiedEl
   return reads
 }
 
-/**
- * Whether an electorate still lacks its paper totals: it has an electronic result and some voters voted on
- * paper, but the registrars have not agreed on the totals yet.
- */
-export function isPaperMissing({ read, result, paper }: Electorate): boolean {
-  return result !== undefined && paper === undefined && votersOnPaper(read.record) > 0
-}
-
 /** Adds up vote counts for the same questions. Undefined if the list is empty. */
 function sumOf([first, ...others]: readonly Counts[]): Counts | undefined {
   return first && others.reduce(addCounts, first)
+}
+
+/** Says what a poll's sum lacks of an electorate. */
+export function gapOf({ read }: Pick<Electorate, 'read'>): ReturnType<typeof gapInSum> {
+  return gapInSum(recordFigures(read.record))
 }

@@ -100,6 +100,12 @@ export function lacksPaperTotals(figures: Pick<Figures, 'paper'>): boolean {
   return hasPaperBallots(figures) && figures.paper?.totals === undefined
 }
 
+/** Says what a poll's sum lacks of one electorate; undefined if it has all its votes. */
+export function gapInSum(figures: Pick<Figures, 'paper' | 'result'>): 'result' | 'paper' | undefined {
+  if (figures.result === undefined) return 'result'
+  return lacksPaperTotals(figures) ? 'paper' : undefined
+}
+
 /** Whether people voted on paper, but the agreed totals have no rankings, invalid ballots and weight. */
 export function lacksPaperDetails(figures: Pick<Figures, 'paper'>): boolean {
   return hasPaperBallots(figures) && figures.paper?.totals?.details === undefined

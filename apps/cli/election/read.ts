@@ -89,7 +89,7 @@ export async function runShow(id: string, options: NetworkOptions, context: Cont
     const poll = await pollOf(client, id)
     const read = poll === undefined ? await client.election(id) : undefined
     const genesis = await client.genesis()
-    if (poll !== undefined) context.say(pollText(poll), '', ...pollCustody(poll, genesis))
+    if (poll !== undefined) context.say(pollText(poll, genesis), '', ...pollCustody(poll, genesis))
     const exchanges = read && (await client.exchanges(read))
     if (read !== undefined) context.say(electionText(read, genesis, exchanges))
     context.end({

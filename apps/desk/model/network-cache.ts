@@ -45,7 +45,6 @@ export interface Reading<T> {
  */
 export type Listed = ElectionSummary & { readonly administrator: string; readonly hasSafeguards: boolean }
 
-type SavePeers = (peers: readonly string[]) => Promise<unknown>
 type Question<T> = (client: Client) => Promise<Result<T, Refusal>>
 type CachedReading = Reading<unknown> & {
   readonly running?: Promise<void> | undefined
@@ -60,7 +59,8 @@ export class NetworkCache {
   /** The network's members when they were last read; at first those of the genesis file. */
   members: Genesis
   #peers: readonly string[]
-  readonly #savePeers: SavePeers | undefined
+  /** All peers, once the cache has learnt of further validators, and until the desk has stored them. */
+  unsavedPeers: readonly string[] | undefined
   /** Connections with fewer peers. They stay open, because work may still use them. */
   readonly #earlier: ReturnType<typeof openClient>[] = []
   readonly #entries = new Map<string, CachedReading>()
@@ -71,11 +71,10 @@ export class NetworkCache {
 
   /**
    * `genesis` is the path of the genesis file. If `peers` is empty, the cache asks the validators listed in
-   * the genesis file. `savePeers` is called when the cache learns of further validators.
+   * the genesis file.
    */
-  constructor(trust: Trust, genesis: string, peers: readonly string[], savePeers?: SavePeers) {
+  constructor(trust: Trust, genesis: string, peers: readonly string[]) {
     this.members = trust.genesis
-    this.#savePeers = savePeers
     this.trust = trust
     this.options = peers.length === 0 ? { genesis } : { genesis, peer: peers }
     this.#peers = peers.length === 0 ? genesisPeers(trust.genesis) : peers
@@ -139,13 +138,13 @@ export class NetworkCache {
   offices(): Promise<Reading<CertifiedGenesis>> {
     return this.#read('offices', async (client) => {
       const offices = await asResult(client.genesis())
-      if (offices.ok) await this.#follow(offices.value.next)
+      if (offices.ok) this.#follow(offices.value.next)
       return offices
     })
   }
 
   /** Adds the addresses of validators that have joined, of the kind that this desk already uses. */
-  async #follow(members: Genesis): Promise<void> {
+  #follow(members: Genesis): void {
     this.members = members
     const all = this.#peers.some(isWebAddress) ? validatorPages(members.validators) : genesisPeers(members)
     const added = all.filter((peer) => !this.#peers.includes(peer))
@@ -154,8 +153,7 @@ export class NetworkCache {
     this.options = { ...this.options, peer: this.#peers }
     if (this.#connection !== undefined) this.#earlier.push(this.#connection)
     this.#connection = undefined
-    // If the disk is full, the desk learns the addresses again at its next start.
-    await this.#savePeers?.(this.#peers).catch(() => undefined)
+    this.unsavedPeers = this.#peers
   }
 
   /** Reads the validators' decisions, such as the protocol version. */

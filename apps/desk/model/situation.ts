@@ -6,7 +6,9 @@ import { stat } from 'node:fs/promises'
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
+import { isRoster, seriesIdIn } from '../../../core/ledger/index.ts'
 import { isChangeable } from '../../office/changes/scope.ts'
+import { isYes } from '../../office/drafts/provisions.ts'
 import { readText } from '../../office/files.ts'
 import type { Html } from '../../office/html.ts'
 import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
@@ -17,7 +19,6 @@ import { formHash } from '../../office/voters/roll-forms.ts'
 import { publishedLook } from '../pages/appearance/shown.ts'
 import { provisionsHtml } from '../pages/changes/parts.ts'
 import { publishedPoll, sentGroups } from '../pages/draft/groups.ts'
-import { mistakesOf } from '../pages/draft/mistakes.ts'
 import { draftWords } from '../pages/draft/preview.ts'
 import { custodySection } from '../pages/elections/custody.ts'
 import { termsSection } from '../pages/elections/terms.ts'
@@ -32,11 +33,12 @@ import { accessOf } from '../store/draft.ts'
 import { ElectionFolder, type Journal } from '../store/election.ts'
 import { heldOffices } from '../store/keys.ts'
 import { mailsSent } from '../store/mail.ts'
-import { paperFileOf } from '../store/paper.ts'
 import { combine, papersAt } from './combined.ts'
+import { draftProblems } from './draft.ts'
 import { countedIn, exchangesWithVoters } from './enrolment/counted.ts'
+import { readFollowUps } from './follow-ups.ts'
 import type { Reading } from './network-cache.ts'
-import { waitingIn } from './paper/ticks.ts'
+import { paperStatus } from './paper/status.ts'
 import type { DeskFiles, Situation } from './tasks/task.ts'
 import { settledFiles } from './voters/settled.ts'
 
@@ -90,18 +92,19 @@ export async function loadElection(
   const opening = readTime(draft.opensAt, now, timeZone)
   const roll = await folder.roll()
   const exchanges = papers ? [] : reading.value && (await network!.exchanges(reading.value)).value
-  const paper = await paperFileOf(folder).read()
+  const published = papers?.papers ?? (reading.value ? [reading.value] : [])
+  const records = published.map(({ record }) => record)
   const counted = await countedIn(folder)
   const keyOf = (office: string): Uint8Array | undefined =>
     held.find((one) => one.office === office)?.publicKey
   const files: DeskFiles = {
     hasDraft,
-    isDraftComplete: hasDraft && Object.keys(mistakesOf(draft, now, request.texts)).length === 0,
+    isDraftComplete: hasDraft && draftProblems(draft, now).length === 0,
     isForGroups: (draft.electorates ?? draft.paperHeads) !== undefined,
     logsIn: accessOf(draft) !== 'letters' || counted !== undefined,
     exchangesWithVoters: counted && exchangesWithVoters(counted),
     opensAt: opening.ok ? opening.value : undefined,
-    isRecounted: await isRecounted(request.folder, papers?.papers ?? (reading.value ? [reading.value] : [])),
+    isRecounted: await isRecounted(request.folder, published),
     isTried: await isTried(folder, draft),
     voters: journal.voters?.voters,
     roll: roll && (await rollHash(roll, accepted && toHex(accepted.hash))),
@@ -110,17 +113,16 @@ export async function loadElection(
       journal.voters !== undefined &&
       journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX),
     isPutAway: papers ? (await placesLeft(folder)).length === 0 : await isPutAway(folder),
-    paper: {
-      waiting: waitingIn(paper).length,
-      sent: paper.sent.length,
-      isChecked: paper.twice !== undefined,
-    },
+    paper: await paperStatus(request, uuid, records),
+    allowsPaper: isYes(draft.votingOnPaper),
+    ...(await readFollowUps(request, { folder, papers, reading, members: published })),
     attendance: await attendanceUntil(folder),
   }
   const situation: Situation = {
     now,
     election: reading.value,
     papers: papers?.papers,
+    motions: records.some(isRoster) ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined,
     files,
     originalMaker,
     exchanges: exchanges?.map(({ read }) => read) ?? [],
@@ -130,7 +132,6 @@ export async function loadElection(
   }
   const administratorOf = ({ record }: CertifiedElection): string =>
     nameOf(offices.value ?? foundersOf(network!.trust), 'administrator', record.administrator)
-  const published = papers?.papers ?? (reading.value ? [reading.value] : [])
   const looks = await Promise.all(published.map(({ record }) => publishedLook(network!, record)))
   const termsOf = async (one: CertifiedElection, i = 0): Promise<Html> =>
     stack([

@@ -40,6 +40,7 @@ import { answerLines, provisionsPreview, quorumPreview, rulePreview, ruleText } 
 import { exchangesTable, exchangeText, exchangeView, standingView } from '../exchange/view.ts'
 import { localTime, machineTimeZone } from '../local-time.ts'
 import { namesOf } from '../names.ts'
+import { requestsJson, requestsText } from '../requests/text.ts'
 import { count, indent, oneLine, pairs, table, toIntegers } from '../text.ts'
 import { paperText, paperView } from './paper-text.ts'
 import { resultFields, verdictLines } from './result-text.ts'
@@ -93,6 +94,7 @@ export function electionJson(
     ...(record.reason !== undefined && { reason: record.reason }),
     ...(waiting !== undefined && { waiting }),
     missing: missingNames(read),
+    requests: requestsJson(read, genesis),
     height,
     time: isoTime(time),
     opensAt: isoTime(openingOf(record)),
@@ -189,7 +191,7 @@ export function electionText(
           indent(exchangesTable(exchanges)),
           ...(statusOf(record) === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
         ]
-  const changed = changedLines(record, time)
+  const changed = [...requestsText(read, genesis), ...changedLines(record, time)]
   const plans = [
     ...(changed.length > 0 ? ['', ...changed] : []),
     ...provisionsPreview(record, machineTimeZone()),

@@ -9,7 +9,7 @@ import {
   custodyOf,
   type Electorate,
   type Figures,
-  isPaperMissing,
+  gapOf,
   pollFigures,
   recordFigures,
   waitingText,
@@ -35,6 +35,7 @@ import { OfficeError, orFail } from '../error.ts'
 import { localTime, machineTimeZone } from '../local-time.ts'
 import { type Message, textOf, warn } from '../message.ts'
 import type { Prompter } from '../prompter.ts'
+import { requestsText } from '../requests/text.ts'
 import { oneLine, pairs, table, toIntegers } from '../text.ts'
 import { ballotsText, electionJson, questionsText, whyNoResult } from './election-text.ts'
 import { paperText } from './paper-text.ts'
@@ -97,7 +98,7 @@ export async function warnOfDescriptions(client: Client, uuid: string, prompter:
     for (const message of descriptionMessages(poll.value)) warn(prompter, message)
 }
 
-export function pollText(poll: CertifiedPoll): string {
+export function pollText(poll: CertifiedPoll, genesis: CertifiedGenesis): string {
   const first = firstRecord(poll)
   const { uuid, opensAt } = first.draft
   const closings = new Set(poll.electorates.map(({ read }) => localTime(closingOf(read.record))))
@@ -111,7 +112,9 @@ export function pollText(poll: CertifiedPoll): string {
   const waiting = poll.electorates.flatMap(({ name, read }) => {
     const text = read.record.reason ?? waitingText(read)
     const awaited = text === undefined || statusOf(read.record) === 'cancelled' ? [] : [text]
-    return [...awaited, ...changedLines(read.record, read.time)].map((line) => `${oneLine(name)}: ${line}`)
+    return [...awaited, ...requestsText(read, genesis), ...changedLines(read.record, read.time)].map(
+      (line) => `${oneLine(name)}: ${line}`,
+    )
   })
   return [
     pairs([
@@ -215,11 +218,11 @@ function resultJson(result: Counts | undefined, paper: PaperTotals | undefined):
 
 /** Says how many electorates are in the sum, and which electorates or paper ballots are missing from it. */
 function sumText({ electorates }: CertifiedPoll): string {
-  const silent = electorates.filter(({ result }) => result === undefined)
+  const silent = electorates.filter((one) => gapOf(one) === 'result')
   const missing = [
     ...silent.map(({ name, read }) => `${oneLine(name)} (${statusText(read.record)})`),
     ...electorates
-      .filter(isPaperMissing)
+      .filter((one) => gapOf(one) === 'paper')
       .map(({ name }) => `the paper ballots of ${oneLine(name)} (not counted yet)`),
   ]
   const all = electorates.length

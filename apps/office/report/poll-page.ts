@@ -3,7 +3,7 @@
  * electorate. Like the report in `page.ts`, it is one self-contained HTML file.
  */
 
-import { addFigures, custodyOf, type Figures, lacksPaperTotals } from '../../../client/index.ts'
+import { addFigures, custodyOf, type Figures, gapInSum } from '../../../client/index.ts'
 import { assert } from '../../../core/base/index.ts'
 import { type Html, html, userText } from '../html.ts'
 import { changesHtml } from './changes.ts'
@@ -41,10 +41,10 @@ export function pollPage(
   const all = contents.map((content) => figuresOf(content, words))
   const [first] = all
   assert(first !== undefined && names.length === all.length, 'a poll has electorates, each with a name')
-  const missing = names.filter((_, i) => all[i]?.result === undefined)
+  const missing = names.filter((_, i) => gapInSum(all[i]!) === 'result')
   const sum = addFigures(all)
   const problems = names.filter((_, i) => contents[i]?.problem !== undefined)
-  const unfinished = names.filter((_, i) => all[i]?.result !== undefined && lacksPaperTotals(all[i]))
+  const unfinished = names.filter((_, i) => gapInSum(all[i]!) === 'paper')
   const lacking =
     unfinished.length === 0 ? undefined : html`<p><strong>${naming(t.lacksPaper, unfinished)}</strong></p>`
   const chain = contents[0]?.chain

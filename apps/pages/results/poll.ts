@@ -8,7 +8,7 @@ import {
   type CertifiedGenesis,
   type CertifiedPoll,
   custodyOf,
-  isPaperMissing,
+  gapOf,
   pollFigures,
   recordFigures,
 } from '../../../client/index.ts'
@@ -29,7 +29,7 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
   const { record } = electorates[0]!.read
   const first = recordFigures(record)
   const sum = pollFigures(poll)
-  const missing = electorates.filter((one) => one.result === undefined || isPaperMissing(one))
+  const missing = electorates.filter(gapOf)
   const rows = electorates.map(({ name, read }) => {
     const { draft, voted, paper } = read.record
     const roll = eligibleOf(read.record)

@@ -57,7 +57,7 @@ describe("the desk's keys", () => {
   it('are the subject of a reminder until the clerk has shown a copy of each', () =>
     atADesk(async ({ browser, folder }) => {
       const isReminded = async (): Promise<boolean> =>
-        (await browser.open('elections')).text.includes('exists only on this computer')
+        (await browser.open('elections')).text.includes('no checked backup copy')
       assert.ok(await isReminded())
       for (const office of ['administrator', 'registrar']) {
         assert.match(

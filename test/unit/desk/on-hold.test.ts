@@ -7,6 +7,7 @@ import { entriesOf } from '../../../apps/desk/pages/elections/poll.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, electorateUuid, statusOf } from '../../../core/ledger/index.ts'
 import { openWithCodes } from '../../support/client/voters-with-codes.ts'
+import { atADesk } from '../../support/desk/desk.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { aChain, extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -34,6 +35,16 @@ describe('the desk during a hold', () => {
     }
     assert.deepEqual(openThenHeld().map(tasks), [['mail', 'remind', 'unreached'], []])
   })
+
+  it('does not list the election under "Voting now"', () =>
+    atADesk(
+      async ({ browser, chain }) => {
+        openWithCodes(chain, { provisions: { closing: RANGE } })
+        extend(chain, [], atSecond(100))
+        assert.deepEqual((await browser.open('elections')).text.match(/<h2>[^<]*/g), ['<h2>Count on hold'])
+      },
+      { registrars: 3 },
+    ))
 
   it('lists a poll as open if a later group can still vote', () => {
     const groups = openThenHeld()

@@ -2,8 +2,11 @@
  * What there is to do for an election, on the way from the draft to the result, with records of the ledger.
  */
 import { strict as assert } from 'node:assert'
+import type { PaperStatus } from '../../../apps/desk/model/paper/status.ts'
 import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/model/tasks/index.ts'
-import { awaitedHtml } from '../../../apps/desk/pages/elections/tasks-page.ts'
+import { statusText } from '../../../apps/desk/pages/elections/poll.ts'
+import { awaitedHtml } from '../../../apps/desk/pages/elections/task-parts.ts'
+import { formatOf } from '../../../apps/desk/pages/frame/format.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { electionCeremony } from '../../../core/ledger/index.ts'
@@ -97,7 +100,7 @@ describe('the tasks of an election', () => {
     assert.equal(lineOf(aSituation(chain, made), 'letters'), 'letters: todo')
     assert.equal(lineOf(aSituation(chain, { ...made, isPrinted: true }), 'letters'), 'letters: done')
     extend(chain, [], DRAFT.opensAt)
-    assert.equal(lineOf(aSituation(chain, made), 'voting'), 'voting: awaited 0')
+    assert.equal(lineOf(aSituation(chain, made), 'voting'), 'voting: running')
     closeElection(chain, DRAFT.uuid)
     assert.equal(lineOf(aSituation(chain, made), 'letters'), 'letters: passed')
     assert.equal(lineOf(aSituation(chain, made), 'result'), 'result: awaited 2 validator 1 validator 2')
@@ -120,13 +123,11 @@ describe('the tasks of an election', () => {
     const chain = aChain()
     const { draft, keys, chunks, signatures } = aPreparation(chain.networkId, DRAFT, aRoll(3))
     extend(chain, [draft, ...keys, ...chunks, ...signatures])
-    const textAt = (now: number): string => {
-      const situation = aSituation(chain, {}, { now })
-      const task = tasksOf(situation).find(({ id }) => id === 'voting')!
-      return awaitedHtml({ texts: TEXTS } as never, { situation } as never, task)!.text
-    }
-    assert.match(textAt(DRAFT.opensAt - 1), /Voting begins/)
-    assert.match(textAt(DRAFT.opensAt), /Voting ends/)
+    const textNow = (): string => statusText(TEXTS, { ...recordOf(chain, DRAFT.uuid), ...DRAFT })
+    const { time } = formatOf(TEXTS)
+    assert.equal(textNow(), TEXTS.elections.from({ time: time(DRAFT.opensAt) }))
+    extend(chain, [], DRAFT.opensAt)
+    assert.equal(textNow(), TEXTS.elections.until({ time: time(DRAFT.closesAt) }))
   })
 
   it('name a mandatory trustee apart from those of which some are enough', () => {
@@ -141,10 +142,12 @@ describe('the tasks of an election', () => {
     const chain = aChain()
     const { draft, chunks, signatures } = aPreparation(chain.networkId, DRAFT, aRoll(3))
     const second = { registrar: keyOf('registrar 2') }
-    extend(chain, [draft, ...chunks, signatures[0]!])
+    extend(chain, [draft])
+    assert.equal(lineOf(aSituation(chain, { voters: 3 }, second), 'codes'), 'codes: awaited 1 registrar 1')
+    extend(chain, [...chunks, signatures[0]!])
     const lines = linesOf(aSituation(chain, { voters: 3 }, second))
     assert.ok(lines.includes('compare: todo'))
-    assert.ok(!lines.some((line) => /^(?:codes|letters)/.test(line)))
+    assert.ok(!lines.some((line) => /^(?:codes|letters)|no-codes/.test(line)))
     extend(chain, [signatures[1]!])
     assert.equal(lineOf(aSituation(chain, { voters: 3 }, second), 'compare'), 'compare: done')
   })
@@ -207,7 +210,7 @@ describe('the tasks of an election', () => {
     ])
     const { draft, chunks } = aPreparation(chain.networkId, DRAFT, aRoll(3))
     extend(chain, [draft])
-    const codes = 'codes: awaited 1 registrar 1 registrar 2 registrar 3'
+    const codes = 'codes: awaited 1 registrar 1'
     assert.equal(lineOf(aSituation(chain, {}, without), 'codes'), codes)
     extend(chain, chunks)
     assert.equal(lineOf(aSituation(chain, {}, without), 'codes'), 'codes: done')
@@ -216,8 +219,16 @@ describe('the tasks of an election', () => {
   it('want voters on paper to be struck off once somebody has ticked them off, here or at another desk', () => {
     const chain = aChain()
     const { draft, keys, chunks, signatures } = aPreparation(chain.networkId, DRAFT, aRoll(3))
-    const standing = (waiting = 0, sent = 0, isChecked = false): string => {
-      const paper = { waiting, sent, isChecked }
+    const standing = (known: Partial<PaperStatus> = {}): string => {
+      const paper = {
+        step: undefined,
+        atRisk: 0,
+        deadline: undefined,
+        waiting: 0,
+        sent: 0,
+        isChecked: false,
+        ...known,
+      }
       const task = tasksOf(aSituation(chain, { paper })).find(({ id }) => id === 'paper')
       return task === undefined ? 'none' : `${task.state}${task.isOptional ? ' if you want' : ''}`
     }
@@ -225,13 +236,13 @@ describe('the tasks of an election', () => {
     assert.equal(standing(), 'none')
     extend(chain, [...keys, ...chunks, ...signatures])
     assert.equal(standing(), 'todo if you want')
-    assert.equal(standing(1), 'todo')
+    assert.equal(standing({ step: 'unsent' }), 'todo')
     extend(chain, [aStrike(chain, DRAFT.uuid, 'registrar 2', [0])])
-    assert.equal(standing(), 'todo')
-    assert.equal(standing(0, 1), 'todo if you want')
+    assert.equal(standing({ step: 'awaits-me' }), 'todo')
+    assert.equal(standing({ step: 'awaits-others' }), 'awaited')
     closeElection(chain, DRAFT.uuid)
     assert.equal(standing(), 'none')
-    assert.equal(standing(1), 'todo')
-    assert.equal(standing(1, 0, true), 'done')
+    assert.equal(standing({ waiting: 1 }), 'todo')
+    assert.equal(standing({ waiting: 1, isChecked: true }), 'done')
   })
 })

@@ -1,8 +1,8 @@
 /** The tasks after the vote. */
 
 import { type ElectionWithCeremony, missingForTickets, missingNames } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
 import {
+  agreedTotals,
   allTrustees,
   awaitsValidators,
   closingOf,
@@ -15,9 +15,19 @@ import {
   statusOf,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
-import { paperStanding } from '../../../office/records/paper-standing.ts'
 import { CONTEST_MS } from '../../limits.ts'
-import { blocked, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
+import {
+  blocked,
+  done,
+  isRegistrar,
+  type Rule,
+  recordsIn,
+  requestsIn,
+  type Situation,
+  signing,
+  type Task,
+  todo,
+} from './task.ts'
 
 /**
  * Whether this desk knows that some people voted on paper. If so, the result needs the totals of the paper
@@ -35,24 +45,14 @@ export function areTotalsDue(record: ElectionRecord, { files }: Situation): bool
  * registrar has already reported totals.
  */
 const totals: Rule = (situation) => {
-  if (situation.papers !== undefined) {
-    const held = situation.papers.filter(({ record }) => !isVoid(record))
-    const all = held.flatMap((election) => totals({ ...situation, election, papers: undefined }) ?? [])
-    return all.find(({ state }) => state === 'todo') ?? all.find(({ state }) => state !== 'done') ?? all[0]
-  }
-  const { election, registrar, nameOf } = situation
-  const record = election?.record
-  if (record === undefined) return undefined
-  if (!areTotalsDue(record, situation) && (record.paper?.totals ?? []).length === 0) return undefined
-  if (!hasCountBegun(record)) return blocked('totals', 'not-closed')
-  const { agreed, silent, needed } = paperStanding(record)
-  if (agreed !== undefined) return done('totals')
-  // If all registrars have reported totals but do not agree, every registrar must recount the paper ballots.
-  const isOwn =
-    isRegistrar(situation) && (silent.length === 0 || silent.some((key) => equalBytes(key, registrar!)))
-  if (isOwn) return todo('totals')
-  const awaited = silent.length === 0 ? record.draft.registrars : silent
-  return { id: 'totals', state: 'awaited', awaited: { names: awaited.map(nameOf), needed, until: 0 } }
+  const requests = requestsIn(situation, 'totals')
+  if (requests.length > 0) return signing('totals', requests, situation)
+  const due = recordsIn(situation).filter(
+    (one) => !isVoid(one) && (areTotalsDue(one, situation) || agreedTotals(one)),
+  )
+  if (due.length === 0) return undefined
+  if (due.some((one) => hasCountBegun(one) && !agreedTotals(one))) return todo('totals')
+  return due.every(hasCountBegun) ? done('totals') : blocked('totals', 'not-closed')
 }
 
 const result: Rule = ({ election, files }) => {

@@ -10,9 +10,22 @@ import {
   isVoid,
   missingPieces,
 } from '../../../../core/ledger/index.ts'
+import { makerOf } from '../voters/maker.ts'
 import { hasDigits, hasOtherPrinter, isReturnKeyDue, printsDigits, withoutReturnKey } from './digits.ts'
 import { ENROLMENT, logsIn, onlyWithCodes } from './enrolment.ts'
-import { blocked, done, isRegistrar, passed, type Rule, type Situation, type Task, todo } from './task.ts'
+import {
+  blocked,
+  done,
+  isRegistrar,
+  passed,
+  type Rule,
+  requestsIn,
+  type Situation,
+  signing,
+  type Task,
+  todo,
+  waiting,
+} from './task.ts'
 
 const draft: Rule = ({ election, files }) => {
   if (election !== undefined) return done('draft')
@@ -99,7 +112,9 @@ export function isCosigned({ election, registrar }: Situation): boolean {
  * registrar's roll, because a new signature would withdraw the earlier signature.
  */
 function toSign(id: 'codes' | 'compare', situation: Situation): Omit<Task, 'part'> {
-  return hasSignedForeign(situation) ? { ...todo(id), isOptional: true } : todo(id)
+  return hasSignedForeign(situation)
+    ? { ...todo(id), isOptional: true }
+    : { ...todo(id), request: requestsIn(situation, 'roll')[0] }
 }
 
 /** Whether another registrar has published a roll, but this desk has not published its own. */
@@ -124,14 +139,18 @@ function hasCodesElsewhere({ election, files, registrar, papers }: Situation): b
 }
 
 /**
- * Whether the clerk may make voting codes even though another registrar has already published a roll. Without
- * this option, a single bogus roll would block all desks.
+ * Whether the clerk may make voting codes even though another registrar has made them, or is to make them.
+ * Without this option, a single bogus roll or absent registrar would block all desks.
  */
 export function mayMakeCodes(situation: Situation): boolean {
   const { election, files } = situation
   const isOpen = election !== undefined && isDraft(election.record) && election.record.roll === undefined
   if (!isOpen || !isRegistrar(situation) || logsIn(situation) || files.voters === undefined) return false
-  return hasOthersCodes(situation) && !hasCodesElsewhere(situation) && !hasOtherPrinter(situation)
+  return (
+    (hasOthersCodes(situation) || awaitsMaker(situation)) &&
+    !hasCodesElsewhere(situation) &&
+    !hasOtherPrinter(situation)
+  )
 }
 
 /**
@@ -146,6 +165,12 @@ export function mayReplaceRoll(situation: Situation): boolean {
   if (situation.papers?.some((paper) => paper.record.roll || isCosigned({ ...situation, election: paper })))
     return false
   return files.roll !== undefined || hasCodesElsewhere(situation)
+}
+
+/** Whether another registrar is to make the codes, and this desk has not taken over. */
+function awaitsMaker(situation: Situation): boolean {
+  const maker = makerOf(situation)
+  return maker !== undefined && situation.files.roll === undefined && !equalBytes(maker, situation.registrar!)
 }
 
 const voters: Rule = (situation) => {
@@ -166,6 +191,7 @@ const codes: Rule = (situation) => {
   const own = rollsOf(election.record).find(({ hash, isComplete }) => isComplete && hash === files.roll)
   if (own?.signers.some((one) => equalBytes(one, registrar!))) return done('codes')
   if (election.record.roll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
+  if (awaitsMaker(situation)) return codesOfOthers(situation, election.record)
   return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', situation)
 }
 
@@ -175,9 +201,9 @@ const codes: Rule = (situation) => {
  */
 function codesOfOthers(situation: Situation, record: ElectionRecord): Omit<Task, 'part'> {
   if (rollsOf(record).some(({ isComplete }) => isComplete)) return done('codes')
-  const { registrars, opensAt } = record.draft
-  const names = (hasDigits(situation) ? registrars.slice(0, 1) : registrars).map(situation.nameOf)
-  return { id: 'codes', state: 'awaited', awaited: { names, needed: 1, until: opensAt } }
+  const [request] = requestsIn(situation, 'roll')
+  if (request === undefined) return passed('codes')
+  return waiting('codes', { ...request, awaited: [makerOf(situation)!] }, situation)
 }
 
 const compare: Rule = (situation) => {
@@ -189,28 +215,20 @@ const compare: Rule = (situation) => {
 }
 
 const signatures: Rule = (situation) => {
-  const { election, registrar, nameOf } = situation
+  const { election } = situation
   // If voters log in, a registrar's enrolment task already shows the missing signatures.
   if (election === undefined || (logsIn(situation) && isRegistrar(situation))) return undefined
   const { record } = election
+  const requests = requestsIn(situation, 'roll')
+  // A corrected ballot paper needs a roll of its own.
+  if (record.roll !== undefined && requests.length > 0) return signing('signatures', requests, situation)
   if (record.draft.registrarThreshold === 1 && !logsIn(situation)) return undefined
   if (record.roll !== undefined) return done('signatures')
-  const { registrars, registrarThreshold, opensAt } = record.draft
-  const [best] = rollsOf(record).toSorted((a, b) => b.signers.length - a.signers.length)
-  const signers = best?.signers ?? []
-  const others = registrars.filter(
-    (one) =>
-      ![...signers, ...(registrar === undefined ? [] : [registrar])].some((signer) =>
-        equalBytes(one, signer),
-      ),
-  )
-  if (others.length === 0 || best === undefined) return blocked('signatures', 'no-codes')
-  const needed = Math.min(others.length, registrarThreshold - signers.length)
-  return {
-    id: 'signatures',
-    state: 'awaited',
-    awaited: { names: others.map(nameOf), needed, until: opensAt },
-  }
+  const [request] = requests
+  if (request === undefined || record.rolls.length === 0) return blocked('signatures', 'no-codes')
+  // The clerk's own signature comes first.
+  const isOwnTurn = [codes(situation), compare(situation)].some((one) => one?.state === 'todo' && one.request)
+  return isOwnTurn ? undefined : waiting('signatures', request, situation)
 }
 
 /**
@@ -248,13 +266,9 @@ const returnKey: Rule = (situation) => {
   if (!hasDigits(situation) || isVoid(situation.election!.record)) return undefined
   if (withoutReturnKey(situation).length === 0) return done('return-key')
   if (!isReturnKeyDue(situation)) return blocked('return-key', 'not-ready')
-  if (printsDigits(situation)) {
-    const obstacle = letters(situation)?.obstacle
-    return obstacle === undefined ? todo('return-key') : blocked('return-key', obstacle)
-  }
-  const { registrars, opensAt } = situation.election!.record.draft
-  const awaited = { names: [situation.nameOf(registrars[0]!)], needed: 1, until: opensAt }
-  return { id: 'return-key', state: 'awaited', awaited }
+  const obstacle = letters(situation)?.obstacle
+  if (obstacle !== undefined) return blocked('return-key', obstacle)
+  return signing('return-key', requestsIn(situation, 'return-key'), situation)
 }
 
 export const BEFORE: readonly Rule[] = [

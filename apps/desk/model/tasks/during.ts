@@ -1,61 +1,48 @@
 /** The tasks while people vote. */
 import {
-  closingOf,
-  companionOf,
   hasCountBegun,
   isDraft,
+  isUnderWay,
   isVoid,
   statusOf,
-  undecidedStrikes,
+  takesBallots,
 } from '../../../../core/ledger/index.ts'
+import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits, isReturnKeyDue } from './digits.ts'
-import { blocked, done, isRegistrar, type Rule, type Situation, todo } from './task.ts'
+import { blocked, done, isRegistrar, type Rule, recordsIn, requestsIn, todo, waiting } from './task.ts'
 
 const voting: Rule = (situation) => {
-  const { election, now } = situation
+  const { election } = situation
   if (election === undefined) return blocked('voting', 'not-published')
-  const { draft, course } = election.record
   if (hasCountBegun(election.record)) return done('voting')
   if (isDraft(election.record))
     return blocked('voting', isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready')
   if (statusOf(election.record) === 'on-hold') return { id: 'voting', state: 'awaited', obstacle: 'held' }
-  if (course?.awaitsOpening) return { id: 'voting', state: 'awaited' }
-  const until =
-    statusOf(election.record) === 'frozen' && now < draft.opensAt ? draft.opensAt : closingOf(election.record)
-  return { id: 'voting', state: 'awaited', awaited: { names: [], needed: 0, until } }
+  return { id: 'voting', state: takesBallots(election.record) ? 'running' : 'awaited' }
 }
 
-/**
- * Whether a ballot may still count although this registrar has struck off its voter. A strike needs other
- * registrars, and it misses a ballot paper that has closed or is corrected later.
- */
-export function mayLackStrikes({ election, papers = [] }: Situation): boolean {
-  const live = papers.map(({ record }) => record).filter((one) => !isVoid(one))
-  return (
-    undecidedStrikes(election!.record) > 0 ||
-    new Set(live.map(closingOf)).size > 1 ||
-    live.some((record) => companionOf(record).corrects !== undefined)
-  )
+const hold: Rule = (situation) => {
+  const record = situation.election?.record
+  if (record === undefined || statusOf(record) !== 'on-hold' || !isRegistrar(situation)) return undefined
+  return situation.now < (record.course?.reopenUntil ?? 0) ? todo('hold') : undefined
 }
 
-/**
- * The task of striking off the people who vote on paper. It is optional until one of two things happens:
- * - This desk ticks a voter off.
- * - Another registrar strikes a voter off, and the strike-off still needs this registrar's signature.
- */
+/** The task of striking off the people who vote on paper. It is optional while the desk knows of none. */
 const paper: Rule = (situation) => {
   const { election, files } = situation
-  const record = election?.record
-  if (record === undefined || isDraft(record) || !isRegistrar(situation)) return undefined
-  const { waiting, sent, isChecked } = files.paper ?? { waiting: 0, sent: 0, isChecked: false }
-  const named = (record.paper?.named ?? 0) + (record.tickets?.named ?? 0)
-  const undecided = undecidedStrikes(record)
-  if (hasCountBegun(record)) {
-    if (waiting + sent === 0) return undefined
-    return isChecked || (waiting === 0 && !mayLackStrikes(situation)) ? done('paper') : todo('paper')
+  const records = recordsIn(situation)
+  if (records.every((one) => isDraft(one) || isVoid(one)) || !isRegistrar(situation)) return undefined
+  const { step, waiting: unsent = 0, sent = 0, isChecked } = files.paper ?? {}
+  if (hasCountBegun(election!.record)) {
+    if (unsent + sent === 0) return undefined
+    return isChecked || (unsent === 0 && !mayLackStrikes(records)) ? done('paper') : todo('paper')
   }
-  const isAwaited = undecided > 0 && sent < named
-  return { ...todo('paper'), isOptional: waiting === 0 && !isAwaited }
+  if (step === undefined)
+    return { ...todo('paper'), isOptional: !(files.allowsPaper && records.some(isUnderWay)) }
+  const [request] = requestsIn(situation, 'strikes')
+  return request && step === 'awaits-others'
+    ? waiting('paper', request, situation)
+    : { ...todo('paper'), request }
 }
 
 /** The task of helping voters with wrong check numbers. Voters can also call after the closing. */
@@ -64,4 +51,4 @@ const calls: Rule = (situation) =>
     ? { ...todo('calls'), isOptional: true }
     : undefined
 
-export const DURING: readonly Rule[] = [voting, calls, paper]
+export const DURING: readonly Rule[] = [hold, voting, calls, paper]

@@ -4,7 +4,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn, isReserveOf } from '../../../../core/election/internal.ts'
 import {
   companionOf,
@@ -14,9 +14,10 @@ import {
   isDraft,
   isVoid,
 } from '../../../../core/ledger/index.ts'
+import { requestsOf } from '../../../office/requests/requests.ts'
 import { awaitedForResult } from './after.ts'
 import { hasDigits } from './digits.ts'
-import { blocked, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
+import { blocked, done, isRegistrar, type Rule, type Situation, signing, type Task, todo } from './task.ts'
 
 /** Whether voters log in instead of getting voting codes. */
 export function logsIn({ files, exchanges = [] }: Situation): boolean {
@@ -95,32 +96,15 @@ export function acceptedRolls(situation: Situation): ReadonlyMap<string, string>
   )
 }
 
-/** Returns the signers of the accepted roll, or else of the roll with the most signatures. */
-function signersOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
-  if (roll !== undefined) return roll.signers
-  return rolls.map(({ signers }) => signers).sort((a, b) => b.length - a.length)[0] ?? []
-}
-
-/**
- * Returns the task of signing the rolls of `elections`. Once this registrar has signed them all, the task
- * waits for the other registrars.
- */
-function signing(
+/** Returns the task of signing the rolls of `elections`. */
+function signRolls(
   id: Task['id'],
-  { registrar, nameOf }: Situation,
+  situation: Situation,
   elections: readonly ElectionWithCeremony[],
 ): Omit<Task, 'part'> {
-  const open = elections.filter(({ record }) => record.roll === undefined)
-  if (open.length === 0) return done(id)
-  const hasSigned = ({ record }: ElectionWithCeremony): boolean =>
-    signersOf(record).some((one) => equalBytes(one, registrar!))
-  const [waiting] = open
-  if (waiting === undefined || !open.every(hasSigned)) return todo(id)
-  const { registrars, registrarThreshold, opensAt } = waiting.record.draft
-  const signers = signersOf(waiting.record)
-  const others = registrars.filter((one) => !signers.some((signer) => equalBytes(one, signer)))
-  const needed = Math.max(1, registrarThreshold - signers.length)
-  return { id, state: 'awaited', awaited: { names: others.map(nameOf), needed, until: opensAt } }
+  const open = elections.map(({ record }) => record).filter(({ roll }) => roll === undefined)
+  const requests = requestsOf(open, situation.now).filter(({ kind }) => kind === 'roll')
+  return open.some(isVoid) ? todo(id) : signing(id, requests, situation)
 }
 
 /** The task of signing the rolls that list the voters who have logged in and enrolled. */
@@ -135,8 +119,8 @@ const enrolment: Rule = (situation) => {
   if (enrolledIn(situation).some(isSplit)) return todo('enrolment')
   const held = heldExchanges(situation)
   const living = livingExchanges(situation)
-  if (held.length === 0) return signing('enrolment', situation, [election])
-  return signing('enrolment', situation, living.length === 0 ? held : living)
+  if (held.length === 0) return signRolls('enrolment', situation, [election])
+  return signRolls('enrolment', situation, living.length === 0 ? held : living)
 }
 
 /** The task of waiting while the enrolment desks and the trustees carry out the exchange. */
@@ -162,7 +146,7 @@ const exchanged: Rule = (situation) => {
   const living = livingExchanges(situation)
   if (living.length === 0 || living.some(({ record }) => !hasResult(record)))
     return blocked('exchanged', 'not-exchanged')
-  return signing('exchanged', situation, [election])
+  return signRolls('exchanged', situation, [election])
 }
 
 export const ENROLMENT: readonly Rule[] = [enrolment, exchange, exchanged]

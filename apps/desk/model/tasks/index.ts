@@ -4,13 +4,14 @@
  * desk, even after an interruption.
  */
 
-import { isRoster } from '../../../../core/ledger/index.ts'
+import { isRoster, isVoid } from '../../../../core/ledger/index.ts'
 import { AFTER } from './after.ts'
 import { BEFORE } from './before.ts'
-import { CHANGES } from './changes.ts'
+import { deadlineOf } from './deadlines.ts'
 import { DURING } from './during.ts'
 import { MAIL_BEFORE, MAIL_DURING } from './mail.ts'
-import { blocked, type Rule, type Situation, type Task, todo } from './task.ts'
+import { requestTasks } from './requests.ts'
+import { blocked, type Rule, requestsIn, type Situation, signing, type Task, todo } from './task.ts'
 
 export {
   foreignRolls,
@@ -22,21 +23,38 @@ export {
 } from './before.ts'
 export type { DeskFiles, Obstacle, Situation, Task, TaskId } from './task.ts'
 
-const meeting: Rule = ({ election }) =>
-  election?.record.roll === undefined ? blocked('meeting', 'not-ready') : todo('meeting')
+const meeting: Rule = (situation) => {
+  if (situation.election?.record.roll === undefined) return blocked('meeting', 'not-ready')
+  const motions = requestsIn(situation, 'motion')
+  return motions.length === 0 ? todo('meeting') : signing('meeting', motions, situation)
+}
 
-/** Returns all tasks. The clerk's next task is the first required one with the state `todo`. */
+/** Returns all tasks, in the order of an election's course. */
 export function tasksOf(situation: Situation): readonly Task[] {
   const isMeeting = situation.election !== undefined && isRoster(situation.election.record)
   const parts = {
     before: [...BEFORE, ...MAIL_BEFORE],
-    during: isMeeting ? [...CHANGES, meeting] : [...CHANGES, ...DURING, ...MAIL_DURING],
+    during: isMeeting ? [requestTasks, meeting] : [requestTasks, ...DURING, ...MAIL_DURING],
     after: AFTER,
   } as const
-  return Object.entries(parts).flatMap(([part, rules]) =>
-    rules.flatMap((rule) => {
-      const task = rule(situation)
-      return task === undefined ? [] : [{ part: part as Task['part'], ...task }]
-    }),
+  return (['before', 'during', 'after'] as const).flatMap((part) =>
+    parts[part].flatMap((rule) => rule(situation) ?? []).map((task) => ({ part, ...task })),
   )
+}
+
+/**
+ * Picks the tasks that need action now. Those that interrupt the election's course come first, by their
+ * deadlines. Then come the follow-ups, the clerk's next step, and other signatures.
+ */
+export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(situation)): readonly Task[] {
+  const open = tasks.filter((one) => (one.state === 'todo' ? !one.isOptional : one.awaited && one.request))
+  const followUps = open.filter(({ request }) => request?.missing === 0)
+  if (isVoid(situation.election?.record)) return followUps
+  const timeOf = (task: Task): number => deadlineOf(task, situation)?.at ?? 0
+  const urgent = open
+    .filter(({ id }) => id === 'requests' || id === 'hold' || (id === 'paper' && situation.files.paper?.step))
+    .sort((a, b) => timeOf(a) - timeOf(b))
+  const others = open.filter((task) => !urgent.includes(task) && !followUps.includes(task))
+  const next = others.filter(({ state }) => state === 'todo').slice(0, 1)
+  return [...new Set([...urgent, ...followUps, ...next, ...others.filter(({ request }) => request)])]
 }

@@ -5,6 +5,16 @@
 
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import {
+  awaits,
+  type RequestKind,
+  requestsOf,
+  type SignatureRequest,
+} from '../../../office/requests/requests.ts'
+import type { PaperStatus } from '../paper/status.ts'
+import type { SpareLetter } from '../spares.ts'
 
 /** A summary of the files that this desk keeps for an election. */
 export interface DeskFiles {
@@ -43,12 +53,13 @@ export interface DeskFiles {
   readonly isPutAway?: boolean
   /** The sent e-mails; undefined if there are none. */
   readonly mails?: MailsSent | undefined
-  /**
-   * Counts of the people who are ticked off at this desk as having voted on paper. `waiting` have yet to be
-   * struck off, and `sent` have been struck off by this registrar. `isChecked` is set once the clerk has
-   * checked whether any of them voted twice.
-   */
-  readonly paper?: { readonly waiting: number; readonly sent: number; readonly isChecked: boolean }
+  readonly paper?: PaperStatus
+  /** Whether this desk's draft says that people can also vote on paper. */
+  readonly allowsPaper?: boolean
+  /** For each election's uuid, the ids of the requests whose follow-up is done. */
+  readonly followedUp?: Readonly<Record<string, readonly string[]>>
+  /** The spare letters by request id. They are read only while one must be handed out. */
+  readonly spareLetters?: ReadonlyMap<string, SpareLetter> | undefined
   /**
    * The day on which the list of people who have voted must be deleted, such as `2027-06-14`. Undefined if
    * there is no such list.
@@ -83,6 +94,8 @@ export interface Situation {
   readonly exchanges?: readonly ElectionWithCeremony[]
   /** The certified records of the ballot papers, if `election` stands for several. */
   readonly papers?: readonly ElectionWithCeremony[] | undefined
+  /** The motions, if `election` is the roster of a meeting. */
+  readonly motions?: readonly ElectionWithCeremony[] | undefined
   readonly files: DeskFiles
   /** For a corrected copy: the registrar of this election who published the original's accepted roll. */
   readonly originalMaker?: Uint8Array | undefined
@@ -93,59 +106,18 @@ export interface Situation {
   readonly nameOf: (registrar: Uint8Array) => string
 }
 
-export type TaskId =
-  | 'draft'
-  | 'trial'
-  | 'publish'
-  | 'voters'
-  | 'codes'
-  | 'compare'
-  | 'signatures'
-  | 'key'
-  | 'return-key'
-  | 'enrolment'
-  | 'exchange'
-  | 'exchanged'
-  | 'letters'
-  | 'mail'
-  | 'remind'
-  | 'unreached'
-  | 'requests'
-  | 'hold'
-  | 'voting'
-  | 'calls'
-  | 'meeting'
-  | 'paper'
-  | 'totals'
-  | 'result'
-  | 'put-away'
-  | 'attendance'
+export type TaskId = keyof Texts['elections']['tasks']
 
 /** Why a task cannot start yet. */
-export type Obstacle =
-  | 'draft-incomplete'
-  | 'not-administrator'
-  | 'not-published'
-  | 'no-voters'
-  | 'no-codes'
-  | 'not-enrolled'
-  | 'not-exchanged'
-  | 'exchange-abandoned'
-  | 'roll-not-accepted'
-  | 'other-roll'
-  | 'other-desk'
-  | 'not-ready'
-  | 'no-return-key'
-  | 'not-closed'
-  | 'held'
-  | 'abandoned'
-  | 'no-result'
+export type Obstacle = keyof Texts['elections']['obstacles']
 
 export interface Task {
   readonly id: TaskId
   readonly part: 'before' | 'during' | 'after'
   /** `passed`: this desk has not done the task, and no longer needs to. */
-  readonly state: 'todo' | 'done' | 'passed' | 'blocked' | 'awaited'
+  readonly state: 'todo' | 'done' | 'passed' | 'blocked' | 'awaited' | 'running'
+  /** The act that this task signs or follows up. */
+  readonly request?: SignatureRequest | undefined
   readonly obstacle?: Obstacle
   /** Whether the election can go on without this task. */
   readonly isOptional?: boolean
@@ -184,4 +156,38 @@ export const todo = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'todo' })
 export function isRegistrar({ election, registrar }: Situation): boolean {
   if (registrar === undefined) return false
   return election?.record.draft.registrars.some((one) => equalBytes(one, registrar)) ?? true
+}
+
+/** Returns the records of the ballot papers, or the one record. Empty until the election is published. */
+export function recordsIn({ election, papers }: Situation): readonly ElectionRecord[] {
+  return (papers ?? (election ? [election] : [])).map(({ record }) => record)
+}
+
+/** Returns all requests, or those of one kind that lack signatures. */
+export function requestsIn(situation: Situation, kind?: RequestKind): readonly SignatureRequest[] {
+  const motions = situation.motions?.map(({ record }) => record) ?? []
+  const all = requestsOf([...motions, ...recordsIn(situation)], situation.now)
+  return all.filter((one) => kind === undefined || (one.kind === kind && one.missing > 0))
+}
+
+/** Returns the task of signing `requests`. Once this clerk has signed them all, it waits for the others. */
+export function signing(
+  id: TaskId,
+  requests: readonly SignatureRequest[],
+  situation: Situation,
+): Omit<Task, 'part'> {
+  const own = requests.find((one) => awaits(one, situation.registrar))
+  if (own !== undefined) return { ...todo(id), request: own }
+  return requests[0] === undefined ? done(id) : waiting(id, requests[0], situation)
+}
+
+/** Returns the task of waiting for the other registrars to sign. */
+export function waiting(
+  id: TaskId,
+  request: SignatureRequest,
+  { registrar, nameOf }: Situation,
+): Omit<Task, 'part'> {
+  const names = request.awaited.filter((key) => !registrar || !equalBytes(key, registrar)).map(nameOf)
+  const awaited = { names, needed: Math.min(names.length, request.missing), until: request.deadline ?? 0 }
+  return { id, state: 'awaited', request, awaited }
 }

@@ -6,20 +6,23 @@ import {
   type ElectionSummary,
   isBeforeCount,
   isSeriesId,
-  isUnderWay,
   isUpcoming,
   pollIdIn,
   seriesIdIn,
+  statusOf,
+  takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { foundersOf, nameOf } from '../../../office/names.ts'
+import { requestsOf } from '../../../office/requests/requests.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
 import type { Listed, NetworkCache } from '../../model/network-cache.ts'
 import { membersAmong } from '../../model/polls.ts'
-import { isAsked } from '../../model/tasks/changes.ts'
+import { type DeskElection, loadElection } from '../../model/situation.ts'
+import { dueTasks } from '../../model/tasks/index.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
 import { dueLists } from '../../store/attendance.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
-import { heldOffices } from '../../store/keys.ts'
 import { publishedPoll } from '../draft/groups.ts'
 import {
   actions,
@@ -29,20 +32,20 @@ import {
   link,
   linkButton,
   list,
-  panel,
   paragraph,
   remark,
-  reminder,
   rowLink,
   stack,
   withLink,
 } from '../frame/components.ts'
-import { formatOf } from '../frame/format.ts'
 import { inZone, zonesOf } from '../frame/subject.ts'
-import { withoutMotions } from '../meeting/entries.ts'
+import { toMeeting, withoutMotions } from '../meeting/entries.ts'
 import { linkTo, type Page, type PageRequest } from '../page.ts'
 import { withPapersJoined } from '../series/entries.ts'
+import { seriesOfPaper } from '../series/parts.ts'
+import { subjectOf } from './due.ts'
 import { entriesOf, type ListedElection, statusText } from './poll.ts'
+import { staleHtml } from './task-parts.ts'
 
 export const electionsPage: Page = {
   path: 'elections',
@@ -68,30 +71,36 @@ export const electionsPage: Page = {
         .filter(({ first }) => belongs(first))
         .map((entry) => row(inZone(request, zones.get(entry.first.uuid)), entry, authors))
     const groups: readonly (readonly [string, readonly (Html | undefined)[]])[] = [
-      [t.groups.open, rowsIn(isUnderWay)],
+      [t.groups.open, rowsIn(takesBallots)],
+      [t.groups.held, rowsIn((one) => statusOf(one) === 'on-hold')],
       [t.groups.coming, [...drafts, ...rowsIn(isUpcoming)]],
       [t.groups.over, rowsIn((one) => !isBeforeCount(one))],
     ]
     const due = await dueLists(folder, now)
     const titleOf = (uuid: string): string => published.find((one) => one.uuid === uuid)?.name ?? t.unnamed
+    const reminders = [
+      ...(await requestReminders(request, published)),
+      ...due.map((uuid) =>
+        withLink(
+          texts.attendance.reminder({ election: titleOf(uuid) }),
+          linkTo('attendance', { election: uuid }),
+          texts.attendance.title,
+        ),
+      ),
+    ]
     const shown = groups.filter(([, rows]) => rows.some((one) => one !== undefined))
     return {
       title: t.title,
+      notices: [
+        {
+          rank: 'act',
+          when: reminders.length > 0,
+          deadline: now,
+          content: reminders.map((one) => paragraph(one)),
+        },
+      ],
       body: [
-        reading.problem &&
-          panel(
-            reading.readAt ? t.asOf({ time: formatOf(texts).recentTime(reading.readAt, now) }) : t.ownFiles,
-          ),
-        await requestReminders(request, published),
-        due.map((uuid) =>
-          reminder(
-            withLink(
-              texts.attendance.reminder({ election: titleOf(uuid) }),
-              linkTo('attendance', { election: uuid }),
-              texts.attendance.title,
-            ),
-          ),
-        ),
+        staleHtml(request, reading),
         actions(
           linkButton('new', t.new),
           linkButton('new-meeting', texts.meeting.new, 'secondary'),
@@ -104,23 +113,38 @@ export const electionsPage: Page = {
   },
 }
 
-/** Draws a reminder for each election of this desk in which a request waits for the clerk's signature. */
-async function requestReminders(
-  { texts, network, folder, now }: PageRequest,
-  all: readonly Listed[],
-): Promise<Content> {
-  const registrar = (await heldOffices(folder)).find(({ office }) => office === 'registrar')
-  if (registrar === undefined) return undefined
-  const own = new Set(await electionsIn(folder))
-  const live = all
-    .filter((one) => one.hasSafeguards && isBeforeCount(one))
-    .filter(({ uuid }) => own.has(uuid) || own.has(seriesIdIn(uuid) ?? ''))
-  const rows = live.slice(-REQUESTS_READ_MAX).map(async ({ uuid, name }) => {
-    const { value } = await network!.election(uuid)
-    if (value === undefined || !isAsked([value.record], registrar.publicKey, now)) return undefined
-    return reminder(withLink(texts.plans.asked, linkTo('changes', { election: uuid }), userText(name)))
+/** Names the most urgent task of each election in which a request concerns this registrar. */
+async function requestReminders(request: PageRequest, all: readonly Listed[]): Promise<readonly Html[]> {
+  const t = request.texts.elections
+  const lines = (await busyElections(request, all)).map(async (election) => {
+    const { uuid, name, situation } = election
+    const task = dueTasks(situation).find(
+      (one) => one.request || (one.id === 'paper' && situation.files.paper?.step),
+    )
+    if (task === undefined) return []
+    const subject = (await subjectOf(request, election, task)) ?? t.tasks[task.id]
+    return html`${userText(name)} (${t.states[task.state]}): ${link(linkTo('election', { election: uuid }), subject)}`
   })
-  return Promise.all(rows)
+  return (await Promise.all(lines)).flat()
+}
+
+/** Loads this registrar's elections that can have requests. Those with files at this desk take precedence. */
+async function busyElections(desk: PageRequest, all: readonly Listed[]): Promise<readonly DeskElection[]> {
+  const folders = new Set(await electionsIn(desk.folder))
+  const isOwn = ({ uuid }: Listed): boolean => folders.has(uuid) || folders.has(seriesIdIn(uuid) ?? '')
+  const rank = (one: Listed): number =>
+    2 * Number(isOwn(one) && isBeforeCount(one)) + Number(isOwn(one) || isBeforeCount(one))
+  const newest = all.toSorted((a, b) => rank(a) - rank(b)).slice(-REQUESTS_READ_MAX)
+  const readings = await Promise.all(newest.map(({ uuid }) => desk.network!.election(uuid)))
+  const ids = readings
+    .flatMap(({ value }) => value?.record ?? [])
+    .filter((one) => !toMeeting(one) && (isBeforeCount(one) || requestsOf([one], desk.now).length > 0))
+    .map((one) => seriesOfPaper(one) ?? one.draft.uuid)
+  // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
+  const loaded = await Promise.all(
+    [...new Set(ids)].map((id) => loadElection(desk, id).catch(() => undefined)),
+  )
+  return loaded.flatMap((one) => (one && isRegistrar(one.situation) ? [one] : []))
 }
 
 /** Removes exchanges from the list, because an exchange appears as a task of its main election. */

@@ -19,7 +19,7 @@ import { type Html, userText } from '../../../office/html.ts'
 import type { Listed } from '../../model/network-cache.ts'
 import { membersOf } from '../../model/polls.ts'
 import { loadElection } from '../../model/situation.ts'
-import { tasksOf } from '../../model/tasks/index.ts'
+import { dueTasks } from '../../model/tasks/index.ts'
 import { copyLink } from '../draft/links.ts'
 import { linkButton, list, paragraph, rowLink } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
@@ -147,10 +147,8 @@ function groupRow({ name, election }: Group, about: string): Html {
 }
 
 async function nextTask(request: PageRequest, { election: summary }: Group): Promise<string | undefined> {
-  const election = isVoid(summary) ? undefined : await loadElection(request, summary.uuid)
-  const next =
-    election &&
-    tasksOf(election.situation).find(({ state, isOptional }) => state === 'todo' && isOptional !== true)
+  const election = await loadElection(request, summary.uuid)
+  const [next] = election ? dueTasks(election.situation) : []
   const t = request.texts.elections
-  return next && `${t.next}: ${t.tasks[next.id]}`
+  return next && `${next.state === 'todo' ? t.next : t.states.awaited}: ${t.tasks[next.id]}`
 }

@@ -1,36 +1,43 @@
 /** Links tasks to their pages, and draws their deadlines there and in the list of tasks. */
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
+import type { Reading } from '../../model/network-cache.ts'
+import type { DeskElection } from '../../model/situation.ts'
 import { deadlineOf } from '../../model/tasks/deadlines.ts'
 import { type Situation, type Task, type TaskId, tasksOf } from '../../model/tasks/index.ts'
-import { paragraph } from '../frame/components.ts'
+import { details, paragraph, remark, stack } from '../frame/components.ts'
+import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { linkTo, type PageRequest } from '../page.ts'
 
-/** The page on which the clerk does each task. */
-export const TASK_PAGES: Readonly<Partial<Record<TaskId, string>>> = {
-  draft: 'draft',
-  trial: 'trial',
-  publish: 'publish',
-  voters: 'voters',
-  codes: 'codes',
-  compare: 'compare',
-  'return-key': 'return-key',
-  letters: 'letters',
-  enrolment: 'enrolment',
-  exchanged: 'exchanged',
+/** The page of each task that has no page of its own name; undefined if the clerk can only wait. */
+const OTHER_PAGES: Readonly<Partial<Record<TaskId, string | undefined>>> = {
   requests: 'changes',
   hold: 'changes',
-  voting: 'voting',
-  calls: 'calls',
-  meeting: 'meeting',
-  paper: 'paper',
-  attendance: 'attendance',
-  totals: 'totals',
-  result: 'result',
-  'put-away': 'put-away',
-  mail: 'mail',
   remind: 'mail',
-  unreached: 'unreached',
+  'spare-letter': 'spares',
+  'tell-voters': undefined,
+  signatures: undefined,
+  key: undefined,
+  exchange: undefined,
+}
+
+const pageOf = (id: TaskId): string | undefined => (id in OTHER_PAGES ? OTHER_PAGES[id] : id)
+
+/** Returns the address at which the clerk does a task. */
+export function addressOf(
+  { uuid, situation }: DeskElection,
+  { id, state, request }: Task,
+): string | undefined {
+  if (request && id === 'requests' && state === 'todo')
+    return linkTo('request', { election: uuid, request: request.id, does: 'sign' })
+  if (request && id === 'signatures') {
+    // Only a corrected ballot paper can still lack its roll, and it has tasks of its own.
+    if (situation.election?.record.roll) return linkTo('election', { election: request.record.draft.uuid })
+    return situation.files.roll && linkTo('codes', { election: uuid })
+  }
+  const page = state === 'blocked' ? undefined : pageOf(id)
+  return page && linkTo(page, { election: uuid })
 }
 
 /** Says by when a task must be done; undefined if it has no deadline ahead. */
@@ -48,7 +55,54 @@ export function deadlineHtml(texts: Texts, situation: Situation, task: Task): Ht
 /** Draws the deadline of the task that the clerk does on the page `path`. */
 export function pageDeadline(texts: Texts, situation: Situation, path: string): Html | undefined {
   return tasksOf(situation)
-    .filter(({ id }) => TASK_PAGES[id] === path)
+    .filter(({ id }) => pageOf(id) === path)
     .map((task) => deadlineHtml(texts, situation, task))
     .find(Boolean)
+}
+
+/** Names the people who still have to act for a task, with a message that the clerk can send them. */
+export function awaitedHtml(
+  { texts }: PageRequest,
+  { uuid, name }: DeskElection,
+  { id, awaited }: Task,
+): Html | undefined {
+  if (awaited === undefined) return undefined
+  const t = texts.elections
+  const { names, needed, mandatory = 0, until } = awaited
+  const time = until === 0 ? '' : formatOf(texts).time(until)
+  if (names.length === 0)
+    return id === 'exchange' ? remark(texts.enrolment.exchangeUntil({ time })) : undefined
+  const messages: Partial<Record<TaskId, string>> = {
+    codes: t.codesText({ election: name, until: time }),
+    signatures: t.signText({ election: name, until: time }),
+    enrolment: t.signText({ election: name, until: time }),
+    exchanged: t.signText({ election: name, until: time }),
+    exchange: t.keyText({ election: name, until: time }),
+    key: t.keyText({ election: name, until: time }),
+    'return-key': texts.digits.key.message({ election: name, until: time }),
+    totals: texts.paperTotals.message({ election: name }),
+    result: t.resultText({ election: name }),
+  }
+  // Include the id, because another administrator can draft an election with the same name.
+  const text = messages[id] && `${messages[id]}\n\n${t.id}: ${uuid}`
+  const sentence = (some: readonly string[], count: number): Html | undefined => {
+    if (some.length === 0) return undefined
+    const who = { names: formatOf(texts).names(some), needed: count, isSome: count < some.length }
+    return paragraph(t.awaits({ ...who, until: time, hasUntil: time !== '' }))
+  }
+  const apart = needed < names.length ? mandatory : 0
+  return stack([
+    sentence(names.slice(0, apart), apart),
+    sentence(names.slice(apart), needed - apart),
+    text && details(t.askThem, readyText(texts, `text-${id}`, t.askThem, text)),
+  ])
+}
+
+/** Says how old the page's facts are, if the network does not answer. */
+export function staleHtml(
+  { texts, now }: PageRequest,
+  { problem, readAt }: Reading<unknown>,
+): Html | undefined {
+  const t = texts.elections
+  return problem && remark(readAt ? t.asOf({ time: formatOf(texts).recentTime(readAt, now) }) : t.ownFiles)
 }

@@ -1,6 +1,6 @@
 /** The page that adds up the results of several groups of voters who answered the same questions. */
 
-import { addFigures, type CertifiedPoll, lacksPaperTotals, recordFigures } from '../../../../client/index.ts'
+import { addFigures, type CertifiedPoll, gapOf } from '../../../../client/index.ts'
 import { closingOf, isPollId } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { publicText, votersTexts } from '../../languages.ts'
@@ -29,10 +29,8 @@ export function gapsOf(
   { electorates, otherDescriptions }: Pick<CertifiedPoll, 'electorates' | 'otherDescriptions'>,
 ): readonly string[] {
   const t = texts.afterwards.result
-  const silent = electorates.filter(({ read }) => read.record.result === undefined)
-  const unfinished = electorates.filter(
-    ({ read }) => read.record.result !== undefined && lacksPaperTotals(recordFigures(read.record)),
-  )
+  const silent = electorates.filter((one) => gapOf(one) === 'result')
+  const unfinished = electorates.filter((one) => gapOf(one) === 'paper')
   const names = (some: typeof electorates): string => formatOf(texts).names(some.map(({ name }) => name))
   return [
     ...(silent.length === 0 ? [] : [t.withoutGroups({ groups: names(silent) })]),

@@ -24,7 +24,7 @@ import {
 } from '../../store/afterwards.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { awaitedHtml } from '../elections/tasks-page.ts'
+import { awaitedHtml } from '../elections/task-parts.ts'
 import {
   actions,
   details,
@@ -76,7 +76,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
   const figures = await checkedFigures(folder, record)
   const download = recountDownload(figures, request.query.file)
   if (download !== undefined) return download
-  const isPaperMissing = totals !== undefined && totals.state !== 'done'
+  const isPaperMissing = totals !== undefined && agreed === undefined
   const whyMissing = areTotalsDue(record, situation) ? t.paperMissing : t.paperNotAgreed
   const totalsLink = link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals)
   const notice = await noticeText(own, figures, formatOf(own).time(closingOf(record)), page[0])

@@ -15,7 +15,7 @@ import { pilesIn } from '../../model/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import type { Typed } from '../../store/totals.ts'
-import { awaitedHtml } from '../elections/tasks-page.ts'
+import { awaitedHtml } from '../elections/task-parts.ts'
 import type { Form } from '../forms.ts'
 import {
   type Content,

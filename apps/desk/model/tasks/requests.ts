@@ -1,0 +1,28 @@
+/** The tasks of signing a change, and the follow-ups of acts that are made. */
+import type { SignatureRequest } from '../../../office/requests/requests.ts'
+import { done, isRegistrar, requestsIn, type Situation, signing, type Task, todo } from './task.ts'
+
+/** Returns one task for each change or follow-up, even if it concerns several ballot papers. */
+export function requestTasks(situation: Situation): readonly Omit<Task, 'part'>[] {
+  const tasks = new Map<string, Omit<Task, 'part'>>()
+  for (const request of requestsIn(situation)) {
+    const task = taskOf(request, situation)
+    const key = `${task?.id} ${groupOf(request, situation)}`
+    if (task !== undefined && tasks.get(key)?.state !== 'todo') tasks.set(key, task)
+  }
+  return [...tasks.values()]
+}
+
+/** Returns an id that the requests of one task share. One spare letter has a request on each ballot paper. */
+export function groupOf({ id }: SignatureRequest, { files }: Situation): string {
+  return files.spareLetters?.get(id)?.requests[0] ?? id
+}
+
+function taskOf(request: SignatureRequest, situation: Situation): Omit<Task, 'part'> | undefined {
+  const { kind, id, record, missing, follows } = request
+  const { files } = situation
+  if (missing > 0) return kind === 'change' ? signing('requests', [request], situation) : undefined
+  if (follows === undefined || (!isRegistrar(situation) && !files.hasDraft)) return undefined
+  if (files.spareLetters?.get(id)?.state === 'void') return undefined
+  return { ...(files.followedUp?.[record.draft.uuid]?.includes(id) ? done(follows) : todo(follows)), request }
+}

@@ -1,0 +1,113 @@
+/** Draws the tasks that need action now: what must happen, who must act, by when, and one button. */
+import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
+import { closingOf, isVoid, openingOf } from '../../../../core/ledger/index.ts'
+import { type Html, html, type Part, userText } from '../../../office/html.ts'
+import { lineHtml } from '../../../office/report/custody.ts'
+import type { SignatureRequest } from '../../../office/requests/requests.ts'
+import { publicText, votersTexts } from '../../languages.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import type { Task } from '../../model/tasks/index.ts'
+import { groupOf } from '../../model/tasks/requests.ts'
+import { changeWords } from '../changes/parts.ts'
+import {
+  actions,
+  type Content,
+  details,
+  lead,
+  link,
+  linkButton,
+  list,
+  paragraph,
+} from '../frame/components.ts'
+import { button, electionForm, hidden, readyText } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import type { PageRequest } from '../page.ts'
+import { addressOf, awaitedHtml, deadlineHtml } from './task-parts.ts'
+
+export async function dueHtml(
+  request: PageRequest,
+  election: DeskElection,
+  tasks: readonly Task[],
+): Promise<Html> {
+  const { texts } = request
+  const t = texts.elections
+  const next = tasks.find((task) => task.state === 'todo' && task.request?.missing !== 0)
+  const rows = tasks.map(async (task, i): Promise<Content> => {
+    const kind = i === 0 ? undefined : 'secondary'
+    const [name, address] = [t.tasks[task.id], addressOf(election, task)]
+    const subject = await subjectOf(request, election, task)
+    const deadline = deadlineHtml(texts, election.situation, task)
+    const title = lead(address ? link(address, subject ?? name) : (subject ?? name))
+    if (task.request?.missing === 0)
+      return [title, deadline, await followUpHtml(request, election, task.request, kind)]
+    if (task.state === 'todo') {
+      const label = task === next ? html`${t.next}: ${name}` : name
+      return [subject && lead(subject), paragraph(linkButton(address!, label, kind)), deadline]
+    }
+    const hasFile = task.id === 'paper' || (task.id === 'signatures' && address !== undefined)
+    const send = hasFile && paragraph(linkButton(address!, t.sendFile, kind))
+    return [hasFile ? lead(subject ?? name) : title, awaitedHtml(request, election, task), send]
+  })
+  return list(await Promise.all(rows), 'rows', { id: 'due' })
+}
+
+/** Says what a task is about; undefined if its name says it all. */
+export async function subjectOf(
+  { texts }: PageRequest,
+  { uuid, situation: { files } }: DeskElection,
+  { id, request }: Task,
+): Promise<Part> {
+  const t = texts.elections
+  if (id === 'paper') return files.paper?.atRisk ? t.countedTwice({ count: files.paper.atRisk }) : undefined
+  if (request === undefined) return undefined
+  const { record, asked, kind } = request
+  const { number, name } = files.spareLetters?.get(request.id) ?? {}
+  if (id === 'spare-letter') return number && name ? t.giveSpare({ number, name }) : undefined
+  if (asked === undefined)
+    return record.draft.uuid !== uuid && (kind === 'motion' || request.follows)
+      ? html`${t.tasks[id]}: ${userText(record.draft.name)}`
+      : undefined
+  const change = lineHtml(changeText(asked.change, record.draft, await changeWords(texts, record)))
+  return id === 'tell-voters' ? html`${t.tasks[id]}: ${change}` : change
+}
+
+/** The registrar who has published the roll is responsible, because that desk has the letters. */
+async function followUpHtml(
+  request: PageRequest,
+  election: DeskElection,
+  made: SignatureRequest,
+  kind?: 'secondary',
+): Promise<Content> {
+  const { texts } = request
+  const { uuid, situation } = election
+  const t = texts.elections
+  const text = made.follows === 'tell-voters' && (await messageOf(request, election, made))
+  return [
+    paragraph(t.responsible({ name: situation.nameOf(made.record.roll!.registrar) })),
+    text && details(t.askThem, readyText(texts, `message-${made.id}`, t.askThem, text)),
+    electionForm('election', uuid, [
+      hidden('done', groupOf(made, situation)),
+      actions(button(t.isDone, undefined, kind)),
+    ]),
+  ]
+}
+
+/** Words a change for voters, in the language of their letters. */
+async function messageOf(
+  request: PageRequest,
+  { name, journal, members }: DeskElection,
+  { record, asked }: SignatureRequest,
+): Promise<string> {
+  const own = await votersTexts(request, journal.letters)
+  const t = own.elections
+  const { time } = formatOf(own)
+  const words = { ...(await changeWords(own, record)), name: String }
+  const kind = asked?.change.kind
+  const lines = [
+    kind === 'move' || members.every(({ record: one }) => isVoid(one)) ? name : record.draft.name,
+    ...(kind === undefined ? [t.correctedText, t.from({ time: time(openingOf(record)) })] : []),
+    ...(kind === 'withdraw' ? withdrawalLines(record, words) : courseLines(record, words)),
+    ...(kind === 'cancel' ? [] : [t.until({ time: time(closingOf(record)) })]),
+  ]
+  return publicText(request, own, lines.join('\n'))
+}

@@ -1,0 +1,214 @@
+/**
+ * Two registrars act at random on a real ledger. The test keeps its own book of what they have left undone,
+ * and both desks must show exactly that.
+ */
+import { strict as assert } from 'node:assert'
+import { join } from 'node:path'
+import fc from 'fast-check'
+import { paperStatus } from '../../apps/desk/model/paper/status.ts'
+import { dueTasks } from '../../apps/desk/model/tasks/index.ts'
+import { DeskFolder } from '../../apps/desk/store/folder.ts'
+import { toHex } from '../../core/base/index.ts'
+import {
+  type ChangeRequest,
+  companionOf,
+  electionCeremony,
+  type PlanChange,
+} from '../../core/ledger/index.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { atADesk } from '../support/desk/desk.ts'
+import { visibleHtml } from '../support/desk/page-rules.ts'
+import { aRequest, aSignature, placesOf, published, replacing } from '../support/ledger/changes.ts'
+import { aDraftWith } from '../support/ledger/companions.ts'
+import {
+  aChain,
+  aPaperCount,
+  aStrike,
+  extend,
+  keyOf,
+  recordOf,
+  type TestChain,
+} from '../support/ledger/ledger-builders.ts'
+
+const HOUR_MS = 3_600_000
+const REGISTRARS = ['registrar 1', 'registrar 2']
+const ACTS = ['replace', 'extend', 'withdraw', 'strike', 'retract'] as const
+
+/** For each kind of outstanding work: its tasks, and how a page words them. */
+const SHOWN = {
+  roll: [/^(?:signatures|compare)$/, /sign the list of voters|Compare the list/g],
+  change: [/^requests$/, /href="(?:request|changes)\?/g],
+  strike: [/^paper$/, /can still be counted twice/g],
+  totals: [/^totals$/, /href="totals\?/g],
+  letter: [/^spare-letter$/, /Hand out a spare letter/g],
+  message: [/^tell-voters$/, /Tell the voters/g],
+} as const
+type Owed = keyof typeof SHOWN
+
+const SCRIPTS = fc.record({
+  steps: fc.array(fc.tuple(fc.constantFrom(...ACTS), fc.constantFrom(1, 2)), {
+    minLength: 10,
+    maxLength: 16,
+  }),
+  end: fc.constantFrom('count', 'copy'),
+})
+interface Script {
+  readonly steps: readonly (readonly [(typeof ACTS)[number], number])[]
+  readonly end: 'count' | 'copy'
+}
+
+/** Plays a script. After each signature, yields an election's uuid and what is outstanding in it. */
+function* play(
+  chain: TestChain,
+  { steps, end }: Script,
+  start: number,
+): Generator<[string, readonly Owed[]]> {
+  const hour = (count: number): number => start + count * HOUR_MS
+  const closing = { earliest: hour(2), latest: hour(20), reopenMs: 0, leastVoters: 3 }
+  const terms = { registrars: REGISTRARS.map(keyOf), opensAt: hour(1), closesAt: hour(2) }
+  const draft = aDraftWith({ provisions: { closing, spares: 3, withdrawals: true } }, terms)
+  const { uuid } = draft
+  extend(chain, [], start)
+  const signRoll = published(chain, draft)
+  extend(chain, [signRoll(1, placesOf([4, 5, 6]))])
+  yield [uuid, ['roll']]
+  extend(chain, [signRoll(2, placesOf([4, 5, 6]))])
+  extend(chain, [], draft.opensAt)
+
+  const made = { replace: 0, extend: 0, withdraw: 0 }
+  const limits = { replace: 3, extend: 8, withdraw: 1 }
+  const asked = new Map<string, { readonly by: number; readonly request: ChangeRequest }>()
+  const strikers = new Set<number>()
+  const times = (count: number, owed: Owed): Owed[] => Array(count).fill(owed)
+  const book = (): readonly Owed[] => [
+    ...times(asked.size, 'change'),
+    ...times(strikers.size % 2, 'strike'),
+    ...times(made.replace, 'letter'),
+    ...times(Math.min(made.extend, 1) + made.withdraw, 'message'),
+  ]
+  for (const [i, [act, by]] of steps.entries()) {
+    if (act === 'strike') {
+      if (strikers.has(by)) continue
+      strikers.add(by)
+      extend(chain, [aStrike(chain, uuid, `registrar ${by}`, [3])])
+    } else if (act === 'retract') {
+      const own = [...asked].find(([, one]) => one.by === by)
+      if (own === undefined) continue
+      extend(chain, [aSignature(chain, uuid, by, own[1].request, true)])
+      asked.delete(own[0])
+    } else {
+      if (made[act] === limits[act] || asked.get(act)?.by === by) continue
+      const changes: Record<typeof act, PlanChange> = {
+        replace: replacing(made.replace, 4 + made.replace),
+        extend: { kind: 'move', from: hour(2 + made.extend), to: hour(3 + made.extend) },
+        withdraw: { kind: 'withdraw', question: 0, answer: 0 },
+      }
+      const request = asked.get(act)?.request ?? aRequest(changes[act], { expiresAt: hour(2) + i })
+      extend(chain, [aSignature(chain, uuid, by, request)])
+      if (asked.delete(act)) made[act]++
+      else asked.set(act, { by, request })
+    }
+    yield [uuid, book()]
+  }
+
+  if (end === 'count') {
+    extend(chain, [], hour(2 + made.extend))
+    yield [uuid, strikers.size === 2 ? ['totals'] : []]
+    for (const [by, yes, number] of [
+      [1, 1n, 1],
+      [2, 0n, 1],
+      [2, 1n, 2],
+    ] as const) {
+      extend(chain, [
+        aPaperCount(chain, uuid, `registrar ${by}`, { ballots: 1, counts: [[yes, 1n - yes]] }, number),
+      ])
+      yield [uuid, number === 1 ? ['totals'] : []]
+    }
+    return
+  }
+  for (const by of [1, 2]) {
+    extend(chain, [aSignature(chain, uuid, by, aRequest({ kind: 'cancel' }, { expiresAt: hour(2) }))])
+    yield [uuid, by === 1 ? [...book(), 'change'] : ['message']]
+  }
+  const copy = aDraftWith(
+    { corrects: uuid },
+    { ...terms, uuid: 'CorrectedCopy1', opensAt: hour(3), closesAt: hour(4) },
+  )
+  const signCopy = published(chain, copy)
+  extend(chain, [signCopy(1), signCopy(2)])
+  yield [uuid, []]
+  yield [copy.uuid, ['message']]
+}
+
+const kinds = Object.keys(SHOWN) as readonly Owed[]
+
+describe('an outstanding signature, spare letter or message to voters', () => {
+  it('is a task of both registrars', () =>
+    inTemporaryDirectory(async (directory) => {
+      const desk = { folder: await DeskFolder.open(join(directory, 'desk')), network: undefined }
+      const seen = new Set<Owed>()
+      const property = fc.asyncProperty(SCRIPTS, async (script) => {
+        const chain = aChain()
+        for (const [uuid, owed] of play(chain, script, chain.genesis.time + 1000)) {
+          const record = recordOf(chain, uuid)
+          const election = { record, ceremony: electionCeremony(chain.state, uuid)! }
+          // The status of a copy needs a network, so only the real desks below read it.
+          const paper = await paperStatus(desk, uuid, companionOf(record).corrects ? [] : [record])
+          const files = { hasDraft: false, isDraftComplete: false, isPrinted: false, paper }
+          for (const registrar of REGISTRARS.map(keyOf)) {
+            const due = dueTasks({ now: chain.state.head.time, election, files, registrar, nameOf: toHex })
+            const shown = due.flatMap(({ id }) => kinds.filter((kind) => SHOWN[kind][0].test(id)))
+            assert.deepEqual(shown.sort(), owed.toSorted())
+          }
+          for (const kind of owed) seen.add(kind)
+        }
+      })
+      await fc.assert(property, { numRuns: 25, seed: 1 })
+      assert.equal(seen.size, kinds.length)
+    }))
+
+  for (const [seed, end] of [
+    [1, 'count'],
+    [2, 'copy'],
+  ] as const)
+    it(`stands first on the pages of both desks, up to a ${end} @long`, () =>
+      atADesk((first) =>
+        atADesk(
+          async (second) => {
+            const [script] = fc.sample(SCRIPTS, { seed, numRuns: 1 })
+            for (const [uuid, owed] of play(first.chain, { ...script!, end }, Date.now())) {
+              Object.assign(second.chain, first.chain)
+              for (const desk of [first, second]) {
+                const browser = await desk.restart()
+                const page = visibleHtml((await browser.open(`election?election=${uuid}`)).text)
+                const due = /id="due".*?<\/ul>/s.exec(page)?.[0] ?? ''
+                const shown = kinds.flatMap((kind) => (due.match(SHOWN[kind][1]) ?? []).map(() => kind))
+                assert.deepEqual(shown.sort(), owed.toSorted())
+                if (owed.length === 0) continue
+                assert.doesNotMatch(page, /nothing to do/)
+                assert.match(
+                  (await browser.open('elections')).text,
+                  new RegExp(`\\): <a href="election\\?election=${uuid}`),
+                )
+              }
+            }
+          },
+          { registrar: 'registrar 2' },
+        ),
+      ))
+
+  it('stays until the clerk marks it as done, and a second extension needs a second message', () =>
+    atADesk(async ({ chain, restart }) => {
+      const steps = [1, 2, 2, 1].map((by) => ['extend', by] as const)
+      const marked: string[] = []
+      for (const [election] of play(chain, { steps, end: 'copy' }, Date.now())) {
+        const browser = await restart()
+        const { text } = await browser.open(`election?election=${election}`)
+        const done = /name="done" value="([^"]+)"/.exec(text)?.[1]
+        if (done === undefined) continue
+        marked.push(/id="message-[^>]*>The bridge\n[^<]*?(moved|cancelled|corrected)/.exec(text)?.[1] ?? '')
+        assert.doesNotMatch((await browser.send('election', { election, done })).text, /This is done/)
+      }
+      assert.deepEqual(marked, ['moved', 'moved', 'cancelled', 'corrected'])
+    }))
+})

@@ -90,18 +90,20 @@ export interface PaperFigures {
   readonly isRestated?: true
 }
 
+type WithPaper = { readonly paper?: { readonly struck: number; readonly totals?: PaperFigures['totals'] } }
+
 /** Whether people voted on paper. */
-export function hasPaperBallots({ paper }: Pick<Figures, 'paper'>): boolean {
+export function hasPaperBallots({ paper }: WithPaper): boolean {
   return paper !== undefined && (paper.struck > 0 || (paper.totals?.ballots ?? 0) > 0)
 }
 
 /** Whether people voted on paper, but the registrars have not agreed on the totals of the paper ballots. */
-export function lacksPaperTotals(figures: Pick<Figures, 'paper'>): boolean {
+export function lacksPaperTotals(figures: WithPaper): boolean {
   return hasPaperBallots(figures) && figures.paper?.totals === undefined
 }
 
 /** Says what a poll's sum lacks of one electorate; undefined if it has all its votes. */
-export function gapInSum(figures: Pick<Figures, 'paper' | 'result'>): 'result' | 'paper' | undefined {
+export function gapInSum(figures: WithPaper & { readonly result?: unknown }): 'result' | 'paper' | undefined {
   if (figures.result === undefined) return 'result'
   return lacksPaperTotals(figures) ? 'paper' : undefined
 }

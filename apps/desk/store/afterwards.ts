@@ -6,60 +6,41 @@ import { type Figures, recordFigures } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { agreedTotals, closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { deletePrivate } from '../../office/voters/forget.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
 import { PLACES, type PlaceId } from './places.ts'
 
-/** The result of the desk's last recount of the public record. */
-export interface KeptRecord {
+const RECOUNT = z.object({
   /** The state of the election when the desk fetched the record ({@link stateOf}). */
-  readonly state: string
-  readonly ballots: number
+  state: z.string(),
+  ballots: z.int(),
   /** The fault that the recount found, if any. */
-  readonly problem?: string | undefined
-  /** The language of the report. */
-  readonly language?: string | undefined
-  /** The number of calls that the report states. */
-  readonly calls?: number | undefined
-}
+  problem: z.string().optional(),
+  /** The language of the report, and the number of calls that it states. */
+  language: z.string().optional(),
+  calls: z.int().optional(),
+})
 
 /** The content of `afterwards.json`. Times are in milliseconds since 1970. */
-export interface Afterwards {
-  readonly version: 1
-  readonly record?: KeptRecord | undefined
-  /** How many voters have reported wrong or missing check numbers to this desk. */
-  readonly calls?: number | undefined
-  /** The number of calls that the joint report of several ballot papers states. */
-  readonly callsInJointReport?: number | undefined
-  /** The day until which the election can be contested, such as `2027-06-14`. */
-  readonly contestUntil?: string | undefined
-  /** When the clerk put the public files into the town's archive. */
-  readonly archivedAt?: number | undefined
-  /**
-   * The time at which the clerk deleted each group of private files. The keys are those of {@link PLACES}.
-   */
-  readonly destroyed: Readonly<Record<string, number>>
-}
-
 const AFTERWARDS = z.looseObject({
   version: z.literal(1),
-  record: z
-    .object({
-      state: z.string(),
-      ballots: z.int(),
-      problem: z.string().optional(),
-      language: z.string().optional(),
-      calls: z.int().optional(),
-    })
-    .optional(),
+  /** The desk's last recount of the public record. */
+  record: RECOUNT.optional(),
+  /** How many voters have reported wrong or missing check numbers to this desk. */
   calls: z.int().nonnegative().optional(),
+  /** The number of calls that the joint report of several ballot papers states. */
   callsInJointReport: z.int().optional(),
+  /** The day until which the election can be contested. */
   contestUntil: z.iso.date().optional(),
+  /** When the clerk put the public files into the town's archive. */
   archivedAt: z.int().optional(),
+  /** When the clerk deleted each group of private files. The keys are those of {@link PLACES}. */
   destroyed: z.record(z.string(), z.int()).default({}),
-}) as z.ZodType<Afterwards>
+})
+export type Afterwards = z.infer<typeof AFTERWARDS>
 
 export function afterwardsFile({ path }: ElectionFolder): JsonFile<Afterwards> {
   return new JsonFile(join(path, 'afterwards.json'), AFTERWARDS, { version: 1 })
@@ -121,4 +102,15 @@ export async function placesLeft({ path }: ElectionFolder): Promise<readonly Pla
 export async function isPutAway(folder: ElectionFolder): Promise<boolean> {
   const { archivedAt } = await afterwardsFile(folder).read()
   return archivedAt !== undefined && (await placesLeft(folder)).length === 0
+}
+
+/** Deletes a group of private files. After an interruption, {@link placesLeft} still lists the group. */
+export async function destroyPlace(folder: ElectionFolder, id: PlaceId, now: number): Promise<void> {
+  const note = (): Promise<unknown> =>
+    afterwardsFile(folder).change((after) => ({ ...after, destroyed: { ...after.destroyed, [id]: now } }))
+  // Record the time first, because the desk may be killed. If the disk is full, try again after deleting.
+  const noted = await note().catch(() => undefined)
+  await PLACES[id].destroy?.(folder, now)
+  await deletePrivate(await PLACES[id].find(folder.path))
+  if (noted === undefined) await note()
 }

@@ -18,30 +18,21 @@ import { makePrivateDirectory, readInput, replaceFile } from '../../office/files
 import { readTrust } from '../../office/network.ts'
 import { JsonFile } from './json-file.ts'
 
-/** The content of `desk.json`. */
-export interface DeskSettings {
-  readonly version: 1
-  /** The addresses of the nodes to ask. If empty, the desk asks the validators in the genesis file. */
-  readonly peers: readonly string[]
-  /** The URLs of the voters' page, to be printed in letters. */
-  readonly page: readonly string[]
-  /** The language that the clerk has chosen. If empty, the desk uses the browser's language. */
-  readonly language: string
-  /** How voters can contact the election office for help. */
-  readonly contact: string
-  /** The SHA-256 hash of each key file whose backup the desk has verified, keyed by role (`DeskOffice`). */
-  readonly backups: Readonly<Record<string, string>>
-}
-
 /** The schema of `desk.json`. Parsing preserves fields that this release does not know. */
-const SETTINGS: z.ZodType<DeskSettings> = z.looseObject({
+const SETTINGS = z.looseObject({
   version: z.literal(1),
-  peers: z.array(z.string()).default([]),
-  page: z.array(z.string()).default([]),
+  /** The addresses of the nodes to ask. If empty, the desk asks the validators in the genesis file. */
+  peers: z.array(z.string()).readonly().default([]),
+  /** The URLs of the voters' page, to be printed in letters. */
+  page: z.array(z.string()).readonly().default([]),
+  /** If empty, the desk uses the browser's language. */
   language: z.string().default(''),
+  /** How voters can contact the election office for help. */
   contact: z.string().default(''),
+  /** The SHA-256 hash of each key file whose backup the desk has verified, by office. */
   backups: z.record(z.string(), z.string()).default({}),
 })
+export type DeskSettings = z.infer<typeof SETTINGS>
 
 export class DeskFolder {
   readonly path: string

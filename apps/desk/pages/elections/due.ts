@@ -58,7 +58,8 @@ export async function subjectOf(
   { id, request }: Task,
 ): Promise<Part> {
   const t = texts.elections
-  if (id === 'paper') return files.paper?.atRisk ? t.countedTwice({ count: files.paper.atRisk }) : undefined
+  if (id === 'paper')
+    return files.paper?.atRisk ? texts.paper.atRisk({ count: files.paper.atRisk }) : undefined
   if (request === undefined) return undefined
   const { record, asked, kind } = request
   const { number, name } = files.spareLetters?.get(request.id) ?? {}

@@ -6,11 +6,19 @@
 import { isoTime } from '../../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, isBeforeCount, isVoid } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/html.ts'
-import { deletePrivate } from '../../../office/voters/forget.ts'
+import { KEPT, type KeptFile, type KeptId, keptFiles, zippedFiles, zipWith } from '../../model/kept.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { letters } from '../../model/tasks/before.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
-import { type Afterwards, afterwardsFile, contestDay, isCurrent, placesLeft } from '../../store/afterwards.ts'
+import {
+  type Afterwards,
+  afterwardsFile,
+  checkedFigures,
+  contestDay,
+  destroyPlace,
+  isCurrent,
+  placesLeft,
+} from '../../store/afterwards.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { PLACES, type PlaceId } from '../../store/places.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -28,7 +36,6 @@ import {
   withDetailBelow,
 } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
-import { finalNote } from '../frame/final.ts'
 import { formatOf } from '../frame/format.ts'
 import { workReport } from '../frame/working.ts'
 import { isPastMeeting } from '../meeting/entries.ts'
@@ -42,8 +49,8 @@ import {
 } from '../page.ts'
 import { paperLinks } from '../series/parts.ts'
 import { sharedCodesHtml } from '../voters/shared-codes.ts'
-import { KEPT, type KeptFile, type KeptId, keptFiles, zippedFiles, zipWith } from './kept.ts'
 import { recordHtml } from './result.ts'
+import { resultTable } from './tables.ts'
 
 export const putAwayPage: Page = electionPage({
   path: 'put-away',
@@ -62,7 +69,7 @@ export const keptPage: Page = electionPage({
     const { query } = request
     const record = election.reading.value?.record
     if (record?.result === undefined) return unknownElection(request)
-    const files = await keptFiles(request, election)
+    const files = await filesOf(request, election, record)
     const day = isoTime(closingOf(record)).slice(0, 10)
     if (query.file === 'all')
       return {
@@ -78,6 +85,18 @@ export const keptPage: Page = electionPage({
       : { content: piecesOf(content), type: 'text/html; charset=utf-8', policy: REPORT_POLICY }
   },
 })
+
+async function filesOf(
+  request: PageRequest,
+  election: DeskElection,
+  record: ElectionRecord,
+): Promise<readonly KeptFile[]> {
+  return keptFiles(
+    request,
+    election,
+    await resultTable(request.texts, await checkedFigures(election.folder, record)),
+  )
+}
 
 /** Describes the files of the zip. If the recount has found a fault, names the fault instead. */
 async function readMeOf(
@@ -191,7 +210,7 @@ async function keeping(
   const t = texts.afterwards.putAway
   if (!isCurrent(after, record))
     return stack([paragraph(t.recountFirst), recordHtml(request, uuid, record, after)])
-  const files = await keptFiles(request, election)
+  const files = await filesOf(request, election, record)
   const zipped = zippedFiles(files)
   const row = (id: KeptId): Html | undefined => {
     const file = files.find((one) => one.id === id)
@@ -207,7 +226,7 @@ async function keeping(
   return stack([
     after.record?.problem === undefined ? paragraph(t.keepStory) : recordHtml(request, uuid, record, after),
     list([...KEPT.map(row), withDetailBelow(link('keys', t.keys), t.keysStory)], 'rows'),
-    zipped.length < files.length && panel(t.tooLarge),
+    zipped.length < files.length && paragraph(t.tooLarge),
     paragraph(linkButton(linkTo('kept', { election: uuid, file: 'all' }), t.saveAll)),
     electionForm('put-away', uuid, [
       isArchived
@@ -292,42 +311,25 @@ async function asking(request: PageRequest, election: DeskElection, id: PlaceId)
     return { ...common, body: panel(isKeyNeeded ? texts.digits.key.first : stillNeeded(request, election)) }
   }
   const day = await dayOf(id, folder, record!)
+  const warning = isOver(record) ? t.early({ day: formatOf(texts).day(day) }) : texts.letters.beforeDeleting
   return {
     ...common,
+    notices: [{ rank: 'know', when: !isOver(record) || now < Date.parse(day), content: paragraph(warning) }],
     body: [
-      finalNote(texts, 'now', html`${t.forGood} ${place.loss}`),
-      isOver(record)
-        ? now < Date.parse(day) && panel(t.early({ day: formatOf(texts).day(day) }))
-        : panel(texts.letters.beforeDeleting),
+      paragraph(place.loss),
       id === 'codes' && hasDigits(election.situation) && paragraph(texts.digits.deletion),
       id === 'codes' && (await sharedCodesHtml(request, folder)),
+      paragraph(t.forGood, { class: 'effect' }),
       electionForm('destroy', uuid, [hidden('what', id), actions(button(place.destroy))]),
     ],
   }
 }
 
-/**
- * Deletes a group of private files. If the desk is killed partway through, the page offers to delete the
- * remaining files the next time it is shown.
- */
 async function destroy(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
   const id = placeIn(form.text('what'))
   if (id === undefined) return unknownElection(request)
   const { uuid, folder, reading } = election
   if (!mayDelete(election, id)) return asking(request, election, id)
-  const note = (): Promise<unknown> =>
-    afterwardsFile(folder).change((after) => ({
-      ...after,
-      destroyed: { ...after.destroyed, [id]: request.now },
-    }))
-  // Record the time of deletion first, because the desk may be killed partway through. If recording fails,
-  // for example because the disk is full, try again after deleting.
-  const isNoted = await note().then(
-    () => true,
-    () => false,
-  )
-  await PLACES[id].destroy?.(folder, request.now)
-  await deletePrivate(await PLACES[id].find(folder.path))
-  if (!isNoted) await note()
+  await destroyPlace(folder, id, request.now)
   return { goTo: linkTo(isOver(reading.value?.record) ? 'put-away' : 'letters', { election: uuid }) }
 }

@@ -6,22 +6,14 @@
 import { factorProofsOf } from '../../../../client/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { agreedTotals, closingOf, type ElectionRecord, votersOnPaper } from '../../../../core/ledger/index.ts'
-import { makePrivateDirectory } from '../../../office/files.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
-import { withNetwork } from '../../../office/network.ts'
-import { keepRecord } from '../../../office/report/certified.ts'
 import { publicText, votersTexts } from '../../languages.ts'
+import { recountElection } from '../../model/recount.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
-import {
-  type Afterwards,
-  afterwardsFile,
-  checkedFigures,
-  isCurrent,
-  stateOf,
-} from '../../store/afterwards.ts'
+import { type Afterwards, afterwardsFile, checkedFigures, isCurrent } from '../../store/afterwards.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
@@ -44,7 +36,6 @@ import { textLanguageForm } from '../frame/language.ts'
 import { workReport } from '../frame/working.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { callsOf } from '../return-codes/calls.ts'
-import { recordFiles } from './kept.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
 import { noticeText, resultHtml } from './tables.ts'
 
@@ -64,7 +55,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
     const why = task?.obstacle === undefined ? t.notYet : texts.elections.obstacles[task.obstacle]
     return {
       ...common,
-      body: [panel(why), task && awaitedHtml(request, election, task)],
+      body: [paragraph(why), task && awaitedHtml(request, election, task)],
     }
   }
   const after = await afterwardsFile(folder).read()
@@ -141,7 +132,7 @@ export function recordHtml(
   const verdict = (isUnproven ? t.isUnproven : t.isSound)({ ballots: formatOf(texts).number(kept.ballots) })
   if (kept.problem === undefined)
     return stack([
-      panel(verdict),
+      paragraph(verdict),
       links,
       kept.language !== texts.tag && recounting(t.inThisLanguage, 'secondary'),
     ])
@@ -161,27 +152,9 @@ async function submit(request: PageRequest, election: DeskElection): Promise<Pag
   const { uuid, reading, folder } = election
   const goTo = linkTo('result', { election: uuid })
   if (reading.value?.record.result === undefined) return { goTo }
-  await work.begin(goTo, async (prompter) => {
-    // The election's folder does not exist yet if this desk was not involved in the election.
-    await makePrivateDirectory(folder.path)
-    const calls = await callsOf(election)
-    const { chain, board, problem } = await withNetwork(network!.options, prompter, (connection) =>
-      keepRecord(uuid, recordFiles(folder), connection, prompter, request.texts.tag, calls),
-    )
-    const record = {
-      state: stateOf(chain.records.read.record),
-      ballots: board?.audit.ballots ?? 0,
-      problem,
-      language: request.texts.tag,
-      calls,
-    }
-    await afterwardsFile(folder).change((after) => {
-      // After corrected paper totals or further calls, the files in the town's archive are out of date.
-      const archivedAt = isCurrent(after, chain.records.read.record) ? after.archivedAt : undefined
-      return { ...after, record, archivedAt }
-    })
-    // The recount may have fetched a newer record than the cached one.
-    network!.forget(uuid)
-  })
+  const recount = { folder, language: request.texts.tag, calls: await callsOf(election) }
+  await work.begin(goTo, (reporter) =>
+    network!.whileSending(reporter, (connection) => recountElection(recount, connection, reporter)),
+  )
   return { goTo }
 }

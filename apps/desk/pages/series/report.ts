@@ -1,13 +1,6 @@
 /** The page that recounts all ballot papers or motions of a series, and offers their one report. */
-import { createReadStream } from 'node:fs'
-import { stat } from 'node:fs/promises'
-import { join } from 'node:path'
-import { seriesIdIn } from '../../../../core/ledger/index.ts'
-import { auditFailure } from '../../../office/audit/verify.ts'
-import { makePrivateDirectory, replaceFile } from '../../../office/files.ts'
-import { withNetwork } from '../../../office/network.ts'
-import { wholeSeries } from '../../../office/records/series.ts'
-import { seriesReport } from '../../../office/report/certified.ts'
+
+import { recountSeries, storedSeriesReport } from '../../model/recount.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -20,17 +13,15 @@ import { REPORT_POLICY } from '../results/put-away.ts'
 import { callsOf } from '../return-codes/calls.ts'
 
 const PATH = 'series-report'
-const FILE = 'series-report.html'
 
 export const seriesReportPage: Page = electionPage({ path: PATH, show, submit })
 
 async function show(request: PageRequest, { uuid, folder }: DeskElection): Promise<PageResponse> {
   const { texts, query } = request
   const t = texts.afterwards.result
-  const file = join(folder.path, FILE)
-  const written = await stat(file).catch(() => undefined)
+  const written = await storedSeriesReport(folder)
   if (written !== undefined && query.open !== undefined)
-    return { content: createReadStream(file), type: 'text/html; charset=utf-8', policy: REPORT_POLICY }
+    return { content: written.open(), type: 'text/html; charset=utf-8', policy: REPORT_POLICY }
   const { calls = 0, callsInJointReport = 0 } = await afterwardsFile(folder).read()
   const isOutdated = written !== undefined && calls !== callsInJointReport
   return {
@@ -41,7 +32,7 @@ async function show(request: PageRequest, { uuid, folder }: DeskElection): Promi
       electionForm(PATH, uuid, actions(button(t.inThisLanguage, 'recount'))),
       written &&
         !isOutdated && [
-          paragraph(t.reportWritten({ time: formatOf(texts).time(written.mtimeMs) })),
+          paragraph(t.reportWritten({ time: formatOf(texts).time(written.time) })),
           paragraph(
             linkButton(linkTo(PATH, { election: uuid, open: 'yes' }), t.openReport, 'secondary', NEW_TAB),
           ),
@@ -52,19 +43,10 @@ async function show(request: PageRequest, { uuid, folder }: DeskElection): Promi
 
 async function submit({ network, work, texts }: PageRequest, election: DeskElection): Promise<PageResponse> {
   const { uuid, folder } = election
-  const calls = await callsOf(election)
+  const recount = { folder, language: texts.tag, calls: await callsOf(election) }
   const goTo = linkTo(PATH, { election: uuid })
-  await work.begin(goTo, (prompter) =>
-    withNetwork(network!.options, prompter, async (connection) => {
-      const series = await wholeSeries(connection.client, seriesIdIn(uuid) ?? uuid)
-      if (series === undefined) return
-      const { page, problem } = await seriesReport(series, connection, prompter, texts.tag, calls)
-      await makePrivateDirectory(folder.path)
-      await replaceFile(join(folder.path, FILE), page)
-      if (calls !== undefined)
-        await afterwardsFile(folder).change((after) => ({ ...after, callsInJointReport: calls }))
-      if (problem !== undefined) throw auditFailure(problem)
-    }),
+  await work.begin(goTo, (reporter) =>
+    network!.whileSending(reporter, (connection) => recountSeries(recount, connection, reporter)),
   )
   return { goTo }
 }

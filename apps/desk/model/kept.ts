@@ -2,17 +2,15 @@
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex, utf8 } from '../../../../core/base/index.ts'
-import { exists } from '../../../../node/home/home.ts'
-import { companionPath } from '../../../office/audit/companion.ts'
-import { proofsPath } from '../../../office/audit/proofs.ts'
-import { ZIP_BYTES_MAX } from '../../../office/limits.ts'
-import { type ZippedFile, zipOf } from '../../../office/zip.ts'
-import { type DeskElection, rollHash } from '../../model/situation.ts'
-import { checkedFigures } from '../../store/afterwards.ts'
-import type { ElectionFolder } from '../../store/election.ts'
-import type { PageRequest } from '../page.ts'
-import { resultTable } from './tables.ts'
+import { toHex, utf8 } from '../../../core/base/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { companionPath } from '../../office/audit/companion.ts'
+import { proofsPath } from '../../office/audit/proofs.ts'
+import { ZIP_BYTES_MAX } from '../../office/limits.ts'
+import { type ZippedFile, zipOf } from '../../office/zip.ts'
+import type { ElectionFolder } from '../store/election.ts'
+import type { Desk } from './desk.ts'
+import { type DeskElection, rollHash } from './situation.ts'
 
 /** Returns the paths of the public record and the report. */
 export function recordFiles({ path }: ElectionFolder): { readonly report: string; readonly archive: string } {
@@ -29,15 +27,14 @@ export interface KeptFile extends ZippedFile {
 
 /**
  * Returns the existing files that belong in the town's archive. The record and the report exist only after a
- * recount.
+ * recount. `table` is the result as a spreadsheet.
  */
 export async function keptFiles(
-  { texts, folder: desk }: PageRequest,
+  { folder: desk }: Desk,
   { folder, reading }: DeskElection,
+  table: Uint8Array,
 ): Promise<readonly KeptFile[]> {
   const { report, archive } = recordFiles(folder)
-  const table =
-    reading.value && (await resultTable(texts, await checkedFigures(folder, reading.value.record)))
   const accepted = reading.value?.record.roll
   const roll = accepted && (await rollFile(folder, toHex(accepted.hash)))
   const files: readonly (KeptFile | undefined)[] = await Promise.all([
@@ -45,7 +42,7 @@ export async function keptFiles(
     onDisk('proofs', 'election.proofs', proofsPath(archive)),
     onDisk('companion', 'election.companion', companionPath(archive)),
     onDisk('report', 'report.html', report),
-    table && { id: 'table' as const, name: 'result.xlsx', bytes: table.length, content: [table] },
+    { id: 'table' as const, name: 'result.xlsx', bytes: table.length, content: [table] },
     roll === undefined ? undefined : onDisk('roll', 'roll.json', roll),
     onDisk('network', 'genesis.json', desk.genesisPath),
   ])

@@ -1,0 +1,63 @@
+/** Fetches and recounts public records, and stores them with their reports. */
+import { createReadStream } from 'node:fs'
+import { stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { seriesIdIn } from '../../../core/ledger/index.ts'
+import { auditFailure } from '../../office/audit/verify.ts'
+import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
+import type { Connection } from '../../office/network.ts'
+import type { Reporter } from '../../office/prompter.ts'
+import { wholeSeries } from '../../office/records/series.ts'
+import { keepRecord, seriesReport } from '../../office/report/certified.ts'
+import { afterwardsFile, isCurrent, stateOf } from '../store/afterwards.ts'
+import type { ElectionFolder } from '../store/election.ts'
+import { recordFiles } from './kept.ts'
+
+interface Recount {
+  readonly folder: ElectionFolder
+  readonly language: string
+  /** The number of calls about check numbers. */
+  readonly calls: number | undefined
+}
+
+export async function recountElection(
+  { folder, language, calls }: Recount,
+  connection: Connection,
+  reporter: Reporter,
+): Promise<void> {
+  // The election's folder does not exist yet if this desk was not involved in the election.
+  await makePrivateDirectory(folder.path)
+  const kept = await keepRecord(folder.uuid, recordFiles(folder), connection, reporter, language, calls)
+  const { chain, board, problem } = kept
+  const { record } = chain.records.read
+  await afterwardsFile(folder).change((after) => ({
+    ...after,
+    record: { state: stateOf(record), ballots: board?.audit.ballots ?? 0, problem, language, calls },
+    // After corrected paper totals or further calls, the files in the town's archive are out of date.
+    archivedAt: isCurrent(after, record) ? after.archivedAt : undefined,
+  }))
+}
+
+/** Writes one report of all ballot papers or motions. Then throws if the recount has found a fault. */
+export async function recountSeries(
+  { folder, language, calls }: Recount,
+  connection: Connection,
+  reporter: Reporter,
+): Promise<void> {
+  const series = await wholeSeries(connection.client, seriesIdIn(folder.uuid) ?? folder.uuid)
+  if (series === undefined) return
+  const { page, problem } = await seriesReport(series, connection, reporter, language, calls)
+  await makePrivateDirectory(folder.path)
+  await replaceFile(join(folder.path, 'series-report.html'), page)
+  if (calls !== undefined)
+    await afterwardsFile(folder).change((after) => ({ ...after, callsInJointReport: calls }))
+  if (problem !== undefined) throw auditFailure(problem)
+}
+
+export async function storedSeriesReport(
+  folder: ElectionFolder,
+): Promise<{ readonly time: number; readonly open: () => AsyncIterable<Uint8Array> } | undefined> {
+  const file = join(folder.path, 'series-report.html')
+  const written = await stat(file).catch(() => undefined)
+  return written && { time: written.mtimeMs, open: () => createReadStream(file) }
+}

@@ -71,7 +71,9 @@ async function verifyAll(
 }
 
 async function verifyOne(uuid: string, options: VerifyOptions, context: Context): Promise<Verified> {
-  const { certified, genesis, urn, audit, problem } = await verifyElection(uuid, options, context)
+  const { certified, genesis, urn, audit, problem } = await withNetwork(options, context, ({ client }) =>
+    verifyElection(client, uuid, options, context),
+  )
   const { height, time, record } = certified
   const { phase, board } = record
   const hasPaper = hasPaperBallots(recordFigures(record))

@@ -23,11 +23,12 @@ import { generateCredentials } from '../../office/voters/credentials.ts'
 import { forgetCredentials, planForgetting } from '../../office/voters/forget.ts'
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/voters/matches.ts'
 import { requireKeysSent } from '../../office/voters/return-key.ts'
+import { returnSecretsIn } from '../../office/voters/return-secret.ts'
 import { generateTickets, type TicketsOptions } from '../../office/voters/tickets.ts'
 import { testTrustees } from '../../office/voters/trustees-test.ts'
 import type { Context } from '../context.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
-import { confirmVoters } from '../voters.ts'
+import { confirmVoters, listInUse, votersForLetters } from '../voters.ts'
 
 type GenerateOptions = CredentialsOptions & { readonly draft?: string }
 
@@ -36,7 +37,8 @@ export async function runGenerate(given: GenerateOptions, context: Context): Pro
   const { election, reserve } = given
   if (isSeriesId(election)) return runGeneratePapers(given, context)
   const options = await withReturnCodes(given)
-  const { files, isWeighted, ...made } = await generateCredentials(options, context)
+  const voters = await votersForLetters(options, context)
+  const { files, isWeighted, ...made } = await generateCredentials(voters, options, context)
   const weighted = isWeighted ? `, total weight ${made.totalWeight}` : ''
   context.say(
     `${made.voters} credentials for election ${election}${weighted}:`,
@@ -92,7 +94,7 @@ export async function runCollect(
   context: Context,
 ): Promise<void> {
   const { election } = options
-  const collected = await collectRoll(entries, options, context)
+  const collected = await collectRoll(entries, (await listInUse(options, context))!, options, context)
   if ('faults' in collected) {
     const { length: count } = collected.faults
     const faults = collected.faults.slice(0, ENROLMENT_FAULTS_MAX)
@@ -246,7 +248,14 @@ export async function runForget(
   options: NetworkOptions & { readonly keepRegister?: boolean },
   context: Context,
 ): Promise<void> {
-  await requireKeysSent(directory, options, context)
+  if ((await returnSecretsIn(directory)).length > 0) {
+    if ((options.home ?? options.genesis) === undefined)
+      throw usageError(
+        `${directory} has the secret of return codes, which is needed until its key is on the chain. ` +
+          'To check that, name the network: --home DIR, or --genesis FILE',
+      )
+    await withNetwork(options, context, ({ client }) => requireKeysSent(client, directory))
+  }
   const plan = await planForgetting(directory, options.keepRegister)
   const files = plan.files.length
   const done = await context.agrees(plan.text)

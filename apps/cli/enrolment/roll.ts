@@ -5,6 +5,7 @@ import type { MergeFault } from '../../enrolment/evidence/merge.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment/rolls/roll.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import type { Context } from '../context.ts'
+import { type ListOption, listInUse } from '../voters.ts'
 
 export async function runExport(
   { config, out }: { readonly config: string; readonly out: string },
@@ -20,10 +21,10 @@ export async function runExport(
 
 export async function runRoll(
   files: readonly string[],
-  options: MakeRollOptions,
+  options: Omit<MakeRollOptions, 'list'> & ListOption,
   context: Context,
 ): Promise<void> {
-  const made = await makeRolls(files, options, context)
+  const made = await makeRolls(files, { ...options, list: (await listInUse(options, context))! }, context)
   const { enrolled, eligible, desks: registrars, electionName, faults, missing, byLetter } = made
   context.say(
     `${enrolled} of ${eligible} voters have enrolled for "${electionName}". Desks: ${listText(registrars)}.`,

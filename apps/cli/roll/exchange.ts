@@ -5,15 +5,20 @@
 import { toHex } from '../../../core/base/index.ts'
 import { sizesText, sizesView } from '../../office/exchange/credentials.ts'
 import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/exchange/roll.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
+import { type ListOption, listInUse } from '../voters.ts'
 
 export async function runExchange(
   uuid: string,
-  options: ExchangeRollOptions,
+  options: ExchangeRollOptions & NetworkOptions & ListOption,
   context: Context,
 ): Promise<void> {
-  const roll = await writeExchangedRoll(uuid, options, context)
+  const list = await listInUse(options, context)
+  const roll = await withNetwork(options, context, ({ client }) =>
+    writeExchangedRoll(client, uuid, { ...options, list }, context),
+  )
   const { file, eligible, exchanges } = roll
   const hash = toHex(roll.hash)
   context.say(

@@ -1,8 +1,10 @@
 /** Implements `psephos roll return-key`, and words the advice of other commands to run it. */
 import { type AccompaniedDraft, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
+import { type OfficeOptions, withOffice } from '../../office/offices.ts'
+import { approve, hashOfPlan } from '../../office/plan.ts'
 import { oneLine } from '../../office/text.ts'
-import { type KeyStanding, type ReturnKeyOptions, sendReturnKeys } from '../../office/voters/return-key.ts'
+import { type KeyStanding, planReturnKeys, signReturnKeys } from '../../office/voters/return-key.ts'
 import type { Context } from '../context.ts'
 
 export const RETURN_KEY_ADVICE: readonly string[] = [
@@ -26,10 +28,13 @@ const STATES: Readonly<Record<KeyStanding['state'], string>> = {
 
 export async function runReturnKey(
   directory: string,
-  options: ReturnKeyOptions,
+  options: OfficeOptions & { readonly page?: readonly string[] },
   context: Context,
 ): Promise<void> {
-  const keys = await sendReturnKeys(directory, options, context)
+  const keys = await withOffice('registrar', options, context, async (session) => {
+    const plan = await planReturnKeys(session.client, directory)
+    return signReturnKeys(approve(plan, hashOfPlan(plan)), session, options.page)
+  })
   context.say(...keys.map(({ name, state }) => `${oneLine(name)}: ${STATES[state]}`))
   const isEarly = keys.some(({ state }) => state === 'awaits-roll' || state === 'awaits-ceremony')
   const ok = !isEarly && keys.some(({ state }) => state === 'sent')

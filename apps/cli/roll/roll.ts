@@ -4,56 +4,74 @@ import { toHex } from '../../../core/base/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/garbage.ts'
 import { usageError } from '../../office/error.ts'
+import { namesOf } from '../../office/names.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { type OfficeOptions, withOffice } from '../../office/offices.ts'
+import { problemLine } from '../../office/problem.ts'
 import { custodyText } from '../../office/records/custody.ts'
+import { awaitsReturnKey } from '../../office/voters/return-key.ts'
 import { withoutSpares } from '../../office/voters/roll.ts'
-import type {
-  CheckedRoll,
-  RollCheckOptions,
-  SignedRoll,
-  SigningOptions,
-} from '../../office/voters/roll-signing.ts'
-import { checkRoll, publishRollFile, signRollFile } from '../../office/voters/roll-signing.ts'
+import type { CheckedRoll } from '../../office/voters/roll-signing.ts'
+import { checkRoll, signRolls } from '../../office/voters/roll-signing.ts'
+import { standingOf } from '../../office/voters/roll-transactions.ts'
 import type { Context } from '../context.ts'
-import { runCheckPapers, runSignPapers } from '../series/registrar.ts'
+import { reportPapers } from '../series/registrar.ts'
+import { listInUse } from '../voters.ts'
 import { RETURN_KEY_ADVICE } from './return-key.ts'
+import { confirmRolls, type RollOptions, showRolls } from './signing.ts'
 
-export async function runCheck(file: string, options: RollCheckOptions, context: Context): Promise<void> {
+export async function runCheck(
+  file: string,
+  options: RollOptions & NetworkOptions & { readonly election?: string },
+  context: Context,
+): Promise<void> {
   const { voters: list, election } = options
-  if (election !== undefined && isSeriesId(election)) return runCheckPapers(election, file, options, context)
-  if (election === undefined && (options.home ?? options.genesis ?? options.peer) !== undefined)
-    throw usageError('say with --election UUID which election of the network the roll is for')
-  const {
-    roll,
-    weights,
-    standing,
-    compared,
-    custody,
-    isExchanged = false,
-  } = await checkRoll(file, options, context)
+  if (election === undefined) {
+    if ((options.home ?? options.genesis ?? options.peer) !== undefined)
+      throw usageError('say with --election UUID which election of the network the roll is for')
+    const checked = await checkRoll(file, { ...options, list: await listInUse(options, context) }, context)
+    for (const problem of checked.problems) context.warn(problemLine(problem))
+    return context.end(saySound(file, { ...checked, isExchanged: false }, list, context))
+  }
+  await withNetwork(options, context, async ({ client }) => {
+    const plan = await showRolls(client, election, file, options, context)
+    if (isSeriesId(election)) return reportPapers(election, plan, context)
+    const { record, roll, isExchanged } = plan.rolls[0]!
+    const status = standingOf(record, roll)
+    const signers = namesOf(await client.genesis(), 'registrar', status?.signers ?? [])
+    const { registrarThreshold } = record.draft
+    const sound = saySound(file, plan.rolls[0]!, list, context)
+    if (isExchanged)
+      context.say(`It follows from the exchanges of election ${election}: their archives were verified here.`)
+    const state = status?.accepted
+      ? `Election ${election} has accepted it`
+      : `It is published for election ${election}`
+    context.say(
+      status === undefined
+        ? `Nobody has published it for election ${election} yet.`
+        : `${state}. Signed by ${signers.join(', ') || 'nobody yet'}; ${registrarThreshold} must sign.`,
+      ...custodyText(plan.custody),
+    )
+    const standing = { isPublished: status !== undefined, accepted: status?.accepted === true }
+    context.end({ ...sound, ...standing, signers, registrarThreshold, custody: plan.custody })
+  })
+}
+
+/** Prints what the check of a file has found, and returns the same for `--json`. */
+function saySound(
+  file: string,
+  { roll, weights, compared, isExchanged }: Omit<CheckedRoll, 'record' | 'terms'>,
+  list: string | undefined,
+  context: Context,
+): { readonly ok: true; readonly [field: string]: unknown } {
   const hash = toHex(roll.hash)
   const { voters, totalWeight } = withoutSpares(roll)
   context.say(
-    `${file} is a sound roll: ` +
-      `${voters} different credentials, total weight ${totalWeight}, hash ${hash}.`,
+    `${file} is a sound roll: ${voters} different credentials, total weight ${totalWeight}, hash ${hash}.`,
     ...sparesText(roll),
     ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
-    ...(isExchanged
-      ? [`It follows from the exchanges of election ${election}: their archives were verified here.`]
-      : []),
-    ...(standing === undefined ? [] : [standingText(standing, election)]),
-    ...(custody === undefined ? [] : custodyText(custody)),
   )
-  context.end({
-    ok: true,
-    voters,
-    totalWeight,
-    hash,
-    weights,
-    compared,
-    ...(isExchanged && { isExchanged }),
-    ...standing,
-    ...(custody && { custody }),
-  })
+  return { ok: true, voters, totalWeight, hash, weights, compared, ...(isExchanged && { isExchanged }) }
 }
 
 /** Says which properties of the roll were compared with the list of voters, and which were not. */
@@ -85,38 +103,41 @@ function sparesText({ spares }: CheckedRoll['roll']): readonly string[] {
     : []
 }
 
-function standingText(
-  { isPublished, accepted, signers, registrarThreshold }: NonNullable<CheckedRoll['standing']>,
-  election: string | undefined,
-): string {
-  if (!isPublished) return `Nobody has published it for election ${election} yet.`
-  const by = signers.length === 0 ? 'nobody yet' : signers.join(', ')
-  const state = accepted ? `Election ${election} has accepted it` : `It is published for election ${election}`
-  return `${state}. Signed by ${by}; ${registrarThreshold} must sign.`
+export const runPublish: typeof runSign = (id, file, options, context) =>
+  runSign(id, file, { ...options, publishes: true }, context)
+
+export async function runSign(
+  id: string,
+  file: string,
+  options: RollOptions & OfficeOptions,
+  context: Context,
+): Promise<void> {
+  keepHeapSmall()
+  if (isSeriesId(id) && options.voters === undefined && !options.publishes)
+    throw usageError('only your own list of voters shows who must get which ballot paper; add --voters FILE')
+  await withOffice('registrar', options, context, async (session) => {
+    const own = { registrar: session.key.publicKey, signer: { key: options.key, signingKey: session.key } }
+    const plan = await showRolls(session.client, id, file, { ...options, ...own }, context)
+    const rolls = await signRolls(await confirmRolls(plan, context), session)
+    if (isSeriesId(id)) reportPapers(id, { ...plan, rolls }, context)
+    else report(rolls[0]!, options.voters, context)
+  })
 }
 
-type Act = (uuid: string, file: string, options: SigningOptions, context: Context) => Promise<void>
-
-/** Turns `act`, which publishes or signs a roll, into a command handler that also prints the roll's state. */
-const reporting =
-  (act: typeof signRollFile): Act =>
-  async (uuid, file, options, context) => {
-    keepHeapSmall()
-    return isSeriesId(uuid)
-      ? runSignPapers(uuid, file, { ...options, publishes: act === publishRollFile }, context)
-      : report(uuid, await act(uuid, file, options, context), options.voters, context)
-  }
-
-export const runPublish: Act = reporting(publishRollFile)
-export const runSign: Act = reporting(signRollFile)
-
 function report(
-  election: string,
-  { roll, ...signed }: SignedRoll,
+  { roll, record, weights, compared, isExchanged }: CheckedRoll,
   list: string | undefined,
   context: Context,
 ): void {
-  const { accepted, signatures, registrarThreshold, compared, isExchanged } = signed
+  const { uuid: election, registrarThreshold } = record.draft
+  const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
+  const signatures = signers.length
+  const signed = {
+    accepted,
+    signatures,
+    registrarThreshold,
+    ...(awaitsReturnKey(record) && { awaitsReturnKey: true }),
+  }
   const { voters } = withoutSpares(roll)
   const hash = toHex(roll.hash)
   const lists = isExchanged ? '' : '--voters LIST --register REGISTER '
@@ -131,5 +152,5 @@ function report(
     ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
     ...(signed.awaitsReturnKey ? RETURN_KEY_ADVICE : []),
   )
-  context.end({ ok: true, election, voters, hash, ...signed })
+  context.end({ ok: true, election, voters, hash, ...signed, weights, compared, isExchanged })
 }

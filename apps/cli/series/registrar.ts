@@ -2,24 +2,17 @@
 
 import { toHex } from '../../../core/base/index.ts'
 import { usageError } from '../../office/error.ts'
-import { withNetwork } from '../../office/network.ts'
 import { generatePapers } from '../../office/series/codes.ts'
-import { fetchPapers, loadPapers } from '../../office/series/papers.ts'
-import {
-  comparePapers,
-  type PaperRolls,
-  type PapersSigning,
-  showPapers,
-  signPapers,
-} from '../../office/series/rolls.ts'
+import { loadPapers } from '../../office/series/papers.ts'
 import { table } from '../../office/text.ts'
 import type { CredentialsOptions } from '../../office/voters/credentials.ts'
 import { awaitsReturnKey } from '../../office/voters/return-key.ts'
 import { withoutSpares } from '../../office/voters/roll.ts'
-import type { RollCheckOptions } from '../../office/voters/roll-signing.ts'
+import type { RollPlan } from '../../office/voters/roll-signing.ts'
 import { standingOf } from '../../office/voters/roll-transactions.ts'
 import type { Context } from '../context.ts'
 import { RETURN_KEY_ADVICE } from '../roll/return-key.ts'
+import { confirmAllotment, votersForLetters } from '../voters.ts'
 
 export async function runGeneratePapers(
   options: CredentialsOptions & { readonly draft?: string },
@@ -32,7 +25,9 @@ export async function runGeneratePapers(
     throw usageError(
       `save your own "psephos election show ${id} --json" in a file, and give it with --draft FILE`,
     )
-  const made = await generatePapers(plan, options, context)
+  const voters = await votersForLetters(options, context)
+  await confirmAllotment(plan.series, voters, context)
+  const made = await generatePapers(plan, voters, options, context)
   context.say(
     `${made.voters} credentials for the ${made.papers.length} ballot papers ${id}:`,
     `  ${options.out}  PRIVATE: psephos credentials letters prints them, credentials forget removes them`,
@@ -42,31 +37,7 @@ export async function runGeneratePapers(
   context.end({ ok: true, election: id, ...made })
 }
 
-export function runCheckPapers(
-  id: string,
-  file: string,
-  options: RollCheckOptions,
-  context: Context,
-): Promise<void> {
-  return withNetwork(options, context, async (connection) => {
-    const certified = await fetchPapers(connection.client, id)
-    await showPapers(connection.client, certified, context)
-    reportRolls(id, await comparePapers(connection, certified, file, options, context), context)
-  })
-}
-
-export async function runSignPapers(
-  id: string,
-  file: string,
-  options: PapersSigning,
-  context: Context,
-): Promise<void> {
-  if (options.voters === undefined && !options.publishes)
-    throw usageError('only your own list of voters shows who must get which ballot paper; add --voters FILE')
-  reportRolls(id, await signPapers(id, file, options, context), context)
-}
-
-function reportRolls(id: string, { all, papers }: PaperRolls, context: Context): void {
+export function reportPapers(id: string, { all, rolls: papers }: RollPlan, context: Context): void {
   const views = papers.map(({ record, roll }) => {
     const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
     const { uuid: election, name } = record.draft

@@ -114,7 +114,8 @@ export async function loadElection(
       journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX),
     isPutAway: papers ? (await placesLeft(folder)).length === 0 : await isPutAway(folder),
     paper: await paperStatus(request, uuid, records),
-    allowsPaper: isYes(draft.votingOnPaper),
+    allowsPaper: isYes(draft.votingOnPaper) || journal.votingOnPaper === true,
+    codeSets: Object.keys(journal.codeSets ?? {}),
     ...(await readFollowUps(request, { folder, papers, reading, members: published })),
     attendance: await attendanceUntil(folder),
   }

@@ -73,6 +73,8 @@ export interface Journal {
   readonly newerVoters?: StoredList | undefined
   /** For a corrected copy with old voting codes: the election or series for which they were first made. */
   readonly codesFrom?: string | undefined
+  /** Whether the maker of the codes has said that people also vote on paper. */
+  readonly votingOnPaper?: boolean | undefined
   readonly letters?: LetterSettings | undefined
   /** The clerk's own texts for letters, by language and kind of letter, such as `de page`. */
   readonly letterTexts?: Readonly<Record<string, string>> | undefined
@@ -100,6 +102,7 @@ const JOURNAL = z.looseObject({
   codeSets: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
   comparedLists: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
   codesFrom: z.string().optional(),
+  votingOnPaper: z.boolean().optional(),
   newerVoters: STORED_LIST.optional(),
   offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
   letters: z

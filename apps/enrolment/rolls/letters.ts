@@ -11,7 +11,7 @@ import { exists } from '../../../node/home/home.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { registerIn } from '../../office/mail/recipients.ts'
 import { warn } from '../../office/message.ts'
-import type { Prompter } from '../../office/prompter.ts'
+import type { Reporter } from '../../office/prompter.ts'
 import { finderOf, labelOf } from '../../office/voters/compare.ts'
 import { Directory } from '../../office/voters/directory.ts'
 import { readRegisterFile } from '../../office/voters/register.ts'
@@ -46,7 +46,7 @@ export async function readLetters(
   rolls: ReadonlyMap<string, readonly Enrollee[]>,
   people: People,
   exchanges: ReadonlyMap<string, Exchange>,
-  prompter?: Pick<Prompter, 'warn'>,
+  reporter?: Pick<Reporter, 'warn'>,
 ): Promise<readonly LetterRoll[]> {
   const known = new Directory<Listed>(people.all)
   const find = finderOf(people.all, known)
@@ -54,7 +54,7 @@ export async function readLetters(
   const holdersIn = async (election: string, register: string): Promise<readonly Enrollee[]> => {
     const read = await readRegisterFile(election, register)
     const sealed = read.proven()
-    if (sealed === undefined && prompter !== undefined) warn(prompter, (t) => t.unsealed({ file: register }))
+    if (sealed === undefined && reporter !== undefined) warn(reporter, (t) => t.unsealed({ file: register }))
     if (sealed !== undefined && sealed.uuid !== election)
       throw new OfficeError(
         'letters-invalid',

@@ -7,14 +7,13 @@ import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, requireFree } from '../../office/files.ts'
-import type { VoterOptions } from '../../office/index.ts'
-import { type Prompter, slowProgress } from '../../office/prompter.ts'
+import { type Reporter, slowProgress } from '../../office/prompter.ts'
 import { writeTable } from '../../office/spreadsheet.ts'
 import type { TableFormat } from '../../office/table-format.ts'
 import { writeRoll } from '../../office/voters/credentials.ts'
 import { warnOfWeights } from '../../office/voters/roll.ts'
 import { formHash } from '../../office/voters/roll-forms.ts'
-import { votersIn } from '../../office/voters/voters-in.ts'
+import type { VoterList } from '../../office/voters/voter-list.ts'
 import type { WeightReport } from '../../office/voters/weight-report.ts'
 import type { Listed, People } from '../entries/people.ts'
 import { exchangesOf } from '../entries/terms.ts'
@@ -32,9 +31,8 @@ import { withAcceptedRolls } from './accepted.ts'
 import { readLetters } from './letters.ts'
 import { withFewKeyNotes } from './notes.ts'
 
-export interface MakeRollOptions extends VoterOptions {
-  /** The path of the list of voters. */
-  readonly voters: string
+export interface MakeRollOptions {
+  readonly list: VoterList
   /** The directory into which the rolls and registers are written. */
   readonly out: string
   readonly format?: TableFormat
@@ -94,11 +92,10 @@ export interface MadeRolls {
 export async function makeRolls(
   files: readonly string[],
   options: MakeRollOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<MadeRolls> {
-  const { out, format = 'csv' } = options
-  const list = await votersIn(options.voters, { ...options, isInUse: true }, prompter)
-  const tell = slowProgress(prompter)
+  const { list, out, format = 'csv' } = options
+  const tell = slowProgress(reporter)
   const choices = await mergeChoices(files, options.otherFiles ?? [], list, {
     registrars: options.registrars,
     registrarName: options.registrarName,
@@ -121,12 +118,12 @@ export async function makeRolls(
   )
   const { terms, people, enrolled, desks: servers, electionName } = merged
   const faults = withFewKeyNotes(merged.faults)
-  warnOfFiles(merged, prompter)
+  warnOfFiles(merged, reporter)
   if ([...merged.rolls.values()].every((roll) => roll.length === 0)) {
     const reasons = faults.length === 0 ? '' : `: ${faults.map(({ detail }) => detail).join('; ')}`
     throw new OfficeError('nobody-enrolled', `no entry counts, so the roll would be empty${reasons}`)
   }
-  const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges, prompter)
+  const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges, reporter)
   const all = [...merged.rolls].map(([uuid, enrollees]) => {
     const own = letters.filter(({ election }) => election === uuid)
     return {
@@ -147,7 +144,7 @@ export async function makeRolls(
     const roll = await writeRoll(directory, entries, isWeighted)
     const register = join(directory, `register.${format}`)
     await writeRegister(register, [...enrollees, ...owners])
-    warnOfUnnamed(election, unnamed.length - owners.length, prompter)
+    warnOfUnnamed(election, unnamed.length - owners.length, reporter)
     const isReserve = exchanges.get(election)?.isReserve === true
     written.push({ election, isReserve, voters: entries.length, roll, register })
   }
@@ -170,7 +167,7 @@ export async function makeRolls(
     ...(!isExchange && {
       weights: warnOfWeights(
         rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person)),
-        prompter,
+        reporter,
       ),
     }),
   }
@@ -199,19 +196,19 @@ async function withLoneBallots(
   }
 }
 
-function warnOfFiles({ terms, desks: servers, given }: Merged, prompter: Prompter): void {
+function warnOfFiles({ terms, desks: servers, given }: Merged, reporter: Reporter): void {
   if (2 * servers.length <= terms.audiences.length)
-    prompter.warn(
+    reporter.warn(
       `The election has ${terms.audiences.length} enrolment desks, ` +
         `but the files of only ${servers.length} count. ` +
         'A cheating desk could decide the roll: get the other files before you publish or sign it.',
     )
-  for (const warning of completenessWarnings(given, terms, Date.now())) prompter.warn(warning)
+  for (const warning of completenessWarnings(given, terms, Date.now())) reporter.warn(warning)
 }
 
-function warnOfUnnamed(reserve: string, count: number, prompter: Prompter): void {
+function warnOfUnnamed(reserve: string, count: number, reporter: Reporter): void {
   if (count > 0)
-    prompter.warn(
+    reporter.warn(
       `The register of exchange ${reserve}, which is in reserve, lacks ${count} of the voters with ` +
         'letters. If it is held, they cannot be struck off by name, and could also vote on paper. ' +
         'Ask for reserve-register.csv of the letters; letters of earlier releases have none.',

@@ -15,7 +15,7 @@ import { statusText } from '../changes/course.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../files.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
-import { type Prompter, slowProgress } from '../prompter.ts'
+import { type Prompter, type Reporter, slowProgress } from '../prompter.ts'
 import { pollOf } from '../records/poll-text.ts'
 import { wholeSeries } from '../records/series.ts'
 import { oneLine } from '../text.ts'
@@ -123,18 +123,18 @@ export async function fetchArchive(
   client: Client,
   uuid: string,
   sink: ArchiveSink,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<CertifiedExport> {
-  const first = await fetchBoard(client, uuid, sink, prompter)
+  const first = await fetchBoard(client, uuid, sink, reporter)
   if (statusOf(first.record) !== 'sorting') return first
-  await waitForSortedBoard(client, uuid, prompter)
+  await waitForSortedBoard(client, uuid, reporter)
   await sink.restart()
-  return fetchArchive(client, uuid, sink, prompter)
+  return fetchArchive(client, uuid, sink, reporter)
 }
 
-async function waitForSortedBoard(client: Client, uuid: string, prompter: Prompter): Promise<void> {
-  prompter.progress('export: waiting until the ballots that do not count are off the board')
-  const signal = prompter.signal()
+async function waitForSortedBoard(client: Client, uuid: string, reporter: Reporter): Promise<void> {
+  reporter.progress('export: waiting until the ballots that do not count are off the board')
+  const signal = reporter.signal()
   const read = await asResult(
     client.waitFor(uuid, (one) => signal.aborted || statusOf(one) !== 'sorting', SORTING_TIMEOUT_MS),
   )
@@ -156,17 +156,17 @@ async function fetchBoard(
   client: Client,
   uuid: string,
   sink: ArchiveSink,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<CertifiedExport> {
-  const signal = prompter.signal()
-  const tell = slowProgress(prompter)
+  const signal = reporter.signal()
+  const tell = slowProgress(reporter)
   const exported = asResult(
     client.exportTo(uuid, sink, {
       signal,
       onProgress: ({ events, of, bytes }) =>
         tell(() => `export: ${events} of ${of} events, ${Math.round(bytes / 1e6)} MB`, events / of),
       onBusy: () =>
-        prompter.progress('export: the peers are busy with other archives; asking again in a moment'),
+        reporter.progress('export: the peers are busy with other archives; asking again in a moment'),
     }),
   )
   return orFail(

@@ -6,6 +6,7 @@
 import {
   asResult,
   type CertifiedExport,
+  type Client,
   companionFileOf,
   differenceOf,
   proofsFileOf,
@@ -13,8 +14,8 @@ import {
 } from '../../../client/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
-import { type NetworkOptions, withNetwork } from '../network.ts'
-import type { Prompter } from '../prompter.ts'
+import type { NetworkOptions } from '../network.ts'
+import type { Reporter } from '../prompter.ts'
 import { oneLine } from '../text.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { fetchArchive } from './export.ts'
@@ -40,22 +41,22 @@ export interface VerifiedElection {
 }
 
 export function verifyElection(
+  client: Client,
   uuid: string,
   options: VerifyOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<VerifiedElection> {
   return withTemporaryFile(async (file) => {
-    const { certified, genesis, urn } = await withNetwork(options, prompter, async ({ client }) => {
-      prompter.progress('fetching the record of the election, and the head that certifies it')
-      const certified = await fetchArchive(client, uuid, file, prompter)
-      const urn = await asResult(client.urn({ ...certified, archive: sourceOfShared(file.shared()) }))
-      if (!urn.ok && urn.error.code === 'urn-wrong') throw auditFailure(urn.error.detail)
-      return { certified, genesis: await client.genesis(), urn: orFail(urn) }
-    })
+    reporter.progress('fetching the record of the election, and the head that certifies it')
+    const certified = await fetchArchive(client, uuid, file, reporter)
+    const read = await asResult(client.urn({ ...certified, archive: sourceOfShared(file.shared()) }))
+    if (!read.ok && read.error.code === 'urn-wrong') throw auditFailure(read.error.detail)
+    const urn = orFail(read)
+    const genesis = await client.genesis()
     const { bytes, record, height } = certified
-    prompter.progress(`${bytes} bytes, certified at height ${height}; verifying`)
+    reporter.progress(`${bytes} bytes, certified at height ${height}; verifying`)
     const threads = startAuditThreads(bytes, options.threads)
-    const audit = await timedAudit(file.shared(), prompter, threads, prompter.signal(), {
+    const audit = await timedAudit(file.shared(), reporter, threads, reporter.signal(), {
       proofs: proofsFileOf(record),
       companion: companionFileOf(record),
       record,

@@ -25,7 +25,7 @@ import type { Prompter } from '../prompter.ts'
 import { readStructured } from '../reading/structured.ts'
 import { custodyText } from '../records/custody.ts'
 import { risksText, versionIn } from '../risks.ts'
-import { confirmAllotment } from '../series/allot.ts'
+import { requireAllotment } from '../series/allot.ts'
 import { draftPapers, papersPreview } from '../series/draft.ts'
 import { isPapersFile, type PlannedPapers, planPapers } from '../series/papers-file.ts'
 import { oneLine } from '../text.ts'
@@ -149,7 +149,7 @@ export async function draftFromFile(
     if (isPapersFile(json)) {
       const origin = { networkId: connection.trust.networkId, administrator: administrator.publicKey }
       const papers = ofFile(file, planPapers(json, origin, surroundings))
-      if (list !== undefined) await confirmAllotment(papers.series, list, prompter)
+      if (list !== undefined) requireAllotment(papers.series, list)
       if (!(await isWanted(custody, papers.drafts, [], papersPreview(papers, timeZone)))) return undefined
       await draftPapers(connection, papers, administrator, options.timeout, prompter)
       for (const [i, draft] of papers.drafts.entries()) await keepTranslations(draft, papers.files[i])

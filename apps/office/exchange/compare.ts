@@ -9,8 +9,9 @@ import { OfficeError } from '../error.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTime } from '../local-time.ts'
 import { warn } from '../message.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { count } from '../text.ts'
+import type { Findings } from '../voters/findings.ts'
 import { heldExchanges } from '../voters/fixed-registers.ts'
 import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
 
@@ -28,14 +29,14 @@ export async function requireExchanged(
   uuid: string,
   roll: OtherRoll,
   options: ListedExchangeOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<boolean> {
   const election = await client.election(uuid)
-  await requireSoundExchange(client, election.record, roll, prompter)
+  await requireSoundExchange(client, election.record, roll, reporter)
   const all = await client.exchanges(election)
   if (all.length === 0) return false
-  const right = await exchangedRoll(uuid, all, options, prompter)
-  showExchanges(right, prompter)
+  const right = await exchangedRoll(client, uuid, all, options, reporter)
+  showExchanges(right, reporter)
   if (equalBytes(rollHash(right), roll.hash)) return true
   const textOf = ({ credential, weight }: ExchangedRoll['entries'][number]): string =>
     `${toHex(credential)},${weight}`
@@ -58,55 +59,45 @@ export function isShortExchange({ draft, roll, voted }: ElectionRecord): boolean
   return voted < (roll?.voters ?? 0) && draft.closesAt - draft.opensAt < EXCHANGE_FAIR_MS
 }
 
-/**
- * Asks the registrar to confirm before signing, if an exchange was open so briefly that voters might be
- * missing from the roll.
- */
-export async function confirmShortExchanges(client: Client, uuid: string, prompter: Prompter): Promise<void> {
+/** Notes each exchange that was open so briefly that voters might be missing from the roll. */
+export async function noteShortExchanges(client: Client, uuid: string, findings: Findings): Promise<void> {
   const election = await client.election(uuid)
   if (election.record.roll !== undefined) return
-  const short = heldExchanges(await client.exchanges(election)).filter(isShortExchange)
-  const lines = short.map(
-    ({ draft: { uuid: id, opensAt, closesAt }, roll, voted }) =>
-      `exchange ${id} was open only from ${localTime(opensAt)} to ${localTime(closesAt)}, ` +
-      `for ${durationText(closesAt - opensAt)}, and lacks ${count(roll!.voters - voted, 'voter')}`,
-  )
-  const what = 'You are about to sign a roll without these voters. Sign only if they had enough time.'
-  if (lines.length === 0 || (await prompter.confirms([...lines, what]))) return
-  throw new OfficeError(
-    'not-confirmed',
-    'nothing was signed. Tell the other registrars, and ask the administrator for a new draft',
-  )
+  for (const { draft, roll, voted } of heldExchanges(await client.exchanges(election)).filter(
+    isShortExchange,
+  )) {
+    const line =
+      `exchange ${draft.uuid} was open only from ${localTime(draft.opensAt)} to ${localTime(draft.closesAt)}, ` +
+      `for ${durationText(draft.closesAt - draft.opensAt)}, and lacks ${count(roll!.voters - voted, 'voter')}`
+    findings.add('short-exchange', () => line)
+  }
 }
 
-/**
- * Warns and asks for confirmation before a registrar signs the roll of an unneeded reserve exchange. A
- * reserve is needed only if the first exchange was abandoned. If `refuses` is true, fails instead of asking.
- */
-export async function confirmReserve(
+/** Notes that a reserve is not needed, unless its first exchange was abandoned. If it `refuses`, also fails. */
+export async function checkReserve(
   client: Client,
   { draft, roll }: ElectionRecord,
   refuses: boolean,
-  prompter: Prompter,
+  findings: Findings,
 ): Promise<void> {
   const stated = exchangeIn(draft.questions)
   if (stated?.isReserve !== true || roll !== undefined) return
   const election = await client.election(stated.election)
   const first = (await client.exchanges(election)).find((one) => isReserveOf(stated, one))
   if (isVoid(first?.read.record)) return
-  warn(prompter, (t) => t.reserveNotNeeded({ exchange: draft.uuid }))
-  if (!refuses && (await prompter.confirms(['You are about to sign its roll all the same.']))) return
+  findings.add('early-reserve', (t) => t.reserveNotNeeded({ exchange: draft.uuid }))
+  if (!refuses) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
 }
 
 /** Shows how many tickets and ballots each exchange has. Warns if some tickets were not exchanged. */
-function showExchanges({ exchanges }: ExchangedRoll, prompter: Prompter): void {
+function showExchanges({ exchanges }: ExchangedRoll, reporter: Reporter): void {
   for (const { uuid, weight, tickets, ballots } of exchanges) {
-    prompter.progress(
+    reporter.progress(
       `exchange ${uuid}, weight ${weight}: ${count(tickets, 'ticket')}, ${count(ballots, 'ballot')}`,
     )
     if (ballots < tickets)
-      warn(prompter, (t) =>
+      warn(reporter, (t) =>
         t.notExchanged({ missing: tickets - ballots, tickets, weight: String(weight), exchange: uuid }),
       )
   }
@@ -120,7 +111,7 @@ async function requireSoundExchange(
   client: Client,
   record: ElectionRecord,
   roll: OtherRoll,
-  prompter: Pick<Prompter, 'warn'>,
+  reporter: Pick<Reporter, 'warn'>,
 ): Promise<void> {
   const { uuid, questions } = record.draft
   const stated = exchangeIn(questions)
@@ -139,7 +130,7 @@ async function requireSoundExchange(
   }
   requireOwnTickets(record, roll)
   if (stated.groups > 1 && roll.voters < EXCHANGE_VOTERS_MIN)
-    warn(prompter, (t) => t.smallGroup({ exchange: uuid, tickets: roll.voters, groups: stated.groups }))
+    warn(reporter, (t) => t.smallGroup({ exchange: uuid, tickets: roll.voters, groups: stated.groups }))
 }
 
 /** Fails if the roll is for an exchange and contains a ticket that belongs to another group. */

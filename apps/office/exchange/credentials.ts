@@ -4,7 +4,7 @@
  * its last event.
  */
 
-import type { CertifiedExchange } from '../../../client/index.ts'
+import type { CertifiedExchange, Client } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import {
   compareCredentials,
@@ -18,12 +18,12 @@ import { auditFailure, type VerifyOptions, verifyElection } from '../audit/verif
 import { OfficeError } from '../error.ts'
 import { localTime } from '../local-time.ts'
 import { type Message, textOf, warn } from '../message.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { count, toInteger } from '../text.ts'
 import { abandonedMessages, type Listed, uncountedMessages } from './lost.ts'
 import { type ExchangeView, exchangeView } from './view.ts'
 
-export interface ExchangeOptions extends VerifyOptions {
+export interface ExchangeOptions extends Pick<VerifyOptions, 'threads'> {
   /**
    * Whether to go on without the voters of a failed exchange. An exchange has failed if it has no ballots, or
    * if both it and its reserve were abandoned.
@@ -59,22 +59,23 @@ export interface ExchangedRoll {
  * ballots.
  */
 export async function exchangedRoll(
+  client: Client,
   uuid: string,
   all: readonly CertifiedExchange[],
   options: ListedExchangeOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<ExchangedRoll> {
   const held: HeldExchange[] = []
   const claims: Claim[] = []
-  for (const message of uncountedMessages(all, options.listed)) warn(prompter, message)
+  for (const message of uncountedMessages(all, options.listed)) warn(reporter, message)
   const wanted = heldAmong(uuid, all, options)
   for (const message of abandonedMessages(all, options.listed))
-    warn(prompter, (t) => t.cannotVote({ abandoned: message(t) }))
+    warn(reporter, (t) => t.cannotVote({ abandoned: message(t) }))
   for (const [i, exchange] of wanted.entries()) {
     const { draft, roll } = exchange.read.record
     const position = wanted.length === 1 ? '' : ` (${i + 1} of ${wanted.length})`
-    prompter.progress(`exchange ${draft.uuid}${position}`)
-    const { certified, audit, problem } = await verifyElection(draft.uuid, options, prompter)
+    reporter.progress(`exchange ${draft.uuid}${position}`)
+    const { certified, audit, problem } = await verifyElection(client, draft.uuid, options, reporter)
     const { credentials: exchanged } = audit.report
     if (problem !== undefined) throw auditFailure(`exchange ${draft.uuid}: ${problem}`)
     if (exchanged === undefined) throw auditFailure(`exchange ${draft.uuid} has no result`)
@@ -90,7 +91,7 @@ export async function exchangedRoll(
   const entries = entriesOf(claims)
   // Skip this check if no exchange produced a credential. Its error suggests --without-abandoned, which would
   // not help then.
-  if (entries.length > 0) requireBallots(held, options, prompter)
+  if (entries.length > 0) requireBallots(held, options, reporter)
   return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
 }
 
@@ -115,7 +116,7 @@ function entriesOf(claims: readonly Claim[]): readonly RollEntry[] {
 }
 
 /** Fails if an exchange has tickets but no ballots, because none of its voters would get onto the roll. */
-function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions, prompter: Prompter): void {
+function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions, reporter: Reporter): void {
   const messages = held
     .filter(({ tickets, ballots }) => tickets > 0 && ballots === 0)
     .map(
@@ -129,7 +130,7 @@ function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions,
       `${inOneLine(messages)}. If they had no fair chance, the election needs a new draft; ` +
         'otherwise go on with --without-abandoned',
     )
-  for (const message of messages) warn(prompter, message)
+  for (const message of messages) warn(reporter, message)
 }
 
 function inOneLine(messages: readonly Message[]): string {

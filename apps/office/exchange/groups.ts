@@ -26,7 +26,7 @@ import { makePrivateDirectory, readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import type { SigningKey } from '../offices.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { comparePeople, finderOf, labelOf, quotedNames } from '../voters/compare.ts'
 import { byReadings, type Person, personKey } from '../voters/directory.ts'
 import { canNote } from '../voters/fixed-registers.ts'
@@ -223,7 +223,7 @@ export interface OtherGroups {
 export async function requireOneGroupEach(
   own: Holders,
   { others, given, list, signer, despiteExchange }: OtherGroups,
-  prompter: Pick<Prompter, 'warn'>,
+  reporter: Pick<Reporter, 'warn'>,
 ): Promise<readonly string[]> {
   const isUnused = (one: CertifiedExchange): boolean =>
     isVoid(one.read.record) || others.some((first) => isReserveOf(one, first) && hasResult(first.read.record))
@@ -238,12 +238,12 @@ export async function requireOneGroupEach(
       `${twice}. Do not sign; call the registrar who made the rolls. ` +
         'If you are replacing the rolls of all exchanges, add --despite-exchange',
     )
-  if (twice !== undefined) prompter.warn(`${twice}.`)
+  if (twice !== undefined) reporter.warn(`${twice}.`)
   whole.push(...noted.filter(({ isWhole }) => isWhole))
   const compared = whole.map(({ uuid, hash }) => rollName(uuid, hash))
   const unknown = rivals.filter((one) => !isAmong(one, compared)).map(({ read }) => read.record.draft.uuid)
   if (unknown.length > 0)
-    warn(prompter, (t) => t.otherExchanges({ count: unknown.length, exchanges: quotedNames(unknown) }))
+    warn(reporter, (t) => t.otherExchanges({ count: unknown.length, exchanges: quotedNames(unknown) }))
   return twice === undefined ? compared : []
 }
 
@@ -255,7 +255,7 @@ export async function warnOfUncomparedGroups(
   client: Client,
   uuid: string,
   key: string,
-  prompter: Pick<Prompter, 'warn'>,
+  reporter: Pick<Reporter, 'warn'>,
 ): Promise<void> {
   const all = await client.exchanges(await client.election(uuid))
   const held = all.filter(({ read }) => hasResult(read.record))
@@ -263,7 +263,7 @@ export async function warnOfUncomparedGroups(
   const lines = await comparedLines(key)
   if (lines.some((line) => held.every((one) => isAmong(one, line.split(' '))))) return
   const uuids = held.map(({ read }) => read.record.draft.uuid)
-  warn(prompter, (t) => t.uncomparedGroups({ exchanges: quotedNames(uuids), first: uuids[0] ?? '' }))
+  warn(reporter, (t) => t.uncomparedGroups({ exchanges: quotedNames(uuids), first: uuids[0] ?? '' }))
 }
 
 /** Returns a message that names the people who have tickets in two groups; undefined if there are none. */

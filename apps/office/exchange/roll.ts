@@ -1,21 +1,20 @@
 /** Writes the roll that an election's exchanges produce. */
 
+import type { Client } from '../../../client/index.ts'
 import { OfficeError } from '../error.ts'
-import { withNetwork } from '../network.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { writeRoll } from '../voters/credentials.ts'
-import type { VoterOptions } from '../voters/voter-list.ts'
-import { votersIn } from '../voters/voters-in.ts'
+import type { VotersFile } from '../voters/voters-in.ts'
 import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } from './credentials.ts'
 
-export interface ExchangeRollOptions extends ExchangeOptions, VoterOptions {
+export interface ExchangeRollOptions extends ExchangeOptions {
   /** The directory for roll.json. */
   readonly out: string
   /**
-   * The path to the list of voters. The number of people on it, in total and for each weight, is compared
+   * The list of voters. The number of people on it, in total and for each weight, is compared
    * with the number of tickets.
    */
-  readonly voters?: string
+  readonly list?: VotersFile | undefined
 }
 
 export interface WrittenRoll extends ExchangedRoll {
@@ -27,32 +26,26 @@ export interface WrittenRoll extends ExchangedRoll {
 
 /** Computes the roll of an election from its exchanges, and writes it into a new file. */
 export async function writeExchangedRoll(
+  client: Client,
   uuid: string,
   options: ExchangeRollOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<WrittenRoll> {
-  const list =
-    options.voters === undefined
-      ? undefined
-      : await votersIn(options.voters, { ...options, isInUse: true }, prompter)
-  const all = await withNetwork(
-    options,
-    prompter,
-    async ({ client }) => await client.exchanges(await client.election(uuid)),
-  )
+  const { list } = options
+  const all = await client.exchanges(await client.election(uuid))
   if (all.length === 0)
     throw new OfficeError(
       'no-exchange',
       `election ${uuid} was drafted without an exchange; ` +
         'its roll is that of psephos credentials generate, or of the voters who logged in',
     )
-  const roll = await exchangedRoll(uuid, all, { ...options, listed: list?.voters }, prompter)
+  const roll = await exchangedRoll(client, uuid, all, { ...options, listed: list?.voters }, reporter)
   const eligible = list?.voters.length
   const excess = list && excessOver(list.voters, roll)
   if (excess !== undefined)
     throw new OfficeError(
       'roll-differs',
-      `${excess.tickets} were exchanged, but ${options.voters} has only ${excess.people}; ` +
+      `${excess.tickets} were exchanged, but ${list!.path} has only ${excess.people}; ` +
         'somebody has added voters. Compare the rolls of the exchanges with the list, and do not sign',
     )
   if (roll.entries.length === 0)

@@ -34,7 +34,7 @@ import { provisionsPreview } from '../drafts/preview.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { localTime, machineTimeZone } from '../local-time.ts'
 import { type Message, textOf, warn } from '../message.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { requestsText } from '../requests/text.ts'
 import { oneLine, pairs, table, toIntegers } from '../text.ts'
 import { ballotsText, electionJson, questionsText, whyNoResult } from './election-text.ts'
@@ -91,11 +91,11 @@ function descriptionWarnings(poll: CertifiedPoll): readonly string[] {
 }
 
 /** Warns a registrar if this election is part of a poll whose electorates have different descriptions. */
-export async function warnOfDescriptions(client: Client, uuid: string, prompter: Prompter): Promise<void> {
+export async function warnOfDescriptions(client: Client, uuid: string, reporter: Reporter): Promise<void> {
   const id = pollIdIn(uuid)
   const poll = id === undefined ? undefined : await asResult(client.poll(id))
   if (poll?.ok && poll.value.electorates.some(({ read }) => read.record.draft.uuid === uuid))
-    for (const message of descriptionMessages(poll.value)) warn(prompter, message)
+    for (const message of descriptionMessages(poll.value)) warn(reporter, message)
 }
 
 export function pollText(poll: CertifiedPoll, genesis: CertifiedGenesis): string {

@@ -18,10 +18,8 @@ import {
 } from '../../../core/ledger/index.ts'
 import { fetchPublished } from '../appearance/published.ts'
 import { draftPreview, durationText } from '../drafts/preview.ts'
-import { OfficeError } from '../error.ts'
 import { VOTING_FAIR_MS } from '../limits.ts'
 import { machineTimeZone } from '../local-time.ts'
-import type { Prompter } from '../prompter.ts'
 import { oneLine } from '../text.ts'
 
 /** The blocks of Unicode whose characters are written from right to left. */
@@ -80,15 +78,6 @@ export async function readTerms(client: Client, record: ElectionRecord): Promise
   return termsLines(record, (await fetchPublished(client, record)).booklet)
 }
 
-/** Shows the terms with all statements. Fails if voters could not load one of the election's files. */
-export async function showWholeTerms(
-  client: Client,
-  record: ElectionRecord,
-  prompter: Prompter,
-): Promise<void> {
-  for (const line of await readTerms(client, record)) prompter.progress(line)
-}
-
 function translationLines(translations: Translations = {}): readonly string[] {
   return Object.entries(translations).flatMap(([language, texts]) => [
     `TRANSLATIONS that voters see (${language}):`,
@@ -98,24 +87,4 @@ function translationLines(translations: Translations = {}): readonly string[] {
     ]),
     '',
   ])
-}
-
-/**
- * Shows an election's terms to a registrar who is about to sign its roll. At a terminal, also asks for
- * confirmation.
- */
-export async function confirmTerms(
-  client: Client,
-  record: ElectionRecord,
-  prompter: Prompter,
-): Promise<void> {
-  await showWholeTerms(client, record, prompter)
-  if (record.roll !== undefined) return
-  const what =
-    'You are about to sign this roll. Sign only if voters were told the same, and have enough time.'
-  if (await prompter.confirms([what])) return
-  throw new OfficeError(
-    'not-confirmed',
-    'nothing was signed. Tell the other registrars, and ask the administrator for a new draft',
-  )
 }

@@ -1,9 +1,8 @@
 /** Decides from a list of voters who gets which ballot paper. */
 import type { Audience, PaperSeries } from '../../../core/election/rules/index.ts'
 import { OfficeError } from '../error.ts'
-import { type Message, someOf, textOf, warn } from '../message.ts'
-import type { Prompter } from '../prompter.ts'
-import { oneLine, table } from '../text.ts'
+import { type Message, someOf, textOf } from '../message.ts'
+import { oneLine } from '../text.ts'
 import { labelOf } from '../voters/compare.ts'
 import { nameKey } from '../voters/names.ts'
 import type { Voter, VoterList } from '../voters/voter-list.ts'
@@ -108,19 +107,9 @@ function quoted(text: string): string {
   return `"${oneLine(text)}"`
 }
 
-/** Shows how many voters get each paper, and returns their places. Throws if the list does not fit. */
-export async function confirmAllotment(
-  series: PaperSeries,
-  list: List,
-  prompter: Pick<Prompter, 'confirms' | 'warn'>,
-): Promise<Allotment['places']> {
-  const { places, faults, doubts } = allot(series, list)
-  for (const doubt of doubts) warn(prompter, doubt)
+/** Returns the places of each paper's voters. Throws if the list does not fit. */
+export function requireAllotment(series: PaperSeries, list: List): Allotment['places'] {
+  const { places, faults } = allot(series, list)
   if (faults.length > 0) throw new OfficeError('voters-invalid', faults.map((one) => textOf(one)).join(' '))
-  const rows = series.papers.map((name, i) => [name, audienceText(audienceOf(series, i)), places[i]!.length])
-  if (await prompter.confirms(table([['ballot paper', 'for', 'voters'], ...rows]).split('\n'))) return places
-  throw new OfficeError(
-    'not-confirmed',
-    'nothing was done. Correct the list of voters, then repeat the command',
-  )
+  return places
 }

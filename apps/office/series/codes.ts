@@ -8,23 +8,20 @@ import { memberUuids } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
-import { warn } from '../message.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import {
   type CredentialsOptions,
   type IssuedFiles,
   issueWithProgress,
   linksFor,
   sparesFor,
-  tableOf,
+  type VoterTable,
   writeCodeSet,
 } from '../voters/credentials.ts'
-import { postalDoubtsOf } from '../voters/doubts.ts'
 import { pointsFor } from '../voters/issue.ts'
 import { warnOfWeights } from '../voters/roll.ts'
 import { isRollOf } from '../voters/roll-forms.ts'
-import { votersIn } from '../voters/voters-in.ts'
-import { confirmAllotment } from './allot.ts'
+import { requireAllotment } from './allot.ts'
 import { loadPapers, type PapersPlan } from './papers.ts'
 import { packRegisters, REGISTERS_FILE, type RollFiles } from './registers.ts'
 
@@ -36,21 +33,19 @@ export interface PapersCodes extends IssuedFiles {
   readonly papers: readonly { readonly election: string; readonly name: string; readonly voters: number }[]
 }
 
-/** Reads the voters, and writes a code for each voter and a roll for each paper. */
+/** Writes a code for each voter and a roll for each paper. */
 export async function generatePapers(
   { id, series, spares: allowed, returnCodes = false }: PapersPlan,
+  table: VoterTable,
   options: CredentialsOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<PapersCodes> {
   const { out } = options
   const writing = { ...options, returnCodes, linkOf: linksFor(options) }
-  const list = await votersIn(options.voters, options, prompter)
-  for (const doubt of postalDoubtsOf(list)) warn(prompter, doubt)
-  const places = await confirmAllotment(series, list, prompter)
-  const table = tableOf(list)
-  const spares = sparesFor(table.voters, options.spares ?? allowed, prompter)
+  const places = requireAllotment(series, table)
+  const spares = sparesFor(table.voters, options.spares ?? allowed, reporter)
   const lines = [...table.voters, ...spares]
-  const made = await issueWithProgress(id, lines, prompter)
+  const made = await issueWithProgress(id, lines, reporter)
   const { roll, ...issued } = await writeCodeSet(out, { ...table, voters: lines }, made, writing)
   const files = new Map<string, RollFiles>([[id, { roll, register: issued.register }]])
   const uuids = memberUuids(id, series)
@@ -66,7 +61,7 @@ export async function generatePapers(
       listOnly: true,
     })
     files.set(election, { roll, register })
-    warnOfWeights(voters, prompter)
+    warnOfWeights(voters, reporter)
   }
   const registers = join(out, REGISTERS_FILE)
   await packRegisters(registers, files)

@@ -11,7 +11,7 @@ import type { Enrolment, RollEntry } from '../../../core/election/index.ts'
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { ENROLMENTS_BYTES_MAX } from '../limits.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import {
   type CredentialsOptions,
   entriesOf,
@@ -30,7 +30,6 @@ import { type Match, warnOfSharedFiles, writeMatches } from './matches.ts'
 import { hasReversedText } from './names.ts'
 import { warnOfWeights } from './roll.ts'
 import type { Voter, VoterList } from './voter-list.ts'
-import { votersIn } from './voters-in.ts'
 import type { WeightReport } from './weight-report.ts'
 
 export interface CollectOptions extends CredentialsOptions {
@@ -59,15 +58,15 @@ export interface CollectedRoll {
 /** Reads the entries in `files` and writes the roll, or returns what is wrong with each entry. */
 export async function collectRoll(
   files: readonly string[],
+  list: VoterList,
   options: CollectOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<CollectedRoll | { readonly faults: readonly string[] }> {
   const { election: uuid, out, missing: choice } = options
   requireUuid(uuid)
   const linkOf = linksFor(options)
-  const list = await votersIn(options.voters, { ...options, isInUse: true }, prompter)
   const { voters, lines, isWeighted } = list
-  const { accepted, faults, named, matches } = judge(options, list, await readAll(files), prompter)
+  const { accepted, faults, named, matches } = judge(options, list, await readAll(files), reporter)
   const silent = voters.flatMap((voter, i) =>
     choice !== undefined || named.has(voter)
       ? []
@@ -84,7 +83,7 @@ export async function collectRoll(
     return one === undefined ? [] : [{ credential: one.enrolment.credential, weight: voter.weight }]
   })
   const issuedTo = choice === 'issue' ? missing : []
-  const made = await issueWithProgress(uuid, issuedTo, prompter)
+  const made = await issueWithProgress(uuid, issuedTo, reporter)
   const entries = [...enrolled, ...entriesOf(issuedTo, made)]
   if (entries.length === 0)
     throw new OfficeError(
@@ -95,7 +94,7 @@ export async function collectRoll(
   const written = issuedTo.length > 0 && {
     files: await writeIssued(out, table, made, { ...options, linkOf }),
   }
-  warnOfSharedFiles(matches, prompter)
+  warnOfSharedFiles(matches, reporter)
   const roll = await writeRoll(out, entries, isWeighted)
   return {
     voters: entries.length,
@@ -106,7 +105,7 @@ export async function collectRoll(
     matches,
     matchesFile: await writeMatches(out, matches, options.format),
     ...written,
-    weights: warnOfWeights(entries, prompter),
+    weights: warnOfWeights(entries, reporter),
   }
 }
 
@@ -142,7 +141,7 @@ function judge(
   { election: uuid, hiddenRows }: CollectOptions,
   { voters }: VoterList,
   entries: readonly FiledEntry[],
-  prompter: Prompter,
+  reporter: Reporter,
 ): Judgement {
   const known = new Directory(voters)
   const accepted = new Map<Voter, Accepted>()
@@ -154,7 +153,7 @@ function judge(
   for (const [i, entry] of entries.entries()) {
     const { file, enrolment, isHidden = false } = entry
     const place = `${file}: ${entry.place}`
-    if (i > 0 && i % PROGRESS_EVERY === 0) prompter.progress(`entries: ${i} verified`)
+    if (i > 0 && i % PROGRESS_EVERY === 0) reporter.progress(`entries: ${i} verified`)
     if (enrolment === undefined) {
       faults.push(
         `${place}: this is not a complete entry; ask the voter for what "psephos credentials enrol" printed`,

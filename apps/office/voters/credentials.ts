@@ -28,19 +28,17 @@ import { fileName, makePrivateDirectory, writeNewFile } from '../files.ts'
 import { readPages } from '../letters/voters-page.ts'
 import { LETTERS_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
-import { type Prompter, slowProgress } from '../prompter.ts'
+import { type Reporter, slowProgress } from '../prompter.ts'
 import { kindOf } from '../reading/headings.ts'
 import { isPerson, newSpares, SPARE_CODES_FILE } from '../spares/lines.ts'
 import { writeTable } from '../spreadsheet.ts'
 import type { TableFormat } from '../table-format.ts'
-import { postalDoubtsOf } from './doubts.ts'
 import { issueHere, issueOnThreads, type NewCredentials, POINT_BYTES, pointsFor } from './issue.ts'
 import { writeReturnSecret } from './return-secret.ts'
 import { warnOfWeights } from './roll.ts'
 import { rollText } from './roll-forms.ts'
 import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
 import type { Voter, VoterList, VoterOptions } from './voter-list.ts'
-import { votersIn } from './voters-in.ts'
 import type { WeightReport } from './weight-report.ts'
 
 export interface CredentialsOptions extends VoterOptions {
@@ -96,10 +94,11 @@ export interface IssuedFiles {
 /** The number of entries between two progress messages. */
 export const PROGRESS_EVERY = 5000
 
-/** Reads the voters, and writes their credentials and the roll. */
+/** Writes the voters' credentials and the roll. */
 export async function generateCredentials(
+  table: VoterTable,
   options: CredentialsOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<{
   readonly voters: number
   readonly totalWeight: bigint
@@ -112,12 +111,11 @@ export async function generateCredentials(
   const { election: uuid, reserve, out } = options
   for (const one of [uuid, reserve]) if (one !== undefined) requireUuid(one)
   const linkOf = linksFor(options)
-  const table = await tableIn(options, prompter)
   const { voters, isWeighted } = table
   if (reserve !== undefined && options.spares)
     throw usageError('exchanges have no spare codes; leave out --spares')
-  const lines = [...voters, ...sparesFor(voters, options.spares, prompter)]
-  const made = await issueWithProgress(uuid, lines, prompter)
+  const lines = [...voters, ...sparesFor(voters, options.spares, reporter)]
+  const made = await issueWithProgress(uuid, lines, reporter)
   const inReserve = reserve === undefined ? undefined : pointsFor(reserve, made.credentials)
   const { roll, ...files } = await writeCodeSet(out, { ...table, voters: lines }, made, {
     ...options,
@@ -134,7 +132,7 @@ export async function generateCredentials(
     roll,
     files,
     ...(reserveRoll !== undefined && { reserveRoll }),
-    weights: warnOfWeights(voters, prompter),
+    weights: warnOfWeights(voters, reporter),
   }
 }
 
@@ -142,13 +140,13 @@ export async function generateCredentials(
 export function sparesFor(
   voters: readonly Voter[],
   wanted: number | undefined,
-  prompter: Prompter,
+  reporter: Reporter,
 ): readonly Voter[] {
   if (!voters.every(isPerson)) throw usageError('the list of voters has lines of spare codes; delete them')
   const spares = newSpares(voters, wanted)
   const weights = new Set(spares.map(({ weight }) => weight))
   const count = spares.length === 0 ? 0 : voters.filter(({ weight }) => !weights.has(weight)).length
-  if (count > 0) warn(prompter, (t) => t.spares.uncovered({ count }))
+  if (count > 0) warn(reporter, (t) => t.spares.uncovered({ count }))
   return spares
 }
 
@@ -185,12 +183,6 @@ export function linksFor({ page, election }: CredentialsOptions): LinkOf | undef
   return (credential) => letterLink(link, election, credential)
 }
 
-async function tableIn(options: CredentialsOptions, prompter: Prompter): Promise<VoterTable> {
-  const list = await votersIn(options.voters, options, prompter)
-  for (const doubt of postalDoubtsOf(list)) warn(prompter, doubt)
-  return tableOf(list)
-}
-
 /**
  * Returns the parts of a list that are needed to write the credential files. Drops the raw cells, which use a
  * lot of memory.
@@ -209,13 +201,13 @@ export function tableOf({ voters, isWeighted, otherColumns, layout }: VoterList)
 export async function issueWithProgress(
   uuid: string,
   { length: count }: readonly Voter[],
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<NewCredentials> {
-  const tell = slowProgress(prompter)
+  const tell = slowProgress(reporter)
   return issueOnThreads(
     { uuid, count },
     (done) => tell(() => `credentials: ${done} of ${count}`),
-    prompter.signal(),
+    reporter.signal(),
   )
 }
 

@@ -25,7 +25,7 @@ import { readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import type { SigningKey } from '../offices.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
 
@@ -74,7 +74,7 @@ export async function fixRegisters(
   record: ElectionRecord,
   rollHash: Uint8Array,
   fingerprints: readonly string[],
-  prompter: Pick<Prompter, 'warn'>,
+  reporter: Pick<Reporter, 'warn'>,
 ): Promise<void> {
   const roll = `${record.draft.uuid} ${toHex(rollHash)} `
   const added = fingerprints.map((fingerprint) => `${roll}${fingerprint}`)
@@ -89,7 +89,7 @@ export async function fixRegisters(
     )
   const isLate = !mayFixRegister(record)
   if (isLate || !(await canNote(key)))
-    warn(prompter, (t) => t.registerNotNoted({ isLate, file: `${key}.registers` }))
+    warn(reporter, (t) => t.registerNotNoted({ isLate, file: `${key}.registers` }))
   else await replaceFile(`${key}.registers`, `${[...notes, ...added].join('\n')}\n`, 0o600)
 }
 

@@ -6,7 +6,7 @@
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { writeTable } from '../spreadsheet.ts'
 import { TABLE_FORMATS, type TableFormat } from '../table-format.ts'
 import { printable } from '../text.ts'
@@ -64,7 +64,7 @@ export async function writeMatches(
  * Warns about each file with more than one entry. Does not warn if all entries are in one file, because the
  * clerk has then collected them into that file.
  */
-export function warnOfSharedFiles(matches: readonly Match[], prompter: Pick<Prompter, 'warn'>): void {
+export function warnOfSharedFiles(matches: readonly Match[], reporter: Pick<Reporter, 'warn'>): void {
   const files = new Map<string, Match[]>()
   for (const match of matches) {
     if (!files.has(match.file)) files.set(match.file, [])
@@ -75,7 +75,7 @@ export function warnOfSharedFiles(matches: readonly Match[], prompter: Pick<Prom
     if (voters.length < 2) continue
     const names = voters.slice(0, MATCHES_SHOWN_MAX).map(voterText)
     const more = voters.length > names.length ? ` and ${voters.length - names.length} more` : ''
-    prompter.warn(
+    reporter.warn(
       `one file enrols ${voters.length} voters: ${names.join(', ')}${more}. ` +
         `If one voter sent it, leave it out and collect again. The file is ${fileText(file)}`,
     )

@@ -18,12 +18,11 @@ import {
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { returnCodesFault } from '../drafts/return-codes.ts'
-import { OfficeError, usageError } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import { textOf } from '../message.ts'
 import { namesOf } from '../names.ts'
-import { type Connection, type NetworkOptions, withNetwork } from '../network.ts'
-import { type OfficeOptions, type SigningKey, withOffice } from '../offices.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Session } from '../offices.ts'
+import { type Approved, approve, hashOfPlan, type Plan } from '../plan.ts'
 import { oneLine } from '../text.ts'
 import { lookUntil, sendAndWait } from '../transact.ts'
 import { belongsTo, type ReturnSecret, returnSecretsIn } from './return-secret.ts'
@@ -38,9 +37,9 @@ export interface KeyStanding {
   readonly state: 'sent' | 'awaits-roll' | 'awaits-ceremony' | 'unneeded'
 }
 
-export interface ReturnKeyOptions extends OfficeOptions {
-  /** The addresses of the voters' page, for the test of the trustees. */
-  readonly page?: readonly string[]
+/** The content has the state of each secret in a directory. Signing sends the keys that are `due`. */
+export interface ReturnKeyPlan extends Plan<readonly (KeyStanding['state'] | 'due')[]> {
+  readonly secrets: readonly { readonly read: CertifiedElection; readonly secret: bigint }[]
 }
 
 export function isPrinter({ draft }: ElectionRecord, registrar: Uint8Array): boolean {
@@ -68,10 +67,9 @@ export async function requirePrintersRoll(
   client: Client,
   record: ElectionRecord,
   { roll, directory }: { readonly roll: RollFile; readonly directory: string },
-  { publicKey }: SigningKey,
+  publicKey: Uint8Array,
 ): Promise<void> {
   if (!provisionsOf(record).returnCodes || record.roll !== undefined) return
-  await requireFitForReturnCodes(client, record)
   const { uuid, registrars } = record.draft
   if (isPrinter(record, publicKey)) {
     const own = (await returnSecretsIn(directory)).find(({ election }) => election === uuid)
@@ -95,60 +93,53 @@ export async function requirePrintersRoll(
   )
 }
 
-/** Sends each return key that is due for the codes in a directory, and tests the trustees. It can be repeated. */
-export function sendReturnKeys(
-  directory: string,
-  options: ReturnKeyOptions,
-  prompter: Prompter,
-): Promise<readonly KeyStanding[]> {
-  return withOffice('registrar', options, prompter, async (connection, registrar) => {
-    const standings = await sendDueKeys(connection, directory, registrar, options, prompter)
-    if (standings.length > 0) return standings
+/** Finds the return keys that are due for the codes in a directory. */
+export async function planReturnKeys(client: Client, directory: string): Promise<ReturnKeyPlan> {
+  const found = await returnSecretsIn(directory)
+  if (found.length === 0)
     throw new OfficeError(
       'return-secret-missing',
       `${directory} has no secret of return codes; name the directory that psephos credentials generate wrote`,
     )
-  })
+  const secrets = await Promise.all(
+    found.map(async (own) => ({ ...own, read: await client.election(own.election) })),
+  )
+  const content = await Promise.all(secrets.map((own) => stateOf(own.read, own)))
+  const elections = found.map(({ election }) => election)
+  return { act: 'return-key', office: 'registrar', elections, content, problems: [], secrets }
+}
+
+/** Sends the due keys, and tests the trustees through the voters' `pages`. It can be repeated. */
+export async function signReturnKeys(
+  { content, secrets }: Approved<ReturnKeyPlan>,
+  session: Session,
+  pages: readonly string[] = [],
+): Promise<readonly KeyStanding[]> {
+  const standings: KeyStanding[] = []
+  for (const [i, { read, secret }] of secrets.entries()) {
+    const { uuid: election, name } = read.record.draft
+    const state = content[i]!
+    if (state === 'due') await sendKey(read, secret, session)
+    standings.push({ election, name, state: state === 'due' ? 'sent' : state })
+  }
+  const keyed = secrets.filter((_, i) => standings[i]!.state === 'sent').map(({ read }) => read)
+  await testTrustees(session, keyed, pages, session.reporter)
+  return standings
 }
 
 /** Sends the keys that the printer's own signatures have made due. Returns the records after that. */
 export async function afterSigning(
-  connection: Connection,
   signed: readonly ElectionRecord[],
   directory: string,
-  registrar: SigningKey,
-  timeoutS: number,
-  prompter: Prompter,
+  session: Session,
 ): Promise<readonly ElectionRecord[]> {
-  if (!signed.some((one) => one.roll && awaitsReturnKey(one) && isPrinter(one, registrar.publicKey)))
-    return signed
-  await sendDueKeys(connection, directory, registrar, { timeout: timeoutS }, prompter)
-  return Promise.all(signed.map(async ({ draft }) => (await connection.client.election(draft.uuid)).record))
-}
-
-async function sendDueKeys(
-  connection: Connection,
-  directory: string,
-  registrar: SigningKey,
-  { timeout, page = [] }: Pick<ReturnKeyOptions, 'timeout' | 'page'>,
-  prompter: Prompter,
-): Promise<readonly KeyStanding[]> {
-  const standings: KeyStanding[] = []
-  const keyed: CertifiedElection[] = []
-  for (const own of await returnSecretsIn(directory)) {
-    const { election } = own
-    const read = await connection.client.election(election)
-    const { name } = read.record.draft
-    const state = await stateOf(read, own)
-    if (state === 'due') {
-      prompter.progress(`sending the return key of "${oneLine(name)}"`)
-      await sendKey(connection, read, own.secret, registrar, timeout)
-    }
-    if (state === 'due' || state === 'sent') keyed.push(read)
-    standings.push({ election, name, state: state === 'due' ? 'sent' : state })
-  }
-  await testTrustees(connection, keyed, page, prompter)
-  return standings
+  const { client, key } = session
+  const isDue = signed.some((one) => one.roll && awaitsReturnKey(one) && isPrinter(one, key.publicKey))
+  if (!isDue || (await returnSecretsIn(directory)).length === 0) return signed
+  // The approval of a roll covers its return key, without which the election cannot open.
+  const plan = await planReturnKeys(client, directory)
+  await signReturnKeys(approve(plan, hashOfPlan(plan)), session)
+  return Promise.all(signed.map(async ({ draft }) => (await client.election(draft.uuid)).record))
 }
 
 async function stateOf(
@@ -163,48 +154,30 @@ async function stateOf(
   return ceremony.step === 'done' ? 'due' : 'awaits-ceremony'
 }
 
-async function sendKey(
-  connection: Connection,
-  read: CertifiedElection,
-  secret: bigint,
-  { publicKey, privateKey }: SigningKey,
-  timeoutS: number,
-): Promise<void> {
-  const { uuid } = read.record.draft
+async function sendKey(read: CertifiedElection, secret: bigint, session: Session): Promise<void> {
+  const { uuid, name } = read.record.draft
+  const { publicKey, privateKey } = session.key
+  session.reporter.progress(`sending the return key of "${oneLine(name)}"`)
   if (!isPrinter(read.record, publicKey))
     throw new OfficeError(
       'not-printer',
       `only the first registrar of ${uuid} can send its return key; use that registrar's key`,
     )
-  const { networkId } = connection.trust
+  const { networkId } = session.trust
   const key = signTransaction(networkId, returnKeyBody(networkId, read, secret, systemRandom), privateKey)
-  const { record } = await sendAndWait(connection, uuid, [key], (now) => !awaitsReturnKey(now), timeoutS)
+  const { record } = await sendAndWait(session, uuid, [key], (now) => !awaitsReturnKey(now), session.timeoutS)
   if (lacksReturnKey(record))
     throw new OfficeError('refused', `election ${uuid} ended before its return key was final`)
 }
 
 /** Fails if deleting the secrets in a directory would keep an election from opening. */
-export async function requireKeysSent(
-  directory: string,
-  options: NetworkOptions,
-  prompter: Prompter,
-): Promise<void> {
-  const secrets = await returnSecretsIn(directory)
-  if (secrets.length === 0) return
-  if ((options.home ?? options.genesis) === undefined)
-    throw usageError(
-      `${directory} has the secret of return codes, which is needed until its key is on the chain. ` +
-        'To check that, name the network: --home DIR, or --genesis FILE',
-    )
-  await withNetwork(options, prompter, async ({ client }) => {
-    for (const own of secrets) {
-      const state = await stateOf(await client.election(own.election), own)
-      if (state === 'sent' || state === 'unneeded') continue
-      throw new OfficeError(
-        'return-key-unsent',
-        `nothing was deleted, because election ${own.election} cannot open without its return key. ` +
-          `Send it first: psephos roll return-key ${directory} --key REGISTRAR.key ...`,
-      )
-    }
-  })
+export async function requireKeysSent(client: Client, directory: string): Promise<void> {
+  const { elections, content } = await planReturnKeys(client, directory)
+  const waiting = elections.find((_, i) => content[i] !== 'sent' && content[i] !== 'unneeded')
+  if (waiting === undefined) return
+  throw new OfficeError(
+    'return-key-unsent',
+    `nothing was deleted, because election ${waiting} cannot open without its return key. ` +
+      `Send it first: psephos roll return-key ${directory} --key REGISTRAR.key ...`,
+  )
 }

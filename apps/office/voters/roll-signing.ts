@@ -1,262 +1,236 @@
-/** Checks, publishes or co-signs a roll file on behalf of a registrar. */
+/**
+ * Plans and signs the rolls of a list of elections: of one election or exchange, or of all ballot papers of a
+ * series. All rolls are checked before any is signed. An interrupted signing can be repeated.
+ */
 
 import { dirname } from 'node:path'
-import { type Custody, custodyOf } from '../../../client/index.ts'
+import type { Client, Custody } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import { type ElectionRecord, eligibleOf, isVoid, membershipOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  eligibleOf,
+  isSeriesId,
+  isVoid,
+  membershipOf,
+} from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
-import {
-  confirmReserve,
-  confirmShortExchanges,
-  requireExchanged,
-  requireOwnTickets,
-} from '../exchange/compare.ts'
-import { warnOfUncomparedGroups } from '../exchange/groups.ts'
-import { namesOf } from '../names.ts'
-import { type Connection, type NetworkOptions, withNetwork } from '../network.ts'
-import { type OfficeOptions, withOffice } from '../offices.ts'
-import type { Prompter } from '../prompter.ts'
-import { showBeforeSigning } from '../records/custody.ts'
+import { checkReserve, noteShortExchanges, requireExchanged, requireOwnTickets } from '../exchange/compare.ts'
+import type { ExchangeOptions } from '../exchange/credentials.ts'
+import { noteHolders, warnOfUncomparedGroups } from '../exchange/groups.ts'
+import type { Session } from '../offices.ts'
+import type { Approved, Plan } from '../plan.ts'
+import type { Reporter } from '../prompter.ts'
+import { custodyProblems } from '../records/custody.ts'
 import { warnOfDescriptions } from '../records/poll-text.ts'
-import { confirmTerms, showWholeTerms } from '../records/terms.ts'
+import { readTerms } from '../records/terms.ts'
 import { fetchPapers, requireSameTerms } from '../series/papers.ts'
+import { comparePapers, ofPaper } from '../series/rolls.ts'
 import { lookUntil } from '../transact.ts'
-import { afterSigning, awaitsReturnKey, requireFitForReturnCodes, requirePrintersRoll } from './return-key.ts'
+import { type Findings, withFindings } from './findings.ts'
+import { fingerprintOf, fixRegisters } from './fixed-registers.ts'
+import { afterSigning, requireFitForReturnCodes, requirePrintersRoll } from './return-key.ts'
 import { asAccepted, type RollFile, readRoll, warnOfWeights, withoutSpares } from './roll.ts'
-import {
-  type Comparison,
-  compareWithList,
-  type ListOptions,
-  type RollPlace,
-  type WithList,
-  withList,
-} from './roll-list.ts'
+import { type Comparison, compareWithList, type ListInput } from './roll-list.ts'
 import { despiteCopies, publishRoll, signRoll, standingOf } from './roll-transactions.ts'
 import type { WeightReport } from './weight-report.ts'
 
-/** A roll that this registrar has signed. */
-export interface SignedRoll {
-  readonly roll: RollFile
-  readonly accepted: boolean
-  readonly signatures: number
-  readonly registrarThreshold: number
-  readonly weights?: WeightReport
-  readonly compared: Comparison['compared']
+export interface RollInput extends ListInput, ExchangeOptions {
+  /** The registrar who will sign. Without one, the rolls are only checked. */
+  readonly registrar?: Uint8Array | undefined
+  /** Whether to publish the rolls, too. Otherwise, another registrar must have published them. */
+  readonly publishes?: boolean
+  /** What to do with the roll of a reserve exchange that is not needed so far. By default, it is a problem. */
+  readonly earlyReserve?: 'refuse' | 'sign'
+}
+
+/** A roll that has passed the checks for its election. */
+export interface CheckedRoll extends Comparison {
+  readonly record: ElectionRecord
+  /** The election as the network has it, in lines for a terminal. */
+  readonly terms: readonly string[]
+  readonly weights: WeightReport
   /** True if the roll was compared with the result of the election's exchanges and matched it. */
   readonly isExchanged: boolean
-  /** Set if the election cannot open until its first registrar sends the return key. */
-  readonly awaitsReturnKey?: true
 }
 
-/** Options of {@link publishRollFile} and {@link signRollFile}. */
-export interface SigningOptions extends OfficeOptions, ListOptions {
-  /**
-   * What to do with the roll of a reserve exchange if the first exchange has not been abandoned. By default,
-   * the registrar is asked.
-   */
-  readonly earlyReserve?: 'refuse' | 'sign'
-  /** Whether to sign a roll without checking it against the election's exchanges. */
-  readonly despiteExchange?: boolean
-  /**
-   * Whether to leave out a group of voters if both their first exchange and their reserve exchange were
-   * abandoned.
-   */
-  readonly withoutAbandoned?: boolean
+export interface RollPlan
+  extends Plan<{
+    readonly publishes: boolean
+    readonly rolls: readonly Pick<RollFile, 'hash' | 'spares'>[]
+  }> {
+  /** The entries behind the content's hashes. Abandoned and corrected ballot papers are left out. */
+  readonly rolls: readonly CheckedRoll[]
+  /** The roll of all voters. For ballot papers, it is never published. */
+  readonly all: Comparison
+  readonly custody: Custody
+  /** The directory of the file, in which the printer has the secrets of the return codes. */
+  readonly directory: string
+  /** The path of the key beside which the compared registers are noted. */
+  readonly notes: string | undefined
 }
 
-/**
- * Publishes a roll and signs it. If the election has exchanges, the roll must be the one that they produce.
- */
-export async function publishRollFile(
-  uuid: string,
+/** Checks `roll.json` for an election, or `registers.zip` for a series. A registrar signs no roll unseen. */
+export function planRolls(
+  client: Client,
+  id: string,
   file: string,
-  options: SigningOptions,
-  prompter: Prompter,
-): Promise<SignedRoll> {
-  const roll = await readRoll(file)
-  return withOffice('registrar', options, prompter, async (connection, registrar) => {
-    const { record } = await connection.client.election(uuid)
-    if (record.roll !== undefined)
-      throw new OfficeError(
-        'roll-exists',
-        `election ${uuid} already has an accepted roll of ${eligibleOf(record)!.voters} voters. ` +
-          'An accepted roll cannot be replaced',
-      )
-    const directory = dirname(file)
-    await requirePrintersRoll(connection.client, record, { roll, directory }, registrar)
-    const given = await withList(options, prompter)
-    const isExchanged = await checkBeforeSigning(connection, uuid, { ...roll, file }, given, prompter)
-    const place = { client: connection.client, record, signer: { key: options.key, signingKey: registrar } }
-    const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
-    // Do not warn about weights for an exchange, because its result contains no votes.
-    const isExchange = exchangeIn(record.draft.questions) !== undefined
-    const weights = warnOfWeights(withoutSpares(roll), isExchange ? { warn: () => {} } : prompter)
-    const signed = await despiteCopies(connection, uuid, registrar, async () => {
-      await publishRoll(connection, uuid, roll, registrar, options.timeout, prompter.progress)
-      return signRoll(connection, uuid, roll, registrar, options.timeout)
-    })
-    const [now] = await afterSigning(connection, [signed], directory, registrar, options.timeout, prompter)
-    return { ...signedRoll(roll, now!), weights, compared, isExchanged }
+  input: RollInput,
+  reporter: Reporter,
+): Promise<RollPlan> {
+  const { publishes = false } = input
+  return withFindings(reporter, async (findings) => {
+    const check = async (uuid: string, path: string, own: ListInput): Promise<CheckedRoll> =>
+      checkFor(client, uuid, { ...(await readRoll(path)), file }, { ...input, ...own, id }, findings)
+    const papers =
+      isSeriesId(id) && (await comparePapers(await fetchPapers(client, id), file, input, check, findings))
+    const rolls = papers ? papers.rolls : [await check(id, file, input)]
+    const elections = rolls.map(({ record }) => record.draft.uuid)
+    const custody = await client.custody(elections[0]!)
+    for (const { code, message } of custodyProblems(custody)) findings.add(code, message)
+    return {
+      act: 'roll',
+      office: 'registrar' as const,
+      elections,
+      content: { publishes, rolls: rolls.map(({ roll: { hash, spares = [] } }) => ({ hash, spares })) },
+      rolls,
+      all: papers ? papers.all : rolls[0]!,
+      custody,
+      directory: dirname(file),
+      notes: input.signer?.key,
+    }
   })
 }
 
-/**
- * Co-signs a roll that another registrar published. The roll file is required, so that a registrar never
- * signs a roll without having seen it.
- */
-export async function signRollFile(
-  uuid: string,
+/** Checks a roll file without a network, and compares it with the list of voters. */
+export function checkRoll(
   file: string,
-  options: SigningOptions,
-  prompter: Prompter,
-): Promise<SignedRoll> {
-  const own = await readRoll(file)
-  return withOffice('registrar', options, prompter, async (connection, registrar) => {
-    const record = await lookUntil(
-      async () => (await connection.client.election(uuid)).record,
-      (read) => isVoid(read) || read.roll !== undefined || standingOf(read, own) !== undefined,
+  input: ListInput,
+  reporter: Reporter,
+): Promise<Comparison & Pick<CheckedRoll, 'weights'> & Pick<Plan, 'problems'>> {
+  return withFindings(reporter, async (findings) => {
+    const roll = await readRoll(file)
+    const weights = warnOfWeights(withoutSpares(roll), findings.under('weights'))
+    return { weights, ...(await compareWithList({ ...roll, file }, undefined, input, findings)) }
+  })
+}
+
+type NamedRoll = RollFile & { readonly file: string }
+
+/** `id` is that of the series if the election is checked as one of its ballot papers. */
+type MemberInput = RollInput & { readonly id: string }
+
+async function checkFor(
+  client: Client,
+  uuid: string,
+  given: NamedRoll,
+  input: MemberInput,
+  findings: Findings,
+): Promise<CheckedRoll> {
+  const { registrar, publishes, id } = input
+  const record = await lookUntil(
+    async () => (await client.election(uuid)).record,
+    (now) => !registrar || publishes || isVoid(now) || (now.roll ?? standingOf(now, given)) !== undefined,
+  )
+  const roll = { ...given, ...asAccepted(given, record) }
+  requireTakes(record, roll, input)
+  await requireFitForReturnCodes(client, record)
+  if (registrar !== undefined) {
+    await requirePrintersRoll(client, record, { roll, directory: dirname(roll.file) }, registrar)
+    const member = membershipOf(record)
+    if (id === uuid && member?.series.kind === 'papers')
+      requireSameTerms(await fetchPapers(client, member.id))
+    await warnOfDescriptions(client, uuid, findings.under('descriptions'))
+    if (input.earlyReserve !== 'sign')
+      await checkReserve(client, record, input.earlyReserve === 'refuse', findings)
+  }
+  const terms = await readTerms(client, record)
+  const isExchanged = await checkExchanges(client, record, roll, input, findings)
+  const comparison = await compareWithList(roll, { client, record }, input, findings)
+  // Do not warn about weights for an exchange, because its result contains no votes.
+  const isExchange = exchangeIn(record.draft.questions) !== undefined
+  const weights = warnOfWeights(
+    withoutSpares(roll),
+    isExchange ? { warn: () => {} } : findings.under('weights'),
+  )
+  return { ...comparison, record, terms, weights, isExchanged }
+}
+
+/** Fails unless the election has accepted this roll, or can still get the registrar's signature for it. */
+function requireTakes(
+  record: ElectionRecord,
+  roll: NamedRoll,
+  { id, registrar, publishes }: MemberInput,
+): void {
+  const { uuid } = record.draft
+  const isKnown = standingOf(record, roll) !== undefined
+  const cosigns = registrar !== undefined && !publishes
+  if (cosigns && isVoid(record))
+    throw new OfficeError(
+      'refused',
+      `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; ` +
+        'it needs a new draft, and a new roll for that draft',
     )
-    const roll = asAccepted(own, record)
-    if (isVoid(record))
-      throw new OfficeError(
-        'refused',
-        `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; ` +
-          'it needs a new draft, and a new roll for that draft',
-      )
-    if (record.roll !== undefined && standingOf(record, roll) === undefined)
-      throw new OfficeError(
-        'roll-exists',
-        `election ${uuid} has accepted another roll, ` +
-          `of ${eligibleOf(record)!.voters} voters. An accepted roll cannot be replaced`,
-      )
-    if (standingOf(record, roll) === undefined)
-      throw new OfficeError(
-        'roll-unknown',
-        `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; ` +
-          `publish it with psephos roll publish ${uuid} ${file}`,
-      )
-    const directory = dirname(file)
-    await requirePrintersRoll(connection.client, record, { roll, directory }, registrar)
-    const given = await withList(options, prompter)
-    const isExchanged = await checkBeforeSigning(connection, uuid, { ...roll, file }, given, prompter)
-    const place = { client: connection.client, record, signer: { key: options.key, signingKey: registrar } }
-    const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
-    const signed = await signRoll(connection, uuid, roll, registrar, options.timeout)
-    const [now] = await afterSigning(connection, [signed], directory, registrar, options.timeout, prompter)
-    return { ...signedRoll(roll, now!), compared, isExchanged }
-  })
+  // After an interruption, some ballot papers may have accepted their rolls already.
+  if (record.roll !== undefined && (!isKnown || (publishes && id === uuid)))
+    throw new OfficeError(
+      registrar === undefined && id === uuid ? 'roll-differs' : 'roll-exists',
+      `election ${uuid} has accepted ${isKnown ? 'this' : 'another'} roll, of ${eligibleOf(record)!.voters} ` +
+        `voters, with hash ${toHex(record.roll.hash)}. An accepted roll cannot be replaced`,
+    )
+  if (cosigns && !isKnown)
+    throw new OfficeError(
+      'roll-unknown',
+      `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; ` +
+        `publish it with psephos roll publish ${id} ${roll.file}`,
+    )
 }
 
-/**
- * Runs before a registrar signs a roll. Shows the election's terms and who can decrypt, then checks that the
- * roll is the result of the election's exchanges. Returns true if the roll passes that check, and false if
- * there are no exchanges or the options skip the check.
- */
-async function checkBeforeSigning(
-  { client }: Connection,
-  uuid: string,
-  roll: RollFile & { readonly file: string },
-  options: SigningOptions & WithList,
-  prompter: Prompter,
+/** Fails unless the roll follows from the election's exchanges. Returns false if it was compared with none. */
+async function checkExchanges(
+  client: Client,
+  record: ElectionRecord,
+  roll: NamedRoll,
+  input: RollInput,
+  findings: Findings,
 ): Promise<boolean> {
-  const { record } = await client.election(uuid)
-  const member = membershipOf(record)
-  if (member?.series.kind === 'papers') requireSameTerms(await fetchPapers(client, member.id))
-  await confirmTerms(client, record, prompter)
-  await warnOfDescriptions(client, uuid, prompter)
-  await showBeforeSigning(await client.custody(uuid), prompter)
-  if (options.earlyReserve !== 'sign')
-    await confirmReserve(client, record, options.earlyReserve === 'refuse', prompter)
-  if (options.despiteExchange === true) {
+  const { uuid } = record.draft
+  const reporter = findings.under('exchanges')
+  if (input.despiteExchange === true) {
     requireOwnTickets(record, roll)
-    prompter.warn('this roll is not compared with the exchanges of the election, as you asked')
+    reporter.warn('this roll is not compared with the exchanges of the election, as you asked')
     return false
   }
-  const isExchanged = await requireExchanged(client, uuid, roll, options, prompter)
-  if (!isExchanged) return false
-  prompter.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
-  await warnOfUncomparedGroups(client, uuid, options.key, prompter)
-  await confirmShortExchanges(client, uuid, prompter)
+  if (!(await requireExchanged(client, uuid, roll, { ...input, listed: input.list?.voters }, reporter)))
+    return false
+  reporter.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
+  if (input.signer)
+    await warnOfUncomparedGroups(client, uuid, input.signer.key, findings.under('other-groups'))
+  await noteShortExchanges(client, uuid, findings)
   return true
 }
 
-function signedRoll(roll: RollFile, record: ElectionRecord): Omit<SignedRoll, 'compared' | 'isExchanged'> {
-  const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
-  const { registrarThreshold } = record.draft
-  return {
-    roll,
-    accepted,
-    signatures: signers.length,
-    registrarThreshold,
-    ...(awaitsReturnKey(record) && { awaitsReturnKey: true }),
+/** Signs the rolls, and sends the return keys that this makes due. Returns the rolls with the new records. */
+export async function signRolls(plan: Approved<RollPlan>, session: Session): Promise<readonly CheckedRoll[]> {
+  const { key, timeoutS, reporter } = session
+  const { rolls, notes } = plan
+  if (notes !== undefined)
+    for (const { record, roll, registers, groups } of rolls) {
+      const fingerprints = registers.map((register) => fingerprintOf(register, key))
+      await fixRegisters(notes, record, roll.hash, fingerprints, reporter)
+      if (groups) await noteHolders({ key: notes, signingKey: key }, groups.holders, groups.comparedRolls)
+    }
+  const signed: ElectionRecord[] = []
+  for (const { record, roll } of rolls) {
+    const { uuid } = record.draft
+    if (rolls.length > 1) reporter.progress(`signing the roll of ${uuid}`, signed.length / rolls.length)
+    const signing = despiteCopies(session, uuid, key, async () => {
+      if (plan.content.publishes && record.roll === undefined)
+        await publishRoll(session, uuid, roll, key, timeoutS, reporter.progress)
+      return signRoll(session, uuid, roll, key, timeoutS)
+    })
+    signed.push(await (rolls.length > 1 ? signing.catch(ofPaper(record)) : signing))
   }
-}
-
-export interface RollCheckOptions extends NetworkOptions, ListOptions {
-  /** The uuid of an election on the chain. The roll is checked against that election. */
-  readonly election?: string
-  /** See {@link SigningOptions}. */
-  readonly withoutAbandoned?: boolean
-}
-
-/**
- * A roll that passed the checks. If the options named an election, this includes the roll's state on the
- * chain.
- */
-export interface CheckedRoll extends Comparison {
-  readonly roll: RollFile
-  readonly weights: WeightReport
-  /** True if the roll was compared with the result of the election's exchanges and matched it. */
-  readonly isExchanged?: boolean
-  /** Who can decrypt the election. */
-  readonly custody?: Custody
-  readonly standing?: {
-    readonly isPublished: boolean
-    readonly accepted: boolean
-    /** The names of the registrars who have signed. */
-    readonly signers: readonly string[]
-    readonly registrarThreshold: number
-  }
-}
-
-/**
- * Runs the checks that a registrar makes before signing a roll. Validates the file, then compares the roll
- * with the list of voters and with the chain.
- */
-export async function checkRoll(
-  file: string,
-  options: RollCheckOptions,
-  prompter: Prompter,
-): Promise<CheckedRoll> {
-  const { election: uuid } = options
-  let roll = await readRoll(file)
-  const weights = warnOfWeights(withoutSpares(roll), prompter)
-  const given = await withList(options, prompter)
-  const compare = (place?: RollPlace): Promise<Comparison> =>
-    compareWithList({ ...roll, file }, place, given, prompter)
-  if (uuid === undefined) return { roll, weights, ...(await compare()) }
-  return withNetwork(options, prompter, async ({ client }) => {
-    const read = await client.election(uuid)
-    const { record } = read
-    roll = asAccepted(roll, record)
-    const genesis = await client.genesis()
-    const standing = standingOf(record, roll)
-    if (record.roll !== undefined && standing?.accepted !== true)
-      throw new OfficeError(
-        'roll-differs',
-        `election ${uuid} has accepted another roll, ` +
-          `of ${eligibleOf(record)!.voters} voters, with hash ${toHex(record.roll.hash)}`,
-      )
-    await requireFitForReturnCodes(client, record)
-    await showWholeTerms(client, record, prompter)
-    const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, given, prompter)
-    const comparison = await compare({ client, record })
-    const isPublished = standing !== undefined
-    const accepted = standing?.accepted === true
-    const signers = namesOf(genesis, 'registrar', standing?.signers ?? [])
-    const { registrarThreshold } = record.draft
-    const stands = { isPublished, accepted, signers, registrarThreshold }
-    return { roll, weights, ...comparison, isExchanged, custody: custodyOf(read, genesis), standing: stands }
-  })
+  const now = await afterSigning(signed, plan.directory, session)
+  return rolls.map((one, i) => ({ ...one, record: now[i]! }))
 }

@@ -14,7 +14,7 @@ import { OfficeError, ofFile } from '../error.ts'
 import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { rollParts } from './roll-forms.ts'
 import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
 
@@ -71,10 +71,10 @@ export function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): 
 /** Warns if the voters' weights could reveal how someone voted, and returns the `WeightReport`. */
 export function warnOfWeights(
   voters: readonly { readonly weight: bigint }[] | FlatRoll,
-  prompter: Pick<Prompter, 'warn'>,
+  reporter: Pick<Reporter, 'warn'>,
 ): WeightReport {
   const report = weightReport('weights' in voters ? voters.weights : voters.map(({ weight }) => weight))
   const warning = weightWarning(report)
-  if (warning !== undefined) warn(prompter, warning)
+  if (warning !== undefined) warn(reporter, warning)
   return report
 }

@@ -10,7 +10,7 @@ import { interrupted, isFailure } from '../error.ts'
 import { PAGE_TEST_TIMEOUT_MS } from '../limits.ts'
 import { warn } from '../message.ts'
 import { type Connection, withClient } from '../network.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { readSite } from '../site.ts'
 import { oneLine } from '../text.ts'
 
@@ -25,20 +25,20 @@ export async function testTrustees(
   { client, trust }: Pick<Connection, 'client' | 'trust'>,
   elections: readonly CertifiedElection[],
   pages: readonly string[],
-  prompter: Pick<Prompter, 'signal' | 'warn'>,
+  reporter: Pick<Reporter, 'signal' | 'warn'>,
 ): Promise<void> {
   if (elections.length === 0) return
   if (pages.length === 0) {
     const found = await silentIn(client, elections).catch(unlessInterrupted)
-    if (found === undefined) warn(prompter, (t) => t.returnCodes.untested)
-    for (const silent of found ?? []) warn(prompter, (t) => t.returnCodes.silent(silent))
-    warn(prompter, (t) => t.returnCodes.noPage)
+    if (found === undefined) warn(reporter, (t) => t.returnCodes.untested)
+    for (const silent of found ?? []) warn(reporter, (t) => t.returnCodes.silent(silent))
+    warn(reporter, (t) => t.returnCodes.noPage)
   }
   for (const address of pages) {
     const page = oneLine(address)
-    const found = await silentAtPage(address, trust, elections, prompter.signal()).catch(unlessInterrupted)
-    if (found === undefined) warn(prompter, (t) => t.returnCodes.pageUntested({ page }))
-    for (const silent of found ?? []) warn(prompter, (t) => t.returnCodes.pageSilent({ page, ...silent }))
+    const found = await silentAtPage(address, trust, elections, reporter.signal()).catch(unlessInterrupted)
+    if (found === undefined) warn(reporter, (t) => t.returnCodes.pageUntested({ page }))
+    for (const silent of found ?? []) warn(reporter, (t) => t.returnCodes.pageSilent({ page, ...silent }))
   }
 }
 

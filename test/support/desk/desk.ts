@@ -55,6 +55,8 @@ export interface Browser {
   readonly cookie: string
   /** Opens a page. Its HTML must be valid. */
   open(page: string): Promise<Reply>
+  /** Sends a form, and stops at a signing page. */
+  post: Browser['send']
   /** Presses the button of a signing page. */
   sign(preview: Reply, passphrase?: string): Promise<Reply>
   /**
@@ -134,7 +136,7 @@ export async function aBrowser(url: string): Promise<Browser> {
     const isPreview = plan === undefined && reply.status === 200 && signingForm(reply.text) !== undefined
     return isPreview && typeof passphrase === 'string' ? sign(reply, passphrase) : reply
   }
-  return { host, place, cookie, open, sign, send }
+  return { host, place, cookie, open, post, sign, send }
 }
 
 /** A desk and its network. */

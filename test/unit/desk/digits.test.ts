@@ -18,6 +18,7 @@ import { provisionsOf } from '../../../core/ledger/index.ts'
 import { succeeded, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
 import {
   aDecryption,
@@ -188,9 +189,14 @@ describe('return codes at the desk', () => {
           words(await browser.send('return-key', { election, passphrase: 'x' })),
           /passphrase is wrong/,
         )
-        assert.match(
-          words(await browser.send('return-key', { election, passphrase })),
-          /could not read the page.*127\.0\.0\.1.*is sent.*The last test was at .*\d:\d\d/,
+        await assertStaleSignsNothing(
+          { browser, chain },
+          await browser.open(`return-key?election=${election}`),
+          async () =>
+            assert.match(
+              words(await browser.send('return-key', { election, passphrase })),
+              /could not read the page.*127\.0\.0\.1.*is sent.*The last test was at .*\d:\d\d/,
+            ),
         )
         assert.ok(isKeyOf(secret, recordOf(chain, election).returnKey!))
         assert.doesNotMatch(

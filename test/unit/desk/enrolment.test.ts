@@ -136,12 +136,12 @@ describe('an election whose voters log in, at the desk', () => {
       const early = await bring(['ada'], Date.now() + 3_600_000)
       assert.match(early.text, /1 of 3 voters have enrolled.*Voters can log in until/s)
       assert.match(early.text, /please log in once/)
-      assert.doesNotMatch(early.text, /Sign and publish/)
+      assert.doesNotMatch(early.text, /Review and sign/)
       const missing = await browser.open(`missing?election=${election}`)
       assert.match(missing.text, /Ben.*Cy/s)
       assert.doesNotMatch(missing.text, /Ada/)
       const over = await bring(['ada', 'ben'], Date.now() - 3_600_000)
-      assert.match(over.text, /2 of 3 voters have enrolled.*Sign and publish/s)
+      assert.match(over.text, /2 of 3 voters have enrolled.*Review and sign/s)
       const wrong = await browser.send('enrolment', {
         election,
         does: 'sign',
@@ -182,7 +182,7 @@ describe('an election whose voters log in, at the desk', () => {
       const place = { network: toHex(chain.networkId), election }
       const evidence = await someEvidence(place, ['ada', 'ben'], Date.now() - 3_600_000, 'registrar 1', json)
       const brought = await browser.send('enrolment', { election, does: 'bring', evidence })
-      assert.match(brought.text, /2 of 3 voters have enrolled.*Sign and publish/s)
+      assert.match(brought.text, /2 of 3 voters have enrolled.*Review and sign/s)
       const done = await browser.send('enrolment', {
         election,
         does: 'sign',

@@ -2,8 +2,9 @@
 
 import { strict as assert } from 'node:assert'
 import { exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
-import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
-import { formFields } from '../../support/desk/desk-drafts.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import { bringList } from '../../support/desk/registrar.ts'
+import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import {
   aDraft,
   aPreparation,
@@ -34,14 +35,14 @@ describe('the list after the exchange, at the desk', () => {
     atADesk(
       async ({ browser, chain }) => {
         exchangeOneOfTwo(chain)
-        const { text } = await browser.open(`exchanged?election=${election}`)
-        assert.match(text, /was abandoned.*Votes per voter: 5\..*Sign without these voters/s)
-        await browser.send('exchanged', { election, passphrase: PASSPHRASE })
-        assert.equal(recordOf(chain, election).rolls.length, 0)
-        const typed = { passphrase: PASSPHRASE, does: 'without' }
-        const stale = await browser.send('exchanged', { election, ...typed, seen: 'other exchanges' })
-        assert.equal(recordOf(chain, election).rolls.length, 0)
-        const signed = await browser.send('exchanged', { ...formFields(stale.text), ...typed })
+        const stale = await browser.open(`exchanged?election=${election}`)
+        assert.ok(problemCodes(stale).includes('exchange-lost'))
+        assert.match(stale.text, /Votes per voter: 5\..*Sign without these voters/s)
+        const list = 'name\nAda\nBen\nCy\n'
+        const fresh = await assertStaleSignsNothing({ browser, chain }, stale, () =>
+          bringList(browser, election, list),
+        )
+        const signed = await browser.sign(fresh)
         assert.equal(signed.text.match(/was abandoned/g)?.length, 1)
         assert.equal(recordOf(chain, election).rolls[0]?.signers.length, 1)
       },

@@ -5,6 +5,7 @@ import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { elections } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
 import { aPreparation, aRoll, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -45,9 +46,9 @@ describe('a preview that another window has made stale', () => {
       const election = await published(browser)
       await useList(browser, election, ['ada', 'ben', 'cy'])
       const stale = await browser.open(`codes?election=${election}`)
-      await useList(browser, election, ['fay', 'gus', 'hal'])
-      const fresh = await sign(browser, stale)
-      assert.equal(recordOf(chain, election).rolls.length, 0)
+      const fresh = await assertStaleSignsNothing({ browser, chain }, stale, () =>
+        useList(browser, election, ['fay', 'gus', 'hal']),
+      )
       await sign(browser, fresh)
       assert.equal(recordOf(chain, election).rolls.length, 1)
     }))
@@ -70,12 +71,13 @@ describe('a preview that another window has made stale', () => {
           register: Buffer.from(['name,credential', ...lines].join('\n')),
           trust: 'yes',
         }
-        await useList(browser, election, ['ada', 'ben', 'cy'])
-        const stale = await browser.open(`compare?election=${election}`)
         await useList(browser, election, names)
-        const fresh = await sign(browser, stale, files)
-        assert.equal(recordOf(chain, election).roll?.voters, undefined)
-        await sign(browser, fresh, files)
+        const stale = await browser.post('compare', { election, ...files, passphrase: PASSPHRASE })
+        await assertStaleSignsNothing({ browser, chain }, stale, () =>
+          useList(browser, election, ['ada', 'ben', 'cy']),
+        )
+        await useList(browser, election, names)
+        await browser.send('compare', { election, ...files, passphrase: PASSPHRASE })
         assert.equal(recordOf(chain, election).roll?.voters, 3)
       },
       { registrar: 'registrar 2' },
@@ -90,13 +92,13 @@ describe('a preview that another window has made stale', () => {
         const evidence = await someEvidence(place, people, closesAt)
         return browser.send('enrolment', { election, does: 'bring', evidence })
       }
-      const answers = { does: 'sign', complete: 'yes' }
-      const stale = await bring(['ada', 'ben'])
-      await browser.send('enrolment', { election, does: 'remove', registrar: toHex(keyOf('registrar 1')) })
-      await bring(['ada', 'ben', 'cy'])
-      const fresh = await sign(browser, stale, answers)
-      assert.equal(recordOf(chain, election).rolls.length, 0)
-      await sign(browser, fresh, answers)
+      await bring(['ada', 'ben'])
+      const stale = await browser.send('enrolment', { election, does: 'sign', complete: 'yes' })
+      const fresh = await assertStaleSignsNothing({ browser, chain }, stale, async () => {
+        await browser.send('enrolment', { election, does: 'remove', registrar: toHex(keyOf('registrar 1')) })
+        await bring(['ada', 'ben', 'cy'])
+      })
+      await browser.sign(fresh)
       assert.equal(recordOf(chain, election).rolls.length, 1)
     }))
 })

@@ -25,10 +25,10 @@ describe('the form that signs a roll', () => {
           const codes = async (): Promise<string> => (await browser.open(`codes?election=${election}`)).text
           let page = await codes()
           assert.match(page, /you cannot sign/)
-          assert.doesNotMatch(page, /name="passphrase"/)
+          assert.doesNotMatch(page, /name="plan"/)
           isWithheld = false
           for (let tries = 0; tries < 20 && page.includes('you cannot sign'); tries++) page = await codes()
-          assert.match(page, /name="passphrase"/)
+          assert.match(page, /name="plan"/)
         },
         { lies: { transaction: (bytes) => (isWithheld ? undefined : bytes) } },
       )

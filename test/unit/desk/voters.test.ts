@@ -239,7 +239,7 @@ describe('voting codes at the desk', () => {
         const other = Buffer.from(publicCredentialsJson(aRoll(4), false))
         assert.match(
           (await browser.send('compare', { ...sign, roll: other })).text,
-          /does not belong to this list/,
+          /not the list that was published/,
         )
         await takeOver(browser, LIST)
         assert.match((await browser.send('compare', sign)).text, /You have signed the list/)

@@ -13,7 +13,7 @@ import { ROLL_BYTES_MAX, VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { isRollOf } from '../../../office/voters/roll-forms.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { JsonFile } from '../../store/json-file.ts'
-import { type EnrolmentStatus, STANDINGS } from './standing.ts'
+import { STANDINGS } from './standing.ts'
 
 /** A roll to sign, for the election itself or for one of its exchanges. */
 export interface MadeRoll {
@@ -21,103 +21,63 @@ export interface MadeRoll {
   readonly voters: number
 }
 
-/** A stored evidence file from an enrolment desk. */
-export interface KeptFile {
-  /** The file's name in the folder `enrolment`. */
-  readonly name: string
-  /** The registrar's public key in hexadecimal. */
-  readonly registrar: string
-  readonly fingerprint: string
-  /** Whether the rolls were made from this file. */
-  readonly isUsed: boolean
-}
+export type Counted = Readonly<z.infer<typeof COUNTED>>
+export type FaultValues = NonNullable<Counted['faultValues']>[number]
 
 /** The result of counting the evidence, as stored in `enrolment.json`. */
-export interface Counted {
-  readonly version: 1
+export const COUNTED = z.object({
+  version: z.literal(1),
   /** The name of the folder that holds the rolls. The name is empty until a voter has enrolled. */
-  readonly lists: string
-  readonly isExchange: boolean
+  lists: z.string().default(''),
+  isExchange: z.boolean().default(false),
   /** When enrolment ends, in milliseconds since 1970. */
-  readonly closesAt: number
+  closesAt: z.number().default(0),
   /** More than half of the enrolment desks exported their evidence files at or after this time. */
-  readonly at: number
+  at: z.number().default(0),
   /**
    * Whether the evidence files are sufficient for signing the rolls. Undefined if an earlier release of
    * psephos counted the evidence.
    */
-  readonly standing?: EnrolmentStatus
+  standing: z.enum(STANDINGS).exactOptional(),
   /**
    * The state of the network when the evidence was counted: the hashes of the accepted rolls, and the ids of
    * the elections that still needed a roll. Empty if no roll was accepted.
    */
-  readonly accepted?: string
+  accepted: z.string().exactOptional(),
   /**
    * The version of the list of voters that this count used (see `versionOf`). Undefined if an earlier release
    * of psephos counted the evidence.
    */
-  readonly list?: string
-  /** The keys of the registrars whose files are missing, or were exported before enrolment ended. */
-  readonly awaited?: readonly string[]
-  /** The keys of the registrars whose files do not say when they were exported. */
-  readonly undated?: readonly string[]
-  /** When the clerk imported each evidence file, keyed by the registrar's public key. */
-  readonly brought?: Readonly<Record<string, number>>
-  /** The stored evidence files. Undefined if an earlier release of psephos counted the evidence. */
-  readonly files?: readonly KeptFile[]
-  /**
-   * The keys of the registrars whose evidence is ignored, because their enrolment desks exported
-   * contradictory files after enrolment ended.
-   */
-  readonly leftOut?: readonly string[]
-  /** The names of the registrars whose evidence files were counted. */
-  readonly desks: readonly string[]
-  readonly enrolled: number
-  readonly eligible: number
-  readonly rolls: readonly MadeRoll[]
-  readonly hasMissing: boolean
-  /**
-   * Descriptions of the differences between the enrolment desks' files, with the names of the people
-   * affected.
-   */
-  readonly faults: readonly string[]
-  /** The `faults` as structured values, for translation. Earlier releases did not store these values. */
-  readonly faultValues?: readonly FaultValues[]
-}
-
-export interface FaultValues {
-  readonly code: string
-  /** The name of the registrar; empty if the fault is not specific to one enrolment desk. */
-  readonly registrar: string
-  /** The names of the first few people affected. `more` is the number of people who are not named. */
-  readonly people: readonly string[]
-  readonly more: number
-}
-
-export const COUNTED: z.ZodType<Counted> = z.object({
-  version: z.literal(1),
-  lists: z.string().default(''),
-  isExchange: z.boolean().default(false),
-  closesAt: z.number().default(0),
-  at: z.number().default(0),
-  standing: z.enum(STANDINGS).exactOptional(),
-  accepted: z.string().exactOptional(),
   list: z.string().exactOptional(),
-  awaited: z.array(z.string()).exactOptional(),
-  undated: z.array(z.string()).exactOptional(),
+  /** The keys of the registrars whose files are missing, or were exported before enrolment ended. */
+  awaited: z.array(z.string()).readonly().exactOptional(),
+  /** The keys of the registrars whose files do not say when they were exported. */
+  undated: z.array(z.string()).readonly().exactOptional(),
+  /** When the clerk imported each evidence file, keyed by the registrar's public key. */
   brought: z.record(z.string(), z.number()).exactOptional(),
+  /** The evidence files in the folder `enrolment`, and whether the rolls were made from each. Earlier releases omit it. */
   files: z
     .array(
       z.object({ name: z.string(), registrar: z.string(), fingerprint: z.string(), isUsed: z.boolean() }),
     )
     .exactOptional(),
-  leftOut: z.array(z.string()).exactOptional(),
+  /**
+   * The keys of the registrars whose evidence is ignored, because their enrolment desks exported
+   * contradictory files after enrolment ended.
+   */
+  leftOut: z.array(z.string()).readonly().exactOptional(),
+  /** The names of the registrars whose evidence files were counted. */
   desks: z.array(z.string()).default([]),
   enrolled: z.int().default(0),
   eligible: z.int().default(0),
   rolls: z.array(z.object({ election: z.string(), voters: z.int() })).default([]),
   hasMissing: z.boolean().default(false),
+  /**
+   * Descriptions of the differences between the enrolment desks' files, with the names of the people
+   * affected.
+   */
   faults: z.array(z.string()).default([]),
+  /** The `faults` for translation; `more` counts the people who are not named. Earlier releases omit it. */
   faultValues: z
     .array(z.object({ code: z.string(), registrar: z.string(), people: z.array(z.string()), more: z.int() }))
     .exactOptional(),

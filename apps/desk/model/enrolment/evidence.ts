@@ -7,7 +7,8 @@
 import { randomUUID } from 'node:crypto'
 import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { calendarTime, reasonOf } from '../../../../core/base/index.ts'
+import { calendarTime, equalBytes, fromHex, reasonOf, toHex } from '../../../../core/base/index.ts'
+import { isVoid } from '../../../../core/ledger/index.ts'
 import { moveDurably } from '../../../../node/file-system.ts'
 import { agreeingFiles } from '../../../enrolment/evidence/agreement.ts'
 import { exportTime, isOlder } from '../../../enrolment/evidence/completeness.ts'
@@ -18,10 +19,12 @@ import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
 import { makeRolls } from '../../../enrolment/rolls/roll.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/files.ts'
-import type { Prompter } from '../../../office/prompter.ts'
-import { codeOf } from '../../pages/frame/problem.ts'
+import type { Reporter } from '../../../office/prompter.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
+import type { DeskElection } from '../situation.ts'
+import { enrolledIn } from '../tasks/enrolment.ts'
+import { votersOf } from '../voters/list.ts'
 import {
   COUNTED,
   type Counted,
@@ -90,7 +93,7 @@ export async function bringEvidence(
   folder: ElectionFolder,
   bytes: Uint8Array,
   expected: Expected,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<void> {
   const directory = folderOf(folder)
   await makePrivateDirectory(directory)
@@ -123,7 +126,7 @@ export async function bringEvidence(
     const brought = { path, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
     const files = [...stored.filter((one) => !dropped.includes(one)), brought]
     await keepRegisters(folder, await fileOf(folder).read(), expected)
-    const counted = await countAll(folder, files, expected, prompter)
+    const counted = await countAll(folder, files, expected, reporter)
     const name = `${fingerprint}.evidence`
     const named = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
     // Store the result of the count before the evidence file, because a result that is too large cannot be
@@ -143,9 +146,9 @@ export async function bringEvidence(
 export async function countAgain(
   folder: ElectionFolder,
   expected: Expected,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<Counted> {
-  const counted = await countAll(folder, await storedFiles(folder, expected), expected, prompter)
+  const counted = await countAll(folder, await storedFiles(folder, expected), expected, reporter)
   await keepRegisters(folder, await keepCount(folder, counted), expected)
   return counted
 }
@@ -159,7 +162,7 @@ export async function removeEvidence(
   folder: ElectionFolder,
   registrar: string,
   expected: Expected,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<void> {
   const before = await countedIn(folder)
   if (before === undefined) return
@@ -171,7 +174,7 @@ export async function removeEvidence(
   if (removed.length === 0) return
   await keepRegisters(folder, before, expected)
   const left = await storedFiles(folder, expected, removed)
-  const counted = await keepCount(folder, await countAll(folder, left, expected, prompter))
+  const counted = await keepCount(folder, await countAll(folder, left, expected, reporter))
   for (const path of removed) await rm(path)
   // If no evidence is left, delete the stored result too. As long as a result exists, the desk assumes that
   // voters log in to enrol. One registrar's file must not be able to make that assumption permanent.
@@ -217,7 +220,7 @@ async function countAll(
   folder: ElectionFolder,
   stored: readonly Stored[],
   expected: Expected,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<Counted & Required<Pick<Counted, 'files'>>> {
   const { accepted, open, registrars } = expected
   const fail = (error: unknown): never => {
@@ -230,7 +233,7 @@ async function countAll(
   const leftOut = chosen.leftOut.map(({ registrar }) => registrar)
   const others = sorted.filter((one) => !chosen.counting.includes(one))
   const choice = { counting: chosen.counting, others, leftOut }
-  const counted = await count(folder, choice, expected, prompter).catch(fail)
+  const counted = await count(folder, choice, expected, reporter).catch(fail)
   const files = sorted.map((one) => {
     const { path, registrar, fingerprint } = one
     return { name: basename(path), registrar, fingerprint, isUsed: chosen.counting.includes(one) }
@@ -253,8 +256,8 @@ async function countAll(
  * blamed, because the cause might be a combination of files.
  */
 function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: Expected): unknown {
-  const code = codeOf(error)
-  if (code === 'interrupted' || code === 'file-unwritable') return error
+  const isOfSystem = error instanceof Error && 'syscall' in error
+  if (isOfSystem || isFailure(error, 'interrupted') || isFailure(error, 'file-unwritable')) return error
   const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} of ${registrarName(registrar)}`)
   // Replace the error codes that would blame the newly imported file as invalid or too large. That file has
   // already been verified.
@@ -282,7 +285,7 @@ async function count(
   folder: ElectionFolder,
   { counting, others, leftOut }: Choice,
   { voters, registrars, registrarName, accepted }: Expected,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<Counted> {
   const all = counting.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
   const undated = all.filter(({ head }) => head.exportedAt === undefined).map(({ registrar }) => registrar)
@@ -297,8 +300,7 @@ async function count(
   const lists = `lists-${randomUUID()}`
   const out = join(folderOf(folder), lists)
   const options = {
-    ...voters.options,
-    voters: join(folder.path, voters.file),
+    list: await votersOf(folder, voters),
     out,
     registrars,
     registrarName,
@@ -306,7 +308,8 @@ async function count(
     otherFiles: accepted.size === 0 ? [] : others.map(({ path }) => path),
   }
   const paths = all.map(({ path }) => path)
-  const made = await makeRolls(paths, options, prompter).catch((error: unknown) => {
+  // The count keeps the faults in the evidence, so warnings would only repeat them.
+  const made = await makeRolls(paths, options, { ...reporter, warn: () => {} }).catch((error: unknown) => {
     if (isFailure(error, 'nobody-enrolled')) return undefined
     throw error
   })
@@ -347,4 +350,26 @@ async function keepCount(folder: ElectionFolder, counted: Counted): Promise<Coun
     if (name.startsWith('lists-') && name !== counted.lists)
       await rm(join(directory, name), { recursive: true })
   return counted
+}
+
+/** Returns the inputs for counting the evidence now. */
+export function expectedOf({ reading, situation }: DeskElection, voters: StoredList): Expected {
+  const registrars = reading.value!.record.draft.registrars.map(toHex)
+  const registrarName = (key: string): string => situation.nameOf(fromHex(key)!)
+  const isPublished = enrolledIn(situation).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
+  // Include exchanges without voters, because the next file can add voters to them.
+  const open = enrolledIn({ ...situation, files: { ...situation.files, exchangesWithVoters: undefined } })
+    .filter((one) => one.roll === undefined && !isVoid(one))
+    .map(({ draft }) => draft.uuid)
+  // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
+  const living = (situation.exchanges ?? []).map(({ record }) => record).filter((one) => !isVoid(one))
+  const accepted = new Map<string, string>()
+  const signed: string[] = []
+  for (const { draft, roll } of new Set([...enrolledIn(situation), ...living])) {
+    if (roll === undefined) continue
+    accepted.set(draft.uuid, toHex(roll.hash))
+    if (roll.signers.some((key) => situation.registrar && equalBytes(key, situation.registrar)))
+      signed.push(draft.uuid)
+  }
+  return { voters, registrars, registrarName, open, accepted, signed, isPublished }
 }

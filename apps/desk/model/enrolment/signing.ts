@@ -1,19 +1,21 @@
-/** Signs the rolls that were made from the enrolment desks' evidence. */
+/** Signs the rolls that follow from the enrolment desks' evidence, or from the exchanges. */
 
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
+import { writeExchangedRoll } from '../../../office/exchange/roll.ts'
 import { warn } from '../../../office/message.ts'
-import { withNetwork } from '../../../office/network.ts'
-import type { Prompter } from '../../../office/prompter.ts'
+import type { Session } from '../../../office/offices.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
-import { publishRollFile, signRollFile } from '../../../office/voters/roll-signing.ts'
-import type { PageRequest } from '../../pages/page.ts'
-import { signingOptions } from '../../store/keys.ts'
+import { standingOf } from '../../../office/voters/roll-transactions.ts'
+import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../situation.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
+import { votersOf } from '../voters/list.ts'
+import { signOwnRolls } from '../voters/rolls.ts'
 import { type Counted, type MadeRoll, rollPath } from './counted.ts'
 import { otherGroups, overlapOf } from './other-groups.ts'
 import { isKept, keepRegister } from './registers.ts'
@@ -35,18 +37,14 @@ interface Answers {
  * each pass that signs a roll.
  */
 export async function signAll(
-  request: PageRequest,
+  desk: Desk,
   election: DeskElection,
   counted: Counted,
   { isComplete, allowsTwice }: Answers,
-  prompter: Prompter,
+  session: Session,
 ): Promise<void> {
   const readAgain = async ({ draft }: ElectionRecord): Promise<ElectionRecord> =>
-    withNetwork(
-      request.network!.options,
-      prompter,
-      async ({ client }) => (await client.election(draft.uuid)).record,
-    )
+    (await session.client.election(draft.uuid)).record
   /**
    * Signs one roll. Returns false if the roll is skipped because it overlaps, or might overlap, another
    * group's roll.
@@ -56,7 +54,7 @@ export async function signAll(
     const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
     if ((twice.length > 0 && !allowsTwice) || (isUnknown && !isComplete)) return false
     if (!(await isKept(election.folder, counted, roll))) await keepRegister(election.folder, counted, roll)
-    await signOnce(request, roll.election, rollPath(election.folder, counted, roll), prompter)
+    await signIfOpen(desk, session, roll.election, rollPath(election.folder, counted, roll))
     return true
   }
   const failures: unknown[] = []
@@ -94,33 +92,30 @@ function isSpare({ uuid, situation }: DeskElection, roll: MadeRoll): boolean {
   return isReserve && !heldExchanges(situation).some(isIt)
 }
 
-/**
- * Signs a roll, publishing it first if it is not on the network yet. Does nothing if the network has already
- * accepted a roll, or if the exchange was abandoned.
- */
-export async function signOnce(
-  request: PageRequest,
-  uuid: string,
-  file: string,
-  prompter: Prompter,
+/** Computes the election's roll from its exchanges, and signs it. The clerk has agreed to skip abandoned ones. */
+export async function signExchanged(
+  desk: Desk,
+  { uuid, folder, journal }: DeskElection,
+  session: Session,
 ): Promise<void> {
-  const { network } = request
-  const { hash } = await readRoll(file)
-  const { record } = await withNetwork(
-    network!.options,
-    prompter,
-    async ({ client }) => await client.election(uuid),
-  )
-  if (record.roll !== undefined && toHex(record.roll.hash) !== toHex(hash))
-    warn(prompter, (t) => t.otherListAccepted({ election: uuid }))
-  if (record.roll !== undefined || isVoid(record)) return
-  const isThere = record.rolls.some((one) => toHex(one.hash) === toHex(hash) && one.received === one.chunks)
-  // Signing a reserve's roll is safe here, because `signAll` has left out the reserves that are not needed.
-  const choices = { withoutAbandoned: true, earlyReserve: 'sign' } as const
-  const options = { ...signingOptions(request, 'registrar'), ...choices }
-  try {
-    await (isThere ? signRollFile : publishRollFile)(uuid, file, options, prompter)
-  } finally {
-    network!.forget(uuid)
+  const out = join(folder.path, 'exchanged')
+  await rm(out, { recursive: true, force: true })
+  const options = {
+    list: journal.voters && (await votersOf(folder, journal.voters)),
+    out,
+    withoutAbandoned: true,
   }
+  const { file } = await writeExchangedRoll(session.client, uuid, options, session.reporter)
+  await signIfOpen(desk, session, uuid, file)
+}
+
+/** Signs a roll that every registrar makes alike, unless a roll is accepted or the exchange was abandoned. */
+async function signIfOpen(desk: Desk, session: Session, uuid: string, file: string): Promise<void> {
+  const { record } = await session.client.election(uuid)
+  const publishes = standingOf(record, await readRoll(file)) === undefined
+  if (record.roll !== undefined && publishes)
+    warn(session.reporter, (t) => t.otherListAccepted({ election: uuid }))
+  if (record.roll !== undefined || isVoid(record)) return
+  // Signing a reserve's roll is safe here, because `signAll` has left out the reserves that are not needed.
+  await signOwnRolls(desk, session, uuid, file, { publishes, withoutAbandoned: true, earlyReserve: 'sign' })
 }

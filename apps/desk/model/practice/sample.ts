@@ -9,17 +9,17 @@ import { OfficeError } from '../../../office/error.ts'
 import { replaceFile } from '../../../office/files.ts'
 import { organiserField } from '../../../office/letters/organiser.ts'
 import { machineTimeZone } from '../../../office/local-time.ts'
+import { openSession } from '../../../office/offices.ts'
 import type { Prompter } from '../../../office/prompter.ts'
 import { electionJson } from '../../../office/records/election-text.ts'
 import { toJson } from '../../../office/text.ts'
-import { publishRollFile } from '../../../office/voters/roll-signing.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { ELECTION_FILE } from '../../pages/letters/ready.ts'
 import type { PageRequest } from '../../pages/page.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { signingOptions } from '../../store/keys.ts'
 import { loadElection } from '../situation.ts'
-import { writeCodes } from '../voters/codes.ts'
+import { publishCodes } from '../voters/codes.ts'
 import { SAMPLE_OPENS_IN_S } from './limits.ts'
 import { neighboursVote } from './neighbours.ts'
 import { SAMPLE_VOTERS, sampleDraft, sampleVoters } from './town.ts'
@@ -42,8 +42,14 @@ export async function holdSample(request: PageRequest, { progress, ...rest }: Pr
       const election = await loadElection(request, uuid)
       if (election === undefined) throw new OfficeError('no-peer', 'the practice network does not answer')
       progress('roll', 0.3)
-      const roll = await writeCodes(request, election, VOTERS, folder.credentials, prompter)
-      await publishRollFile(uuid, roll, signingOptions(request, 'registrar'), prompter)
+      const key = { ...(await request.keyring.key('registrar'))!, office: 'registrar' as const, path: '' }
+      await request.network!.whileSending(prompter, async (connection) => {
+        const session = await openSession(connection, key, {
+          timeoutS: FINALITY_TIMEOUT_S,
+          reporter: prompter,
+        })
+        await publishCodes(request, election, VOTERS, session)
+      })
       await prepareLetters(request, folder)
       progress('opening', 0.6)
       await client.waitFor(uuid, takesBallots, (opensInS + FINALITY_TIMEOUT_S) * 1000)

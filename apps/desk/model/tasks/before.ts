@@ -134,7 +134,7 @@ function hasCodesElsewhere({ election, files, registrar, papers }: Situation): b
   const rolls = election === undefined ? [] : rollsOf(election.record)
   return (
     rolls.some(({ publisher }) => registrar !== undefined && equalBytes(publisher, registrar)) &&
-    !rolls.some(({ hash }) => hash === files.roll)
+    !rolls.some(({ hash }) => hash === files.roll || files.codeSets?.includes(hash))
   )
 }
 

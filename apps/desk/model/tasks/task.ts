@@ -43,6 +43,8 @@ export interface DeskFiles {
   readonly voters?: number | undefined
   /** The hash of the roll in hexadecimal, once the voting codes are made. */
   readonly roll?: string | undefined
+  /** The hashes of the other rolls for which this desk keeps codes. */
+  readonly codeSets?: readonly string[]
   /** When voting begins according to this desk's draft. */
   readonly opensAt?: number | undefined
   /** Whether this desk has recounted the result. */

@@ -1,129 +1,108 @@
-/**
- * Makes voting codes. Also replaces a published roll when the list of voters changes, provided that the roll
- * has not been accepted yet.
- */
+/** Makes voting codes, and publishes their roll. Until a roll is accepted, a new list of voters replaces both. */
 import { readdir, rm } from 'node:fs/promises'
-import { join } from 'node:path'
+import { dirname, join, relative, sep } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
-import { companionOf, provisionsOf } from '../../../../core/ledger/index.ts'
+import { companionOf, memberUuids, provisionsOf } from '../../../../core/ledger/index.ts'
 import { createDirectory } from '../../../../node/file-system.ts'
 import { warn } from '../../../office/message.ts'
-import { withOffice } from '../../../office/offices.ts'
-import type { Prompter } from '../../../office/prompter.ts'
+import type { Session } from '../../../office/offices.ts'
 import { generatePapers } from '../../../office/series/codes.ts'
+import { REGISTERS_FILE } from '../../../office/series/registers.ts'
 import { copyCodes } from '../../../office/spares/copy.ts'
-import { type CredentialsOptions, generateCredentials } from '../../../office/voters/credentials.ts'
+import { generateCredentials, tableOf } from '../../../office/voters/credentials.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
-import { signRollFile } from '../../../office/voters/roll-signing.ts'
-import { despiteCopies, publishRoll } from '../../../office/voters/roll-transactions.ts'
-import { readVoters } from '../../../office/voters/voters-in.ts'
-import type { PageRequest } from '../../pages/page.ts'
-import { publishPapers } from '../../pages/series/rolls.ts'
-import { noteSharedCodes } from '../../pages/voters/shared-codes.ts'
+import type { VotersFile } from '../../../office/voters/voters-in.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
-import { signingOptions } from '../../store/keys.ts'
+import { versionOf } from '../../store/json-file.ts'
+import { noteRolls } from '../combined.ts'
+import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../situation.ts'
 import { oldFilesOf } from '../spares.ts'
 import { keepCodes, useCodes } from './code-sets.ts'
+import { votersOf } from './list.ts'
+import { signOwnRolls } from './rolls.ts'
 
-/** Makes codes for `voters`, and publishes and signs their roll. An interrupted run starts afresh. */
-export async function replaceRoll(
-  request: PageRequest,
-  election: DeskElection,
-  voters: StoredList,
-  prompter: Prompter,
-): Promise<void> {
-  const { network } = request
-  const { uuid, folder, papers } = election
-  const options = signingOptions(request, 'registrar')
-  const next = `${folder.credentials}.new-roll`
-  try {
-    const roll = await readRoll(await writeCodes(request, election, voters, next, prompter))
-    await keepCodes(folder, next, toHex(roll.hash), voters)
-    if (papers !== undefined) {
-      await useCodes(folder, toHex(roll.hash))
-      return await publishPapers(request, election, prompter)
-    }
-    await withOffice('registrar', options, prompter, (connection, registrar) =>
-      despiteCopies(connection, uuid, registrar, async () => {
-        await publishRoll(connection, uuid, roll, registrar, options.timeout, prompter.progress)
-        await useCodes(folder, toHex(roll.hash))
-        await signRollFile(uuid, (await folder.roll())!, options, prompter)
-      }),
-    )
-  } finally {
-    network!.forget(uuid)
-  }
+/** Whether the codes in use were made from this list. */
+export function hasCodesFor({ journal, situation: { files } }: DeskElection, voters: StoredList): boolean {
+  return (
+    files.roll !== undefined &&
+    versionOf(journal.codeSets?.[files.roll] ?? journal.voters) === versionOf(voters)
+  )
 }
 
-/**
- * Makes the codes in a new directory, and returns the path of their roll. The directory appears only when it
- * is complete.
- */
-export async function writeCodes(
-  request: PageRequest,
+/** Makes codes for `voters` unless an interrupted run has made them. Then publishes and signs their rolls. */
+export async function publishCodes(
+  desk: Desk,
   election: DeskElection,
-  { file, options }: StoredList,
-  directory: string,
-  prompter: Prompter,
-): Promise<string> {
-  const {
-    uuid,
-    folder: { path },
-  } = election
-  const { page } = await request.folder.settings.read()
-  for (const name of await readdir(path))
-    if (name.startsWith('credentials.new-')) await rm(join(path, name), { recursive: true })
-  await createDirectory(
-    directory,
-    'file-exists',
-    (out): Promise<unknown> =>
-      generate(
-        request,
-        election,
-        {
-          ...options,
-          isInUse: true,
-          voters: join(path, file),
-          election: uuid,
-          out,
-          listOnly: true,
-          ...(page.length > 0 && { page: page.slice(0, 1) }),
-        },
-        prompter,
-      ),
-  )
-  return join(directory, 'roll.json')
+  voters: StoredList,
+  session: Session,
+): Promise<void> {
+  const { uuid, folder, papers } = election
+  const hashIn = async (...place: string[]): Promise<Uint8Array> =>
+    (await readRoll(join(...place, 'roll.json'))).hash
+  if (!hasCodesFor(election, voters)) {
+    for (const name of await readdir(folder.path))
+      if (name.startsWith('credentials.new-')) await rm(join(folder.path, name), { recursive: true })
+    const replaces = (await folder.roll()) !== undefined
+    const directory = replaces ? `${folder.credentials}.new-roll` : folder.credentials
+    await createDirectory(directory, 'file-exists', (out) => generate(desk, election, voters, out, session))
+    if (replaces) {
+      const hash = toHex(await hashIn(directory))
+      await keepCodes(folder, directory, hash, voters)
+      await useCodes(folder, hash)
+    }
+  }
+  if (papers !== undefined) {
+    const hashes = new Map<string, Uint8Array>()
+    for (const paper of memberUuids(uuid, papers.series))
+      hashes.set(paper, await hashIn(folder.credentials, paper))
+    await noteRolls(folder, await hashIn(folder.credentials), hashes)
+  }
+  const file = join(folder.credentials, papers ? REGISTERS_FILE : 'roll.json')
+  await signOwnRolls(desk, session, uuid, file, { publishes: true })
 }
 
 async function generate(
-  request: PageRequest,
+  desk: Desk,
   election: DeskElection,
-  options: CredentialsOptions,
-  prompter: Prompter,
+  voters: StoredList,
+  out: string,
+  { client, reporter }: Session,
 ): Promise<unknown> {
-  const { papers, situation, folder } = election
-  // The clerk has seen the warnings about the list when importing it.
-  const quiet = { ...prompter, warn: () => {} }
-  if (papers !== undefined) return generatePapers(papers, options, quiet)
-  const old = await oldFilesOf(request, election)
-  const record = situation.election?.record
-  const { spares = 0, returnCodes = false } = record ? provisionsOf(record) : {}
-  if (old === undefined) return generateCredentials({ ...options, spares, returnCodes }, quiet)
-  const { client } = await request.network!.connection()
-  const { newLetters } = await copyCodes(
-    client,
-    await readVoters(options.voters, options),
-    { ...options, ...old },
-    prompter,
-  )
-  const names = newLetters.join(', ')
-  if (old.oldCodes !== undefined) {
-    await noteSharedCodes(request.folder, folder, old.oldCodes)
-    warn(prompter, ({ spares: t }) => (names === '' ? t.oldLetters : t.newLetters({ names })))
+  const { uuid, papers, members, folder } = election
+  const { page } = await desk.folder.settings.read()
+  const read = (): Promise<VotersFile> => votersOf(folder, voters)
+  const options = {
+    voters: voters.file,
+    election: uuid,
+    out,
+    listOnly: true,
+    ...(page.length > 0 && { page: page.slice(0, 1) }),
   }
+  // The clerk has seen the warnings about the list when importing it.
+  const quiet = { ...reporter, warn: () => {} }
+  if (papers !== undefined) return generatePapers(papers, tableOf(await read()), options, quiet)
+  const old = await oldFilesOf(desk, election)
+  const { record } = members[0]!
+  const { spares = 0, returnCodes = false } = provisionsOf(record)
+  if (old === undefined)
+    return generateCredentials(tableOf(await read()), { ...options, spares, returnCodes }, quiet)
+  const { newLetters } = await copyCodes(client, await read(), { ...options, ...old }, reporter)
+  if (old.oldCodes === undefined) return folder.journal.change((journal) => ({ ...journal, printed: [] }))
+  const names = newLetters.join(', ')
+  warn(reporter, ({ spares: t }) => (names === '' ? t.oldLetters : t.newLetters({ names })))
+  const [holder] = relative(dirname(folder.path), old.oldCodes).split(sep)
+  const codesFrom = await originOf(new ElectionFolder(desk.folder, holder!))
   // The batches that were printed for the cancelled election serve the copy, too.
-  const before = await new ElectionFolder(request.folder, companionOf(record!).corrects!).journal.read()
-  const printed = old.oldCodes !== undefined && names === '' ? before.printed : []
-  return folder.journal.change((journal) => ({ ...journal, printed }))
+  const before = await new ElectionFolder(desk.folder, companionOf(record).corrects!).journal.read()
+  return folder.journal.change((journal) => ({
+    ...journal,
+    codesFrom,
+    printed: names === '' ? before.printed : [],
+  }))
+}
+
+/** Returns the election or series for which a folder's codes were first made. */
+export async function originOf({ journal, uuid }: ElectionFolder): Promise<string> {
+  return (await journal.read()).codesFrom ?? uuid
 }

@@ -3,6 +3,8 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Result } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { sha256, sha256Hex } from '../../../../core/crypto/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files.ts'
 import { lastRead } from '../../../office/last-read.ts'
@@ -18,6 +20,7 @@ import {
   type VoterOptions,
   type VoterRefusal,
 } from '../../../office/voters/voter-list.ts'
+import { readVoters, type VotersFile } from '../../../office/voters/voters-in.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 
 /** A parsed list, with the other sheets and encodings that the clerk can choose. */
@@ -65,7 +68,10 @@ export async function viewList(
 }
 
 /** Whether a list can be read. The clerk may have deleted its file. */
-export async function hasList({ path }: ElectionFolder, { file, bytes }: StoredList): Promise<boolean> {
+export async function hasList(
+  { path }: ElectionFolder,
+  { file, bytes }: Omit<StoredList, 'voters'>,
+): Promise<boolean> {
   return bytes !== undefined || exists(join(path, file))
 }
 
@@ -114,4 +120,18 @@ export function differencesOf(before: readonly Voter[], after: readonly Voter[])
       after.filter((voter) => (old!.get(keyOf(voter))?.weight ?? voter.weight) !== voter.weight),
     ),
   }
+}
+
+/** Reads a list that the clerk has accepted. */
+export function votersOf({ path }: ElectionFolder, { file, options }: StoredList): Promise<VotersFile> {
+  return readVoters(join(path, file), { ...options, isInUse: true })
+}
+
+/** Identifies a list by its content and by the options for reading it. */
+export async function digestOf(
+  { path }: ElectionFolder,
+  { file, options, bytes }: Omit<StoredList, 'voters'>,
+): Promise<string> {
+  const content = bytes ?? (await readInput(join(path, file), VOTERS_BYTES_MAX))
+  return sha256Hex(JSON.stringify([toHex(sha256(content)), Object.entries(options).sort()]))
 }

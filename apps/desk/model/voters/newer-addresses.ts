@@ -5,14 +5,15 @@ import { moveDurably } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readBytesAs } from '../../../office/files.ts'
 import { addressColumns, letterAddress } from '../../../office/letters/address.ts'
-import { CREDENTIALS_BYTES_MAX, VOTERS_BYTES_MAX } from '../../../office/limits.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { kindOf } from '../../../office/reading/headings.ts'
 import { writeTable } from '../../../office/spreadsheet.ts'
 import { tableOf, type VoterTable } from '../../../office/voters/credentials.ts'
 import { readHolders } from '../../../office/voters/credentials-file.ts'
 import { nameKey } from '../../../office/voters/names.ts'
-import { readVoterList, type Voter } from '../../../office/voters/voter-list.ts'
+import type { Voter } from '../../../office/voters/voter-list.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
+import { votersOf } from './list.ts'
 
 type Named = Pick<Voter, 'name'>
 
@@ -26,8 +27,7 @@ export async function useAddresses(
   directory: string,
   list: StoredList,
 ): Promise<void> {
-  const read = (bytes: Uint8Array) => readVoterList(bytes, { ...list.options, isInUse: true })
-  const table = tableOf(await readBytesAs(join(folder.path, list.file), VOTERS_BYTES_MAX, read))
+  const table = tableOf(await votersOf(folder, list))
   // The name of this temporary file is chosen so that a leftover copy is deleted together with the codes.
   const draft = `${folder.credentials}.new-addresses.csv`
   const rewrite = async (from: string, to: string, newer: VoterTable): Promise<void> => {

@@ -52,6 +52,8 @@ export interface Agreement {
   readonly isToSign: boolean
   /** Whether this registrar has signed all the rolls that this desk has made. */
   readonly isSigned: boolean
+  /** The registrars who have signed the first roll that lacks this registrar's signature. */
+  readonly signers: readonly Uint8Array[]
   /**
    * The names of the other registrars who have signed a different roll from this desk's. Only covers
    * elections that have no accepted roll yet.
@@ -81,6 +83,10 @@ export async function agreementOf(
   return {
     isToSign: isListNew || open.some((record) => lacking.includes(record)),
     isSigned: !isListNew && lacking.length === 0,
+    signers: open
+      .filter((one) => lacking.includes(one))
+      .slice(0, 1)
+      .flatMap((one) => signersIn(one, true)),
     differing: [...new Set(others.map(situation.nameOf))],
   }
 }

@@ -3,114 +3,79 @@
  * roll.
  */
 
-import { rm } from 'node:fs/promises'
-import { join } from 'node:path'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
 import { isShortExchange } from '../../../office/exchange/compare.ts'
-import { writeExchangedRoll } from '../../../office/exchange/roll.ts'
-import { type Html, html } from '../../../office/html.ts'
+import type { Problem } from '../../../office/problem.ts'
 import { countedIn } from '../../model/enrolment/counted.ts'
-import { signOnce } from '../../model/enrolment/signing.ts'
+import { signExchanged } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { heldExchanges, livingExchanges } from '../../model/tasks/enrolment.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
-import { isPassphrase } from '../../store/keys.ts'
+import { planFrom } from '../../model/voters/rolls.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, heading, linkButton, list, panel, paragraph, stack } from '../frame/components.ts'
-import { button, electionForm, passphraseField } from '../frame/fields.ts'
+import { list, paragraph } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
-import { sawOther, seenField } from '../frame/seen.ts'
-import { workReport } from '../frame/working.ts'
-import {
-  type FieldErrors,
-  linkTo,
-  type Page,
-  type PageRequest,
-  type PageResponse,
-  type Screen,
-} from '../page.ts'
-import { gapsHtml } from './gaps.ts'
+import type { Page, PageRequest, PageResponse } from '../page.ts'
+import { outcomeHtml, problemsOf, rollSigningPage } from '../voters/signing.ts'
+import { gapsOf } from './gaps.ts'
 
-export const exchangedPage: Page = electionPage({ path: 'exchanged', show: screenOf, submit })
+export const exchangedPage: Page = electionPage({ path: 'exchanged', show, submit: show })
 
-async function screenOf(
-  request: PageRequest,
-  election: DeskElection,
-  errors: FieldErrors = {},
-): Promise<Screen> {
+async function show(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, situation } = election
+  const { situation, journal, members } = election
   const t = texts.enrolment
   const task = tasksOf(situation).find(({ id }) => id === 'exchanged')
-  const common = { title: t.exchangedTitle, errors }
-  const report = workReport(request, linkTo('exchanged', { election: uuid }))
   if (task?.state !== 'todo') {
     const text = task?.obstacle === undefined ? t.signed : texts.elections.obstacles[task.obstacle]
-    return {
-      ...common,
-      body: [
-        report,
-        panel(text),
-        paragraph(linkButton(linkTo('election', { election: uuid }), texts.continue)),
-      ],
-    }
+    return { title: t.exchangedTitle, body: outcomeHtml(request, election, 'exchanged', text) }
   }
-  const sign = hasEmptyExchange(election) ? button(t.signWithout, 'without') : button(t.sign)
-  return {
-    ...common,
-    body: [
-      report,
-      paragraph(t.exchangedStory),
-      await gapsHtml(texts, election),
-      election.custody,
-      heading(t.signTitle),
-      sizesOf(request, election),
-      await lostHtml(request, election),
-      election.isShownWhole &&
-        electionForm('exchanged', uuid, [
-          seenField(shownIn(election)),
-          passphraseField(texts, 'registrar', errors, 'signed', texts.final.list),
-          actions(sign),
-        ]),
-    ],
-  }
-}
-
-/**
- * Lists the number of tickets and ballots in each exchange. Warns if ballots are missing or an exchange was
- * open only briefly.
- */
-function sizesOf({ texts }: PageRequest, { situation }: DeskElection): Html {
-  const t = texts.enrolment
   const records = livingExchanges(situation).map(({ record }) => record)
-  const lines = records.map((record) => {
-    const { draft, roll, voted } = record
-    const weight = Number(exchangeIn(draft.questions)!.weight)
-    const times = t.shortExchange({
-      from: formatOf(texts).time(draft.opensAt),
-      to: formatOf(texts).time(draft.closesAt),
-    })
-    const warning = isShortExchange(record) ? panel(times) : undefined
-    return html`${t.exchangeSizes({ weight, tickets: roll?.voters ?? 0, ballots: voted })}${warning}`
-  })
-  const lacksBallots = records.some(({ roll, voted }) => voted < (roll?.voters ?? 0))
-  return stack([list(lines), lacksBallots && panel(t.notAllExchanged)])
+  const sizes = records.map(({ draft, roll, voted }) => ({
+    uuid: draft.uuid,
+    weight: Number(exchangeIn(draft.questions)!.weight),
+    tickets: roll?.voters ?? 0,
+    ballots: voted,
+  }))
+  const { time } = formatOf(texts)
+  const problems = [
+    ...(await gapsOf(texts, election)),
+    ...records.filter(isShortExchange).flatMap(({ draft }) =>
+      problemsOf({
+        'short-exchange': t.shortExchange({ from: time(draft.opensAt), to: time(draft.closesAt) }),
+      }),
+    ),
+    ...problemsOf({ 'not-exchanged': sizes.some((one) => one.ballots < one.tickets) && t.notAllExchanged }),
+    ...(await lostExchanges(request, election)),
+  ]
+  const lacksGroup = heldExchanges(situation).some(({ record }) => record.voted === 0 || isVoid(record))
+  return rollSigningPage(
+    request,
+    election,
+    {
+      title: t.exchangedTitle,
+      plan: await planFrom(request, election, { list: journal.voters, sizes }, problems),
+      summary: [paragraph(t.exchangedStory), list(sizes.map(t.exchangeSizes))],
+      signers: members[0]!.record.rolls[0]?.signers ?? [],
+      button: lacksGroup ? t.signWithout : t.sign,
+      path: 'exchanged',
+      sign: (_, session) => signExchanged(request, election, session),
+    },
+    form,
+  )
 }
 
-/**
- * Draws a warning for each abandoned exchange. The warning says how many people had enrolled for the
- * exchange, if that number is known.
- */
-async function lostHtml(
+/** Returns a problem for each abandoned exchange. It says how many people had enrolled, if that is known. */
+async function lostExchanges(
   { texts }: PageRequest,
   { folder, situation }: DeskElection,
-): Promise<readonly Html[]> {
+): Promise<readonly Problem[]> {
   const rolls = (await countedIn(folder))?.rolls ?? []
   const records = (situation.exchanges ?? []).map(({ record }) => record)
   const lost = heldExchanges(situation).filter(({ record }) => isVoid(record))
-  return lost.map(({ record }) => {
+  return lost.flatMap(({ record }) => {
     const { weight, group } = exchangeIn(record.draft.questions)!
     const sizes = records.flatMap(({ draft, roll }) => {
       const stated = exchangeIn(draft.questions)
@@ -119,43 +84,8 @@ async function lostHtml(
     })
     const enrolled =
       sizes.length === 0 ? '' : ` ${texts.enrolment.hadEnrolled({ enrolled: Math.max(...sizes) })}`
-    return panel(html`${texts.enrolment.exchangeLost({ weight: Number(weight) })}${enrolled}`)
+    return problemsOf({
+      'exchange-lost': texts.enrolment.exchangeLost({ weight: Number(weight) }) + enrolled,
+    })
   })
-}
-
-/** Returns the list of voters, and the exchanges from which the roll follows. */
-function shownIn({ journal, situation }: DeskElection): unknown {
-  return [journal.voters, livingExchanges(situation).map(({ record }) => [record.draft.uuid, record.voted])]
-}
-
-function hasEmptyExchange({ situation }: DeskElection): boolean {
-  return heldExchanges(situation).some(({ record }) => record.voted === 0 || isVoid(record))
-}
-
-async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
-  const { texts, folder: desk, network, work } = request
-  const { uuid, folder, journal, situation } = election
-  const place = linkTo('exchanged', { election: uuid })
-  if (tasksOf(situation).find(({ id }) => id === 'exchanged')?.state !== 'todo') return { goTo: place }
-  if (hasEmptyExchange(election) && form.text('does') !== 'without') return { goTo: place }
-  if (sawOther(form, shownIn(election))) return screenOf(request, election, { '': texts.plans.outdated })
-  const passphrase = form.exact('passphrase')
-  if (!(await isPassphrase(desk, 'registrar', passphrase)))
-    return screenOf(request, election, { passphrase: texts.errors['passphrase-wrong'] })
-  await work.begin(
-    place,
-    async (prompter) => {
-      const out = join(folder.path, 'exchanged')
-      await rm(out, { recursive: true, force: true })
-      const { voters } = journal
-      const list = voters && { ...voters.options, voters: join(folder.path, voters.file) }
-      // It is safe to skip abandoned exchanges here. Every other exchange that has voters is finished, and
-      // the clerk has agreed to continue without the abandoned ones.
-      const options = { ...network!.options, ...list, out, withoutAbandoned: true }
-      const { file } = await writeExchangedRoll(uuid, options, prompter)
-      await signOnce(request, uuid, file, prompter)
-    },
-    passphrase,
-  )
-  return { goTo: place }
 }

@@ -6,22 +6,19 @@
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from '../../../office/exchange/weights.ts'
-import type { Html } from '../../../office/html.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../../office/limits.ts'
+import type { Problem } from '../../../office/problem.ts'
 import type { MadeRoll } from '../../model/enrolment/counted.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { viewList } from '../../model/voters/list.ts'
-import { panel } from '../frame/components.ts'
+import { problemsOf } from '../voters/signing.ts'
 
-/**
- * Draws warnings if some voters belong to no exchange, or if an exchange has too few voters to hide who
- * votes.
- */
-export async function gapsHtml(
+/** Returns the problems of the election's exchanges. `rolls` are those that the registrar is about to sign. */
+export async function gapsOf(
   { enrolment: t }: Texts,
   { situation, folder, journal }: DeskElection,
   rolls: readonly MadeRoll[] = [],
-): Promise<readonly Html[]> {
+): Promise<readonly Problem[]> {
   const exchanges = (situation.exchanges ?? []).flatMap(({ record: { draft, roll } }) => {
     const stated = exchangeIn(draft.questions)
     const voters = roll?.voters ?? rolls.find((one) => one.election === draft.uuid)?.voters
@@ -37,8 +34,8 @@ export async function gapsHtml(
     voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
   )
   const sizes = [...new Set(small)].sort((a, b) => a - b)
-  return [
-    ...(weights.length === 0 ? [] : [t.withoutExchange({ votes: weights.join(', ') })]),
-    ...(sizes.length === 0 ? [] : [t.smallGroups({ sizes: sizes.join(', ') })]),
-  ].map((text) => panel(text))
+  return problemsOf({
+    'without-exchange': weights.length > 0 && t.withoutExchange({ votes: weights.join(', ') }),
+    'small-groups': sizes.length > 0 && t.smallGroups({ sizes: sizes.join(', ') }),
+  })
 }

@@ -3,8 +3,8 @@
  * rolls when enrolment is over.
  */
 
-import { equalBytes, fromHex, toHex } from '../../../../core/base/index.ts'
-import { isBeforeCount, isVoid } from '../../../../core/ledger/index.ts'
+import { fromHex } from '../../../../core/base/index.ts'
+import { isBeforeCount } from '../../../../core/ledger/index.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { MergeFault } from '../../../enrolment/evidence/merge.ts'
 import { LATE_ENTRY_MS } from '../../../enrolment/limits.ts'
@@ -12,22 +12,21 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import type { Prompter } from '../../../office/prompter.ts'
 import { type Counted, countedIn, missingPath, rollHashes } from '../../model/enrolment/counted.ts'
 import {
   bringEvidence,
   confirmCount,
   countAgain,
   type Expected,
+  expectedOf,
   isStale,
   removeEvidence,
 } from '../../model/enrolment/evidence.ts'
 import { type Overlap, overlapOfAll } from '../../model/enrolment/other-groups.ts'
 import { signAll } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { enrolledIn } from '../../model/tasks/enrolment.ts'
-import type { ElectionFolder, StoredList } from '../../store/election.ts'
-import { isPassphrase } from '../../store/keys.ts'
+import { planFrom } from '../../model/voters/rolls.ts'
+import type { ElectionFolder } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
@@ -43,18 +42,9 @@ import {
   remark,
   stack,
 } from '../frame/components.ts'
-import {
-  button,
-  choices,
-  electionFileForm,
-  electionForm,
-  field,
-  passphraseField,
-  readyText,
-} from '../frame/fields.ts'
+import { button, choices, electionFileForm, electionForm, field, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { reasonHtml } from '../frame/reason.ts'
-import { sawOther, seenField } from '../frame/seen.ts'
 import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
@@ -64,8 +54,9 @@ import {
   type PageResponse,
   type Screen,
 } from '../page.ts'
+import { problemsOf, rollSigningPage } from '../voters/signing.ts'
 import { agreementOf, filesHtml, otherListHtml, removalHtml } from './agreement.ts'
-import { gapsHtml } from './gaps.ts'
+import { gapsOf } from './gaps.ts'
 
 export const enrolmentPage: Page = electionPage({
   path: 'enrolment',
@@ -99,24 +90,30 @@ async function screenOf(
   const common = { title: t.title, errors }
   if (reading.value === undefined || journal.voters === undefined) {
     const obstacle = reading.value === undefined ? 'not-published' : 'no-voters'
-    return { ...common, body: panel(texts.elections.obstacles[obstacle]) }
+    return { ...common, body: paragraph(texts.elections.obstacles[obstacle]) }
   }
   const counted = await countedIn(folder)
   const agreement = counted && (await agreementOf(election, counted))
   const overlap = counted && agreement?.isToSign ? await overlapOfAll(election, counted) : undefined
+  const twice = overlap?.twice ?? []
   return {
     ...common,
+    notices: [
+      {
+        rank: 'act',
+        when: twice.length > 0,
+        content: paragraph(t.twice({ names: formatOf(texts).names(twice) })),
+      },
+    ],
     body: [
       workReport(request, linkTo('enrolment', { election: uuid })),
       counted !== undefined && countedHtml(request, election, counted),
       await otherListHtml(request, election),
-      agreement?.isSigned && panel(t.signed),
+      agreement?.isSigned && paragraph(t.signed),
       counted && agreement && filesHtml(request, election, counted, agreement),
-      overlap?.twice.length ? panel(t.twice({ names: formatOf(texts).names(overlap.twice) })) : undefined,
-      overlap && (await gapsHtml(texts, election, counted?.rolls)),
       counted &&
         (overlap
-          ? await signing(request, election, counted, overlap, errors)
+          ? nextStep(request, election, counted, overlap, errors)
           : awaitedHtml(texts, election, counted)),
       takesFiles(election) &&
         electionFileForm('enrolment', uuid, [
@@ -168,7 +165,7 @@ function countedHtml(
   return stack([
     lead(t.counted({ enrolled, eligible })),
     remark(html`${asOf} ${isOpen ? t.until({ time: until }) : t.over({ time: until })}`),
-    undated.length > 0 && panel(t.undated({ names: formatOf(texts).names(undated) })),
+    undated.length > 0 && paragraph(t.undated({ names: formatOf(texts).names(undated) })),
     hasMissing && paragraph(linkButton(linkTo('missing', { election: uuid }), t.saveMissing, 'secondary')),
     hasMissing &&
       isOpen &&
@@ -190,27 +187,6 @@ function faultList(texts: Texts, { faults, faultValues }: Counted): Html {
     return html`${server}${sentences[code] ?? code} ${listed(people)}${others}`
   })
   return reasonHtml(texts, list(items), exact)
-}
-
-function expectedOf({ reading, situation }: DeskElection, voters: StoredList): Expected {
-  const registrars = reading.value!.record.draft.registrars.map(toHex)
-  const registrarName = (key: string): string => situation.nameOf(fromHex(key)!)
-  const isPublished = enrolledIn(situation).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
-  // Include exchanges without voters, because the next file can add voters to them.
-  const open = enrolledIn({ ...situation, files: { ...situation.files, exchangesWithVoters: undefined } })
-    .filter((one) => one.roll === undefined && !isVoid(one))
-    .map(({ draft }) => draft.uuid)
-  // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
-  const living = (situation.exchanges ?? []).map(({ record }) => record).filter((one) => !isVoid(one))
-  const accepted = new Map<string, string>()
-  const signed: string[] = []
-  for (const { draft, roll } of new Set([...enrolledIn(situation), ...living])) {
-    if (roll === undefined) continue
-    accepted.set(draft.uuid, toHex(roll.hash))
-    if (roll.signers.some((key) => situation.registrar && equalBytes(key, situation.registrar)))
-      signed.push(draft.uuid)
-  }
-  return { voters, registrars, registrarName, open, accepted, signed, isPublished }
 }
 
 /** Whether the clerk must confirm that no more files will come. */
@@ -236,15 +212,16 @@ function awaitedHtml(
     : paragraph(texts.enrolment.awaited({ names: formatOf(texts).names(names) }))
 }
 
-async function signing(
+/** Says what is missing, or leads to the signing page. */
+function nextStep(
   { texts, now }: PageRequest,
   election: DeskElection,
   counted: Counted,
   { isUnknown, twice }: Overlap,
   errors: FieldErrors,
-): Promise<Html | undefined> {
-  const { uuid, custody } = election
-  const { closesAt, at, rolls, enrolled, standing } = counted
+): Html | undefined {
+  const { uuid } = election
+  const { closesAt, at, rolls, standing } = counted
   const t = texts.enrolment
   const missing = awaitedHtml(texts, election, counted)
   if (standing === 'differing' || standing === 'few') return largePanel([paragraph(t.few), missing])
@@ -254,7 +231,6 @@ async function signing(
   if (at < finalFrom(counted))
     return stack([panel(t.bringAgain({ minutes: LATE_ENTRY_MS / 60_000 })), missing])
   if (rolls.length === 0) return stack([missing, panel(t.nobody)])
-  if (!election.isShownWhole) return stack([missing, custody])
   const options = [
     { value: 'yes', text: t.completeYes },
     { value: 'no', text: t.completeNo },
@@ -264,16 +240,10 @@ async function signing(
   // stored count is up to date, because counting the evidence again might remove the duplicates.
   const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.journal.voters!))
   return electionForm('enrolment', uuid, [
-    seenField([await outcomeOf(election.folder, counted), twice]),
-    custody,
-    heading(t.signTitle),
-    paragraph(t.signStory({ count: enrolled })),
-    isUnknown && panel(t.groupUnknown),
+    isUnknown && paragraph(t.groupUnknown),
     missing,
     (isUnknown || isDoubtful(election, counted)) && choices(question, errors),
-    isLastResort && panel(t.twice({ names: formatOf(texts).names(twice) })),
-    passphraseField(texts, 'registrar', errors, 'signed', texts.final.list),
-    actions(button(t.sign, 'sign'), isLastResort ? button(t.signTwice, 'twice', 'secondary') : undefined),
+    actions(button(t.review, 'sign'), isLastResort ? button(t.signTwice, 'twice', 'secondary') : undefined),
   ])
 }
 
@@ -292,8 +262,8 @@ async function remove(
   if (expected === undefined) return undefined
   const key = form.text('registrar')
   if (key === '') return screenOf(request, election, { registrar: request.texts.enrolment.noRegistrar })
-  await request.work.begin(linkTo('enrolment', { election: election.uuid }), (prompter) =>
-    removeEvidence(election.folder, key, expected, withoutWarnings(prompter)),
+  await request.work.begin(linkTo('enrolment', { election: election.uuid }), (reporter) =>
+    removeEvidence(election.folder, key, expected, reporter),
   )
   return undefined
 }
@@ -307,14 +277,14 @@ async function bring(
   if (expected === undefined) return undefined
   const file = await form.file('evidence')
   if (file === undefined) return screenOf(request, election, { evidence: request.texts.enrolment.noFile })
-  await request.work.begin(linkTo('enrolment', { election: election.uuid }), (prompter) =>
-    bringEvidence(election.folder, file.bytes, expected, withoutWarnings(prompter)),
+  await request.work.begin(linkTo('enrolment', { election: election.uuid }), (reporter) =>
+    bringEvidence(election.folder, file.bytes, expected, reporter),
   )
   return undefined
 }
 
 async function sign(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
-  const { texts, folder: desk, work, now } = request
+  const { texts, now } = request
   const { uuid, folder } = election
   const place = linkTo('enrolment', { election: uuid })
   const expected = expectedNow(election)
@@ -322,36 +292,40 @@ async function sign(request: PageRequest, election: DeskElection, form: Form): P
   const allowsTwice = form.text('does') === 'twice'
   const seen = await countedIn(folder)
   if (seen === undefined || !isSignable(seen, now)) return { goTo: place }
-  if (!(await agreementOf(election, seen)).isToSign) return { goTo: place }
+  const agreement = await agreementOf(election, seen)
+  if (!agreement.isToSign) return { goTo: place }
   const approved = await outcomeOf(folder, seen)
   const { isUnknown, twice } = await overlapOfAll(election, seen)
-  if (sawOther(form, [approved, twice])) return screenOf(request, election, { '': texts.plans.outdated })
   const isComplete = form.text('complete') === 'yes'
   if (!isComplete && (isDoubtful(election, seen) || isUnknown))
     return screenOf(request, election, { complete: texts.enrolment.incomplete })
-  const passphrase = form.exact('passphrase')
-  if (!(await isPassphrase(desk, 'registrar', passphrase)))
-    return screenOf(request, election, { passphrase: texts.errors['passphrase-wrong'] })
-  await work.begin(
-    place,
-    async (prompter) => {
-      const counted = isStale(seen, expected)
-        ? await countAgain(folder, expected, withoutWarnings(prompter))
-        : seen
-      const isSame = isSignable(counted, now) && (await outcomeOf(folder, counted)) === approved
-      if (!isSame || (isDoubtful(election, counted) && !isComplete))
-        throw new OfficeError('count-changed', 'the new count differs, so nothing was signed')
-      try {
-        await signAll(request, election, counted, { isComplete, allowsTwice }, prompter)
+  const t = texts.enrolment
+  const problems = [
+    ...problemsOf({ 'in-two-groups': allowsTwice && t.twice({ names: formatOf(texts).names(twice) }) }),
+    ...(await gapsOf(texts, election, seen.rolls)),
+  ]
+  return rollSigningPage(
+    request,
+    election,
+    {
+      title: t.signTitle,
+      plan: await planFrom(request, election, { approved, twice, isComplete, allowsTwice }, problems),
+      summary: lead(t.counted(seen)),
+      signers: agreement.signers,
+      button: t.sign,
+      path: 'enrolment',
+      fields: { does: form.text('does'), complete: form.text('complete') },
+      sign: async ({ content }, session) => {
+        const counted = isStale(seen, expected) ? await countAgain(folder, expected, session.reporter) : seen
+        const isSame = isSignable(counted, now) && (await outcomeOf(folder, counted)) === approved
+        if (!isSame || (isDoubtful(election, counted) && !isComplete))
+          throw new OfficeError('count-changed', 'the new count differs, so nothing was signed')
+        await signAll(request, election, counted, content.source, session)
         await confirmCount(folder)
-      } finally {
-        // Dropping the election from the cache also drops its exchanges.
-        request.network!.forget(uuid)
-      }
+      },
     },
-    passphrase,
+    form,
   )
-  return { goTo: place }
 }
 
 /**
@@ -360,9 +334,4 @@ async function sign(request: PageRequest, election: DeskElection, form: Form): P
  */
 async function outcomeOf(folder: ElectionFolder, counted: Counted): Promise<string> {
   return JSON.stringify([counted.enrolled, counted.faults, [...(await rollHashes(folder, counted))]])
-}
-
-/** Returns a prompter that drops warnings, because the page already lists the faults in the evidence. */
-function withoutWarnings(prompter: Prompter): Prompter {
-  return { ...prompter, warn: () => {} }
 }

@@ -33,6 +33,7 @@ import { recordsOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
+import { comparingOf } from '../../model/voters/comparison.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { otherListHtml } from '../enrolment/agreement.ts'
@@ -65,7 +66,6 @@ import {
   type PageResponse,
   type Screen,
 } from '../page.ts'
-import { comparingOf } from '../voters/compare.ts'
 import { lateHtml } from './late.ts'
 import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterButton } from './look-up.ts'
 import { saveFile, saveHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'

@@ -1,22 +1,22 @@
 /**
- * The page on which the printer sends the key of the return codes to the trustees. The desk keeps no
- * passphrase, so it needs this page unless the key was already due when the printer signed the roll.
+ * The page on which the printer sends the key of the return codes to the trustees. It is needed
+ * unless the key was already due when the printer signed the roll.
  */
 import { isVoid } from '../../../../core/ledger/index.ts'
-import { sendReturnKeys } from '../../../office/voters/return-key.ts'
+import { planReturnKeys, signReturnKeys } from '../../../office/voters/return-key.ts'
 import { testTrustees } from '../../../office/voters/trustees-test.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { type Task, tasksOf } from '../../model/tasks/index.ts'
-import { isPassphrase, signingOptions } from '../../store/keys.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { Form } from '../forms.ts'
-import { actions, linkButton, panel, paragraph } from '../frame/components.ts'
-import { button, electionForm, passphraseField } from '../frame/fields.ts'
+import { actions, linkButton, paragraph } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { signingPage } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
 import { letterKind } from '../letters/ready.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 
 const PATH = 'return-key'
 
@@ -24,7 +24,7 @@ export const returnKeyPage: Page = electionPage({
   path: PATH,
   show,
   actions: { test },
-  submit,
+  submit: show,
   readsAnew: true,
 })
 
@@ -32,7 +32,7 @@ function taskOf({ situation }: DeskElection): Task | undefined {
   return tasksOf(situation).find(({ id }) => id === 'return-key')
 }
 
-function show(request: PageRequest, election: DeskElection, errors: FieldErrors = {}): PageResponse {
+async function show(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
   const { texts, now } = request
   const { uuid } = election
   const t = texts.digits.key
@@ -40,26 +40,41 @@ function show(request: PageRequest, election: DeskElection, errors: FieldErrors 
   const task = taskOf(election)
   if (task === undefined) return { goTo: tasks }
   const place = linkTo(PATH, { election: uuid })
+  const title = texts.elections.tasks['return-key']
+  if (task.state === 'todo') {
+    const { client } = await request.network!.connection()
+    return signingPage(
+      request,
+      {
+        title,
+        plan: await planReturnKeys(client, election.folder.credentials),
+        summary: [workReport(request, place), paragraph(t.story)],
+        button: t.send,
+        path: PATH,
+        fields: { election: uuid },
+        sign: (plan, session) => signReturnKeys(plan, session, pagesOf(election)),
+        next: place,
+      },
+      form,
+    )
+  }
   const last = request.work.at(place)
   return {
-    title: texts.elections.tasks['return-key'],
-    errors,
+    title,
     body: [
       workReport(request, place),
       paragraph(t.story),
       task.state === 'done' && [
-        panel(t.done),
+        paragraph(t.done),
         last?.state === 'done' && [
           paragraph(t.testedAt({ time: formatOf(texts).recentTime(last.since, now) })),
           last.warnings.length === 0 && paragraph(t.passed),
         ],
         electionForm(PATH, uuid, actions(button(t.test, 'test', 'secondary'))),
       ],
-      task.obstacle && panel(texts.elections.obstacles[task.obstacle]),
+      task.obstacle && paragraph(texts.elections.obstacles[task.obstacle]),
       awaitedHtml(request, election, task),
-      task.state === 'todo'
-        ? electionForm(PATH, uuid, [passphraseField(texts, 'registrar', errors), actions(button(t.send))])
-        : paragraph(linkButton(tasks, texts.continue)),
+      paragraph(linkButton(tasks, texts.continue)),
     ],
   }
 }
@@ -71,33 +86,11 @@ function pagesOf({ journal: { letters } }: DeskElection): readonly string[] {
 
 /** Asks each trustee to prove that it has its part of the key. */
 async function test({ network, work }: PageRequest, election: DeskElection): Promise<undefined> {
-  const { uuid, papers, reading } = election
+  const { uuid, members } = election
   if (taskOf(election)?.state !== 'done') return
-  const keyed = (papers?.papers ?? [reading.value!]).filter(
-    ({ record }) => record.returnKey !== undefined && !isVoid(record),
-  )
-  await work.begin(linkTo(PATH, { election: uuid }), async (prompter) => {
+  const keyed = members.filter(({ record }) => record.returnKey !== undefined && !isVoid(record))
+  await work.begin(linkTo(PATH, { election: uuid }), async (reporter) => {
     const { client } = await network!.connection()
-    await testTrustees({ client, trust: network!.trust }, keyed, pagesOf(election), prompter)
+    await testTrustees({ client, trust: network!.trust }, keyed, pagesOf(election), reporter)
   })
-}
-
-async function submit(
-  request: PageRequest,
-  election: DeskElection,
-  form: Form,
-): Promise<PageResponse | undefined> {
-  const { texts, network, work } = request
-  const { uuid, folder } = election
-  if (taskOf(election)?.state !== 'todo') return undefined
-  const passphrase = form.exact('passphrase')
-  if (!(await isPassphrase(request.folder, 'registrar', passphrase)))
-    return show(request, election, { passphrase: texts.errors['passphrase-wrong'] })
-  const options = { ...signingOptions(request, 'registrar'), page: pagesOf(election) }
-  await work.begin(
-    linkTo(PATH, { election: uuid }),
-    (prompter) => sendReturnKeys(folder.credentials, options, prompter).finally(() => network!.forget(uuid)),
-    passphrase,
-  )
-  return undefined
 }

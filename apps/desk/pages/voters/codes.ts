@@ -1,156 +1,150 @@
 /**
- * The page on which a registrar makes a voting code for each voter, then publishes and signs the roll. The
- * roll contains no names.
+ * The page on which a registrar makes a voting code for each voter, publishes and signs the roll, and saves the
+ * file for the other registrars. The roll contains no names.
  */
 
-import { CREDENTIALS_BYTES_MAX, REGISTERS_BYTES_MAX, ROLL_BYTES_MAX } from '../../../office/limits.ts'
-import { REGISTERS_FILE } from '../../../office/series/registers.ts'
-import { publishRollFile } from '../../../office/voters/roll-signing.ts'
+import type { Session } from '../../../office/offices.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { oldFilesOf } from '../../model/spares.ts'
-import { mayMakeCodes, type Situation, tasksOf } from '../../model/tasks/index.ts'
-import { replaceRoll, writeCodes } from '../../model/voters/codes.ts'
-import { versionOf } from '../../store/json-file.ts'
-import { isPassphrase, signingOptions } from '../../store/keys.ts'
+import { foreignRolls, mayMakeCodes, type Task, tasksOf } from '../../model/tasks/index.ts'
+import { useList } from '../../model/voters/code-sets.ts'
+import { hasCodesFor, publishCodes } from '../../model/voters/codes.ts'
+import { partNames, partsOf, readPart } from '../../model/voters/comparison.ts'
+import { digestOf } from '../../model/voters/list.ts'
+import { makerOf } from '../../model/voters/maker.ts'
+import { planFrom } from '../../model/voters/rolls.ts'
+import type { StoredList } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, linkButton, panel, paragraph } from '../frame/components.ts'
-import { button, electionForm, passphraseField } from '../frame/fields.ts'
-import { sawOther, seenField } from '../frame/seen.ts'
-import { workReport } from '../frame/working.ts'
-import {
-  type FieldErrors,
-  linkTo,
-  type Page,
-  type PageRequest,
-  type PageResponse,
-  type Screen,
-} from '../page.ts'
-import { publishPapers } from '../series/rolls.ts'
-import { filesHtml } from './files.ts'
+import { type Content, details, link, list, paragraph } from '../frame/components.ts'
+import { button, electionForm } from '../frame/fields.ts'
+import { handoverDownload, handoverForm } from '../frame/handover.ts'
+import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { outcomeHtml, problemsOf, rollSigningPage } from './signing.ts'
 import { tableLinks } from './table.ts'
 
 export const codesPage: Page = electionPage({
   path: 'codes',
-  show: screenOf,
-  submit,
+  show,
+  actions: { handover },
+  submit: async (request, election, form) =>
+    taskOf(election)?.state === 'todo' || mayMakeCodes(election.situation)
+      ? codesSigning(request, election, form)
+      : undefined,
   // Bypass the cache, because the same registrar may have made the codes at another desk a moment ago.
   readsAnew: true,
 })
 
-/**
- * Serves the roll as a download, to be passed to the other registrars. With the `register` query parameter,
- * serves the roll's register instead.
- */
+const TYPES: Readonly<Record<string, string>> = {
+  'roll.json': 'application/json',
+  'register.csv': 'text/csv; charset=utf-8',
+}
+
+/** Serves the roll without encryption. With the `register` query parameter, serves its register instead. */
 export const rollPage: Page = electionPage({
   path: 'roll',
   show: async (request, election) => {
-    const roll = await election.folder.roll()
-    if (roll === undefined) return unknownElection(request)
-    const read = (bytesMax: number, name: string): Promise<Uint8Array> =>
-      request.folder.read(bytesMax, 'elections', election.uuid, 'credentials', name)
-    if (election.papers !== undefined)
-      return {
-        content: await read(REGISTERS_BYTES_MAX, REGISTERS_FILE),
-        type: 'application/zip',
-        saveAs: REGISTERS_FILE,
-      }
-    if (request.query.register === undefined)
-      return {
-        content: await read(ROLL_BYTES_MAX, 'roll.json'),
-        type: 'application/json',
-        saveAs: 'roll.json',
-      }
-    const content = await read(CREDENTIALS_BYTES_MAX, 'register.csv')
-    return { content, type: 'text/csv; charset=utf-8', saveAs: 'register.csv' }
+    if (election.situation.files.roll === undefined) return unknownElection(request)
+    const name = partNames(election).at(request.query.register === undefined ? 0 : -1)!
+    return { content: await readPart(election, name), type: TYPES[name] ?? 'application/zip', saveAs: name }
   },
 })
 
-function isToDo(situation: Situation): boolean {
-  return tasksOf(situation).find(({ id }) => id === 'codes')?.state === 'todo' || mayMakeCodes(situation)
+function taskOf({ situation }: DeskElection): Task | undefined {
+  return tasksOf(situation).find(({ id }) => id === 'codes')
 }
 
-/**
- * Whether the codes were made from an older list of voters than the current one. This happens after a failed
- * attempt to replace the roll.
- */
-function areOutdated({ journal, situation }: DeskElection): boolean {
-  const list = journal.codeSets?.[situation.files.roll ?? '']
-  return list !== undefined && versionOf(list) !== versionOf(journal.voters)
-}
-
-async function screenOf(
+async function show(
   request: PageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
-): Promise<Screen> {
-  const { texts } = request
-  const { uuid, situation, journal } = election
-  const t = texts.codes
-  const task = tasksOf(situation).find(({ id }) => id === 'codes')
-  const report = workReport(request, linkTo('codes', { election: uuid }))
-  if (!isToDo(situation)) {
-    const standing = task?.obstacle === undefined ? t.done : texts.elections.obstacles[task.obstacle]
-    const isOnlyRegistrar = situation.election?.record.draft.registrars.length === 1
-    const files = situation.files.roll !== undefined && !isOnlyRegistrar && filesHtml(texts, uuid)
-    return {
-      title: t.title,
-      body: [
-        report,
-        panel(task?.state === 'awaited' ? t.ofOthers : standing),
-        files,
-        paragraph(linkButton(linkTo('election', { election: uuid }), texts.continue)),
-      ],
-    }
-  }
-  const count = journal.voters?.voters ?? 0
-  const threshold = situation.election?.record.draft.registrarThreshold
-  const keepsCodes = (await oldFilesOf(request, election))?.oldCodes !== undefined
-  const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story({ count }), t.make({ count })]
+): Promise<PageResponse> {
+  const { codes: t, elections } = request.texts
+  const { uuid, situation, members } = election
+  const task = taskOf(election)
+  if (task?.state === 'todo') return codesSigning(request, election)
+  const isOwn = task?.state === 'done' && situation.files.roll !== undefined
+  const hasFile = isOwn && members[0]!.record.draft.registrars.length > 1
+  const standing = isOwn ? t.done : t.ofOthers({ name: makerName(election) })
+  const text = task?.obstacle ? elections.obstacles[task.obstacle] : standing
+  const plain = partNames(election).map((name, i) =>
+    link(linkTo('roll', { election: uuid, ...(i > 0 && { register: 1 }) }), name),
+  )
   return {
     title: t.title,
     errors,
     body: [
-      report,
-      paragraph(story),
-      paragraph(t.secret),
-      tableLinks(texts, uuid),
-      election.custody,
-      election.isShownWhole &&
-        electionForm('codes', uuid, [
-          seenField(journal.voters),
-          passphraseField(texts, 'registrar', errors, threshold === 1 ? 'now' : 'signed', texts.final.list),
-          actions(button(situation.files.roll === undefined || areOutdated(election) ? begin : t.goOn)),
-        ]),
+      outcomeHtml(
+        request,
+        election,
+        'codes',
+        text,
+        hasFile && (await handoverForm(request, election, 'codes', errors)),
+      ),
+      hasFile && details(t.plain, [paragraph(t.registerStory), list(plain)]),
+      takeoverHtml(request, election),
     ],
   }
 }
 
-async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
-  const { texts, folder: desk, network, work } = request
-  const { uuid, folder, journal, situation } = election
-  const place = linkTo('codes', { election: uuid })
-  if (!isToDo(situation)) return { goTo: place }
-  if (sawOther(form, journal.voters)) return screenOf(request, election, { '': texts.plans.outdated })
-  const passphrase = form.exact('passphrase')
-  if (!(await isPassphrase(desk, 'registrar', passphrase)))
-    return screenOf(request, election, { passphrase: texts.errors['passphrase-wrong'] })
-  await work.begin(
-    place,
-    async (prompter) => {
-      if (areOutdated(election)) return replaceRoll(request, election, journal.voters!, prompter)
-      const roll =
-        (await folder.roll()) ??
-        (await writeCodes(request, election, journal.voters!, folder.credentials, prompter))
-      const options = signingOptions(request, 'registrar')
-      try {
-        if (election.papers !== undefined) await publishPapers(request, election, prompter)
-        else await publishRollFile(uuid, roll, options, prompter)
-      } finally {
-        network!.forget(uuid)
-      }
-    },
-    passphrase,
+function makerName({ situation }: DeskElection): string {
+  const maker = makerOf(situation)
+  return maker === undefined ? '' : situation.nameOf(maker)
+}
+
+/** Offers to make the codes in another registrar's place. */
+export function takeoverHtml({ texts }: PageRequest, election: DeskElection): Content {
+  const form = electionForm('codes', election.uuid, button(texts.codes.takeOver, undefined, 'secondary'))
+  return (
+    mayMakeCodes(election.situation) &&
+    details(texts.codes.takeOver, [paragraph(texts.codes.rival({ name: makerName(election) })), form])
   )
-  return { goTo: place }
+}
+
+async function handover(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): Promise<PageResponse | undefined> {
+  if (election.situation.files.roll === undefined) return undefined
+  const answer = await handoverDownload(request, election, form, 'roll', await partsOf(election))
+  return 'errors' in answer ? show(request, election, answer.errors) : answer
+}
+
+/** The signing page for the codes of the list in use, or of an `offered` list that replaces it. */
+export async function codesSigning(
+  request: PageRequest,
+  election: DeskElection,
+  form?: Form,
+  offered?: StoredList,
+): Promise<PageResponse> {
+  const { texts } = request
+  const { uuid, folder, journal, situation, members } = election
+  const t = texts.codes
+  const voters = offered ?? journal.voters!
+  const count = voters.voters
+  const keepsCodes = (await oldFilesOf(request, election))?.oldCodes !== undefined
+  const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story({ count }), t.make({ count })]
+  const [rival] = foreignRolls(situation)
+  const published = members.map(({ record }) => record.rolls.map(({ hash }) => hash))
+  const source = { list: await digestOf(folder, voters), keepsCodes, published }
+  const problems = problemsOf({
+    'rival-roll': rival !== undefined && t.rival({ name: situation.nameOf(rival.publisher) }),
+  })
+  const signing = {
+    title: t.title,
+    plan: await planFrom(request, election, source, problems),
+    summary: paragraph(offered ? t.replaces : story),
+    more: !offered && details(texts.voters.title, tableLinks(texts, uuid)),
+    button: hasCodesFor(election, voters) ? t.goOn : begin,
+    path: offered ? 'voters' : 'codes',
+    fields: offered ? { does: 'take', seen: form!.text('seen') } : {},
+    next: linkTo('codes', { election: uuid }),
+    sign: async (_: unknown, session: Session) => {
+      // Store the list first. If the roll cannot be replaced, the clerk needs it to check another registrar's roll.
+      if (offered) await useList(folder, offered)
+      await publishCodes(request, election, voters, session)
+    },
+  }
+  return rollSigningPage(request, election, signing, form)
 }

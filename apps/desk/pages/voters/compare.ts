@@ -3,41 +3,38 @@
  * register, and signs the roll.
  */
 
-import { rm } from 'node:fs/promises'
-import { join } from 'node:path'
 import { equalBytes } from '../../../../core/base/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import { moveDurably } from '../../../../node/file-system.ts'
-import { isFailure, OfficeError } from '../../../office/error.ts'
-import { replaceFile } from '../../../office/files.ts'
 import { type Html, userText } from '../../../office/html.ts'
-import type { Prompter } from '../../../office/prompter.ts'
+import { hashOfPlan } from '../../../office/plan.ts'
 import { PeopleDiffer } from '../../../office/voters/compare.ts'
-import { mayFixRegister } from '../../../office/voters/fixed-registers.ts'
-import { readRoll } from '../../../office/voters/roll.ts'
-import type { ListOptions } from '../../../office/voters/roll-list.ts'
-import { checkRoll, signRollFile } from '../../../office/voters/roll-signing.ts'
+import { standingOf } from '../../../office/voters/roll-transactions.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { oldFilesOf } from '../../model/spares.ts'
-import { foreignRolls, hasSignedForeign, mayMakeCodes, tasksOf } from '../../model/tasks/index.ts'
-import { keepRegister, keptPath, keptRegister, noteComparedList } from '../../model/voters/kept-register.ts'
-import { isPassphrase, signingOptions } from '../../store/keys.ts'
+import { foreignRolls, hasSignedForeign } from '../../model/tasks/index.ts'
+import {
+  comparedIn,
+  compareParts,
+  comparingOf,
+  partNames,
+  signCompared,
+} from '../../model/voters/comparison.ts'
+import { planFrom } from '../../model/voters/rolls.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
   countedLines,
+  details,
   facts,
-  heading,
-  link,
+  lead,
   linkButton,
   list,
-  panel,
   paragraph,
 } from '../frame/components.ts'
-import { button, choices, electionFileForm, field, passphraseField } from '../frame/fields.ts'
+import { button, choices, electionFileForm, field } from '../frame/fields.ts'
+import { handoverParts } from '../frame/handover.ts'
 import { codeOf } from '../frame/problem.ts'
-import { sawOther, seenField } from '../frame/seen.ts'
+import { PLAN_FIELD } from '../frame/signing.ts'
+import { unlocked, unlockField } from '../frame/unlock.ts'
 import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
@@ -47,99 +44,96 @@ import {
   type PageResponse,
   type Screen,
 } from '../page.ts'
-import { cosignPapers } from '../series/rolls.ts'
+import { takeoverHtml } from './codes.ts'
+import { outcomeHtml, problemsOf, rollSigningPage } from './signing.ts'
 
-export const comparePage: Page = electionPage({ path: 'compare', show: screenOf, submit })
+export const comparePage: Page = electionPage({ path: 'compare', show, submit })
 
 /** Maximum number of names that the page shows for each kind of difference. */
 const NAMES_SHOWN = 20
 
-/**
- * Returns what this registrar can do: `sign` if it can sign the roll, `keep` if it can only store the
- * register of an already accepted roll, and otherwise undefined.
- */
-export async function comparingOf(election: DeskElection): Promise<'sign' | 'keep' | undefined> {
+/** Shows the last comparison for signing, or else asks for the file. */
+async function show(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+  const { texts } = request
   const { situation } = election
-  const task = tasksOf(situation).find(({ id }) => id === 'compare')
-  if (task?.state === 'todo') return 'sign'
-  const record = situation.election?.record
-  if (task === undefined || record?.roll === undefined || !mayFixRegister(record)) return undefined
-  return (await keptRegister(election)) === undefined ? 'keep' : undefined
+  const t = texts.compare
+  const compared = request.query.file === undefined ? comparedIn(request, election) : undefined
+  if (compared === undefined || (await comparingOf(election)) !== 'sign')
+    return fileScreen(request, election, form ? { '': texts.signing.changed } : {})
+  const { all, rolls, problems } = compared.plan
+  const last = rolls.at(-1)!
+  const now = election.members.find(({ record }) => record.draft.uuid === last.record.draft.uuid)
+  const standing = now && standingOf(now.record, last.roll)
+  if (standing === undefined) return fileScreen(request, election, { '': texts.errors['roll-unknown'] })
+  const doubts = problemsOf({
+    'rival-roll': situation.files.roll !== undefined && t.twoLists,
+    'withdraws-signature': hasSignedForeign(situation) && t.withdraws,
+  })
+  const source = { rolls: hashOfPlan(compared.plan), list: compared.list }
+  return rollSigningPage(
+    request,
+    election,
+    {
+      title: t.title,
+      plan: await planFrom(request, election, source, [...doubts, ...problems]),
+      summary: lead(t.matches({ count: all.people.length })),
+      more: [
+        details(t.limits, [paragraph(t.limitsStory), list(t.limitsList)]),
+        takeoverHtml(request, election),
+      ],
+      signers: standing.signers,
+      button: texts.enrolment.signTitle,
+      path: 'compare',
+      back: [linkTo('compare', { election: election.uuid, file: 'other' }), texts.voters.other],
+      sign: ({ content }, session) =>
+        signCompared(request, election, compared, content.source.rolls, session),
+    },
+    form,
+  )
 }
 
-async function screenOf(
+async function fileScreen(
   request: PageRequest,
   election: DeskElection,
-  errors: FieldErrors = {},
+  errors: FieldErrors,
 ): Promise<Screen> {
   const { texts } = request
   const { uuid, situation, journal, papers } = election
   const t = texts.compare
   const rolls = foreignRolls(situation)
-  const [roll] = rolls
   const comparing = await comparingOf(election)
   const common = { title: t.title, errors }
-  const place = linkTo('compare', { election: uuid })
-  if (roll === undefined || comparing === undefined) {
-    const isSigned = roll?.signers.some((one) => equalBytes(one, situation.registrar!)) === true
-    return {
-      ...common,
-      body: [
-        workReport(request, place),
-        panel(isSigned ? t.done : t.notNeeded),
-        paragraph(linkButton(linkTo('election', { election: uuid }), texts.continue)),
-      ],
-    }
+  if (rolls.length === 0 || comparing === undefined) {
+    const isSigned = rolls[0]?.signers.some((one) => equalBytes(one, situation.registrar!)) === true
+    return { ...common, body: outcomeHtml(request, election, 'compare', isSigned ? t.done : t.notNeeded) }
   }
-  const voters = linkTo('voters', { election: uuid })
-  if (journal.voters === undefined)
-    return {
-      ...common,
-      body: [paragraph(t.listFirst), paragraph(linkButton(voters, texts.elections.tasks.voters))],
-    }
+  const toList = linkButton(linkTo('voters', { election: uuid }), texts.elections.tasks.voters)
+  if (journal.voters === undefined) return { ...common, body: [paragraph(t.listFirst), paragraph(toList)] }
   const publisher = rolls.map((one) => situation.nameOf(one.publisher)).join(' / ')
-  const twoLists = panel(t.twoLists({ publisher }))
-  const withdraws = panel(t.withdraws)
-  const ownCodes = paragraph(link(linkTo('codes', { election: uuid }), t.ownCodes))
+  const place = linkTo('compare', { election: uuid })
+  const trust = papers ? undefined : trustHtml(request, place)
+  const plain = partNames(election).map((label) =>
+    field({ name: fieldOf(label), label, type: 'file' }, errors),
+  )
   return {
     ...common,
     body: [
       workReport(request, place),
       differencesHtml(request, place),
-      paragraph(comparing === 'sign' ? t.story({ publisher, count: journal.voters.voters }) : t.keepStory),
-      situation.files.roll !== undefined && comparing !== 'keep' && twoLists,
-      hasSignedForeign(situation) && withdraws,
-      election.custody,
-      heading(t.limits),
-      paragraph(t.limitsStory),
-      list(t.limitsList),
-      (election.isShownWhole || comparing === 'keep') &&
-        electionFileForm('compare', uuid, [
-          seenField(journal.voters),
-          papers === undefined &&
-            field({ name: 'roll', label: t.file, hint: t.fileHint, type: 'file' }, errors),
-          field(
-            {
-              name: 'register',
-              label: t.register,
-              hint: papers ? texts.papers.fileHint : t.registerHint,
-              type: 'file',
-            },
-            errors,
-          ),
-          papers === undefined && trustHtml(request, place),
-          passphraseField(
-            texts,
-            'registrar',
-            errors,
-            comparing === 'sign' ? 'signed' : 'now',
-            texts.final.list,
-          ),
-          actions(button(comparing === 'sign' ? t.sign : t.keep)),
-        ]),
-      mayMakeCodes(situation) && ownCodes,
+      paragraph(comparing === 'sign' ? t.story({ publisher }) : t.keepStory),
+      electionFileForm('compare', uuid, [
+        field({ name: 'file', label: t.file, type: 'file' }, errors),
+        details(texts.codes.plain, [plain, trust], (trust ?? errors.roll ?? errors.register) !== undefined),
+        await unlockField(request, 'registrar', errors),
+        actions(button(comparing === 'sign' ? t.open : t.keep)),
+      ]),
+      takeoverHtml(request, election),
     ],
   }
+}
+
+function fieldOf(part: string): string {
+  return part === 'roll.json' ? 'roll' : 'register'
 }
 
 /**
@@ -170,102 +164,39 @@ function differencesHtml({ texts, work }: PageRequest, place: string): Html | un
   )
 }
 
-async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
-  const { texts, folder: desk, network, work } = request
-  const { uuid, journal } = election
-  const place = linkTo('compare', { election: uuid })
-  const comparing = await comparingOf(election)
-  if (comparing === undefined || journal.voters === undefined) return { goTo: place }
-  if (sawOther(form, journal.voters)) return screenOf(request, election, { '': texts.plans.outdated })
-  const roll = await form.file('roll')
-  if (roll === undefined && election.papers === undefined)
-    return screenOf(request, election, { roll: texts.compare.noFile })
-  const register = await form.file('register')
-  if (register === undefined) return screenOf(request, election, { register: texts.compare.noRegister })
-  const passphrase = form.exact('passphrase')
-  if (!(await isPassphrase(desk, 'registrar', passphrase)))
-    return screenOf(request, election, { passphrase: texts.errors['passphrase-wrong'] })
-  const unproven = form.text('trust') === 'yes' ? 'trust' : 'refuse'
-  await work.begin(
-    place,
-    async (prompter) => {
-      if (election.papers !== undefined) return cosignPapers(request, election, register.bytes, prompter)
-      const path = await compareAndKeep(request, election, roll!.bytes, register.bytes, unproven, prompter)
-      const list = await exchangeList(election, path)
-      const options = { ...signingOptions(request, 'registrar'), ...list, earlyReserve: 'refuse' as const }
-      try {
-        if (comparing === 'sign') await signRollFile(uuid, path, options, prompter)
-      } finally {
-        network!.forget(uuid)
-      }
-    },
-    passphrase,
-  )
-  return { goTo: place }
-}
-
-/**
- * Returns the list of voters and the register if the draft is for an exchange. The signing step needs both
- * files to check that none of the voters is also in another group.
- */
-async function exchangeList(
-  { folder, journal, situation }: DeskElection,
-  roll: string,
-): Promise<ListOptions> {
-  if (exchangeIn(situation.election!.record.draft.questions) === undefined) return {}
-  const { file, options } = journal.voters!
-  const { hash } = await readRoll(roll)
-  return {
-    ...options,
-    voters: join(folder.path, file),
-    register: [keptPath(folder, hash)],
-    unproven: 'trust',
-  }
-}
-
-/**
- * Compares the other registrar's roll and register with this desk's list of voters, and stores them only if
- * they match. Returns the path of the roll.
- */
-async function compareAndKeep(
+async function submit(
   request: PageRequest,
   election: DeskElection,
-  rollBytes: Uint8Array,
-  registerBytes: Uint8Array,
-  unproven: 'trust' | 'refuse',
-  prompter: Prompter,
-): Promise<string> {
-  const { uuid, folder, journal, situation } = election
-  const { file, options } = journal.voters!
-  const offeredRoll = join(folder.path, 'register-offered.json')
-  const offeredRegister = join(folder.path, 'register-offered.csv')
-  const path = join(folder.path, 'roll-of-others.json')
-  try {
-    await replaceFile(offeredRoll, rollBytes)
-    await replaceFile(offeredRegister, registerBytes, 0o600)
-    const list = { ...options, voters: join(folder.path, file), register: [offeredRegister], election: uuid }
-    const checking = {
-      ...request.network!.options,
-      ...(await oldFilesOf(request, election)),
-      ...list,
-      unproven,
-    }
-    const { roll, standing, people, spares = [] } = await checkRoll(offeredRoll, checking, prompter)
-    if (standing?.isPublished !== true)
-      throw new OfficeError('roll-unknown', `this roll is not published for election ${uuid}`)
-    // Never replace an exchange's register. Signing stores a second copy of the register next to the
-    // registrar's key file, and that copy is never replaced.
-    const isExchange = exchangeIn(situation.election!.record.draft.questions) !== undefined
-    const replaces = unproven === 'refuse' && !standing.accepted && !isExchange
-    await keepRegister(folder, roll.hash, [...people, ...spares], replaces)
-    await noteComparedList(folder, roll.hash, journal.voters!, replaces)
-    await moveDurably(offeredRoll, path)
-    return path
-  } catch (error) {
-    // Change the error code, because the desk reports `register-invalid` as damage to one of its own files.
-    if (isFailure(error, 'register-invalid')) throw new OfficeError('register-unfit', error.message, error)
-    throw error
-  } finally {
-    for (const offered of [offeredRoll, offeredRegister]) await rm(offered, { force: true })
+  form: Form,
+): Promise<PageResponse | undefined> {
+  if (form.names.includes(PLAN_FIELD)) return show(request, election, form)
+  if ((await comparingOf(election)) === undefined || election.journal.voters === undefined) return undefined
+  const opened = await unlocked(request, 'registrar', form)
+  if ('errors' in opened) return fileScreen(request, election, opened.errors)
+  const given = await partsIn(request, election, form)
+  if ('errors' in given) return fileScreen(request, election, given.errors)
+  const unproven = form.text('trust') === 'yes' ? 'trust' : 'refuse'
+  await request.work.begin(linkTo('compare', { election: election.uuid }), (reporter) =>
+    compareParts(request, election, { ...given, ...opened, unproven }, reporter),
+  )
+  return undefined
+}
+
+/** Returns the parts of the form's encrypted file, or else its plain files. */
+async function partsIn(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): ReturnType<typeof handoverParts> {
+  const file = await form.file('file')
+  if (file !== undefined) return handoverParts(request, election, form, 'roll', file.bytes)
+  const parts: Record<string, Uint8Array> = {}
+  const errors: Record<string, string> = {}
+  for (const name of partNames(election)) {
+    const plain = await form.file(fieldOf(name))
+    if (plain === undefined) errors[fieldOf(name)] = request.texts.compare.noFile
+    else parts[name] = plain.bytes
   }
+  if (Object.keys(parts).length === 0) return { errors: { file: request.texts.compare.noFile } }
+  return Object.keys(errors).length > 0 ? { errors } : { parts }
 }

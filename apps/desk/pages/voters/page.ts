@@ -19,11 +19,17 @@ import { weightReport, weightWarning } from '../../../office/voters/weight-repor
 import type { DeskElection } from '../../model/situation.ts'
 import { isCosigned, mayReplaceRoll, type Situation } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
-import { replaceRoll } from '../../model/voters/codes.ts'
 import { adoptIfFitting } from '../../model/voters/kept-register.ts'
-import { differencesOf, hasList, type ListView, storeList, viewList } from '../../model/voters/list.ts'
-import { offer, offerVersion } from '../../model/voters/offer.ts'
-import { isPassphrase } from '../../store/keys.ts'
+import {
+  differencesOf,
+  digestOf,
+  hasList,
+  type ListView,
+  storeList,
+  viewList,
+} from '../../model/voters/list.ts'
+import { offer } from '../../model/voters/offer.ts'
+import { stepLink } from '../draft/steps.ts'
 import { type Action, electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
@@ -39,11 +45,9 @@ import {
   stack,
   table,
 } from '../frame/components.ts'
-import { button, electionFileForm, electionForm, field, passphraseField } from '../frame/fields.ts'
+import { button, electionFileForm, electionForm, field, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { reasonHtml } from '../frame/reason.ts'
-import { seenField, wasSeen } from '../frame/seen.ts'
-import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -54,12 +58,14 @@ import {
 } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { optionsForm, optionsFrom } from './choices.ts'
+import { codesSigning } from './codes.ts'
 import { outdatedPeopleHtml } from './outdated-list.ts'
 import { tableLinks } from './table.ts'
 
 export const votersPage: Page = electionPage({
   path: 'voters',
   show: screenOf,
+  waitsFor: ['codes'],
   actions: {
     bring: unlessFixed(bring),
     read: unlessFixed(readAgain),
@@ -77,13 +83,12 @@ async function screenOf(
   const { uuid, journal, folder } = election
   const t = texts.voters
   const { offered, voters } = journal
-  const report = workReport(request, linkTo('voters', { election: uuid }))
   if (offered !== undefined && !isFixed(election)) {
     const view = await viewList(folder, offered)
     const earlier = voters && (await viewList(folder, voters)).list
     const before = earlier?.ok ? earlier.value : undefined
     const shownList = view.list.ok
-      ? await understood(request, election, view.list.value, errors, before)
+      ? await understood(request, election, view.list.value, before)
       : refused(request, view)
     const options = optionsForm(texts, uuid, view, offered.options, !view.list.ok)
     const other = electionForm('voters', uuid, button(t.other, 'discard', view.list.ok ? 'plain' : undefined))
@@ -91,7 +96,6 @@ async function screenOf(
       title: t.isRight,
       errors,
       body: [
-        report,
         shownList,
         // Reading again uses the desk's copy. So after a refusal, first offer to choose the corrected file.
         view.list.ok ? [options, other] : [other, options],
@@ -100,7 +104,7 @@ async function screenOf(
   }
   if (voters === undefined) return { title: t.title, errors, body: bringing(request, uuid, errors) }
   if (!(await hasList(folder, voters)))
-    return { title: t.title, errors, body: panel(texts.elections.obstacles['no-voters']) }
+    return { title: t.title, errors, body: paragraph(texts.elections.obstacles['no-voters']) }
   const { list } = await viewList(folder, voters)
   // A registrar that has made no codes may change its list of voters even after a roll is accepted. Until
   // voting opens, it can compare the new list with that roll's register.
@@ -110,14 +114,15 @@ async function screenOf(
     title: t.title,
     errors,
     body: [
-      report,
       lead(t.taken({ count: voters.voters })),
       list.ok && (await outdatedPeopleHtml(texts, election, list.value)),
       list.ok && [firstRows(request, list.value), tableLinks(texts, uuid, list.value)],
       areMade
-        ? panel(t.isFixed)
+        ? paragraph(t.isFixed)
         : [
-            actions(linkButton(linkTo('election', { election: uuid }), texts.continue)),
+            actions(
+              linkButton(draftStep(election) ?? linkTo('election', { election: uuid }), texts.continue),
+            ),
             details(t.replace, bringing(request, uuid, errors)),
           ],
     ],
@@ -190,7 +195,6 @@ async function understood(
   request: PageRequest,
   election: DeskElection,
   list: VoterList,
-  errors: FieldErrors,
   earlier?: VoterList,
 ): Promise<Html> {
   const { texts } = request
@@ -205,6 +209,10 @@ async function understood(
     ({ record }) => exchangeIn(record.draft.questions) ?? [],
   )
   const left = weightsWithoutExchange(exchanges, voters)
+  const doubts = [...doubtsOf(list), ...postalDoubtsOf(list), ...(warning ? [warning] : [])].map((doubt) =>
+    textOf(doubt, texts.tag),
+  )
+  if (left.length > 0) doubts.push(texts.enrolment.noExchange({ votes: left.join(', ') }))
   const series = election.papers?.series
   const allotment = series && allot(series, list)
   const differences = earlier && differencesOf(earlier.voters, voters)
@@ -234,15 +242,13 @@ async function understood(
     ]),
     firstRows(request, list),
     tableLinks(texts, election.uuid, list, true),
-    foreignNames.length > 0 && panel(t.spelling({ names: formatOf(texts).names(foreignNames) })),
-    [...doubtsOf(list), ...postalDoubtsOf(list)].map((doubt) => panel(textOf(doubt, texts.tag))),
-    warning !== undefined && panel(textOf(warning, texts.tag)),
-    left.length > 0 && panel(texts.enrolment.noExchange({ votes: left.join(', ') })),
+    foreignNames.length > 0 && paragraph(t.spelling({ names: formatOf(texts).names(foreignNames) })),
+    doubts.length > 0 && largePanel(doubts.map((doubt) => paragraph(doubt))),
     allotment && allotmentHtml(texts, series, allotment),
     !allotment?.faults.length &&
       electionForm('voters', election.uuid, [
-        seenField(await offerVersion(election)),
-        taking(request, election, voters.length, errors),
+        hidden('seen', await digestOf(election.folder, election.journal.offered!)),
+        actions(button(t.take({ count: voters.length }), 'take')),
       ]),
   ])
 }
@@ -253,21 +259,6 @@ async function understood(
  */
 function replacesRoll(situation: Situation): boolean {
   return mayReplaceRoll(situation) && !isCosigned(situation)
-}
-
-/**
- * Draws the button that accepts the list. If the list replaces a roll, also asks for the registrar's
- * passphrase.
- */
-function taking({ texts }: PageRequest, election: DeskElection, count: number, errors: FieldErrors): Html {
-  if (!replacesRoll(election.situation)) return actions(button(texts.voters.take({ count }), 'take'))
-  if (!election.isShownWhole) return stack([election.custody])
-  return stack([
-    panel(texts.codes.replaces),
-    election.custody,
-    passphraseField(texts, 'registrar', errors, 'signed', texts.final.list),
-    actions(button(texts.codes.make({ count }), 'take')),
-  ])
 }
 
 /** Draws the first and the last voters, in the columns that the desk has recognised. */
@@ -305,7 +296,7 @@ function firstRows({ texts }: PageRequest, { voters, isWeighted, layout }: Voter
  */
 function unlessFixed(action: Action): Action {
   return async (request, election, form) => {
-    const isBusy = request.work.at(linkTo('voters', { election: election.uuid }))?.state === 'running'
+    const isBusy = request.work.at(linkTo('codes', { election: election.uuid }))?.state === 'running'
     return isFixed(election) || isBusy ? undefined : action(request, election, form)
   }
 }
@@ -323,7 +314,7 @@ async function bring(
   return offer(election, { file: name, options: {} })
 }
 
-async function readAgain(_visit: PageRequest, election: DeskElection, form: Form): Promise<undefined> {
+async function readAgain(_request: PageRequest, election: DeskElection, form: Form): Promise<undefined> {
   const { offered } = election.journal
   if (offered !== undefined) await offer(election, { ...offered, options: optionsFrom(form) })
 }
@@ -336,22 +327,18 @@ async function accept(request: PageRequest, election: DeskElection, form: Form):
   const { uuid, folder, journal, situation } = election
   const { offered } = journal
   const goTo = linkTo('voters', { election: uuid })
-  if (offered === undefined || !wasSeen(form, await offerVersion(election))) return { goTo }
+  if (offered === undefined || form.text('seen') !== (await digestOf(folder, offered))) return { goTo }
   const { list } = await viewList(folder, offered)
   if (!list.ok) return { goTo }
   if (election.papers && allot(election.papers.series, list.value).faults.length > 0) return { goTo }
   const voters = { ...offered, voters: list.value.voters.length }
-  if (!replacesRoll(situation)) {
-    await adoptIfFitting(election, voters, list.value.voters)
-    await useList(folder, voters)
-    return { goTo }
-  }
-  const passphrase = form.exact('passphrase')
-  if (!(await isPassphrase(request.folder, 'registrar', passphrase)))
-    return screenOf(request, election, { passphrase: request.texts.errors['passphrase-wrong'] })
-  // Store the list first. If the roll cannot be replaced, the clerk will need the new list to check another
-  // registrar's roll.
+  if (replacesRoll(situation)) return codesSigning(request, election, form, voters)
+  await adoptIfFitting(election, voters, list.value.voters)
   await useList(folder, voters)
-  await request.work.begin(goTo, (prompter) => replaceRoll(request, election, voters, prompter), passphrase)
-  return { goTo }
+  return { goTo: draftStep(election) ?? goTo }
+}
+
+/** Returns the address of the step from which the clerk came, if the election is an unpublished draft. */
+function draftStep({ uuid, members, journal }: DeskElection): string | undefined {
+  return members.length === 0 && !journal.isPublishing ? stepLink(uuid, 'voters') : undefined
 }

@@ -1,26 +1,11 @@
 /** A corrected copy keeps its original's voting codes, so several elections' folders can hold the same codes. */
-import { dirname, relative, sep } from 'node:path'
+
 import type { Html } from '../../../office/html.ts'
+import { originOf } from '../../model/voters/codes.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
-import type { DeskFolder } from '../../store/folder.ts'
 import { PLACES } from '../../store/places.ts'
 import { largePanel, link, list, paragraph } from '../frame/components.ts'
 import { linkTo, type PageRequest } from '../page.ts'
-
-/** Notes that `copy` has the codes of a directory in another election's folder. */
-export async function noteSharedCodes(
-  desk: DeskFolder,
-  copy: ElectionFolder,
-  directory: string,
-): Promise<void> {
-  const [uuid] = relative(dirname(copy.path), directory).split(sep)
-  const codesFrom = await originOf(new ElectionFolder(desk, uuid!))
-  await copy.journal.change((journal) => ({ ...journal, codesFrom }))
-}
-
-async function originOf({ journal, uuid }: ElectionFolder): Promise<string> {
-  return (await journal.read()).codesFrom ?? uuid
-}
 
 /** Warns of the other elections that still hold this election's codes, with links to delete them there. */
 export async function sharedCodesHtml(

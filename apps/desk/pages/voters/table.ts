@@ -2,15 +2,14 @@
  * The table of all voters, with search, doubts and states. Searches are posted, so that no name stays in the
  * browser's history. With the parameter `offered`, the page shows the list that the clerk has not accepted yet.
  */
-import { join } from 'node:path'
-import { exists } from '../../../../node/home/home.ts'
+
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, listed, type Part, userText } from '../../../office/html.ts'
 import type { VoterList } from '../../../office/voters/voter-list.ts'
 import { TABLE_ROWS_MAX } from '../../limits.ts'
 import { looksLikeCode, searchWords } from '../../model/paper/search.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { viewList } from '../../model/voters/list.ts'
+import { hasList, viewList } from '../../model/voters/list.ts'
 import { electionPage } from '../elections/election-page.ts'
 import {
   actions,
@@ -64,8 +63,7 @@ async function screenOf(request: PageRequest, election: DeskElection, wanted: Wa
     title: t.title,
     ...(offered && { back: [linkTo('voters', { election: uuid }), texts.back] as const }),
   }
-  const view =
-    stored && (await exists(join(folder.path, stored.file))) ? await viewList(folder, stored) : undefined
+  const view = stored && (await hasList(folder, stored)) ? await viewList(folder, stored) : undefined
   if (!view?.list.ok) return { ...frame, body: panel(texts.elections.obstacles['no-voters']) }
   const rows = offered ? listRows(view.list.value) : await rowsWithStates(election, view.list.value)
   const errors: FieldErrors = looksLikeCode(wanted('search')) ? { search: texts.voting.isCode } : {}

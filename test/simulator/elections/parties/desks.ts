@@ -10,6 +10,7 @@ import { writeEvidence } from '../../../../apps/enrolment/evidence/file.ts'
 import { makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
 import { writeRoll } from '../../../../apps/office/voters/credentials.ts'
 import { type RollFile, readRoll } from '../../../../apps/office/voters/roll.ts'
+import { readVoters } from '../../../../apps/office/voters/voters-in.ts'
 import type { Entry, HandedTicket } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import {
@@ -115,7 +116,11 @@ async function merged(
   }
   if (letters !== undefined) await writeRoll(path('letters'), letters, false)
   const voters = write('voters.csv', listOf([...VOTERS, ABSTAINER]))
-  const options = { voters, out: path('rolls'), letters: letters ? [path('letters')] : [] }
+  const options = {
+    list: await readVoters(voters, { isInUse: true }),
+    out: path('rolls'),
+    letters: letters ? [path('letters')] : [],
+  }
   const { rolls } = await makeRolls(DESKS.map(path), options, prompter)
   const read = new Map<string, RollFile>()
   for (const { election, roll } of rolls) read.set(election, await readRoll(roll))

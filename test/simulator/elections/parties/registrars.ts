@@ -7,9 +7,11 @@ import { checkLines } from '../../../../apps/desk/model/paper/checked.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { isFailure } from '../../../../apps/office/error.ts'
 import { writeExchangedRoll } from '../../../../apps/office/exchange/roll.ts'
+import { withNetwork } from '../../../../apps/office/network.ts'
 import { type RollFile, readRoll } from '../../../../apps/office/voters/roll.ts'
 import { checkRoll } from '../../../../apps/office/voters/roll-signing.ts'
 import { publishRoll, signRoll } from '../../../../apps/office/voters/roll-transactions.ts'
+import { readVoters } from '../../../../apps/office/voters/voters-in.ts'
 import { type Client, PsephosError } from '../../../../client/index.ts'
 import { equalBytes, fromHex, toHex } from '../../../../core/base/index.ts'
 import {
@@ -90,7 +92,8 @@ async function handedRoll(world: World): Promise<RollFile | undefined> {
   return atOffice(world, async ({ prompter, write }) => {
     const file = write('roll.json', publicCredentialsJson(rollEntries(rollOf(roll)), false))
     const register = [write('register.csv', `name,credential\n${lines.join('')}`)]
-    return (await checkRoll(file, { voters: write('voters.csv', listOf(VOTERS)), register }, prompter)).roll
+    const list = await readVoters(write('voters.csv', listOf(VOTERS)), {})
+    return (await checkRoll(file, { list, register }, prompter)).roll
   })
 }
 
@@ -111,10 +114,12 @@ async function exchangedRoll(world: World, { draft, exchange }: Contest): Promis
   if (world.record(exchange!.uuid)?.phase !== 'tallied' || world.record(draft.uuid)?.phase !== 'draft')
     return undefined
   return atOffice(world, async ({ network, prompter, path, write }) => {
-    const voters = write('voters.csv', listOf([...VOTERS, ABSTAINER]))
+    const list = await readVoters(write('voters.csv', listOf([...VOTERS, ABSTAINER])), {})
     // No voter of the second group has logged in, so its exchanges are abandoned.
-    const options = { ...network, out: path('roll'), voters, withoutAbandoned: world.plan.hasGroups }
-    const { file } = await writeExchangedRoll(draft.uuid, options, prompter)
+    const options = { out: path('roll'), list, withoutAbandoned: world.plan.hasGroups }
+    const { file } = await withNetwork(network, prompter, ({ client }) =>
+      writeExchangedRoll(client, draft.uuid, options, prompter),
+    )
     return new Map([[draft.uuid, await readRoll(file)]])
   })
 }

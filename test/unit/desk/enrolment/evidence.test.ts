@@ -56,7 +56,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
     withClerk(async ({ evidence, bring, signs }) => {
       const [honest, invented] = [await evidence(['ada']), await evidence(['ada', 'ben', 'cy'])]
       const lone = await bring(fileOf(3, invented, { registrar: 'All of them', terms: { opensAt: 1 } }))
-      assert.doesNotMatch(lone, /All of them|Sign and publish/)
+      assert.doesNotMatch(lone, /All of them|Review and sign/)
       assert.equal(await signs({ complete: 'yes' }), false)
       assert.match(await bring(fileOf(1, honest)), /different settings/)
       assert.equal(await signs({ complete: 'yes' }), false)
@@ -234,8 +234,8 @@ describe('a new count at the moment of signing', () => {
     withFiles('log-in', async ({ honest, third, bring, takeList, sign }) => {
       await bring(...honest, third([ADA, BEN]))
       await takeList(THREE_VOTERS.replace('Ben;', 'Benno;'))
-      assert.match(await sign(), /Benno.*Sign and publish/s)
-      assert.doesNotMatch(await sign(), /Sign and publish/)
+      assert.match(await sign(), /Benno.*Review and sign/s)
+      assert.doesNotMatch(await sign(), /Review and sign/)
     }))
 })
 
@@ -286,7 +286,7 @@ describe('two different files of one enrolment desk', () => {
     withFiles('log-in', async ({ honest, third, bring, sign, othersSign, browser, accepted, path }) => {
       const [own, other] = [third([BEN, CY], FINAL + 1), third([BEN])]
       await bring(...honest, own)
-      assert.doesNotMatch(await sign(), /different list|Sign and publish/)
+      assert.doesNotMatch(await sign(), /different list|Review and sign/)
       await othersSign([...honest, own, other], 'registrar 2')
       const page = await bring(honest[0]!)
       assert.match(page, /signed a different list: registrar 2/)
@@ -355,7 +355,7 @@ describe('gaps in the exchanges: a clerk at the desk', () => {
   it('is told of small groups, and of voters without an exchange, before signing @long', () =>
     atADesk(async ({ browser, chain }) => {
       const text = await signingPage(browser, chain)
-      assert.match(text, /no exchange for some voters.*Votes per voter: 7, 5\..*Sign and publish/s)
-      assert.match(text, /Sizes of the small groups: 2\..*Sign and publish/s)
+      assert.match(text, /no exchange for some voters.*Votes per voter: 7, 5\..*Review and sign/s)
+      assert.match(text, /Sizes of the small groups: 2\..*Review and sign/s)
     }, NETWORK))
 })

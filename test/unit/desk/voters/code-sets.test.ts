@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { settleCodes } from '../../../../apps/desk/model/voters/code-sets.ts'
+import { acceptedCodes, settleCodes } from '../../../../apps/desk/model/voters/code-sets.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { versionOf } from '../../../../apps/desk/store/json-file.ts'
 import { PLACES } from '../../../../apps/desk/store/places.ts'
@@ -282,6 +282,37 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         )
         assert.match(people, /still get a code.*not even on paper.*under the old name.*a new election/s)
         assert.match((await PLACES.register.find(join(directory, '..'))).join(), /register-for-mails/)
+      },
+      { registrars: 3 },
+    ))
+
+  it("serves only the accepted roll's codes and list before any form is sent, and changes no file @long", () =>
+    atADesk(
+      async ({ chain, browser: first, folder, restart }) => {
+        const election = drafted(chain)
+        const path = join(folder, 'elections', election)
+        await bringList(first, election, OLD)
+        await first.send('codes', { election, passphrase })
+        const roll = await readRoll(join(path, 'credentials', 'roll.json'))
+        const register = (await first.open(`roll?election=${election}&register=1`)).text
+        await bringList(first, election, NEW)
+        publishRollAs(chain, election, rollEntries(roll), 'registrar 2', 'registrar 3')
+        const files = async () => [
+          await readdir(path, { recursive: true }),
+          await readFile(join(path, 'journal.json')),
+        ]
+        const [browser, before] = [await restart(), await files()]
+        assert.equal((await browser.open(`roll?election=${election}&register=1`)).text, register)
+        assert.match((await browser.open(`voters?election=${election}`)).text, /3 voters are on the list/)
+        const accepted = await acceptedCodes(
+          new ElectionFolder({ path: folder } as never, election),
+          toHex(roll.hash),
+        )
+        assert.match(
+          await readFile(join(accepted.folder.credentials, 'credentials.csv'), 'utf8'),
+          /New A.*Old B/s,
+        )
+        assert.deepEqual(await files(), before)
       },
       { registrars: 3 },
     ))

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type MadeRolls, makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
 import { writeRoll } from '../../../../apps/office/voters/credentials.ts'
+import { readVoters } from '../../../../apps/office/voters/voters-in.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { compareCredentials } from '../../../../core/election/index.ts'
 import { MAX_MIXED } from '../../../../core/ledger/index.ts'
@@ -74,7 +75,11 @@ describe('letters beside log-ins: a registrar who makes the letters', () => {
     const prompter = aPrompter(warnings)
     return makeRolls(
       [file],
-      { voters, out: join(place, 'rolls'), letters: [join(place, 'letters')] },
+      {
+        list: await readVoters(voters, { isInUse: true }),
+        out: join(place, 'rolls'),
+        letters: [join(place, 'letters')],
+      },
       prompter,
     )
   }
@@ -137,7 +142,11 @@ describe('a full group of an exchange', () => {
         const lines = people.map((row, i) => `${row},${`${i}`.padStart(64, '0')}`)
         await writeFile(join(directory, 'register.csv'), ['name,email,credential', ...lines].join('\n'))
         const letters = [`${town.uuids[0]}=${directory}`]
-        return makeRolls(paths, { voters, out: join(directory, 'out'), letters }, aPrompter())
+        return makeRolls(
+          paths,
+          { list: await readVoters(voters, { isInUse: true }), out: join(directory, 'out'), letters },
+          aPrompter(),
+        )
       }
       await assert.rejects(roll(rows.slice(0, -1)), /v0 got a letter and have also logged in/)
       await assert.rejects(roll(rows.slice(1)), /has room for 16383 letters, but there are 16384/)

@@ -9,6 +9,7 @@ import { capGroups } from '../../../../apps/enrolment/evidence/overfull.ts'
 import type { Found } from '../../../../apps/enrolment/evidence/standing.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
 import { BallotSubmitter } from '../../../../apps/enrolment/serving/ballot-submitter.ts'
+import { readVoters } from '../../../../apps/office/voters/voters-in.ts'
 import type { Entry } from '../../../../client/index.ts'
 import { ok, toHex } from '../../../../core/base/index.ts'
 import { payloadHash } from '../../../../core/election/index.ts'
@@ -30,7 +31,11 @@ async function rollsFrom(
   const rows = people.map((name) => `${name},5,${name.toLowerCase()}@x.example\n`)
   await writeFile(voters, `name,votes,email\n${rows.join('')}`)
   const files = desks.map((contents, i) => sharedEnrolment().evidence(directory, DESKS[i]!, contents))
-  return makeRolls(await Promise.all(files), { voters, out: join(directory, 'out'), ...options }, aPrompter())
+  return makeRolls(
+    await Promise.all(files),
+    { list: await readVoters(voters, { isInUse: true }), out: join(directory, 'out'), ...options },
+    aPrompter(),
+  )
 }
 
 /** Returns an entry as an honest desk stores it for a person with one vote. */
@@ -176,7 +181,11 @@ describe('the search for an accepted roll: a clerk who has all files of the sign
       const honest = [await file(0, [ada, eve]), await file(1, [ada, eve])]
       const cheating = await file(2, [ada, { ...(await asMax(2000)), tickets: bare }, await asMax(2002), zoe])
       const hashOf = async (files: string[], out: string, more: Partial<MakeRollOptions> = {}) => {
-        const { rolls } = await makeRolls(files, { voters, out: join(directory, out), ...more }, aPrompter())
+        const { rolls } = await makeRolls(
+          files,
+          { list: await readVoters(voters, { isInUse: true }), out: join(directory, out), ...more },
+          aPrompter(),
+        )
         return toHex(payloadHash((await readFile(rolls[0]!.roll, 'utf8')).trimEnd()))
       }
       const signed = await hashOf([...honest, cheating], 'signed')

@@ -113,14 +113,13 @@ describe('the comparison of people: the desk of a second registrar', () => {
       const stranger = await compare(browser, FALSE_REGISTERS.stranger)
       assert.equal(recordOf(chain, election).roll, undefined)
       assert.match(stranger, /Not on your list.*Mallory \(99\).*without a code.*Ben \(12\)/s)
-      assert.match(stranger, /who made the voting codes can still.*vote for people who do not/s)
       for (const register of Object.values(FALSE_REGISTERS))
         assert.match(await compare(browser, register), /does not match yours/)
       for (const register of [REGISTER.replace(BEN!, ADA!), 'name,credential\nAda,x\n'])
         assert.match(await compare(browser, register), /does not belong to this list/)
       const secret = 'name,credential\nAda,ABCDE-FGHJKL-MNPQR-STUVWX\n'
       assert.match(await compare(browser, secret), /secret codes.*ask for register\.csv/)
-      assert.match(await compare(browser), /Choose the register/)
+      assert.match(await compare(browser), /href="#register"/)
       assert.equal(recordOf(chain, election).roll, undefined)
       assert.match(await compare(browser, REGISTER), /You have signed the list/)
     }, SECOND))
@@ -208,10 +207,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
         )
       assert.equal(own().length, 1)
       const before = toHex(own()[0]!.hash)
-      assert.match(
-        await bringList(browser, election, 'name\nAda\nBen\nCy\nDora\n'),
-        /4 voters are on the list/,
-      )
+      assert.match(await bringList(browser, election, 'name\nAda\nBen\nCy\nDora\n'), /The codes are made/)
       assert.deepEqual(
         own().map(({ hash, signers }) => [toHex(hash) === before, signers.length]),
         [[false, 1]],

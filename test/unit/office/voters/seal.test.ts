@@ -6,9 +6,10 @@ import { join } from 'node:path'
 import { keepRegister } from '../../../../apps/desk/model/voters/kept-register.ts'
 import type { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { readLetters } from '../../../../apps/enrolment/rolls/letters.ts'
-import { generateCredentials } from '../../../../apps/office/voters/credentials.ts'
+import { generateCredentials, tableOf } from '../../../../apps/office/voters/credentials.ts'
 import { readRoll } from '../../../../apps/office/voters/roll.ts'
 import { checkRoll } from '../../../../apps/office/voters/roll-signing.ts'
+import { readVoters } from '../../../../apps/office/voters/voters-in.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import {
   createCredential,
@@ -43,6 +44,7 @@ async function made(folder: string, more = {}) {
   const voters = join(folder, 'list.csv')
   writeFileSync(voters, LIST)
   const { roll, files, reserveRoll } = await generateCredentials(
+    tableOf(await readVoters(voters, {})),
     { voters, election, out: join(folder, 'made'), ...more },
     aPrompter(),
   )
@@ -58,15 +60,15 @@ describe('the seal of a register', () => {
           const [heading, ...lines] = readFileSync(files.register, 'utf8').trimEnd().split(/\r?\n/)
           writeFileSync(files.register, [heading, ...lines.reverse()].join('\n'))
         }
-        const warnings: string[] = []
-        const { voters } = files
-        await checkRoll(files.roll, { voters, register: [files.register] }, aPrompter(warnings))
-        await checkRoll(
-          files.reserveRoll!,
-          { voters, register: [files.reserveRegister!] },
-          aPrompter(warnings),
-        )
-        assert.doesNotMatch(warnings.join(), UNPROVEN)
+        const list = await readVoters(files.voters, {})
+        for (const [roll, register] of [
+          [files.roll, files.register],
+          [files.reserveRoll, files.reserveRegister],
+        ]) {
+          const { compared, problems } = await checkRoll(roll!, { list, register: [register!] }, aPrompter())
+          assert.equal(compared, 'people')
+          assert.ok(problems.every(({ code }) => code !== 'unsealed'))
+        }
       })
   })
 })
@@ -135,7 +137,11 @@ describe('the seal of a register: a registrar without the codes', () => {
         const codes = async (name: string, lines: string) => {
           const voters = write(`${name}.csv`, `name,weight\n${lines}`)
           const out = join(folder, name)
-          const { roll, files } = await generateCredentials({ voters, election, out }, aPrompter())
+          const { roll, files } = await generateCredentials(
+            tableOf(await readVoters(voters, {})),
+            { voters, election, out },
+            aPrompter(),
+          )
           return { entries: rollEntries(await readRoll(roll)), register: files.register }
         }
         const check = async (entries: typeof old.entries, lines: string, ...registers: string[]) => {

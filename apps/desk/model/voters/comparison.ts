@@ -1,0 +1,154 @@
+/** Passes a roll and its registers to the other registrars, who compare them with their own lists, and sign. */
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import { isYes } from '../../../office/drafts/provisions.ts'
+import { isFailure, OfficeError } from '../../../office/error.ts'
+import { readInput, replaceFile } from '../../../office/files.ts'
+import type { Parts } from '../../../office/handover.ts'
+import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
+import { warn } from '../../../office/message.ts'
+import type { Session, SigningKey } from '../../../office/offices.ts'
+import { approve } from '../../../office/plan.ts'
+import type { Reporter } from '../../../office/prompter.ts'
+import { REGISTERS_FILE } from '../../../office/series/registers.ts'
+import { mayFixRegister } from '../../../office/voters/fixed-registers.ts'
+import { planRolls, type RollPlan, signRolls } from '../../../office/voters/roll-signing.ts'
+import type { StoredList } from '../../store/election.ts'
+import { versionOf } from '../../store/json-file.ts'
+import { keyPath } from '../../store/keys.ts'
+import { noteRolls } from '../combined.ts'
+import type { Desk } from '../desk.ts'
+import type { DeskElection } from '../situation.ts'
+import { oldFilesOf } from '../spares.ts'
+import { tasksOf } from '../tasks/index.ts'
+import type { Work } from '../work.ts'
+import { keepRegister, keptRegister, noteComparedList } from './kept-register.ts'
+import { votersOf } from './list.ts'
+
+/** An empty part that says that people also vote on paper. The record does not say so. */
+const ON_PAPER = 'voting-on-paper'
+
+/** Returns the names of the files that the other registrars compare. */
+export function partNames({ papers }: DeskElection): readonly string[] {
+  return papers ? [REGISTERS_FILE] : ['roll.json', 'register.csv']
+}
+
+export function readPart({ folder }: DeskElection, name: string): Promise<Uint8Array> {
+  return readInput(join(folder.credentials, name), REGISTERS_BYTES_MAX)
+}
+
+/** Returns all that the maker of the codes passes to the other registrars. */
+export async function partsOf(election: DeskElection): Promise<Parts> {
+  const parts: Record<string, Uint8Array> = {}
+  for (const name of partNames(election)) parts[name] = await readPart(election, name)
+  if (isYes((await election.folder.draft.read()).votingOnPaper)) parts[ON_PAPER] = new Uint8Array()
+  return parts
+}
+
+/** Says whether this registrar can `sign` another one's roll, or only `keep` the register of the accepted roll. */
+export async function comparingOf(election: DeskElection): Promise<'sign' | 'keep' | undefined> {
+  const { situation } = election
+  const task = tasksOf(situation).find(({ id }) => id === 'compare')
+  if (task?.state === 'todo') return 'sign'
+  const record = situation.election?.record
+  if (task === undefined || record?.roll === undefined || !mayFixRegister(record)) return undefined
+  return (await keptRegister(election)) === undefined ? 'keep' : undefined
+}
+
+/** Rolls that match this desk's list, and wait for the clerk's signature. */
+export interface Compared {
+  readonly uuid: string
+  readonly list: StoredList
+  readonly plan: RollPlan
+  /** Whether their registers replace those of an earlier comparison. */
+  readonly replaces: boolean
+  readonly isOnPaper: boolean
+}
+
+/** A desk remembers only its last comparison, because signing one exchange's roll can spoil another's. */
+const last = new WeakMap<Work, Compared>()
+
+/** Returns the last comparison, if it was made with this election's present list. */
+export function comparedIn({ work }: Desk, { uuid, journal }: DeskElection): Compared | undefined {
+  const compared = last.get(work)
+  return compared?.uuid === uuid && versionOf(compared.list) === versionOf(journal.voters)
+    ? compared
+    : undefined
+}
+
+/** Compares another registrar's files with this desk's list. Keeps an accepted roll's register at once. */
+export async function compareParts(
+  desk: Desk,
+  election: DeskElection,
+  {
+    parts,
+    unproven,
+    key,
+  }: { readonly parts: Parts; readonly unproven: 'trust' | 'refuse'; readonly key: SigningKey },
+  reporter: Reporter,
+): Promise<void> {
+  const { uuid, folder, journal, papers, members } = election
+  last.delete(desk.work)
+  const names = partNames(election)
+  const paths = names.map((name) => join(folder.path, `register-offered-${name}`))
+  // The registers of ballot papers and exchanges are noted beside the key, and that note is never replaced.
+  const isNoted = papers !== undefined || exchangeIn(members[0]!.record.draft.questions) !== undefined
+  try {
+    for (const [i, name] of names.entries()) await replaceFile(paths[i]!, parts[name] ?? '', 0o600)
+    const input = {
+      ...(await oldFilesOf(desk, election)),
+      ...(!papers && { register: paths.slice(1) }),
+      ...(isNoted && { signer: { key: keyPath(desk.folder, 'registrar'), signingKey: key } }),
+      list: await votersOf(folder, journal.voters!),
+      registrar: key.publicKey,
+      unproven,
+      earlyReserve: 'refuse' as const,
+    }
+    const plan = await desk.network!.whileSending(reporter, ({ client }) =>
+      planRolls(client, uuid, paths[0]!, input, reporter),
+    )
+    const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)
+    const replaces = unproven === 'refuse' && !isAccepted && !isNoted
+    const compared = { uuid, list: journal.voters!, plan, replaces, isOnPaper: ON_PAPER in parts }
+    if (!isAccepted) return void last.set(desk.work, compared)
+    for (const { message } of plan.problems) warn(reporter, message)
+    await keep(election, compared)
+  } catch (error) {
+    // Change the error code, because the desk reports `register-invalid` as damage to one of its own files.
+    if (isFailure(error, 'register-invalid')) throw new OfficeError('register-unfit', error.message, error)
+    throw error
+  } finally {
+    for (const path of paths) await rm(path, { force: true })
+  }
+}
+
+/** Keeps the registers, and signs the rolls. `shown` is the hash of the plan that the clerk has approved. */
+export async function signCompared(
+  { work }: Desk,
+  election: DeskElection,
+  compared: Compared,
+  shown: string,
+  session: Session,
+): Promise<void> {
+  const plan = approve(compared.plan, shown)
+  last.delete(work)
+  await keep(election, compared)
+  await signRolls(plan, session)
+}
+
+async function keep(
+  { folder, papers }: DeskElection,
+  { plan: { all, rolls }, list, replaces, isOnPaper }: Compared,
+): Promise<void> {
+  if (papers)
+    await noteRolls(
+      folder,
+      all.roll.hash,
+      new Map(rolls.map(({ record, roll }) => [record.draft.uuid, roll.hash])),
+    )
+  for (const { roll, people, spares = [] } of new Set([...rolls, all]))
+    await keepRegister(folder, roll.hash, [...people, ...spares], replaces)
+  await noteComparedList(folder, all.roll.hash, list, replaces)
+  if (isOnPaper) await folder.journal.change((journal) => ({ ...journal, votingOnPaper: true }))
+}

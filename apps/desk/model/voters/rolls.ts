@@ -1,0 +1,47 @@
+/**
+ * Plans and signs the rolls that this desk makes itself. They come into being only when the clerk signs, because
+ * codes are random and exchanges take long to verify. So the clerk approves the source from which they follow.
+ */
+import { custodyOf } from '../../../../client/index.ts'
+import { warn } from '../../../office/message.ts'
+import type { Session } from '../../../office/offices.ts'
+import { approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
+import { custodyProblems } from '../../../office/records/custody.ts'
+import { planRolls, type RollInput, signRolls } from '../../../office/voters/roll-signing.ts'
+import { keyPath } from '../../store/keys.ts'
+import type { Desk } from '../desk.ts'
+import type { DeskElection } from '../situation.ts'
+
+/** Plans a signature for the rolls that follow from `source`. A change of the election's terms changes the plan. */
+export async function planFrom<Source>(
+  { network }: Desk,
+  { members }: DeskElection,
+  source: Source,
+  problems: Plan['problems'] = [],
+): Promise<Plan<{ readonly source: Source; readonly changes: unknown }>> {
+  const offices = (await network!.offices()).value
+  const custody = offices ? custodyProblems(custodyOf(members[0]!, offices)) : []
+  return {
+    act: 'roll',
+    office: 'registrar',
+    elections: members.map(({ record }) => record.draft.uuid),
+    content: { source, changes: members.map(({ record }) => record.changes) },
+    problems: [...problems, ...custody.filter(({ code }) => !problems.some((one) => one.code === code))],
+  }
+}
+
+/** Checks and signs the rolls that were made from an approved source. Doubts about them become warnings. */
+export async function signOwnRolls(
+  { folder }: Desk,
+  session: Session,
+  id: string,
+  file: string,
+  input: RollInput,
+): Promise<void> {
+  const { client, key, reporter } = session
+  const own = { registrar: key.publicKey, signer: { key: keyPath(folder, 'registrar'), signingKey: key } }
+  const plan = await planRolls(client, id, file, { ...input, ...own }, reporter)
+  const shown = ['short-exchange', ...custodyProblems(plan.custody).map(({ code }) => code)]
+  for (const { code, message } of plan.problems) if (!shown.includes(code)) warn(reporter, message)
+  await signRolls(approve(plan, hashOfPlan(plan)), session)
+}

@@ -1,0 +1,63 @@
+/** The parts that all pages share on which a registrar signs a roll. */
+import { equalBytes } from '../../../../core/base/index.ts'
+import type { Plan } from '../../../office/plan.ts'
+import type { Problem } from '../../../office/problem.ts'
+import { signaturesOf } from '../../../office/requests/signatures.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { electionSummary } from '../elections/summary.ts'
+import type { Form } from '../forms.ts'
+import { type Content, linkButton, paragraph } from '../frame/components.ts'
+import { type Signing, signingPage } from '../frame/signing.ts'
+import { workReport } from '../frame/working.ts'
+import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
+
+type RollSigning<P extends Plan> = Omit<Signing<P>, 'fields' | 'next'> &
+  Partial<Pick<Signing<P>, 'fields' | 'next'>> & {
+    /** The registrars who have signed the same rolls. */
+    readonly signers?: readonly Uint8Array[]
+  }
+
+/** Shows a roll's plan with its election. Takes no signature while a file of the election cannot be shown. */
+export async function rollSigningPage<P extends Plan>(
+  request: PageRequest,
+  election: DeskElection,
+  signing: RollSigning<P>,
+  form?: Form,
+): Promise<PageResponse> {
+  const { uuid, members, situation } = election
+  const { title, signers = [], next = linkTo(signing.path, { election: uuid }) } = signing
+  const { summary, more, isShownWhole } = await electionSummary(request, election, {
+    hasSeenBallot: situation.files.hasDraft,
+  })
+  if (!isShownWhole) return { title, body: [summary, more] }
+  const { record } = members[0]!
+  const signed = signers.map((key) => record.draft.registrars.findIndex((one) => equalBytes(one, key)))
+  const whole = {
+    summary: [workReport(request, next), signing.summary, summary],
+    more: [more, signing.more],
+    signatures: signaturesOf(record, signed),
+    fields: { election: uuid, ...signing.fields },
+  }
+  return signingPage(request, { ...signing, ...whole, next }, form)
+}
+
+/** Returns the problems, by their codes, for which a page has a text. */
+export function problemsOf(texts: Readonly<Record<string, string | false>>): readonly Problem[] {
+  return Object.entries(texts).flatMap(([code, text]) => (text ? [{ code, message: () => text }] : []))
+}
+
+/** Says how a page's last work has ended and how things stand, and leads on to the tasks. */
+export function outcomeHtml(
+  request: PageRequest,
+  { uuid }: DeskElection,
+  path: string,
+  text: string,
+  todo?: Content,
+): Content {
+  const onward = linkButton(
+    linkTo('election', { election: uuid }),
+    request.texts.continue,
+    todo ? 'secondary' : undefined,
+  )
+  return [workReport(request, linkTo(path, { election: uuid })), paragraph(text), todo, paragraph(onward)]
+}

@@ -1,0 +1,72 @@
+/** Two registrars agree who makes the codes, and pass one file. */
+import { strict as assert } from 'node:assert'
+import type { Transaction } from '../../../../core/ledger/index.ts'
+import { atADesk, type DeskScene, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
+import { aDeskDraft, bringList, SECOND, seenIn } from '../../../support/desk/registrar.ts'
+import { assertStaleSignsNothing, problemCodes } from '../../../support/desk/signing.ts'
+import { signingForm } from '../../../support/desk/signing-form.ts'
+import { aPreparation, aRoll, extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
+
+const DRAFT = aDeskDraft()
+const { uuid: election } = DRAFT
+const LIST = 'name\nAda Ashgrove\nBen\nCy\n'
+
+async function prepare({ chain, browser }: DeskScene): Promise<ReturnType<typeof aPreparation>> {
+  const prepared = aPreparation(chain.networkId, DRAFT, aRoll(3))
+  extend(chain, [prepared.draft])
+  await bringList(browser, election, LIST)
+  return prepared
+}
+
+describe('the desks of two registrars', () => {
+  it('pass one encrypted file, whose comparison the second clerk sees before signing', async () => {
+    const batches: (readonly Transaction[])[] = []
+    let file: Uint8Array = new Uint8Array()
+    await atADesk(
+      async (maker) => {
+        await prepare(maker)
+        await maker.browser.send('codes', { election, passphrase })
+        file = (await maker.browser.send('codes', { election, does: 'handover' })).bytes
+      },
+      { sent: (batch) => void batches.push(batch) },
+    )
+    assert.ok(!Buffer.from(file).includes('Ashgrove'))
+    await atADesk(async (second) => {
+      const { chain } = second
+      await prepare(second)
+      for (const batch of batches) extend(chain, batch)
+      const browser = await second.restart()
+      const cut = await browser.post('compare', { election, passphrase, file: file.subarray(0, -1) })
+      assert.match(cut.text, /is damaged/)
+      const preview = await browser.post('compare', { election, file })
+      assert.match(preview.text, /Voters: 3.*last signature.*vote for people who do not/s)
+      assert.equal(recordOf(chain, election).roll?.voters, undefined)
+      await browser.sign(preview, '')
+      assert.equal(recordOf(chain, election).roll?.signers.length, 2)
+    }, SECOND)
+  })
+
+  it('leave the codes to the first registrar, and publish no rival roll from a page that stayed open', () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      const { chunks } = await prepare(scene)
+      assert.equal(signingForm((await browser.open(`codes?election=${election}`)).text), undefined)
+      const takeover = await browser.send('codes', { election })
+      const fresh = await assertStaleSignsNothing(scene, takeover, () => extend(chain, chunks))
+      assert.ok(problemCodes(fresh).includes('rival-roll'))
+    }, SECOND))
+
+  it('replace a roll only by the list that the clerk has seen', () =>
+    atADesk(async (scene) => {
+      const { browser } = scene
+      await prepare(scene)
+      await browser.send('codes', { election, passphrase })
+      const bring = (name: string) => browser.send('voters', { election, does: 'bring', pasted: LIST + name })
+      const preview = await browser.send('voters', {
+        election,
+        does: 'take',
+        seen: seenIn((await bring('Di')).text),
+      })
+      await assertStaleSignsNothing(scene, preview, () => bring('Eve'))
+    }))
+})

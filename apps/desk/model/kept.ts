@@ -9,8 +9,9 @@ import { proofsPath } from '../../office/audit/proofs.ts'
 import { ZIP_BYTES_MAX } from '../../office/limits.ts'
 import { type ZippedFile, zipOf } from '../../office/zip.ts'
 import type { ElectionFolder } from '../store/election.ts'
+import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
-import { type DeskElection, rollHash } from './situation.ts'
+import type { DeskElection } from './situation.ts'
 
 /** Returns the paths of the public record and the report. */
 export function recordFiles({ path }: ElectionFolder): { readonly report: string; readonly archive: string } {

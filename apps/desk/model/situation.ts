@@ -2,20 +2,18 @@
  * Loads an election for its pages: its files, its certified record and the clerk's roles (administrator,
  * registrar).
  */
-import { stat } from 'node:fs/promises'
+
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { isRoster, seriesIdIn } from '../../../core/ledger/index.ts'
 import { isChangeable } from '../../office/changes/scope.ts'
 import { isYes } from '../../office/drafts/provisions.ts'
-import { readText } from '../../office/files.ts'
 import type { Html } from '../../office/html.ts'
-import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
+import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { foundersOf, nameOf } from '../../office/names.ts'
 import { readTime } from '../../office/reading/times.ts'
 import type { CertifiedPapers } from '../../office/series/papers.ts'
-import { formHash } from '../../office/voters/roll-forms.ts'
 import { publishedLook } from '../pages/appearance/shown.ts'
 import { provisionsHtml } from '../pages/changes/parts.ts'
 import { publishedPoll, sentGroups } from '../pages/draft/groups.ts'
@@ -33,6 +31,7 @@ import { accessOf } from '../store/draft.ts'
 import { ElectionFolder, type Journal } from '../store/election.ts'
 import { heldOffices } from '../store/keys.ts'
 import { mailsSent } from '../store/mail.ts'
+import { rollHash } from '../store/roll-hash.ts'
 import { combine, papersAt } from './combined.ts'
 import { draftProblems } from './draft.ts'
 import { countedIn, exchangesWithVoters } from './enrolment/counted.ts'
@@ -202,21 +201,4 @@ export async function takenId(
 /** Says why there is no certified record to show. */
 export function whyNoRecord({ texts }: PageRequest, { reading }: DeskElection): string {
   return reading.problem === undefined ? texts.elections.obstacles['not-published'] : texts.errors['no-peer']
-}
-
-const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
-
-/**
- * Returns the hash of a roll file. A roll has two possible hashes, because a weight of 1 can be written out
- * or omitted. If one of the two equals `accepted`, that hash is returned. The result is cached until the file
- * is replaced.
- */
-export async function rollHash(path: string, accepted?: string): Promise<string> {
-  const { ino, mtimeMs } = await stat(path)
-  const version = `${ino} ${mtimeMs}`
-  const known = hashes.get(`${accepted} ${path}`)
-  if (known?.version === version) return known.hash
-  const hash = formHash(await readText(path, ROLL_BYTES_MAX), accepted)
-  hashes.set(`${accepted} ${path}`, { version, hash })
-  return hash
 }

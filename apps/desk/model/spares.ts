@@ -13,22 +13,21 @@ import {
 import { exists } from '../../../node/home/home.ts'
 import { requestId } from '../../office/changes/standing.ts'
 import { OfficeError } from '../../office/error.ts'
-import { readText } from '../../office/files.ts'
 import { lastRead } from '../../office/last-read.ts'
-import { ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { paperOf } from '../../office/series/papers.ts'
 import type { Paper, Registers } from '../../office/spares/added.ts'
 import { type CopyOptions, keepsCodes } from '../../office/spares/copy.ts'
 import { ADDED_FILE } from '../../office/spares/lines.ts'
 import { labelOf } from '../../office/voters/compare.ts'
-import { isRollOf } from '../../office/voters/roll-forms.ts'
+import { registersIn } from '../../office/voters/forget.ts'
 import {
   loadVoterRegister,
   type VoterChangeRow,
   type VoterRegister,
 } from '../../office/voters/voter-register.ts'
+import type { ElectionFolder } from '../store/election.ts'
+import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
-import type { NetworkCache } from './network-cache.ts'
 import type { DeskElection } from './situation.ts'
 import { keptPath } from './voters/kept-register.ts'
 
@@ -39,17 +38,23 @@ function registerFor({ folder }: Published, record: ElectionRecord): Promise<str
   const { uuid } = record.draft
   const member = membershipOf(record)
   const [home, part] = member?.series.kind === 'papers' ? [member.id, uuid] : [uuid, '']
-  return registerIn(join(folder.path, '..', home), record, part)
+  const path = join(folder.path, '..', home)
+  return registerIn(
+    home === folder.uuid ? folder : { path, credentials: join(path, 'credentials') },
+    record,
+    part,
+  )
 }
 
-async function registerIn(path: string, { roll }: ElectionRecord, part = ''): Promise<string | undefined> {
+async function registerIn(
+  { path, credentials }: Pick<ElectionFolder, 'path' | 'credentials'>,
+  { roll }: ElectionRecord,
+  part = '',
+): Promise<string | undefined> {
   if (roll === undefined) return undefined
-  const own = join(path, 'credentials', part, 'register.csv')
-  if (
-    (await exists(own)) &&
-    isRollOf(await readText(join(own, '../roll.json'), ROLL_BYTES_MAX), toHex(roll.hash))
-  )
-    return own
+  const [own] = await registersIn(join(credentials, part))
+  const hash = toHex(roll.hash)
+  if (own !== undefined && (await rollHash(join(own, '../roll.json'), hash)) === hash) return own
   const kept = keptPath({ path }, roll.hash)
   return (await exists(kept)) ? kept : undefined
 }
@@ -72,7 +77,7 @@ export async function knownRegisters(election: Published, all: string): Promise<
 
 /** Returns this desk's files of the election that the visited one corrects. */
 export async function oldFilesOf(
-  { network }: { readonly network: NetworkCache | undefined },
+  { network }: Pick<Desk, 'network'>,
   election: DeskElection,
 ): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes'> | undefined> {
   const copy = election.papers === undefined ? election.situation.election?.record : undefined
@@ -90,28 +95,24 @@ export async function oldFilesOf(
 /** A long register takes seconds to read, and a mailing's page asks for it every second. */
 const last = lastRead<VoterRegister>()
 
-/** Loads an election's register of voters; undefined if this desk has none. */
-export async function voterRegisterOf(election: Published): Promise<VoterRegister | undefined> {
+/** Loads an election's register of voters. Undefined if no voter has changed, or this desk has no register. */
+export async function changedRegisterOf(election: Published): Promise<VoterRegister | undefined> {
+  const records = [...recordsOf(election), ...(election.papers?.cancelled.map(({ record }) => record) ?? [])]
+  if (!records.flatMap(madeChanges).some(({ request }) => isVoterChange(request.change))) return undefined
   const record = election.reading.value?.record
-  const all = record && (await registerIn(election.folder.path, record))
+  const all = record && (await registerIn(election.folder, record))
   if (all === undefined) {
     last.forget()
     return undefined
   }
   const registers = await knownRegisters(election, all)
   const files = [all, join(all, '..', ADDED_FILE), ...registers.papers.map(({ register }) => register)]
-  const version = recordsOf(election).map((one) => [
+  const version = records.map((one) => [
     statusOf(one),
     [...madeChanges(one), ...openRequests(one, Date.now())].map(({ request }) => requestId(request)),
     madeChanges(one).length,
   ])
   return last.read(files, () => loadVoterRegister(registers), version)
-}
-
-/** Like {@link voterRegisterOf}, but reads no file and returns undefined if no voter has changed. */
-export async function changedRegisterOf(election: Published): Promise<VoterRegister | undefined> {
-  const changes = recordsOf(election).flatMap(madeChanges)
-  return changes.some(({ request }) => isVoterChange(request.change)) ? voterRegisterOf(election) : undefined
 }
 
 export interface SpareLetter extends Pick<VoterChangeRow, 'state' | 'requests'> {

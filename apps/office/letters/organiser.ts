@@ -12,14 +12,7 @@ import type { Reporter } from '../prompter.ts'
 import type { Letterhead } from './letterhead.ts'
 
 /** The field `organiser` of a draft file, or of `election show --json`. */
-export interface WrittenOrganiser {
-  readonly name: string
-  readonly colour?: string | undefined
-  /** A path from the file's directory, or a `data:` address. */
-  readonly logo?: string | undefined
-}
-
-export const ORGANISER: z.ZodType<WrittenOrganiser> = z.preprocess(
+export const ORGANISER = z.preprocess(
   (json) => (typeof json === 'string' ? { name: json } : json),
   z.object({
     name: z.string().refine((name) => [...name].length <= MAX_LABEL_LENGTH, 'it is too long'),
@@ -27,9 +20,11 @@ export const ORGANISER: z.ZodType<WrittenOrganiser> = z.preprocess(
       .string()
       .regex(/^#[0-9a-f]{6}$/i, 'write a colour as #1d4f91')
       .optional(),
+    /** A path from the file's directory, or a `data:` address. */
     logo: z.string().optional(),
   }),
 )
+export type WrittenOrganiser = z.infer<typeof ORGANISER>
 
 /** Returns the JSON field `organiser` with the certified logo. Warns if the logo cannot be fetched. */
 export async function organiserField(

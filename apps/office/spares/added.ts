@@ -5,16 +5,12 @@
 import { createHmac } from 'node:crypto'
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
-import { asResult } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, issueOf, madeChanges, seriesIdIn } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { OfficeError } from '../error.ts'
 import { readText, replaceFile } from '../files.ts'
 import { VOTERS_BYTES_MAX } from '../limits.ts'
-import { warn } from '../message.ts'
-import { type NetworkOptions, withNetwork } from '../network.ts'
-import type { Prompter } from '../prompter.ts'
 import { type Person, personKey } from '../voters/directory.ts'
 import { numberKey } from '../voters/names.ts'
 import { type Registered, readRegisterFile, type SpareLine } from '../voters/register.ts'
@@ -98,7 +94,7 @@ export interface Added extends Registered {
   readonly isSeen: boolean
 }
 
-export function hasAdditions(record: ElectionRecord): boolean {
+function hasAdditions(record: ElectionRecord): boolean {
   return madeChanges(record).some(({ request }) => request.change.kind === 'add')
 }
 
@@ -133,23 +129,4 @@ export async function addedVoters(registers: Registers, only?: Paper): Promise<r
       const person = people.get(number)
       return { name: `[spare ${number}]`, ...person, weight, credentialOf, isSeen: person !== undefined }
     })
-}
-
-/** Returns the added voters of one election. Asks the network only if a register has spares. */
-export async function fetchAdded(
-  uuid: string,
-  options: NetworkOptions & { readonly register: readonly string[] },
-  prompter: Prompter,
-): Promise<readonly Added[]> {
-  for (const register of options.register) {
-    if ((await readRegisterFile(uuid, register)).spares.length === 0) continue
-    const { record } = orFail(
-      await withNetwork(options, prompter, ({ client }) => asResult(client.election(uuid))),
-    )
-    const added = await addedVoters(singleRegister(record, register))
-    const count = added.filter(({ isSeen }) => !isSeen).length
-    if (count > 0) warn(prompter, (t) => t.spares.unseen({ count }))
-    return added
-  }
-  return []
 }

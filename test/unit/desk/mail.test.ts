@@ -226,7 +226,7 @@ describe('e-mails at the desk', () => {
       const { length } = server.mails
       const find = (name: string): Promise<Reply> =>
         browser.send('mailing', { election, mailing: 'notice', does: 'find', name })
-      assert.match((await find('Zoe')).text, /No voter’s name contains &quot;Zoe&quot;. Nothing was sent/)
+      assert.match((await find('Zoe')).text, /Nobody with this name/)
       assert.match((await find(' ')).text, /Type part of the name/)
       const voter = /voter=(\w+)"><bdi>Ada/.exec((await find('ADA')).text)?.[1] ?? ''
       const again = { election, mailing: 'notice', address: 'ada@athens.example' }

@@ -165,7 +165,7 @@ async function checkLetters(browser: Browser, codes: string): Promise<void> {
   for (const name of ['Ada Müller', 'Ben', 'Cy']) assert.ok(all.text.includes(codeOf(name)), name)
   assert.match(all.text, /Main Street 1.*Rathaus &lt;1&gt;/s)
   const found = await browser.send('letters', { election, does: 'find', name: 'BEN' })
-  assert.match(found.text, /One letter was found.*letter=1".*Harbour 2/s)
+  assert.match(found.text, /One person was found.*letter=1".*Harbour 2/s)
   const one = await browser.open(`letters-file?election=${election}&letter=1`)
   assert.ok(one.text.includes(codeOf('Ben')) && !one.text.includes(codeOf('Cy')))
   await browser.send('letters', { election, does: 'printed', batch: '1' })

@@ -2,22 +2,19 @@
  * Reads the voters that this desk knows. The register gives each voter's public credential. The list of
  * voters adds details that distinguish people with the same name.
  */
-import { join } from 'node:path'
+
 import { present, toHex } from '../../../../core/base/index.ts'
-import { isVoterChange, madeChanges } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/home.ts'
 import { lastRead } from '../../../office/last-read.ts'
-import { ADDED_FILE } from '../../../office/spares/lines.ts'
+import { personKey } from '../../../office/voters/directory.ts'
 import { registersIn } from '../../../office/voters/forget.ts'
 import { enrolledBeside, missingBeside } from '../../../office/voters/missing.ts'
 import { type Electorate, electorateOf, electorateWithMissing } from '../../../office/voters/paper-list.ts'
 import { readRegister } from '../../../office/voters/register.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
-import { loadVoterRegister } from '../../../office/voters/voter-register.ts'
-import { knownRegisters, recordsOf } from '../../model/spares.ts'
 import { countedIn, registerPath } from '../enrolment/counted.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
 import type { DeskElection } from '../situation.ts'
+import { changedRegisterOf } from '../spares.ts'
 import { keptRegister } from '../voters/kept-register.ts'
 import { viewList } from '../voters/list.ts'
 import { aboutOf, type RegisteredVoter } from './search.ts'
@@ -82,15 +79,9 @@ async function peopleIn(
     return undefined
   }
   const paths = [...registers.values()]
-  const cancelled = election.papers?.cancelled.map(({ record }) => record) ?? []
-  const changes = [...cancelled, ...recordsOf(election)]
-    .flatMap(madeChanges)
-    .filter(({ request }) => isVoterChange(request.change))
-  const notes = join(paths[0]!, '..', ADDED_FILE)
+  const register = await changedRegisterOf(election)
   const read = async (): Promise<DeskElectorate> => {
     const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
-    const register =
-      changes.length === 0 ? undefined : await loadVoterRegister(await knownRegisters(election, paths[0]!))
     if (register)
       registered.push(register.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
     const list = await listOf(election)
@@ -107,10 +98,8 @@ async function peopleIn(
     }))
     return { people: voters, absent }
   }
-  return last.read((await exists(notes)) ? [...paths, notes] : paths, read, [
-    election.journal.voters,
-    changes.length,
-  ])
+  const changes = register?.changes.map(({ kind, state }) => [kind, state])
+  return last.read(paths, read, [election.journal.voters, changes, register?.added.map(personKey)])
 }
 
 /**

@@ -76,7 +76,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
     errors,
     body: electionForm('change', uuid, [
       hidden('act', act),
-      paragraph(t.effects[act]),
+      paragraph(t.effects[act === 'shorten' ? 'move' : act]),
       act === 'correct' && lettersOfCopyHtml(texts, situation, records[0]!),
       fieldsOf(asking, errors, form),
     ]),

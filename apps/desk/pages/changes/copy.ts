@@ -2,7 +2,7 @@
 
 import { withdrawnName } from '../../../../client/changes/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import { type ElectionRecord, statusOf, withdrawalsOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, membershipOf, statusOf, withdrawalsOf } from '../../../../core/ledger/index.ts'
 import { electoratesWith } from '../../../office/changes/scope.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/drafts/copy.ts'
 import type { Html } from '../../../office/html.ts'
@@ -10,6 +10,7 @@ import { lineHtml } from '../../../office/report/custody.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import type { Situation } from '../../model/tasks/task.ts'
+import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { draftLinks } from '../draft/links.ts'
 import { pollDraftOf, type Source, sourceOf } from '../draft/source.ts'
@@ -31,6 +32,8 @@ export const copyPage: Page = electionPage({
     const copy = new ElectionFolder(request.folder, form.text('copy'))
     if (!(await copy.hasDraft())) {
       const content = await copyInto(copy)
+      const paper = membershipOf(election.members[0]!.record)
+      await copyVoters(new ElectionFolder(request.folder, paper?.id ?? election.uuid), copy, paper)
       await copy.draft.change(() => ({ ...content, uuid: copy.uuid }))
     }
     return { goTo: linkTo('draft', { election: copy.uuid }) }

@@ -81,7 +81,7 @@ function historyHtml(
   const rows = madeChanges(record).map((made) => {
     const names = words.format.names(made.signers.map((i) => situation.nameOf(record.draft.registrars[i]!)))
     const line = lineHtml(madeText(made, record.draft, words))
-    return names === '' ? line : withDetailBelow(line, `${texts.plans.signedBy}: ${names}`)
+    return names === '' ? line : withDetailBelow(line, `${texts.signing.signed}: ${names}`)
   })
   return list(rows, 'rows')
 }

@@ -79,7 +79,7 @@ export function requestHtml(
     subheading(lineHtml(changeText(asked.change, record.draft, words))),
     paragraph(lineHtml(words.changes.reason({ reason: words.name(asked.reason) }))),
     paragraph(html`${t.appliesTo}: ${listed(outcomes.map((one) => one.record.draft.name))}`),
-    paragraph(html`${t.signedBy}: ${namesOf(signers)}`),
+    paragraph(html`${texts.signing.signed}: ${namesOf(signers)}`),
     remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
     openTo('sign', outcomes, situation).length > 0 && paragraph(linkButton(to('sign'), t.check)),
     openTo('retract', outcomes, situation).length > 0 && [

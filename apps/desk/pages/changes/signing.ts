@@ -46,10 +46,10 @@ export async function changeSigningPage(
   const page: Signing<ChangePlan> = {
     ...signing,
     title: act === undefined ? button : t.acts[act],
-    back: [next, texts.back],
+    back: [next, path === 'spares' ? texts.spares.title : t.title],
     summary: [
       about ?? (act !== 'draft' && [...new Set(names)].map((name) => lead(lineHtml(name)))),
-      act && paragraph(t.effects[act]),
+      act && paragraph(t.effects[act === 'shorten' ? 'move' : act]),
       facts([
         [t.reason, userText(first.request.reason)],
         live.length > 1 && [t.appliesTo, listed(records.map(({ draft }) => draft.name))],

@@ -57,7 +57,7 @@ export function electionPage(page: ElectionPage): Page {
     const uuid = form.text('election')
     const does = form.text('does')
     const action = Object.hasOwn(actions, does) ? actions[does] : page.submit
-    if (readsAnew) request.network?.forget(uuid)
+    if (readsAnew) request.network?.forgetAll()
     const answerOf: ElectionPage['show'] = async (local, election) =>
       (await action?.(local, election, form)) ?? { goTo: linkTo(path, { election: uuid }) }
     return withElection(request, uuid, path, answerOf, true)

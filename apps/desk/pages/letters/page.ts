@@ -20,7 +20,6 @@ import { PLACES } from '../../store/places.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
-  actions,
   details,
   heading,
   link,
@@ -34,7 +33,7 @@ import {
   withDetail,
   withLink,
 } from '../frame/components.ts'
-import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import { button, electionForm, hidden } from '../frame/fields.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -44,6 +43,7 @@ import {
   type Screen,
 } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
+import { foundHtml, searchFields } from '../voters/search.ts'
 import { sharedCodesHtml } from '../voters/shared-codes.ts'
 import { ELECTION_FILE, lettersFile, lettersIfAny, lettersIn } from './ready.ts'
 import { settingsForm, takeSettings } from './settings.ts'
@@ -137,10 +137,7 @@ async function screenOf(
       heading(t.again),
       paragraph(t.againStory),
       hasDigits(situation) && paragraph(texts.digits.letters.lost),
-      electionForm('letters', uuid, [
-        field({ name: 'name', label: t.name, type: 'search' }, errors),
-        actions(button(t.find, 'find', 'secondary')),
-      ]),
+      electionForm('letters', uuid, searchFields(texts, errors)),
       more.found,
       details(t.change, editing, more.sent !== undefined),
       task.state === 'done' &&
@@ -201,40 +198,24 @@ async function saveSettings(
   return errors && screenOf(request, election, errors, { sent: form })
 }
 
-/** Maximum number of voters that a search shows. */
-const FOUND_MAX = 20
-
 /** Finds voters' letters by searching for part of a name. */
 async function find(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
-  const { letters: t, spares } = request.texts
-  const wanted = nameKey(form.text('name'))
-  if (wanted === '') return screenOf(request, election, { name: t.noName })
+  const { voting, spares } = request.texts
+  if (nameKey(form.text('name')) === '') return screenOf(request, election, { name: voting.noName })
   const { voters } = await lettersIn(request, election)
-  const matches = voters.flatMap((voter, letter) =>
-    nameKey(voter.name).includes(wanted) ? [{ voter, letter }] : [],
-  )
   const register = await changedRegisterOf(election)
-  const rows = matches.slice(0, FOUND_MAX).map(({ voter, letter }) => {
+  const found = foundHtml(request.texts, voters, form.text('name'), (voter) => {
     const about = Object.entries(voter.columns ?? {}).flatMap(([column, cell]) =>
       OWN_COLUMNS.includes(column) || cell === '' ? [] : [cell],
     )
     const { revoked, letter: number } = register?.statusOfLetter(voter.credential) ?? {}
     if (revoked === 'removed') about.unshift(spares.removed)
     else if (number !== undefined) about.unshift(spares.validSpare({ number }))
-    const address = linkTo('letters-file', { election: election.uuid, letter })
+    const address = linkTo('letters-file', { election: election.uuid, letter: voters.indexOf(voter) })
     const name = revoked
       ? spares.notAgain({ name: voter.name })
       : link(address, userText(voter.name), NEW_TAB)
     return withDetail(name, about.slice(0, 3).join(', '))
   })
-  const found = stack([
-    paragraph(
-      matches.length > FOUND_MAX
-        ? t.foundMany({ count: matches.length, shown: FOUND_MAX })
-        : t.found({ count: matches.length }),
-      { role: 'status' },
-    ),
-    list(rows, 'rows'),
-  ])
   return screenOf(request, election, {}, { found })
 }

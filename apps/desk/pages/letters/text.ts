@@ -101,7 +101,7 @@ function screenOf(
   const fields = Object.entries({
     ...Object.fromEntries(columnsOf(ready).map((column) => [column, t.column])),
     ...t.fields,
-    voter: texts.letters.name,
+    voter: texts.voting.name,
     election: texts.draft.name,
     uuid: texts.elections.id,
     opens: texts.draft.opens,

@@ -212,7 +212,6 @@ async function example(
       mailingForm(mails, mailing, [button(t.resetText, 'reset', 'plain')]),
     ]),
     paragraph(t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })),
-    paragraph(texts.signing.final, { class: 'effect' }),
     mailingForm(mails, mailing, [
       hidden('seen', await seenIn(request, mails, mailing)),
       askForSecret(request, server, errors),

@@ -27,11 +27,11 @@ import {
 } from '../frame/components.ts'
 import { button, field, hidden } from '../frame/fields.ts'
 import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
+import { foundHtml, searchFields } from '../voters/search.ts'
 import { mailingForm } from './parts.ts'
 
 /** Maximum number of names in one list. */
-const NAMES_SHOWN = 50
-const FOUND_MAX = 20
+const NAMES_SHOWN = 200
 
 /** Returns the voters whose e-mail has this state. */
 function votersWith(mails: ElectionMail, mailing: Mailing, what: MailState['what']): readonly Recipient[] {
@@ -57,7 +57,7 @@ export function outcomes(
       section({ class: 'part' }, [
         heading(t.unsure({ count: unsure.length })),
         paragraph(t.unsureStory),
-        names(request, unsure),
+        namesHtml(request, unsure),
         mailingForm(mails, mailing, [
           actions(
             button(t.wasSent({ count: unsure.length }), 'was-sent', 'secondary'),
@@ -80,10 +80,7 @@ export function outcomes(
       t.one,
       [
         paragraph(t.oneStory),
-        mailingForm(mails, mailing, [
-          field({ name: 'name', label: t.name, type: 'search', value: form?.text('name') ?? '' }, errors),
-          actions(button(t.find, 'find', 'secondary')),
-        ]),
+        mailingForm(mails, mailing, searchFields(request.texts, errors, form?.text('name'))),
         form?.text('does') === 'find' &&
           errors.name === undefined &&
           found(request, mails, mailing, form.text('name')),
@@ -107,18 +104,14 @@ export function outcomes(
   ])
 }
 
-function names(
+export function namesHtml(
   { texts }: PageRequest,
   voters: readonly Recipient[],
-  about?: (voter: Recipient) => string,
+  about = ({ address, email }: Recipient): string => address ?? email ?? '',
 ): Html {
   const rest = voters.length - NAMES_SHOWN
   return stack([
-    list(
-      voters
-        .slice(0, NAMES_SHOWN)
-        .map((one) => withDetail(userText(one.name), userText(about?.(one) ?? one.address ?? ''))),
-    ),
+    list(voters.slice(0, NAMES_SHOWN).map((one) => withDetail(userText(one.name), userText(about(one))))),
     rest > 0 && paragraph(texts.mail.more({ count: rest })),
   ])
 }
@@ -134,7 +127,7 @@ export function needLetters(request: PageRequest, mails: ElectionMail): Html | u
   if (voters.length === 0) return undefined
   return details(t.needLetters({ count: voters.length }), [
     paragraph(withLink(t.needLettersStory, linkTo('letters', { election: election.uuid }), t.toLetters)),
-    names(request, voters),
+    namesHtml(request, voters),
   ])
 }
 
@@ -155,7 +148,7 @@ function refused(request: PageRequest, mails: ElectionMail, mailing: Mailing): H
   if (voters.length === 0) return undefined
   const reason = ({ voter }: Recipient): string => mails.record.stateOf(mailing, voter).reason ?? ''
   return details(t.refused({ count: voters.length }), [
-    names(request, voters, reason),
+    namesHtml(request, voters, reason),
     mailingForm(mails, mailing, [button(t.retry, 'retry', 'secondary')]),
   ])
 }
@@ -167,30 +160,12 @@ function found(
   mailing: Mailing,
   name: string,
 ): Html {
-  const t = texts.mail
-  const matches = recipients.filter((one) => nameKey(one.name).includes(nameKey(name)))
-  return stack([
-    paragraph(
-      matches.length > FOUND_MAX
-        ? t.foundMany({ count: matches.length, shown: FOUND_MAX })
-        : t.found({ count: matches.length }),
-      { role: 'status' },
+  return foundHtml(texts, recipients, name, ({ voter, name, address = '', id = '' }) =>
+    withDetail(
+      link(linkTo('mail-voter', { election: election.uuid, mailing, voter }), userText(name)),
+      html`${userText(address)} ${userText(id)}`,
     ),
-    list(
-      matches
-        .slice(0, FOUND_MAX)
-        .map((one) =>
-          withDetail(
-            link(
-              linkTo('mail-voter', { election: election.uuid, mailing, voter: one.voter }),
-              userText(one.name),
-            ),
-            html`${userText(one.address ?? '')} ${userText(one.id ?? '')}`,
-          ),
-        ),
-      'rows',
-    ),
-  ])
+  )
 }
 
 /**
@@ -221,12 +196,8 @@ export async function decide(
     case 'anew':
       await book.note({ what: 'anew', mailing, round: Number(form.text('round')) })
       return undefined
-    case 'find': {
-      const name = form.text('name')
-      if (nameKey(name) === '') return { name: t.noName }
-      const isKnown = mails.recipients.some((one) => nameKey(one.name).includes(nameKey(name)))
-      return isKnown ? {} : { name: t.noVoter({ name }) }
-    }
+    case 'find':
+      return nameKey(form.text('name')) === '' ? { name: texts.voting.noName } : {}
     case 'returned': {
       const { server, settings } = mails
       const text = form.exact('returned')

@@ -24,6 +24,7 @@ import {
 import { electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
+import { namesHtml } from './outcomes.ts'
 import { serverFirst } from './parts.ts'
 import { placeOf } from './sending.ts'
 import { obstacleText } from './view.ts'
@@ -32,9 +33,6 @@ export const mailPage: Page = electionPage({
   path: 'mail',
   show: async (request, election) => screenOf(request, await loadMail(request, election)),
 })
-
-/** Maximum number of names in the list of voters without an address. */
-const NAMES_SHOWN = 200
 
 function screenOf(request: PageRequest, mails: ElectionMail): Screen {
   const { texts, work } = request
@@ -52,7 +50,7 @@ function screenOf(request: PageRequest, mails: ElectionMail): Screen {
     if (work.at(placeOf(mails, mailing))?.state === 'running' || (voters > 0 && !record.isDone(mailing)))
       return t.progress({ settled, all: voters })
     if (record.isDone(mailing)) return t.done
-    return isInTime(mails, mailing) || !isEarly(mails) ? t.notSent : t.notYet
+    return isInTime(mails, mailing) || !isEarly(mails) ? t.states.waiting : t.notYet
   }
   return {
     ...common,
@@ -73,15 +71,7 @@ function screenOf(request: PageRequest, mails: ElectionMail): Screen {
         [t.withAddress, recipients.length - without.length],
         [t.without, without.length],
       ]),
-      without.length > 0 &&
-        details(t.withoutNames, [
-          list(
-            without
-              .slice(0, NAMES_SHOWN)
-              .map(({ name, email = '' }) => withDetail(userText(name), userText(email))),
-          ),
-          without.length > NAMES_SHOWN && paragraph(t.more({ count: without.length - NAMES_SHOWN })),
-        ]),
+      without.length > 0 && details(t.withoutNames, namesHtml(request, without)),
       list(
         mailingsOf(election).map((mailing) =>
           stack([

@@ -43,10 +43,8 @@ export function secretField(
 ): Html {
   const t = texts.mail
   const isKnown = name === signInOf(server) && knownSecret(folder, server) !== undefined
-  const [label, hint] =
-    name === 'password'
-      ? [t.password, isKnown ? t.passwordKnown : t.passwordHint]
-      : [t.secrets[name], isKnown ? t.secretKnown : t.secretHint]
+  const label = name === 'password' ? t.password : t.secrets[name]
+  const hint = isKnown ? t.secretKnown : t.secretHint
   return field({ name, label, hint, type: name === 'google' ? 'file' : 'password' }, errors)
 }
 

@@ -34,12 +34,13 @@ export async function textOf(request: PageRequest, mails: ElectionMail, mailing:
       provisions?.closing && !provisions.opensByHand
         ? phrasesIn(texts.tag).movable({ time: closes })
         : closes,
+    isAbsent: mailing === 'absent',
     page: safePage,
     hasPage: safePage !== '',
     contact: safeContact,
     hasContact: safeContact !== '',
   }
-  const { subject, text } = texts.mail.ready[mailing]
+  const { subject, text } = texts.mail.ready[mailing === 'absent' ? 'reminder' : mailing]
   return { subject: subject(facts), text: text(facts) }
 }
 

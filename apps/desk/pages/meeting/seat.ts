@@ -24,11 +24,11 @@ import {
 import type { SigningKey } from '../../../office/offices.ts'
 import { credentialsIn } from '../../../office/voters/credentials-file.ts'
 import { FINALITY_TIMEOUT_S, UNLOCKED_MS } from '../../limits.ts'
-import { rollHash } from '../../model/situation.ts'
 import { settleCodes } from '../../model/voters/code-sets.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import { type DeskOffice, heldOffices, keyPath } from '../../store/keys.ts'
+import { rollHash } from '../../store/roll-hash.ts'
 import { codeOf } from '../frame/problem.ts'
 import type { PageRequest } from '../page.ts'
 

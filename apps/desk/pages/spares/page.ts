@@ -29,6 +29,7 @@ import {
   type Screen,
 } from '../page.ts'
 import { FOUND_MAX } from '../polling/look-up.ts'
+import { foundText, searchFields } from '../voters/search.ts'
 import { type Cause, signersRegister, takeDecision } from './sign.ts'
 
 export const sparesPage: Page = electionPage({
@@ -96,13 +97,7 @@ async function screenOf(
         hasDigits(election.situation) &&
         paragraph(textOf((all) => all.returnCodes.handOut, texts.tag)),
       heading(t.change),
-      electionForm('spares', uuid, [
-        field(
-          { name: 'name', label: texts.voting.name, type: 'search', more: { autocomplete: 'off' } },
-          errors,
-        ),
-        actions(button(texts.voting.find, 'find', 'secondary')),
-      ]),
+      electionForm('spares', uuid, searchFields(texts, errors)),
       details(
         t.add,
         [paragraph(t.addStory), additionForm(request, election, register, errors, form)],
@@ -155,7 +150,7 @@ async function find(request: PageRequest, election: DeskElection, form: Form): P
     body: electionForm('spares', election.uuid, [
       choices({
         name: 'voter',
-        legend: count > FOUND_MAX ? voting.foundMany({ count, shown: FOUND_MAX }) : voting.found({ count }),
+        legend: foundText(texts, count),
         value: count === 1 ? found[0]!.credential : '',
         options: found
           .slice(0, FOUND_MAX)

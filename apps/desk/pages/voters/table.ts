@@ -112,7 +112,7 @@ async function screenOf(request: PageRequest, election: DeskElection, wanted: Wa
               options: [{ value: '', text: t.title }, ...filters],
             }),
           ),
-          button(texts.letters.find),
+          button(texts.voting.find),
         ]),
       ),
       paragraph(shown.length === 0 ? t.none : t.range(range), { role: 'status' }),

@@ -1,0 +1,23 @@
+/** Hashes the desk's roll files. */
+
+import { stat } from 'node:fs/promises'
+import { readText } from '../../office/files.ts'
+import { ROLL_BYTES_MAX } from '../../office/limits.ts'
+import { formHash } from '../../office/voters/roll-forms.ts'
+
+const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
+
+/**
+ * Returns the hash of a roll file. A roll has two possible hashes, because a weight of 1 can be written out
+ * or omitted. If one of the two equals `accepted`, that hash is returned. The result is cached until the file
+ * is replaced.
+ */
+export async function rollHash(path: string, accepted?: string): Promise<string> {
+  const { ino, mtimeMs } = await stat(path)
+  const version = `${ino} ${mtimeMs}`
+  const known = hashes.get(`${accepted} ${path}`)
+  if (known?.version === version) return known.hash
+  const hash = formHash(await readText(path, ROLL_BYTES_MAX), accepted)
+  hashes.set(`${accepted} ${path}`, { version, hash })
+  return hash
+}

@@ -45,6 +45,8 @@ export interface Screen {
   readonly back?: readonly [string, string]
   /** Whether the page shows the progress of background work, and must reload when that work ends. */
   readonly isWaiting?: boolean
+  /** Whether the body states the deadline of the page's task, which the frame then leaves out. */
+  readonly statesDeadline?: boolean
 }
 
 /** The errors in a form. Maps a field's name to its error message. The key `''` stands for the whole form. */

@@ -175,8 +175,9 @@ function requireTakes(
   if (record.roll !== undefined && (!isKnown || (publishes && id === uuid)))
     throw new OfficeError(
       registrar === undefined && id === uuid ? 'roll-differs' : 'roll-exists',
-      `election ${uuid} has accepted ${isKnown ? 'this' : 'another'} roll, of ${eligibleOf(record)!.voters} ` +
-        `voters, with hash ${toHex(record.roll.hash)}. An accepted roll cannot be replaced`,
+      `election ${uuid} ${publishes ? 'already has an accepted roll' : 'has accepted another roll,'} of ` +
+        `${eligibleOf(record)!.voters} voters, with hash ${toHex(record.roll.hash)}. ` +
+        'An accepted roll cannot be replaced',
     )
   if (cosigns && !isKnown)
     throw new OfficeError(

@@ -258,7 +258,10 @@ describe('return codes at the desk', () => {
         const tasks = async (): Promise<string> =>
           words(await (await restart()).open(`election?election=${election}`))
         await bring(browser, election)
-        assert.match(words(await browser.send('codes', { election, passphrase })), /at another desk/)
+        assert.match(
+          words(await browser.send('codes', { election, passphrase })),
+          /registrar 2 makes the voting codes/,
+        )
         assert.match(await tasks(), /a voting code Waiting.*?Waiting for registrar 2 to act/)
         const shown = await save('show.json', succeeded(await as('', 'election', 'show', election, '--json')))
         const files = ['--voters', path('list.csv'), '--draft', shown, '--out', path('codes')]

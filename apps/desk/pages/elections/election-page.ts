@@ -83,9 +83,9 @@ async function withElection(
   return about(request, election, async (local): Promise<PageResponse> => {
     const answer = detourOf(local, election, path) ?? (await answerOf(local, election))
     if (!('body' in answer) || answer.isWaiting) return answer
-    const hasDeadline = answer.notices?.some(
-      ({ when = true, deadline = 0 }) => when && deadline > request.now,
-    )
+    const hasDeadline =
+      answer.statesDeadline ||
+      answer.notices?.some(({ when = true, deadline = 0 }) => when && deadline > request.now)
     return {
       back: [linkTo('election', { election: uuid }), request.texts.draft.toTasks],
       ...answer,

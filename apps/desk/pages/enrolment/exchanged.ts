@@ -15,7 +15,7 @@ import { tasksOf } from '../../model/tasks/index.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { list, paragraph } from '../frame/components.ts'
+import { list } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import type { Page, PageRequest, PageResponse } from '../page.ts'
 import { outcomeHtml, problemsOf, rollSigningPage } from '../voters/signing.ts'
@@ -57,7 +57,7 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
     {
       title: t.exchangedTitle,
       plan: await planFrom(request, election, { list: journal.voters, sizes }, problems),
-      summary: [paragraph(t.exchangedStory), list(sizes.map(t.exchangeSizes))],
+      summary: list(sizes.map(t.exchangeSizes)),
       signers: members[0]!.record.rolls[0]?.signers ?? [],
       button: lacksGroup ? t.signWithout : t.sign,
       path: 'exchanged',

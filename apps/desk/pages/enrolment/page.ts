@@ -25,6 +25,7 @@ import {
 import { type Overlap, overlapOfAll } from '../../model/enrolment/other-groups.ts'
 import { signAll } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { enrolledIn } from '../../model/tasks/enrolment.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -312,6 +313,7 @@ async function sign(request: PageRequest, election: DeskElection, form: Form): P
       plan: await planFrom(request, election, { approved, twice, isComplete, allowsTwice }, problems),
       summary: lead(t.counted(seen)),
       signers: agreement.signers,
+      records: enrolledIn(election.situation),
       button: t.sign,
       path: 'enrolment',
       fields: { does: form.text('does'), complete: form.text('complete') },

@@ -83,6 +83,7 @@ async function screenOf<P extends Plan>(
     title,
     errors,
     ...(back && { back }),
+    statesDeadline: signing.signatures?.deadline !== undefined,
     notices: [{ rank: 'act', when: doubts.length > 0, deadline: now, content: doubts }],
     body: [summary, form, signing.more],
   }

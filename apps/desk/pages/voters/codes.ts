@@ -124,7 +124,7 @@ export async function codesSigning(
   const voters = offered ?? journal.voters!
   const count = voters.voters
   const keepsCodes = (await oldFilesOf(request, election))?.oldCodes !== undefined
-  const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story({ count }), t.make({ count })]
+  const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story, t.make({ count })]
   const [rival] = foreignRolls(situation)
   const published = members.map(({ record }) => record.rolls.map(({ hash }) => hash))
   const source = { list: await digestOf(folder, voters), keepsCodes, published }

@@ -1,7 +1,9 @@
 /** The parts that all pages share on which a registrar signs a roll. */
 import { equalBytes } from '../../../../core/base/index.ts'
+import { type ElectionRecord, isDraft } from '../../../../core/ledger/index.ts'
 import type { Plan } from '../../../office/plan.ts'
 import type { Problem } from '../../../office/problem.ts'
+import { requestDeadline } from '../../../office/requests/requests.ts'
 import { signaturesOf } from '../../../office/requests/signatures.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { electionSummary } from '../elections/summary.ts'
@@ -15,6 +17,8 @@ type RollSigning<P extends Plan> = Omit<Signing<P>, 'fields' | 'next'> &
   Partial<Pick<Signing<P>, 'fields' | 'next'>> & {
     /** The registrars who have signed the same rolls. */
     readonly signers?: readonly Uint8Array[]
+    /** The elections or exchanges that take the rolls. Default: the election, or its ballot papers. */
+    readonly records?: readonly ElectionRecord[]
   }
 
 /** Shows a roll's plan with its election. Takes no signature while a file of the election cannot be shown. */
@@ -25,9 +29,17 @@ export async function rollSigningPage<P extends Plan>(
   form?: Form,
 ): Promise<PageResponse> {
   const { uuid, members, situation } = election
-  const { title, signers = [], next = linkTo(signing.path, { election: uuid }) } = signing
+  const {
+    title,
+    signers = [],
+    records = members.map(({ record }) => record),
+    next = linkTo(signing.path, { election: uuid }),
+  } = signing
+  const { files, registrar, exchanges = [] } = situation
+  const rolls = [...members, ...exchanges].flatMap(({ record }) => record.roll ?? record.rolls)
+  const hasSigned = rolls.some((roll) => roll.signers.some((key) => registrar && equalBytes(key, registrar)))
   const { summary, more, isShownWhole } = await electionSummary(request, election, {
-    hasSeenBallot: situation.files.hasDraft,
+    hasSeenBallot: files.hasDraft || hasSigned,
   })
   if (!isShownWhole) return { title, body: [summary, more] }
   const { record } = members[0]!
@@ -35,7 +47,14 @@ export async function rollSigningPage<P extends Plan>(
   const whole = {
     summary: [workReport(request, next), signing.summary, summary],
     more: [more, signing.more],
-    signatures: signaturesOf(record, signed),
+    signatures: signaturesOf(
+      record,
+      signed,
+      requestDeadline(
+        'roll',
+        records.filter((one) => isDraft(one) && !one.roll),
+      ),
+    ),
     fields: { election: uuid, ...signing.fields },
   }
   return signingPage(request, { ...signing, ...whole, next }, form)

@@ -152,8 +152,6 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/enrolment/entries/records.ts readStatus': 'nothing: what the server itself has stored',
   'apps/enrolment/settings.ts readSettings': 'parseSettings',
   'apps/desk/assets.ts readAsset': 'nothing: files of psephos itself',
-  'apps/desk/pages/draft/groups.ts readFirst': 'readDraft, readPollDraft',
-  'apps/desk/pages/draft/send.ts readPublication': 'nothing: what the desk itself has stored',
   'node/web/api/reading.ts openReading': 'parseGenesis',
   'node/web/certificate.ts readCertificate': 'nothing: OpenSSL reads certificates and keys',
   'apps/pages/parts/translation.ts openTranslation': "nothing: the page's own texts",

@@ -2,29 +2,35 @@
 
 import { isoTime } from '../../../core/base/index.ts'
 import { allTrustees } from '../../../core/ledger/index.ts'
-import { type DraftOptions, draftFromFile } from '../../office/drafts/draft.ts'
 import { type ListedExchange, listedExchanges } from '../../office/exchange/view.ts'
 import { clockTime, localTime } from '../../office/local-time.ts'
 import { oneLine, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 import { reportDraftedPapers } from '../series/election.ts'
+import type { DraftOptions } from './publish.ts'
+import { publishFile } from './publish.ts'
 
 export async function runDraft(file: string, options: DraftOptions, context: Context): Promise<void> {
-  const drafted = await draftFromFile(file, options, context)
+  const drafted = await publishFile(file, options, context)
   if (drafted === undefined) {
     context.say('Nothing was drafted, because of --dry-run.')
     return context.end({ ok: true, done: false })
   }
-  if (drafted.papers !== undefined) return reportDraftedPapers(drafted.papers, context)
-  const { draft, height, poll, weights, exchanges } = drafted
+  const { plan, final, weights } = drafted
+  const { papers, poll } = plan
+  if (papers !== undefined) return reportDraftedPapers(papers, context)
+  const { record, height } = final[0]!
+  const draft = { ...plan.content.drafts[0]!, uuid: record.draft.uuid }
+  const exchanges = plan.content.exchanges.map((own) => listedExchanges(own))
+  const hasExchange = exchanges.length > 0
   const times = { opensAt: isoTime(draft.opensAt), closesAt: isoTime(draft.closesAt) }
   if (poll !== undefined) {
     const { id } = poll
-    const hasExchange = poll.electorates.some((one) => one.exchanges !== undefined)
-    const electorates = poll.electorates.map(({ exchanges: own, ...one }) => ({
-      ...one,
-      ...(own && { exchanges: listedExchanges(own) }),
+    const electorates = poll.names.map((name, i) => ({
+      name,
+      election: plan.elections[i]!,
+      ...(hasExchange && { exchanges: exchanges[i]! }),
     }))
     context.say(
       `Poll ${id} is drafted: an election for each electorate, ` +
@@ -49,8 +55,8 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
     return context.end({ ok: true, poll: id, ...times, electorates, ...(weights && { weights }) })
   }
   const trustees = allTrustees(draft).map(({ name }) => name)
-  if (exchanges !== undefined) {
-    const views = listedExchanges(exchanges)
+  if (hasExchange) {
+    const views = exchanges[0]!
     context.say(
       `Election ${draft.uuid} is drafted with its exchanges (final at height ${height}).`,
       `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,

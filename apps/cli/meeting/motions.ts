@@ -21,24 +21,28 @@ import {
 } from '../../../core/ledger/index.ts'
 import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/drafts/preview.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { readText } from '../../office/files.ts'
+import type { MotionAct, MotionPlan } from '../../office/meeting/acts.ts'
 import {
   motionOnFloor,
-  putMotion,
-  requestOnMotion,
+  planMotion,
+  planWording,
   requestsFor,
-  type Seat,
   signMotion,
-  startMotion,
+  signWording,
 } from '../../office/meeting/acts.ts'
 import { motionDraft, type Wording } from '../../office/meeting/drafts.ts'
-import { loadMotionRolls } from '../../office/meeting/rolls.ts'
+import { MOTIONS_BYTES_MAX } from '../../office/meeting/limits.ts'
+import { motionRoll, motionRollsIn } from '../../office/meeting/rolls.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import type { Session } from '../../office/offices.ts'
 import { type OfficeOptions, withOffice } from '../../office/offices.ts'
+import type { Approved } from '../../office/plan.ts'
+import { approve, hashOfPlan, type Plan } from '../../office/plan.ts'
 import { resultFields, resultText } from '../../office/records/result-text.ts'
 import { count, oneLine, table } from '../../office/text.ts'
+import { confirmPlan } from '../confirm.ts'
 import type { Context } from '../context.ts'
-
-type RollOptions = OfficeOptions & { readonly motions: string }
 
 const STAGES: Readonly<Record<MotionStage, string>> = {
   unsigned: 'waits for registrars to sign it',
@@ -57,60 +61,16 @@ export async function runWord(
   options: OfficeOptions & Partial<Wording>,
   context: Context,
 ): Promise<void> {
-  const { seats, majority, answers = ['Yes', 'No', 'Abstain'] } = options
+  const { description, quorum, seats, majority, answers = ['Yes', 'No', 'Abstain'] } = options
   if (seats === undefined && majority === undefined)
     throw usageError('say what the motion needs, such as --majority "more than 1/2 of valid votes"')
   if (seats !== undefined && options.answers === undefined)
     throw usageError('name the candidates with --answers')
-  await seated('administrator', id, options, context, async (seat) => {
-    const draft = motionDraft(seat.meeting, { ...options, question, answers })
-    await confirm(context, wordingLines({ ...draft, draft }))
-    await putMotion(seat, draft, 'Reworded')
+  await seated('administrator', id, options, context, async (session, meeting) => {
+    const plan = planWording(meeting, { question, description, answers, seats, majority, quorum }, 'Reworded')
+    const draft = motionDraft(meeting, plan.content.wording)
+    await signWording(await confirmed(context, plan, wordingLines({ ...draft, draft })), session)
   })
-}
-
-export function runSign(id: string, number: string, options: RollOptions, context: Context): Promise<void> {
-  return onMotion('sign', id, number, options, context, async (seat, motion) =>
-    signMotion(seat, await loadMotionRolls(options.motions, seat.meeting), motion),
-  )
-}
-
-export function runOpen(id: string, number: string, options: RollOptions, context: Context): Promise<void> {
-  return onMotion('open', id, number, options, context, async (seat, motion, shown) =>
-    startMotion(
-      seat,
-      await loadMotionRolls(options.motions, seat.meeting),
-      motion,
-      reasonIn(shown, 'open', seat),
-    ),
-  )
-}
-
-export function runClose(
-  id: string,
-  number: string,
-  options: OfficeOptions,
-  context: Context,
-): Promise<void> {
-  return onMotion('close', id, number, options, context, async (seat, { record }, shown) => {
-    const { state } = await requestOnMotion(seat, record, 'close', reasonIn(shown, 'close', seat))
-    if (state !== 'made') return
-    context.progress('the closing is signed; waiting for the verdict')
-    const { client } = seat.connection
-    const counted = await asResult(client.waitFor(record.draft.uuid, hasResult, seat.timeout * 1000))
-    if (!counted.ok) context.warn(counted.error.detail)
-  })
-}
-
-export function runCancel(
-  id: string,
-  number: string,
-  options: OfficeOptions & { readonly reason: string },
-  context: Context,
-): Promise<void> {
-  return onMotion('cancel', id, number, options, context, (seat, { record }) =>
-    requestOnMotion(seat, record, 'cancel', options.reason),
-  )
 }
 
 export async function runShow(id: string, options: NetworkOptions, context: Context): Promise<void> {
@@ -118,49 +78,68 @@ export async function runShow(id: string, options: NetworkOptions, context: Cont
 }
 
 /** Returns the reason of a request that the registrar was shown, or else the usual one. */
-function reasonIn({ record, time }: Motion, kind: 'open' | 'close', { key }: Seat): string {
+function reasonIn({ record, time }: Motion, kind: MotionAct, { key }: Session): string {
+  if (kind === 'sign') return ''
   const { signed, unsigned } = requestsFor(record, kind, key.publicKey, time)
   return [...unsigned, ...signed][0]?.reason ?? 'In the meeting'
 }
 
-function onMotion(
-  verb: string,
-  id: string,
-  number: string,
-  options: OfficeOptions,
-  context: Context,
-  act: (seat: Seat, motion: Motion, shown: Motion) => Promise<unknown>,
-): Promise<void> {
-  return seated('registrar', id, options, context, async (seat) => {
-    const motion = motionOnFloor(seat.meeting, Number(number))
-    await confirm(context, [
-      ...wordingLines(motion.record),
-      ...standingLines(motion),
-      `You are about to ${verb} it.`,
-    ])
-    // The question may have stayed on the screen for a long time.
-    const meeting = orFail(await followMeeting(seat.connection.client, id, seat.meeting))
-    await act({ ...seat, meeting }, motionOnFloor(meeting, motion.number), motion)
-  })
+export const runSign = commandOf('sign')
+export const runOpen = commandOf('open')
+export const runClose = commandOf('close')
+export const runCancel = commandOf('cancel')
+
+type ActOptions = OfficeOptions & { readonly motions?: string; readonly reason?: string }
+
+function commandOf(
+  act: MotionAct,
+): (id: string, number: string, options: ActOptions, context: Context) => Promise<void> {
+  return (id, number, options, context) =>
+    seated('registrar', id, options, context, async (session, meeting) => {
+      const { client, timeoutS } = session
+      const motion = motionOnFloor(meeting, Number(number))
+      const { motions: path, reason = reasonIn(motion, act, session) } = options
+      const rolls =
+        path === undefined ? undefined : motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), meeting, path)
+      const planIn = (read: Proceedings): MotionPlan => {
+        const roll = rolls && motionRoll(rolls, read.roster.record, motion.number)
+        return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
+      }
+      const lines = [...wordingLines(motion.record), ...standingLines(motion), `You are about to ${act} it.`]
+      const shown = hashOfPlan(await confirmed(context, planIn(meeting), lines))
+      // The question may have stayed on the screen for a long time.
+      const plan = planIn(orFail(await followMeeting(client, id, meeting)))
+      const status = await signMotion(approve(plan, shown), session)
+      if (act !== 'close' || status?.state !== 'made') return
+      context.progress('the closing is signed; waiting for the verdict')
+      const counted = await asResult(client.waitFor(motion.record.draft.uuid, hasResult, timeoutS * 1000))
+      if (!counted.ok) context.warn(counted.error.detail)
+    })
 }
 
-/** Runs an officer's act, and then reports how far the meeting is. */
+async function confirmed<P extends Plan>(
+  context: Context,
+  plan: P,
+  lines: readonly string[],
+): Promise<Approved<P>> {
+  const approved = await confirmPlan(context, plan, lines)
+  if (approved !== undefined) return approved
+  throw new OfficeError('not-confirmed', 'nothing was signed')
+}
+
+/** Unlocks the key, runs `act`, and prints the meeting's status. */
 function seated(
   office: 'administrator' | 'registrar',
   id: string,
   options: OfficeOptions,
   context: Context,
-  act: (seat: Seat) => Promise<void>,
+  act: (session: Session, meeting: Proceedings) => Promise<void>,
 ): Promise<void> {
-  return withOffice(office, options, context, async (connection, key) => {
-    const meeting = orFail(await followMeeting(connection.client, id))
-    await act({ connection, meeting, key, timeout: options.timeout })
-    report(orFail(await followMeeting(connection.client, id, meeting)), context)
+  return withOffice(office, options, context, async (session) => {
+    const meeting = orFail(await followMeeting(session.client, id))
+    await act(session, meeting)
+    report(orFail(await followMeeting(session.client, id, meeting)), context)
   })
-}
-
-async function confirm(context: Context, lines: readonly string[]): Promise<void> {
-  if (!(await context.confirms(lines))) throw new OfficeError('not-confirmed', 'nothing was signed')
 }
 
 function wordingLines(motion: WithCompanion): readonly string[] {

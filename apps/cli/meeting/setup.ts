@@ -1,50 +1,22 @@
 /** Implements `psephos meeting draft` and `psephos meeting prepare`. */
-import { dirname, join } from 'node:path'
-import { custodyOf, followMeeting } from '../../../client/index.ts'
-import { createUuid } from '../../../core/election/index.ts'
+import { join } from 'node:path'
+import { followMeeting } from '../../../client/index.ts'
+import { ok } from '../../../core/base/index.ts'
 import { provisionsOf, seriesIdIn } from '../../../core/ledger/index.ts'
-import { systemRandom } from '../../../node/random.ts'
-import { loadDraftFiles } from '../../office/appearance/load.ts'
-import { timeZoneOf } from '../../office/drafts/draft-file.ts'
-import { draftPreview } from '../../office/drafts/preview.ts'
-import { sendDrafts } from '../../office/drafts/send-drafts.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
-import { readBytesAs, replaceFile } from '../../office/files.ts'
-import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
-import { machineTimeZone } from '../../office/local-time.ts'
-import { rosterDraft } from '../../office/meeting/drafts.ts'
+import { orFail } from '../../office/error.ts'
+import { replaceFile } from '../../office/files.ts'
+import { planMeeting } from '../../office/meeting/drafts.ts'
 import { MOTIONS_FILE, motionsText } from '../../office/meeting/rolls.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
-import { type OfficeOptions, withOffice } from '../../office/offices.ts'
-import { readStructured } from '../../office/reading/structured.ts'
-import { custodyText } from '../../office/records/custody.ts'
-import { versionIn } from '../../office/risks.ts'
-import { oneLine } from '../../office/text.ts'
+import type { OfficeOptions } from '../../office/offices.ts'
 import type { Context } from '../context.ts'
+import { publishFile } from '../election/publish.ts'
 
 export async function runDraft(file: string, options: OfficeOptions, context: Context): Promise<void> {
-  const json = await readBytesAs(file, DRAFT_BYTES_MAX, (bytes) =>
-    readStructured(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`)),
+  const drafted = await publishFile(file, options, context, async (json, around) =>
+    ok(planMeeting(json, around)),
   )
-  const files = await loadDraftFiles(json, dirname(file))
-  const roster = await withOffice('administrator', options, context, async (connection, key, offices) => {
-    const version = versionIn(await connection.client.governance())
-    const administrator = key.publicKey
-    const around = {
-      genesis: offices.next,
-      version,
-      files,
-      now: Date.now(),
-      newUuid: () => createUuid(systemRandom),
-    }
-    const draft = rosterDraft(json, { networkId: connection.trust.networkId, administrator }, around)
-    const preview = draftPreview(draft, timeZoneOf(json) ?? machineTimeZone())
-    const custody = custodyText(custodyOf({ record: { draft, administrator } }, offices))
-    if (!(await context.confirms([...preview, '', ...custody])))
-      throw new OfficeError('not-confirmed', `nothing was drafted; correct ${file}, then repeat the command`)
-    await sendDrafts(connection, [draft], key, options.timeout)
-    return draft
-  })
+  const roster = drafted!.plan.content.drafts[0]!
   const { uuid } = roster
   const id = seriesIdIn(uuid)
   const { spares } = provisionsOf({ ...roster, draft: roster })

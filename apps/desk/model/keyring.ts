@@ -9,6 +9,7 @@ export class Keyring {
   readonly #folder: DeskFolder
   readonly #openMs: number
   readonly #open = new Map<DeskOffice, { readonly privateKey: Uint8Array; readonly until: number }>()
+  readonly #separate: Keyring[] = []
 
   constructor(folder: DeskFolder, openMs: number = KEYS_OPEN_MS) {
     this.#folder = folder
@@ -42,8 +43,15 @@ export class Keyring {
     return this.key(office)
   }
 
+  /** Returns a keyring for one purpose, such as a meeting. It is unlocked apart, but also locks with this one. */
+  separate(openMs: number): Keyring {
+    this.#separate.push(new Keyring(this.#folder, openMs))
+    return this.#separate.at(-1)!
+  }
+
   lock(): void {
     this.#open.clear()
+    for (const keyring of this.#separate) keyring.lock()
   }
 
   async #try(office: DeskOffice, passphrase: string): Promise<void> {

@@ -7,23 +7,12 @@ import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { isRoster, seriesIdIn } from '../../../core/ledger/index.ts'
-import { isChangeable } from '../../office/changes/scope.ts'
 import { isYes } from '../../office/drafts/provisions.ts'
-import type { Html } from '../../office/html.ts'
 import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
-import { foundersOf, nameOf } from '../../office/names.ts'
 import { readTime } from '../../office/reading/times.ts'
 import type { CertifiedPapers } from '../../office/series/papers.ts'
-import { publishedLook } from '../pages/appearance/shown.ts'
-import { provisionsHtml } from '../pages/changes/parts.ts'
-import { publishedPoll, sentGroups } from '../pages/draft/groups.ts'
-import { draftWords } from '../pages/draft/preview.ts'
-import { custodySection } from '../pages/elections/custody.ts'
-import { termsSection } from '../pages/elections/terms.ts'
-import { stack } from '../pages/frame/components.ts'
 import { electionZone } from '../pages/frame/subject.ts'
 import type { PageRequest } from '../pages/page.ts'
-import { eachPaperHtml } from '../pages/series/parts.ts'
 import { isPutAway, isRecounted, placesLeft } from '../store/afterwards.ts'
 import { attendanceUntil } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
@@ -36,6 +25,7 @@ import { combine, papersAt } from './combined.ts'
 import { draftProblems } from './draft.ts'
 import { countedIn, exchangesWithVoters } from './enrolment/counted.ts'
 import { readFollowUps } from './follow-ups.ts'
+import { publishedPoll, sentGroups } from './groups.ts'
 import type { Reading } from './network-cache.ts'
 import { paperStatus } from './paper/status.ts'
 import type { DeskFiles, Situation } from './tasks/task.ts'
@@ -57,13 +47,6 @@ export interface DeskElection {
   /** The election's name; empty if the draft has none yet. */
   readonly name: string
   readonly timeZone: string
-  /**
-   * The HTML that registrars read before they sign: the election's questions and dates, and who can decrypt.
-   * Undefined until the election is published.
-   */
-  readonly custody?: Html | undefined
-  /** Whether `custody` has all of the election's files. If not, no page offers to sign a roll. */
-  readonly isShownWhole: boolean
 }
 
 /** Reads an election. Returns undefined if neither the desk nor the network has it. See {@link settledFiles}. */
@@ -130,14 +113,6 @@ export async function loadElection(
     registrar: keyOf('registrar'),
     nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
   }
-  const administratorOf = ({ record }: CertifiedElection): string =>
-    nameOf(offices.value ?? foundersOf(network!.trust), 'administrator', record.administrator)
-  const looks = await Promise.all(published.map(({ record }) => publishedLook(network!, record)))
-  const termsOf = async (one: CertifiedElection, i = 0): Promise<Html> =>
-    stack([
-      termsSection(await draftWords(request.texts), one.record, administratorOf(one), timeZone, looks[i]),
-      isChangeable(one.record, now) && (await provisionsHtml(request.texts, one.record)),
-    ])
   const poll = (draft.electorates ?? draft.paperHeads) && (await publishedPoll(folder, network!))
   return {
     uuid,
@@ -149,15 +124,6 @@ export async function loadElection(
     timeZone,
     poll,
     papers,
-    isShownWhole: !looks.some((look) => look.isIncomplete),
-    custody:
-      reading.value &&
-      stack([
-        papers
-          ? eachPaperHtml(request.texts, papers.series, await Promise.all(papers.papers.map(termsOf)))
-          : await termsOf(reading.value),
-        await custodySection(request, reading.value),
-      ]),
     name: reading.value?.record.draft.name ?? draft.name,
   }
 }

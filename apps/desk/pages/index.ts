@@ -13,6 +13,7 @@ import { publishPage } from './draft/publish.ts'
 import { resumePage } from './draft/resume.ts'
 import { newElectionPage } from './elections/new.ts'
 import { electionsPage } from './elections/page.ts'
+import { rulesPage } from './elections/rules.ts'
 import { tasksPage } from './elections/tasks-page.ts'
 import { evidencePage } from './enrolment/agreement.ts'
 import { exchangedPage } from './enrolment/exchanged.ts'
@@ -65,6 +66,7 @@ export const PAGES: readonly Page[] = [
   draftPage,
   deleteDraftPage,
   publishPage,
+  rulesPage,
   resumePage,
   lookPage,
   draftLookPage,

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path'
 import { ofFile } from '../error.ts'
 import { readInput } from '../files.ts'
-import { type Prompter, slowProgress } from '../prompter.ts'
+import { type Reporter, slowProgress } from '../prompter.ts'
 import { PICTURE_FILE_BYTES_MAX } from './limits.ts'
 import { type FileRole, fitsFrame, prepareFile } from './prepare.ts'
 
@@ -25,11 +25,11 @@ const SAVED: readonly RegExp[] = [
 export async function loadDraftFiles(
   json: unknown,
   directory: string,
-  prompter?: Pick<Prompter, 'progress'>,
+  reporter?: Pick<Reporter, 'progress'>,
 ): Promise<DraftFiles> {
   const files = new Map<`${FileRole} ${string}`, Uint8Array>()
   const named = namedIn(json)
-  const tell = prompter && slowProgress(prompter)
+  const tell = reporter && slowProgress(reporter)
   for (const [i, [role, path]] of named.entries()) {
     if (files.has(`${role} ${path}`)) continue
     tell?.(() => `preparing file ${i + 1} of ${named.length}`, i / named.length)

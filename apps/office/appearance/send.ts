@@ -12,22 +12,18 @@ import {
   signTransaction,
 } from '../../../core/ledger/index.ts'
 import { isFailure, OfficeError, orFail } from '../error.ts'
-import type { Connection } from '../network.ts'
-import type { SigningKey } from '../offices.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Session } from '../offices.ts'
 import { send } from '../transact.ts'
 import { PIECES_AT_ONCE } from './limits.ts'
 
 /** Sends the pieces that an election lacks, and waits until all are final. */
 export async function sendFiles(
-  connection: Connection,
+  session: Session,
   { uuid, files = [] }: AccompaniedDraft,
-  { publicKey: administrator, privateKey }: SigningKey,
-  timeoutS: number,
-  prompter?: Pick<Prompter, 'progress'>,
 ): Promise<CertifiedElection> {
+  const { client, trust, key, timeoutS, reporter } = session
   const waitFor = async (isDone: (record: ElectionRecord) => boolean): Promise<CertifiedElection> =>
-    orFail(await asResult(connection.client.waitFor(uuid, isDone, timeoutS * 1000)).then(withAdvice))
+    orFail(await asResult(client.waitFor(uuid, isDone, timeoutS * 1000)).then(withAdvice))
   let read = await waitFor(() => true)
   if (missingPieces(read.record) === 0) return read
   const contents = new Map(files.flatMap(piecesOf).map((content) => [pieceName(content), content]))
@@ -35,19 +31,14 @@ export async function sendFiles(
   const lackedBy = ({ pieces }: ElectionRecord): typeof all => all.filter(([, index]) => !pieces?.ids[index])
   while (missingPieces(read.record) > 0) {
     const done = all.length - missingPieces(read.record)
-    prompter?.progress(
-      `publishing pictures and documents: ${done} of ${all.length} pieces`,
-      done / all.length,
-    )
+    reporter.progress(`publishing pictures and documents: ${done} of ${all.length} pieces`, done / all.length)
     const batch = lackedBy(read.record).slice(0, PIECES_AT_ONCE)
     for (const [name, index] of batch) {
       const content = contents.get(name)
       if (content === undefined)
         throw new OfficeError('files-missing', `election ${uuid} was drafted with other files; withdraw it`)
-      const body = { kind: 'filePiece', uuid, administrator, index, content } as const
-      await send(connection, [signTransaction(connection.trust.networkId, body, privateKey)]).catch(
-        unlessFinal,
-      )
+      const body = { kind: 'filePiece', uuid, administrator: key.publicKey, index, content } as const
+      await send(session, [signTransaction(trust.networkId, body, key.privateKey)]).catch(unlessFinal)
     }
     read = await waitFor((record) => !lackedBy(record).some((piece) => batch.includes(piece)))
   }

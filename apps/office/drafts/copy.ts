@@ -1,11 +1,10 @@
 /** Writes a published election as a draft file again, so that its administrator can correct it. */
-import { type Client, readDescription } from '../../../client/index.ts'
+import { readDescription } from '../../../client/index.ts'
 import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../core/election/internal.ts'
 import type { Majority, QuestionRule, Quorum, Share } from '../../../core/election/rules/index.ts'
 import {
-  type AccompaniedDraft,
   closingOf,
   companionOf,
   type ElectionDraft,
@@ -18,7 +17,6 @@ import {
   type Party,
   provisionsOf,
 } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../error.ts'
 import { BASE_WORDS, COMPARISON_WORDS, QUORUM_WORDS } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -48,22 +46,21 @@ export function pollCopyOf(
   }
 }
 
-/** Fails if the ledger would refuse a draft's `corrects`. So a dry run shows it, and no exchange is left over. */
-export async function requireCorrection(
-  client: Client,
-  draft: AccompaniedDraft,
+/** Says why the ledger would refuse `draft` as the copy of `record`, so that no exchange is left over. */
+export function correctionFault(
+  record: ElectionRecord,
+  draft: ElectionDraft,
   administrator: Uint8Array,
-): Promise<void> {
-  const { corrects } = companionOf({ ...draft, draft })
-  if (corrects === undefined) return
-  const { record } = await client.election(corrects)
+): string | undefined {
   const isSame = officersText(administrator, draft) === officersText(record.administrator, record.draft)
   const original = originalOf(record)
-  const fault =
+  return (
     whyUncorrectable(record) ??
-    (original === corrects ? undefined : `is a copy without a roll; name its original, ${original}`) ??
+    (original === record.draft.uuid
+      ? undefined
+      : `is a copy without a roll; name its original, ${original}`) ??
     (isSame ? undefined : 'has another administrator, other registrars or other trustees; a copy keeps them')
-  if (fault !== undefined) throw new OfficeError('draft-invalid', `"corrects": election ${corrects} ${fault}`)
+  )
 }
 
 /** Says why no copy can correct an election, as the end of a sentence; undefined if one can. */

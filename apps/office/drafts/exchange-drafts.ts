@@ -7,6 +7,7 @@ import type { AccompaniedDraft, ElectionDraft } from '../../../core/ledger/index
 import { keyGapWarnings } from '../key-gap.ts'
 import { EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTimeText } from '../local-time.ts'
+import type { Problem } from '../problem.ts'
 import { count } from '../text.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import type { ExchangePlan, ExchangeSize } from './exchange-plan.ts'
@@ -130,32 +131,42 @@ function sizeText({ weight, voters, groups }: ExchangeSize, isWeighted: boolean)
   return `${who}: ${how}`
 }
 
-/** Returns warnings about the risks of a plan that the ledger would accept. */
-export function exchangeWarnings(plan: ExchangePlan, { opensAt }: ElectionDraft): readonly string[] {
-  const { sizes, safeOpensAt, safeExchangeAt, signingMs } = plan
-  const few = sizes.filter(({ voters }) => voters !== undefined && voters < EXCHANGE_VOTERS_MIN)
+/** Returns the risks of a plan that the ledger would accept. */
+export function exchangeProblems(
+  { sizes, safeOpensAt, safeExchangeAt, signingMs }: ExchangePlan,
+  timeZone: string,
+): readonly Problem[] {
+  const problems: Problem[] = []
+  const few = sizes.filter(({ voters = EXCHANGE_VOTERS_MIN }) => voters < EXCHANGE_VOTERS_MIN)
+  if (few.length > 0)
+    problems.push({
+      code: 'few-alike',
+      message: (t) => t.publish.fewAlike({ sizes: few.map(({ voters }) => voters).join(', ') }),
+      ...(sizes.length > 1 && {
+        advice: `round the weights (${few.map(({ weight }) => weight).join(', ')})`,
+      }),
+    })
+  if (safeOpensAt !== undefined)
+    problems.push({
+      code: 'tight-exchange',
+      message: (t) =>
+        t.publish.tightExchange({
+          time: new Date(safeOpensAt).toLocaleString('sv', { timeZone }).slice(0, -3),
+        }),
+      advice: tightText(safeOpensAt, safeExchangeAt),
+    })
+  if (signingMs !== undefined)
+    problems.push({ code: 'short-signing', message: (t) => t.publish.shortSigning })
+  return problems
+}
+
+/** Returns advice on the `exchange` field of a draft file. */
+export function exchangeWarnings(
+  { sizes, first }: ExchangePlan,
+  { opensAt }: ElectionDraft,
+): readonly string[] {
   const unsized = sizes.find(({ voters }) => voters === undefined)
-  return [
-    ...few.map(({ weight, voters = 0 }) => {
-      const verb = voters === 1 ? 'has' : 'have'
-      const risk =
-        voters === 1 ? 'everybody sees whether this voter votes' : 'each of them hides among so few only'
-      return sizes.length === 1
-        ? `only ${count(voters, 'voter')}: others can guess who of them voted, exchange or not`
-        : `only ${count(voters, 'voter')} ${verb} weight ${weight}: ${risk}. ` +
-            'Rounded weights make larger groups'
-    }),
-    ...(unsized === undefined ? [] : [unsizedText(unsized)]),
-    ...keyGapWarnings(plan.first.opensAt, opensAt),
-    ...(safeOpensAt === undefined ? [] : [tightText(safeOpensAt, safeExchangeAt)]),
-    ...(signingMs !== undefined
-      ? [
-          'if a trustee is slow, registrars have ' +
-            (signingMs < 60_000 ? 'no time' : `only ${durationText(signingMs)}`) +
-            ' to publish and sign the roll before the election opens',
-        ]
-      : []),
-  ]
+  return [...(unsized === undefined ? [] : [unsizedText(unsized)]), ...keyGapWarnings(first.opensAt, opensAt)]
 }
 
 function unsizedText({ isLarge }: ExchangeSize): string {
@@ -169,9 +180,5 @@ function unsizedText({ isLarge }: ExchangeSize): string {
 function tightText(safeOpensAt: number, safeExchangeAt: number | undefined): string {
   const iso = (time: number): string => new Date(time).toISOString().replace('.000', '')
   const exchange = safeExchangeAt === undefined ? '' : `the exchange's opensAt to ${iso(safeExchangeAt)} and `
-  return (
-    'a trustee that misses its turn to make the key or to shuffle can stop this election, ' +
-    'because the roll could come too late. ' +
-    `To leave time for that, set ${exchange}the election's opensAt to ${iso(safeOpensAt)}`
-  )
+  return `set ${exchange}the election's opensAt to ${iso(safeOpensAt)}`
 }

@@ -1,7 +1,4 @@
-/**
- * Signs drafts and sends them. Callers use `knownUuids` to skip drafts that already exist, so that an
- * interrupted command can be run again.
- */
+/** Signs drafts, sends them, and checks that the network has taken these and no others. */
 
 import { asResult, type CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
@@ -9,8 +6,6 @@ import {
   type AccompaniedDraft,
   draftBody,
   type ElectionRecord,
-  isDraft,
-  missingPieces,
   signTransaction,
   statusOf,
   type TransactionOf,
@@ -19,81 +14,45 @@ import {
 import { sendFiles } from '../appearance/send.ts'
 import { isFailure, OfficeError } from '../error.ts'
 import type { Connection } from '../network.ts'
-import type { SigningKey } from '../offices.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Session } from '../offices.ts'
 import { send } from '../transact.ts'
-import { contentOf } from './exchange-drafts.ts'
 
 type SignedDraft = TransactionOf<'draft'>
-
-export function signDraft(
-  { trust }: Pick<Connection, 'trust'>,
-  draft: AccompaniedDraft,
-  { publicKey, privateKey }: SigningKey,
-): SignedDraft {
-  return signTransaction(trust.networkId, draftBody(draft, publicKey), privateKey) as SignedDraft
-}
-
-/** Returns the uuids of all elections on the network. */
-export async function knownUuids({ client }: Pick<Connection, 'client'>): Promise<ReadonlySet<string>> {
-  return new Set((await client.elections()).elections.map(({ uuid }) => uuid))
-}
 
 /**
  * Sends these drafts and their files, and waits until all are final. Fails if the network has another
  * election under one of their uuids.
  */
 export async function sendDrafts(
-  connection: Connection,
+  session: Session,
   drafts: readonly AccompaniedDraft[],
-  signingKey: SigningKey,
-  timeoutS: number,
-  prompter?: Pick<Prompter, 'progress'>,
 ): Promise<readonly CertifiedElection[]> {
-  if (drafts.every(({ files }) => files === undefined))
-    return sendTogether(connection, drafts, signingKey, timeoutS)
+  if (drafts.every(({ files }) => files === undefined)) return sendTogether(session, drafts)
   const final: CertifiedElection[] = []
   // The first draft goes ahead, so that the others can share its files.
   for (const group of [drafts.slice(0, 1), drafts.slice(1)]) {
-    if (group.length > 0) await sendTogether(connection, group, signingKey, timeoutS)
-    for (const draft of group) final.push(await sendFiles(connection, draft, signingKey, timeoutS, prompter))
+    if (group.length > 0) await sendTogether(session, group)
+    for (const draft of group) final.push(await sendFiles(session, draft))
   }
   return final
 }
 
-/** Finds the uuids of elections that an interrupted run drafted with this content, and that still lack files. */
-export async function unfinishedUuids(
-  { client }: Pick<Connection, 'client'>,
-  draft: AccompaniedDraft,
-  { publicKey }: SigningKey,
-): Promise<readonly string[]> {
-  if (draft.files === undefined) return []
-  const { elections, administrators } = await client.elections()
-  const uuids: string[] = []
-  for (const [i, listed] of elections.entries()) {
-    const { uuid, name } = listed
-    if (!isDraft(listed) || name !== draft.name || administrators[i] !== toHex(publicKey)) continue
-    const { record } = await client.election(uuid)
-    if (missingPieces(record) > 0 && contentOf(record.draft) === contentOf({ ...draft, uuid }))
-      uuids.push(uuid)
-  }
-  return uuids
-}
-
 async function sendTogether(
-  connection: Connection,
+  session: Session,
   drafts: readonly AccompaniedDraft[],
-  signingKey: SigningKey,
-  timeoutS: number,
 ): Promise<readonly CertifiedElection[]> {
-  const signed = drafts.map((draft) => signDraft(connection, draft, signingKey))
-  await send(connection, signed).catch(async (error: unknown) => {
-    if (isFailure(error, 'election-exists')) await requireUntaken(connection, signed)
+  const { trust, key, client, timeoutS } = session
+  const signed = drafts.map(
+    (draft) =>
+      signTransaction(trust.networkId, draftBody(draft, key.publicKey), key.privateKey) as SignedDraft,
+  )
+  await send(session, signed).catch(async (error: unknown) => {
+    if (isFailure(error, 'election-exists')) await requireUntaken(session, signed)
     throw error
   })
   const final: CertifiedElection[] = []
   for (const [i, { uuid }] of drafts.entries()) {
-    const election = await connection.client.waitFor(uuid, () => true, timeoutS * 1000)
+    const election = await client.waitFor(uuid, () => true, timeoutS * 1000)
     requireOwn(election.record, signed[i]!)
     requireUncancelled(election.record)
     final.push(election)

@@ -2,7 +2,6 @@
 import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import {
-  type AccompaniedDraft,
   type ChangeRequest,
   type ElectionRecord,
   faultOfChange,
@@ -15,20 +14,28 @@ import { checkedReason, registrarIndex, signRequests, withdrawDrafts } from '../
 import type { ChangeStatus } from '../changes/standing.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
 import { OfficeError } from '../error.ts'
-import type { Connection } from '../network.ts'
-import type { SigningKey } from '../offices.ts'
+import type { Session } from '../offices.ts'
+import type { Approved, Plan } from '../plan.ts'
+import type { RollFile } from '../voters/roll.ts'
 import { despiteCopies, publishRoll, signRoll, standingOf } from '../voters/roll-transactions.ts'
-import { unusualTerms } from './drafts.ts'
+import type { Wording } from './drafts.ts'
+import { motionDraft, unusualTerms } from './drafts.ts'
 import { MOTION_REQUEST_MS } from './limits.ts'
-import { acceptedRoll, type MotionRolls, motionRoll } from './rolls.ts'
+import { acceptedRoll, MOTIONS_FILE } from './rolls.ts'
 
-/** An officer at a meeting, and the meeting as it was read just now. */
-export interface Seat {
-  readonly connection: Connection
+export interface WordingPlan
+  extends Plan<{ readonly number: number; readonly wording: Wording; readonly reason: string }> {
   readonly meeting: Proceedings
-  readonly key: SigningKey
-  /** How many seconds to wait until a transaction is final. */
-  readonly timeout: number
+}
+
+type MotionChange = 'open' | 'close' | 'cancel'
+export type MotionAct = 'sign' | MotionChange
+
+export interface MotionPlan extends Plan<{ readonly reason: string; readonly roll: Uint8Array | undefined }> {
+  readonly act: MotionAct
+  readonly meeting: Proceedings
+  readonly motion: Motion
+  readonly roll: RollFile | undefined
 }
 
 /** Returns a motion that is still on the floor: the one with this number, or else the current one. */
@@ -39,9 +46,32 @@ export function motionOnFloor({ motions }: Proceedings, number?: number): Motion
   throw new OfficeError('motion-moved-on', `${what}; psephos meeting show says how far the meeting is`)
 }
 
-/** Drafts the next motion as the administrator, and first withdraws the motions that are not signed yet. */
-export async function putMotion(seat: Seat, draft: AccompaniedDraft, reason: string): Promise<Motion> {
-  const { connection, meeting, key, timeout } = seat
+/** Plans the next motion. `reason` says why it replaces earlier ones. */
+export function planWording(
+  meeting: Proceedings,
+  wording: Wording,
+  reason: string,
+  number: number = meeting.motions.length + 1,
+): WordingPlan {
+  const elections = meeting.uuids.slice(number - 1, number)
+  return {
+    act: 'word',
+    office: 'administrator',
+    elections,
+    content: { number, wording, reason },
+    problems: [],
+    meeting,
+  }
+}
+
+/** Drafts a motion, and first withdraws the motions that are not signed yet. */
+export async function signWording(
+  { meeting, content }: Approved<WordingPlan>,
+  session: Session,
+): Promise<Motion> {
+  const { number, wording, reason } = content
+  const { key, timeoutS } = session
+  const draft = motionDraft(meeting, wording)
   requireSitting(meeting)
   if (!equalBytes(key.publicKey, meeting.roster.record.administrator))
     throw new OfficeError(
@@ -49,34 +79,73 @@ export async function putMotion(seat: Seat, draft: AccompaniedDraft, reason: str
       'only the administrator who drafted a meeting words its motions',
     )
   const unsigned = meeting.motions.filter(({ stage }) => stage === 'unsigned').map(({ record }) => record)
-  if (unsigned.length > 0) await withdrawDrafts(connection, unsigned, reason, key, timeout)
-  const [read] = await sendDrafts(connection, [draft], key, timeout)
-  return { ...read!, number: meeting.motions.length + 1, stage: 'unsigned' }
+  if (unsigned.length > 0) await withdrawDrafts(session, unsigned, reason, key, timeoutS)
+  const [read] = await sendDrafts(session, [draft])
+  return { ...read!, number, stage: 'unsigned' }
+}
+
+/** Plans a registrar's act. Signing and opening need the motion's `roll`. A published wording never changes. */
+export function planMotion(
+  meeting: Proceedings,
+  motion: Motion,
+  act: MotionAct,
+  reason: string,
+  roll?: RollFile,
+): MotionPlan {
+  const content = { reason, roll: needsRoll(act) ? roll?.hash : undefined }
+  return {
+    act,
+    office: 'registrar',
+    elections: [motion.record.draft.uuid],
+    content,
+    problems: [],
+    meeting,
+    motion,
+    roll,
+  }
+}
+
+export function needsRoll(act: MotionAct): boolean {
+  return act === 'sign' || act === 'open'
+}
+
+/** Signs an act. Returns the status of a closing or a cancellation. */
+export async function signMotion(
+  plan: Approved<MotionPlan>,
+  session: Session,
+): Promise<ChangeStatus | undefined> {
+  const { act, motion } = plan
+  if (act === 'close' || act === 'cancel') return requestOnMotion(plan, session, motion.record, act)
+  await (act === 'sign' ? signMotionRoll : startMotion)(plan, session)
+  return undefined
 }
 
 /**
  * Signs the roll that follows from the roster, and publishes it if no other registrar has. Each registrar
  * computes this roll itself, so signatures add up only under the right one.
  */
-export async function signMotion(seat: Seat, rolls: MotionRolls, motion: Motion): Promise<ElectionRecord> {
-  const { connection, meeting, key, timeout } = seat
+async function signMotionRoll(
+  { meeting, motion, roll }: MotionPlan,
+  session: Session,
+): Promise<ElectionRecord> {
+  const { key, timeoutS } = session
   const { record, number } = motion
   const { uuid } = record.draft
   requireSitting(meeting)
   const unusual = unusualTerms(meeting.roster.record, motion).join(', and ')
   if (unusual !== '')
     throw new OfficeError('motion-unusual', `motion ${number} has ${unusual}; ask the chair to reword it`)
-  const roll = motionRoll(rolls, meeting.roster.record, number)
+  if (roll === undefined) throw new OfficeError('motions-unfit', `signing a motion needs ${MOTIONS_FILE}`)
   if (standingOf(record, roll)?.accepted === true) return record
   if (record.roll !== undefined)
     throw new OfficeError(
       'motion-outdated',
       `motion ${number} does not have the codes that are valid now; cancel it and word it again`,
     )
-  return despiteCopies(connection, uuid, key, async () => {
-    const now = (await connection.client.election(uuid)).record
-    if (standingOf(now, roll) === undefined) await publishRoll(connection, uuid, roll, key, timeout, () => {})
-    return signRoll(connection, uuid, roll, key, timeout)
+  return despiteCopies(session, uuid, key, async () => {
+    const now = (await session.client.election(uuid)).record
+    if (standingOf(now, roll) === undefined) await publishRoll(session, uuid, roll, key, timeoutS, () => {})
+    return signRoll(session, uuid, roll, key, timeoutS)
   })
 }
 
@@ -84,29 +153,23 @@ export async function signMotion(seat: Seat, rolls: MotionRolls, motion: Motion)
  * Signs a motion if necessary, waits for its key, and signs its opening. Only signs the motion if it still
  * lacks other registrars' signatures.
  */
-export async function startMotion(
-  seat: Seat,
-  rolls: MotionRolls,
-  motion: Motion,
-  reason: string,
-): Promise<void> {
+async function startMotion(plan: MotionPlan, session: Session): Promise<void> {
+  const { meeting, motion } = plan
   if (motion.stage === 'open') return
-  const { number } = motionOnFloor(seat.meeting)
+  const { number } = motionOnFloor(meeting)
   if (number !== motion.number)
     throw new OfficeError(
       'motion-moved-on',
       `motion ${number} is still on the floor; close or cancel it first`,
     )
-  let record = await signMotion(seat, rolls, motion)
+  let record = await signMotionRoll(plan, session)
   if (record.roll === undefined) return
   if (isDraft(record)) {
     const hasKey = (one: ElectionRecord): boolean => !isDraft(one)
-    record = (await seat.connection.client.waitFor(record.draft.uuid, hasKey, seat.timeout * 1000)).record
+    record = (await session.client.waitFor(record.draft.uuid, hasKey, session.timeoutS * 1000)).record
   }
-  await requestOnMotion(seat, record, 'open', reason)
+  await requestOnMotion(plan, session, record, 'open')
 }
-
-type MotionChange = 'open' | 'close' | 'cancel'
 
 /** Returns the open requests of one kind: those that a registrar has signed, and those that it can sign. */
 export function requestsFor(
@@ -129,12 +192,13 @@ export function requestsFor(
 }
 
 /** Joins a request with this reason, or else makes one. The signer may not have seen any other reason. */
-export async function requestOnMotion(
-  { connection, meeting, key, timeout }: Seat,
+async function requestOnMotion(
+  { meeting, content: { reason } }: MotionPlan,
+  session: Session,
   record: ElectionRecord,
   kind: MotionChange,
-  reason: string,
 ): Promise<ChangeStatus> {
+  const { key, timeoutS } = session
   const { time } = meeting.roster
   const fault = faultOfChange(record, { kind }, time)
   if (fault !== undefined) throw new OfficeError('change-invalid', fault)
@@ -143,7 +207,7 @@ export async function requestOnMotion(
   // The expiry is a full minute, so that registrars who press at the same moment make the same request.
   const expiresAt = time - (time % 60_000) + MOTION_REQUEST_MS
   const request = known ?? { change: { kind }, reason: checkedReason(reason), expiresAt }
-  return (await signRequests(connection, [{ record, request }], key, timeout))[0]!
+  return (await signRequests(session, [{ record, request }], key, timeoutS))[0]!
 }
 
 function requireSitting({ roster: { record } }: Proceedings): void {

@@ -21,7 +21,9 @@ import {
   provisionsOf,
   seriesId,
 } from '../../../core/ledger/index.ts'
-import { type DraftSurroundings, readDraft } from '../drafts/draft-file.ts'
+import { readDraft } from '../drafts/draft-file.ts'
+import type { PlanContext, PublicationPlan } from '../drafts/plan.ts'
+import { publicationOf } from '../drafts/plan.ts'
 import { readRuled } from '../drafts/rules.ts'
 import { accompanied } from '../drafts/translations.ts'
 import { OfficeError, orFail } from '../error.ts'
@@ -51,14 +53,8 @@ const FILE = z.strictObject({
   ...Object.fromEntries(SHARED.map((field) => [field, z.unknown().optional()])),
 })
 
-/** The network and the administrator, on which a meeting's id depends. */
-export interface Origin {
-  readonly networkId: Uint8Array
-  readonly administrator: Uint8Array
-}
-
-/** Returns the roster's draft for the JSON value of a meeting's file. `newUuid` gives the series' nonce. */
-export function rosterDraft(json: unknown, origin: Origin, around: DraftSurroundings): AccompaniedDraft {
+/** Plans the roster for the JSON value of a meeting's file. `newUuid` gives the series' nonce. */
+export function planMeeting(json: unknown, around: PlanContext): PublicationPlan {
   const parsed = FILE.safeParse(json)
   if (!parsed.success) {
     const { path, message } = parsed.error.issues[0]!
@@ -73,11 +69,13 @@ export function rosterDraft(json: unknown, origin: Origin, around: DraftSurround
   const file = { ...fields, questions: [{ question: name, answers: ['–'], min: 0, max: 1, blank: false }] }
   const plain = orFail(readDraft(file, around))
   const series = { kind: 'meeting', name, nonce: plain.uuid, motions } as const
-  const uuid = memberUuid(seriesId(origin.networkId, origin.administrator, plain, series), 0)
+  const uuid = memberUuid(seriesId(around.networkId, around.administrator, plain, series), 0)
   const closing = { earliest: around.now, latest: plain.closesAt, reopenMs: 0, leastVoters }
-  return orFail(
-    readDraft({ ...file, uuid }, { ...around, series, provisions: { opensByHand: true, closing } }),
+  const roster = readDraft(
+    { ...file, uuid },
+    { ...around, series, provisions: { opensByHand: true, closing } },
   )
+  return publicationOf({ json, drafts: [orFail(roster)] }, around)
 }
 
 /** A motion as the chair words it. Majority and quorum are phrases as in a draft file. */

@@ -21,12 +21,11 @@ import {
 } from '../../../core/election/index.ts'
 import { type ElectionRecord, isUnusedSpare, revocationOf } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
-import { readText } from '../files.ts'
 import { allCodesIn } from '../voters/credentials-file.ts'
 import { POINT_BYTES, pointsFor } from '../voters/issue.ts'
 import { asAccepted, type RollFile, readRoll } from '../voters/roll.ts'
 import { openSeal, sealCell } from '../voters/seal.ts'
-import { MOTION_CREDENTIALS_MAX, MOTIONS_BYTES_MAX } from './limits.ts'
+import { MOTION_CREDENTIALS_MAX } from './limits.ts'
 
 export const MOTIONS_FILE = 'motions.json'
 
@@ -77,15 +76,15 @@ export function requireRoom(codes: number, motions: number): void {
   throw new OfficeError('motions-unfit', `${codes} codes allow ${most} motions; draft the meeting with fewer`)
 }
 
-/** Reads `motions.json`. Fails unless it has the accepted roll, and is sealed with that roll's codes. */
-export async function loadMotionRolls(path: string, meeting: Proceedings): Promise<MotionRolls> {
+/** Checks `motions.json`. Fails unless it has the accepted roll, and is sealed with that roll's codes. */
+export function motionRollsIn(text: string, meeting: Proceedings, path: string = MOTIONS_FILE): MotionRolls {
   const { hash, isWeighted } = acceptedRoll(meeting.roster.record)
   const unfit = (why: string): OfficeError =>
     new OfficeError(
       'motions-unfit',
       `${path} ${why}; get ${MOTIONS_FILE} from the registrar who made the codes`,
     )
-  const file = contentOf(await readText(path, MOTIONS_BYTES_MAX))
+  const file = contentOf(text)
   if (file === undefined) throw unfit('is another kind of file')
   // The seal does not cover the order of the lines, but spares are known by their places.
   const rolls = file.codes

@@ -17,6 +17,7 @@ import {
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
 import { fetchPublished } from '../appearance/published.ts'
+import { differenceLines } from '../drafts/differences.ts'
 import { draftPreview, durationText } from '../drafts/preview.ts'
 import { VOTING_FAIR_MS } from '../limits.ts'
 import { machineTimeZone } from '../local-time.ts'
@@ -75,7 +76,10 @@ function shortnessLine(record: WithCompanion): string | false {
 
 /** Returns the terms with all statements. Fails if voters could not load one of the election's files. */
 export async function readTerms(client: Client, record: ElectionRecord): Promise<readonly string[]> {
-  return termsLines(record, (await fetchPublished(client, record)).booklet)
+  const lines = termsLines(record, (await fetchPublished(client, record)).booklet)
+  const { corrects } = companionOf(record)
+  if (corrects === undefined) return lines
+  return [...lines, ...differenceLines((await client.election(corrects)).record, record, machineTimeZone())]
 }
 
 function translationLines(translations: Translations = {}): readonly string[] {

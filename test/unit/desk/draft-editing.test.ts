@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { keepGroups } from '../../../apps/desk/model/groups.ts'
 import { draftForm, draftFrom } from '../../../apps/desk/pages/draft/form.ts'
-import { preparePoll } from '../../../apps/desk/pages/draft/groups.ts'
 import { mistakesOf } from '../../../apps/desk/pages/draft/mistakes.ts'
 import { withPasted } from '../../../apps/desk/pages/draft/paste.ts'
 import { type Form, formOf, withFields } from '../../../apps/desk/pages/forms.ts'
@@ -12,11 +12,13 @@ import { type DraftContent, draftContent } from '../../../apps/desk/store/draft.
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import { utf8 } from '../../../core/base/index.ts'
+import { planPublication } from '../../../apps/office/drafts/plan.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, allFields, anEditor } from '../../support/desk/draft-editor.ts'
-import { recordOf } from '../../support/ledger/ledger-builders.ts'
+import { keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { aPlanContext } from '../../support/office/publication.ts'
 
 type Typed = Readonly<Record<string, string>>
 
@@ -243,11 +245,10 @@ describe('drafts at the desk', () => {
       const refused = await anEditor(scene)
       await refused.press('save', { lists: 'several', groups: 'East\nWest' })
       const desk = await DeskFolder.open(scene.folder)
-      const { genesis, networkId } = (await desk.trust())!
-      const origin = { networkId, administrator: genesis.administrators[0]!.publicKey }
       const folder = new ElectionFolder(desk, refused.election)
-      const surroundings = { genesis, now: Date.now(), newUuid: () => folder.uuid }
-      await (await preparePoll(desk, folder, origin, surroundings, await folder.draft.read())).keep()
+      const draft = await folder.draft.read()
+      const plan = unwrap(await planPublication({ ...draft, uuid: undefined }, aPlanContext(scene.chain)))
+      await keepGroups(desk, folder, draft, plan, toHex(keyOf('administrator 1')))
       await scene.browser.send('delete-draft', { election: refused.election })
       assert.deepEqual(readdirSync(elections), published)
       // After an interrupted publication and its opening, the clerk can make the draft a single election.

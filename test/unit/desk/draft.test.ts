@@ -34,19 +34,12 @@ describe('a draft', () => {
     const warnings = (opensAt: string, closesAt: string): readonly string[] =>
       warningsOf({ ...DRAFT, opensAt, closesAt }, NOW)
     assert.deepEqual(warnings(DRAFT.opensAt, DRAFT.closesAt), [])
-    const hasKeyWarning = (opensAt: string): boolean =>
-      warningsOf({ ...DRAFT, returnCodes: true, opensAt }, NOW).includes('return-key')
-    assert.deepEqual(['2027-03-08 08:00', '2027-03-09 08:00'].map(hasKeyWarning), [true, false])
     for (const exchange of [false, true]) {
       assert.deepEqual(warningsOf({ ...DRAFT, exchange }, NOW), ['key-gap'])
       assert.ok(!warningsOf({ ...DRAFT, exchange, opensAt: '2027-03-03 08:00' }, NOW).includes('key-gap'))
     }
     assert.deepEqual(warnings('2027-03-24 08:00', '2027-03-30 18:00'), ['clock-change'])
-    assert.deepEqual(warnings('2027-03-03 08:00', '2027-03-07 00:00'), [
-      'weekend',
-      'midnight',
-      'letters-late',
-    ])
+    assert.deepEqual(warnings('2027-03-03 08:00', '2027-03-07 00:00'), ['letters-late', 'weekend'])
     assert.deepEqual(warnings('2027-05-03 08:00', '2027-05-03 18:00'), ['short'])
     assert.deepEqual(warnings('2027-05-03 08:00', '2027-05-08 18:00'), ['weekend'])
     assert.deepEqual(warnings('2027-03-08 08:00', '2027-03-12 18:00'), ['soon'])
@@ -137,7 +130,7 @@ describe('writing a draft at the desk', () => {
       assert.equal(draftIn(scene, fields.election).questions[0]?.answers?.length, 3)
     }))
 
-  it('ends with publishing, which wants the name and the passphrase, and happens once', () =>
+  it('ends with publishing, which wants the passphrase, and happens once', () =>
     atADesk(async ({ browser, chain }) => {
       const fields = await beginDraft(browser)
       const { election = '' } = fields
@@ -146,8 +139,8 @@ describe('writing a draft at the desk', () => {
       const check = await browser.send('draft', { ...formFields(empty.text), ...WRITTEN, does: 'check' })
       assert.match(check.page, /^publish/)
       assert.ok(check.text.includes('The &quot;old&quot; &lt;bridge&gt;'))
-      const wrong = await browser.send('publish', { election, name: 'bridge', passphrase: 'wrong' })
-      assert.match(wrong.text, /not the name of the election.*passphrase is wrong/s)
+      const wrong = await browser.send('publish', { election, passphrase: 'wrong' })
+      assert.match(wrong.text, /passphrase is wrong/)
       const right = { election, name: WRITTEN.name, passphrase: PASSPHRASE }
       assert.match((await browser.send('publish', right)).page, /^election/)
       assert.equal(recordOf(chain, election).draft.name, WRITTEN.name)

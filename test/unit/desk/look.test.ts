@@ -1,6 +1,6 @@
 /** The organiser, statements, pictures and documents at the desk. */
 import { strict as assert } from 'node:assert'
-import { readFileSync, rmSync } from 'node:fs'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { answersOfFiles } from '../../../apps/desk/pages/appearance/many-pictures.ts'
 import { profileOf } from '../../../apps/desk/store/draft.ts'
@@ -10,6 +10,7 @@ import { elections } from '../../../core/ledger/state/state.ts'
 import { atADesk, type DeskScene, PASSPHRASE, type SceneOptions } from '../../support/desk/desk.ts'
 import { dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, anEditor, type Editor } from '../../support/desk/draft-editor.ts'
+import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { aDocument, aLogo, aPortrait } from '../../support/ledger/appearance.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -132,17 +133,20 @@ describe('the look of an election at the desk', () => {
     atADesk(async ({ browser, chain }) => {
       extend(chain, [], Date.now())
       const typed = { ...WRITTEN, 'opens-date': dayIn(3), 'closes-date': dayIn(3), passphrase: PASSPHRASE }
-      const first = await browser.open('new-meeting')
-      await browser.send('look', TOWN)
-      const second = await browser.send('new-meeting', { ...formFields(first.text), ...typed })
-      assert.equal([...elections(chain.state)].length, 0)
-      await browser.send('new-meeting', { ...formFields(second.text), ...typed })
+      const { passphrase: _, ...fields } = {
+        ...formFields((await browser.open('new-meeting')).text),
+        ...typed,
+      }
+      const first = await browser.send('new-meeting', fields)
+      await browser.sign(
+        await assertStaleSignsNothing({ browser, chain }, first, () => browser.send('look', TOWN)),
+      )
       assert.equal([...elections(chain.state)].length, 1)
     }))
 
   it('gives a meeting the organiser, even if its publication is interrupted @long', () => {
     const line = aBrokenLine()
-    return atADesk(async ({ browser, chain }) => {
+    return atADesk(async ({ browser, chain, folder }) => {
       extend(chain, [], Date.now())
       await browser.send('look', { ...TOWN, newLogo: aLogo() })
       const days = { 'opens-date': dayIn(3), 'closes-date': dayIn(3) }
@@ -151,7 +155,15 @@ describe('the look of an election at the desk', () => {
       const election = [...elections(chain.state)][0]!.draft.uuid
       line.mend()
       assert.match((await browser.open(`election?election=${election}`)).text, /Next: .*[Pp]ublish/)
-      await browser.send('publish-files', { election, passphrase: PASSPHRASE })
+      const stale = await browser.open(`publish-files?election=${election}`)
+      const file = join(folder, 'organiser.json')
+      const organiser = readFileSync(file)
+      const refused = await assertStaleSignsNothing({ browser, chain }, stale, () =>
+        writeFileSync(file, '{}'),
+      )
+      assert.equal(refused.status, 422)
+      writeFileSync(file, organiser)
+      await browser.sign(stale)
       const record = recordOf(chain, election)
       assert.deepEqual(
         [companionOf(record).appearance?.organiser?.name, missingPieces(record)],

@@ -4,10 +4,12 @@ import type { PageRequest } from '../../../apps/desk/pages/page.ts'
 import { electionSection } from '../../../apps/desk/pages/practice/overview.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { requestId } from '../../../apps/office/changes/standing.ts'
+import { openHandover, sealHandover } from '../../../apps/office/handover.ts'
 import { elections } from '../../../core/ledger/state/state.ts'
 import { until } from '../../e2e/processes.ts'
+import { privateKeyOf } from '../../support/basics/parties.ts'
 import { atADesk, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
-import { formFields } from '../../support/desk/desk-drafts.ts'
+import { aDraftAtTheDesk, formFields } from '../../support/desk/desk-drafts.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
 import { extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { inAMeeting, type TestMeeting } from '../../support/office/meeting.ts'
@@ -20,13 +22,28 @@ interface Scene extends TestMeeting {
   sees(text: RegExp): Promise<string>
 }
 
+/** Returns the fields of the form with this button. */
+function fieldsFor(page: string, does: string): Record<string, string> {
+  return formFields(page.match(/<form .*?<\/form>/gs)?.find((form) => form.includes(`value="${does}"`)) ?? '')
+}
+
 /** The desk has the keys of the administrator and of the second registrar. */
 function atAMeeting(use: (scene: Scene) => Promise<void>): () => Promise<void> {
   const sceneOf = (browser: Browser, chain: TestChain, meeting: TestMeeting): Scene => ({
     ...meeting,
     browser,
     chain,
-    press: (does, more) => browser.send('meeting', { election: meeting.roster, number: '1', does, ...more }),
+    press: async (does, more) => {
+      const shown = fieldsFor((await browser.open(`meeting?election=${meeting.roster}`)).text, does)
+      return browser.send('meeting', {
+        election: meeting.roster,
+        number: '1',
+        plan: '',
+        ...shown,
+        does,
+        ...more,
+      })
+    },
     sees: (pattern) =>
       until(`the desk shows ${pattern}`, async () => {
         const { text } = await browser.open(`meeting?election=${meeting.roster}`)
@@ -42,8 +59,8 @@ function atAMeeting(use: (scene: Scene) => Promise<void>): () => Promise<void> {
 }
 
 async function takeSeat({ press, motions }: Scene): Promise<void> {
-  await press('bring', { motions: readFileSync(motions) })
   await press('unlock', { passphrase: PASSPHRASE })
+  await press('bring', { motions: readFileSync(motions) })
 }
 
 describe('a meeting at the desk', () => {
@@ -99,8 +116,9 @@ describe('a meeting at the desk', () => {
       assert.match((await press('bring', { motions: Buffer.from('[]') })).text, /not the sealed file/)
       assert.equal((await press('unlock', { passphrase: 'wrong' })).status, 422)
       await takeSeat(scene)
+      const shown = fieldsFor(await sees(/value="sign"/), 'sign')
       await press('lock')
-      await press('sign')
+      await press('sign', shown)
       await sees(/Unlock for this meeting/)
       assert.equal(record(1).roll, undefined)
       await takeSeat(scene)
@@ -116,6 +134,41 @@ describe('a meeting at the desk', () => {
       await sees(/being counted/)
       count(1)
       await sees(/The motion is carried/)
+    }),
+  )
+
+  it(
+    'signs nothing without the hash of the plan, or after a code was replaced',
+    atAMeeting(async (scene) => {
+      const { press, sees, word, record, replaceCode } = scene
+      await word('Treasurer')
+      await takeSeat(scene)
+      const stale = fieldsFor(await sees(/value="sign"/), 'sign')
+      await press('sign', { plan: '' })
+      await sees(/Nothing was signed/)
+      replaceCode()
+      await press('sign', stale)
+      await sees(/Nothing was signed/)
+      assert.equal(record(1).rolls.length, 0)
+    }),
+  )
+
+  it(
+    'passes the rolls of all motions in one encrypted file, and unlocks only this meeting',
+    atAMeeting(async ({ browser, chain, roster, motions, press, sees, record }) => {
+      const { registrars } = record(0).draft
+      const step = { networkId: chain.networkId, election: roster, step: 'motions', registrars }
+      const maker = { publicKey: registrars[0]!, privateKey: privateKeyOf('registrar 1') }
+      const parts = { 'motions.json': new Uint8Array(readFileSync(motions)) }
+      await press('unlock', { passphrase: PASSPHRASE })
+      await press('bring', { motions: sealHandover(parts, step, maker) })
+      assert.deepEqual(openHandover((await press('handover')).bytes, step, maker), parts)
+      assert.match(
+        (await browser.open(`publish?election=${await aDraftAtTheDesk(browser)}`)).text,
+        /type="password"/,
+      )
+      await browser.send('lock', {})
+      await sees(/Unlock for this meeting/)
     }),
   )
 
@@ -187,7 +240,7 @@ describe('a meeting at the desk', () => {
       await browser.send('motion', fields)
       await sees(/For cancelling the motion/)
       await browser.send('motion', fields)
-      await sees(/has moved on/)
+      await sees(/Nothing was signed/)
       assert.equal(elections(chain.state).length, 3)
       await act(1, 'cancel', 1, '--reason', 'Reworded')
       await act(1, 'sign', 2)

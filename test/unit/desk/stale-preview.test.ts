@@ -33,8 +33,9 @@ describe('a preview that another window has made stale', () => {
       const election = await aDraftAtTheDesk(browser)
       const stale = await browser.open(`publish?election=${election}`)
       const editor = formFields((await browser.open(`draft?election=${election}`)).text)
-      await browser.send('draft', { ...editor, ...WRITTEN, 'question-1': 'Pull it down?', does: 'save' })
-      const fresh = await sign(browser, stale)
+      const fresh = await assertStaleSignsNothing({ browser, chain }, stale, () =>
+        browser.send('draft', { ...editor, ...WRITTEN, 'question-1': 'Pull it down?', does: 'save' }),
+      )
       assert.deepEqual(questions(), [])
       assert.match(fresh.text, /Nothing was signed.*Pull it down/s)
       await sign(browser, fresh)

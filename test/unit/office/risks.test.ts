@@ -7,6 +7,7 @@ import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, dayIn } from '../../support/desk/desk-drafts.ts'
+import { problemCodes } from '../../support/desk/signing.ts'
 import { aChain, aGenesis, aTrustee } from '../../support/ledger/ledger-builders.ts'
 
 /** Returns what the draft command writes to stderr in a network of this version. */
@@ -33,7 +34,7 @@ describe('the risks of an older protocol version', () => {
   })
 
   it('are named before an election or a poll is drafted, and only in such a network', async () => {
-    const said = /warning: this network has protocol version 3.*falsify a decryption.*upgrade to version/s
+    const said = /warning: .*this network has protocol version 3.*falsify a decryption.*upgrade to version/s
     assert.match(await warningsIn(3), said)
     assert.match(await warningsIn(3, { electorates: ['Athens', 'Piraeus'] }), said)
     assert.doesNotMatch(await warningsIn(NEWEST_VERSION), /protocol version/)
@@ -43,7 +44,10 @@ describe('the risks of an older protocol version', () => {
     it(`are shown at the desk if version ${protocolVersion} has any @long`, () =>
       atADesk(
         async ({ browser }) => {
-          for (const page of ['network', `publish?election=${await aDraftAtTheDesk(browser)}`]) {
+          const election = await aDraftAtTheDesk(browser)
+          const codes = problemCodes(await browser.open(`publish?election=${election}`))
+          assert.equal(codes.includes('old-protocol'), protocolVersion === 3)
+          for (const page of ['network', `rules?election=${election}`]) {
             const isShown = /old rules.*can cheat when ballots are decrypted.*upgrade the network/s.test(
               (await browser.open(page)).text,
             )

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { isSeriesId, memberUuid, pollIdIn } from '../../../../core/ledger/index.ts'
 import { userText } from '../../../office/html.ts'
 import { deletePrivate } from '../../../office/voters/forget.ts'
+import { sentGroups } from '../../model/groups.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { PLACES } from '../../store/places.ts'
@@ -13,7 +14,6 @@ import { actions, countedLines, facts, linkButton, panel } from '../frame/compon
 import { button, electionForm } from '../frame/fields.ts'
 import { finalNote } from '../frame/final.ts'
 import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
-import { sentGroups } from './groups.ts'
 import { isSent } from './page.ts'
 
 const QUESTIONS_SHOWN = 10

@@ -14,6 +14,7 @@ import {
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { readTime } from '../../../office/reading/times.ts'
 import { nameKey } from '../../../office/voters/names.ts'
+import { groupNames } from '../../model/groups.ts'
 import {
   answersOf,
   bareOf,
@@ -27,7 +28,6 @@ import { partsOf } from '../frame/time-fields.ts'
 import type { FieldErrors } from '../page.ts'
 import { mistakesInDigits } from '../return-codes/draft.ts'
 import { mistakesInPapers } from '../series/draft.ts'
-import { groupNames } from './groups.ts'
 import { mistakesInProvisions } from './provision-fields.ts'
 import { mistakesInRules } from './rule-mistakes.ts'
 import { DROP_TRANSLATIONS, outdatedTexts } from './translations.ts'

@@ -3,13 +3,13 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import { machineTimeZone } from '../../../office/local-time.ts'
+import { groupNames } from '../../model/groups.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import type { Form } from '../forms.ts'
 import { block, details, paragraph, stack } from '../frame/components.ts'
 import { choices, field, labelFor, select } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import type { FieldErrors } from '../page.ts'
-import { groupNames } from './groups.ts'
 
 /**
  * Draws the field that asks whether there are several groups of voters. A second field, for the groups'

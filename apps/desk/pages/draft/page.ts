@@ -7,6 +7,7 @@ import { isChangeable } from '../../../office/changes/scope.ts'
 import { html, userText } from '../../../office/html.ts'
 import { readTime } from '../../../office/reading/times.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { takesRules } from '../../model/surroundings.ts'
 import { proofreaderOf } from '../../store/checks.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import { ElectionFolder } from '../../store/election.ts'
@@ -15,6 +16,7 @@ import { withUploads } from '../appearance/fields.ts'
 import { filesForForm } from '../appearance/files.ts'
 import { addPictures, loosePictures, refusedPictures } from '../appearance/many-pictures.ts'
 import { electionPage } from '../elections/election-page.ts'
+import { electionSummary } from '../elections/summary.ts'
 import { type Form, withFields } from '../forms.ts'
 import { block, linkButton, panel, paragraph } from '../frame/components.ts'
 import { problemText } from '../frame/problem.ts'
@@ -27,7 +29,6 @@ import { draftForm, draftFrom } from './form.ts'
 import { mistakesOf } from './mistakes.ts'
 import { focusAfter } from './order.ts'
 import { type Amended, withPasted } from './paste.ts'
-import { takesRules } from './surroundings.ts'
 import { warningsOf } from './warnings.ts'
 
 export const draftPage: Page = electionPage({
@@ -55,13 +56,13 @@ export function isSent({ journal, reading, poll }: DeskElection, draft: DraftCon
   )
 }
 
-async function fixed(
-  { texts, now }: PageRequest,
-  { uuid, name, reading, folder, custody }: DeskElection,
-): Promise<Screen> {
+async function fixed(request: PageRequest, election: DeskElection): Promise<Screen> {
+  const { texts, now } = request
+  const { uuid, name, reading, folder } = election
   const t = texts.draft
   const record = reading.value?.record
   const isPublished = record !== undefined
+  const terms = record && (await electionSummary(request, election, { hasSeenBallot: false }))
   const proofreader = await proofreaderOf(folder)
   return {
     title: name,
@@ -72,7 +73,8 @@ async function fixed(
         paragraph(linkButton(linkTo('changes', { election: uuid }), texts.plans.title, 'secondary')),
       proofreader !== '' && paragraph(html`${t.wasProofRead} ${userText(proofreader)}`),
       !isPublished && paragraph(linkButton(linkTo('publish', { election: uuid }), t.publishAgain)),
-      custody,
+      terms?.summary,
+      terms?.more,
     ],
   }
 }

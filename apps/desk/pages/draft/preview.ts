@@ -16,8 +16,8 @@ import { organiserHtml, pictureHtml } from '../appearance/parts.ts'
 import type { Look } from '../appearance/shown.ts'
 import {
   block,
+  details,
   heading,
-  largePanel,
   link,
   list,
   paragraph,
@@ -63,14 +63,12 @@ export function questionsHtml(
     questions.map((question, i) =>
       section({ class: 'ballot' }, [
         subheading([numberOf(i), userText(question.question)]),
-        remark(ruleOf(texts, question)),
+        remark(userText(ruleOf(texts, question))),
         gradesHtml(question),
         blankHtml(texts, question),
         notesHtml(texts, look, i),
         answersHtml(words, question, rules?.questions[i], look.booklet?.profiles[i]),
         sentences([...statedSeats(words, question), ...ruleLines(question, rules?.questions[i], words)]),
-        rules?.questions[i]?.kind === 'budget' && remark(texts.decision.unlimited),
-        isNumbers(question) && remark(t.counted.published),
       ]),
     ),
     sentences(quorumLines(rules, words)),
@@ -84,7 +82,7 @@ function statedSeats({ rules }: RuleWords, question: AnyQuestion): readonly stri
 }
 
 function sentences(lines: readonly string[]): Html | undefined {
-  return lines.length === 0 ? undefined : paragraph(lineHtml(lines.join(' ')))
+  return lines.length === 0 ? undefined : paragraph(html`<bdi>${lineHtml(lines.join(' '))}</bdi>`)
 }
 
 /** Says how voters answer a question: by choosing, ranking or grading. */
@@ -153,5 +151,5 @@ function answersHtml(
 export function warningsHtml(texts: Texts, warnings: readonly DraftWarning[]): Html | undefined {
   if (warnings.length === 0) return undefined
   const t = texts.draft
-  return largePanel([subheading(t.warningsHeading), list(warnings.map((one) => t.warnings[one]))])
+  return details(`${t.warningsHeading} (${warnings.length})`, list(warnings.map((one) => t.warnings[one])))
 }

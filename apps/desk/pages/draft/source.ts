@@ -6,6 +6,7 @@ import { contentFields } from '../../../office/drafts/copy.ts'
 import { audienceOf } from '../../../office/series/allot.ts'
 import type { CertifiedPapers } from '../../../office/series/papers.ts'
 import { papersAt } from '../../model/combined.ts'
+import { sentGroups } from '../../model/groups.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { membersOf } from '../../model/polls.ts'
 import { type DraftContent, draftContent, fieldsIn } from '../../store/draft.ts'
@@ -15,7 +16,6 @@ import { zoneOf } from '../changes/parts.ts'
 import { fieldTime } from '../frame/time-fields.ts'
 import type { PageRequest } from '../page.ts'
 import { NO_HEAD } from '../series/draft.ts'
-import { sentGroups } from './groups.ts'
 
 export interface Source {
   readonly name: string

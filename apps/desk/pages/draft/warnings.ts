@@ -1,7 +1,5 @@
 /** Warns about opening and closing times that a draft may have, but that are often a mistake. */
 import { calendarTime } from '../../../../core/base/index.ts'
-import { isYes } from '../../../office/drafts/provisions.ts'
-import { isSoonForReturnKey } from '../../../office/drafts/return-codes.ts'
 import { isKeyGapLong } from '../../../office/key-gap.ts'
 import { isMidnight } from '../../../office/local-time.ts'
 import { readTime } from '../../../office/reading/times.ts'
@@ -18,17 +16,15 @@ const LETTER_DAYS = 4
 export type DraftWarning =
   | 'weekend'
   | 'night'
-  | 'midnight'
   | 'clock-change'
   | 'short'
   | 'soon'
   | 'letters-late'
   | 'key-gap'
-  | 'return-key'
 
-/** Returns the warnings about a draft's opening and closing times; none if a time is invalid. */
+/** Returns the warnings about a draft's times, the most serious first; none if a time is invalid. */
 export function warningsOf(
-  { opensAt, closesAt, timeZone, exchange, returnCodes }: DraftContent,
+  { opensAt, closesAt, timeZone, exchange }: DraftContent,
   now: number,
 ): readonly DraftWarning[] {
   const [opens, closes] = [opensAt, closesAt].map((text) => readTime(text, now, timeZone))
@@ -37,16 +33,15 @@ export function warningsOf(
   const days = (opens.value - now) / DAY_MS
   const isAtMidnight = isMidnight(closes.value, timeZone)
   const found: readonly (readonly [DraftWarning, boolean])[] = [
-    ['weekend', [begin, end].some(({ day }) => day === 'Sat' || day === 'Sun')],
-    ['night', begin.hour < 6 || (end.hour < 6 && !isAtMidnight)],
-    ['midnight', isAtMidnight],
-    ['clock-change', begin.offset !== end.offset],
-    ['short', closes.value - opens.value < DAY_MS],
     ['letters-late', exchange === undefined && days < LETTER_DAYS],
+    ['short', closes.value - opens.value < DAY_MS],
     ['soon', exchange === undefined && days >= LETTER_DAYS && days < PREPARATION_DAYS],
     // Voters can enrol as soon as the draft is published.
     ['key-gap', exchange !== undefined && isKeyGapLong(now, opens.value)],
-    ['return-key', isYes(returnCodes) && isSoonForReturnKey(now, opens.value)],
+    ['weekend', [begin, end].some(({ day }) => day === 'Sat' || day === 'Sun')],
+    // The plan of the publication warns of an end at midnight.
+    ['night', begin.hour < 6 || (end.hour < 6 && !isAtMidnight)],
+    ['clock-change', begin.offset !== end.offset],
   ]
   return found.flatMap(([warning, isTrue]) => (isTrue ? [warning] : []))
 }

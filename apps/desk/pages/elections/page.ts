@@ -16,6 +16,7 @@ import { type Html, html, userText } from '../../../office/html.ts'
 import { foundersOf, nameOf } from '../../../office/names.ts'
 import { requestsOf } from '../../../office/requests/requests.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
+import { publishedPoll } from '../../model/groups.ts'
 import type { Listed, NetworkCache } from '../../model/network-cache.ts'
 import { membersAmong } from '../../model/polls.ts'
 import { type DeskElection, loadElection } from '../../model/situation.ts'
@@ -23,7 +24,6 @@ import { dueTasks } from '../../model/tasks/index.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { dueLists } from '../../store/attendance.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
-import { publishedPoll } from '../draft/groups.ts'
 import {
   actions,
   type Content,

@@ -1,29 +1,53 @@
 /** Shows a published election to a registrar who is about to sign its list of voters. */
+
+import { equalBytes } from '../../../../core/base/index.ts'
+import { companionOf } from '../../../../core/ledger/index.ts'
+import { userText } from '../../../office/html.ts'
 import { foundersOf, nameOf } from '../../../office/names.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { publishedLook } from '../appearance/shown.ts'
 import { draftWords } from '../draft/preview.ts'
-import { type Content, details } from '../frame/components.ts'
+import type { Content, Fact } from '../frame/components.ts'
+import { details, paragraph, stack } from '../frame/components.ts'
 import type { PageRequest } from '../page.ts'
-import { custodySection } from './custody.ts'
-import { termsSection } from './terms.ts'
+import { eachPaperHtml } from '../series/parts.ts'
+import { ballotHtml, differencesHtml, doubtsHtml, rulesLink, termsHtml } from './terms.ts'
 
+/**
+ * Returns the parts above and below the button. The terms are folded if the clerk has seen them, also as those
+ * of a copy's original. Unless all files could be loaded (`isShownWhole`), no page may offer to sign a roll.
+ */
 export async function electionSummary(
-  request: PageRequest,
-  { papers, reading, timeZone }: DeskElection,
+  { network, texts }: PageRequest,
+  { uuid, papers, members, situation }: DeskElection,
   { hasSeenBallot }: { readonly hasSeenBallot: boolean },
 ): Promise<{ readonly summary: Content; readonly more: Content; readonly isShownWhole: boolean }> {
-  const { network, texts } = request
-  const records = (papers?.papers ?? [reading.value!]).map(({ record }) => record)
+  const records = members.map(({ record }) => record)
+  const first = records[0]!
   const looks = await Promise.all(records.map((record) => publishedLook(network!, record)))
   const offices = (await network!.offices()).value ?? foundersOf(network!.trust)
   const words = await draftWords(texts)
-  const terms = records.map((record, i) =>
-    termsSection(words, record, nameOf(offices, 'administrator', record.administrator), timeZone, looks[i]),
-  )
+  const ballots = records.map((record, i) => ballotHtml(words, record, looks[i]))
+  const origin: readonly Fact[] = [
+    [texts.keys.offices.administrator, userText(nameOf(offices, 'administrator', first.administrator))],
+    [texts.elections.id, userText(uuid)],
+  ]
+  // Ballot papers with the same terms show them once.
+  const terms = records.map((record) => stack([termsHtml(texts, record, origin), doubtsHtml(texts, record)]))
+  const whole = [
+    papers ? eachPaperHtml(texts, papers.series, ballots) : ballots,
+    terms.filter((one, i) => terms.findIndex(({ text }) => text === one.text) === i),
+  ]
+  const { corrects } = companionOf(first)
+  const original = corrects && !papers ? (await network!.election(corrects)).value?.record : undefined
+  const differences = original && differencesHtml(texts, original, first)
+  const { registrar } = situation
+  const knowsOriginal = registrar && original?.roll?.signers.some((key) => equalBytes(key, registrar))
+  const isFolded = hasSeenBallot || (knowsOriginal && differences?.isPlain)
+  const isShownWhole = !looks.some((look) => look.isIncomplete)
   return {
-    summary: !hasSeenBallot && terms,
-    more: details(texts.draft.title, [hasSeenBallot && terms, await custodySection(request, reading.value!)]),
-    isShownWhole: !looks.some((look) => look.isIncomplete),
+    summary: [!isShownWhole && paragraph(texts.look.unseen), differences?.content, !isFolded && whole],
+    more: [isFolded && details(texts.draft.title, whole), rulesLink(texts, uuid)],
+    isShownWhole,
   }
 }

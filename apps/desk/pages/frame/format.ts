@@ -12,6 +12,7 @@ export function formatOf({ tag, timeZone }: LocalTexts): Format {
   return {
     ...format,
     time: (ms) => format.timeInZone(ms, timeZone ?? machineTimeZone()),
+    timeWithZone: (ms, zone) => format.timeInZone(ms, zone ?? timeZone ?? machineTimeZone()),
     recentTime: (ms, now) => format.recentTime(ms, now, timeZone ?? machineTimeZone()),
   }
 }

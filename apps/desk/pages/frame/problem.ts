@@ -20,6 +20,7 @@ export function codeOf(error: unknown): string | undefined {
 /** Returns the text for an error. */
 export function problemText(texts: Texts, error: unknown): string {
   const code = codeOf(error)
+  if (code === 'plan-changed') return texts.signing.changed
   const known: Readonly<Record<string, string>> = texts.errors
   return (code === undefined ? undefined : known[code]) ?? texts.errors.unknown
 }

@@ -18,11 +18,13 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { html, userText } from '../../../office/html.ts'
-import { requestsFor } from '../../../office/meeting/acts.ts'
+import type { MotionAct } from '../../../office/meeting/acts.ts'
+import { planMotion, requestsFor } from '../../../office/meeting/acts.ts'
 import { unusualTerms } from '../../../office/meeting/drafts.ts'
-import { type MotionRolls, motionRoll } from '../../../office/meeting/rolls.ts'
 import { foundersOf, namesOf } from '../../../office/names.ts'
+import { hashOfPlan } from '../../../office/plan.ts'
 import { proseHtml } from '../../../office/report/drawing.ts'
+import type { RollFile } from '../../../office/voters/roll.ts'
 import { standingOf } from '../../../office/voters/roll-transactions.ts'
 import { draftWords, questionsHtml } from '../draft/preview.ts'
 import {
@@ -38,8 +40,8 @@ import {
   sheet,
 } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
-import { finalNote } from '../frame/final.ts'
 import { formatOf } from '../frame/format.ts'
+import { PLAN_FIELD } from '../frame/signing.ts'
 import type { PageRequest } from '../page.ts'
 import { resultHtml } from '../results/tables.ts'
 
@@ -98,19 +100,17 @@ export interface Floor {
   readonly meeting: Proceedings
   readonly motion: Motion
   readonly registrar: Uint8Array
-  readonly rolls: MotionRolls
+  readonly roll: RollFile
 }
 
 export function buttonsHtml(floor: Floor): Content {
   const { texts, motion, registrar } = floor
   if (!isOnFloor(motion)) return undefined
   const t = texts.meeting
-  const cancelling = (reason: string): Content =>
-    formOf(floor, [
-      hidden('reason', reason),
-      finalNote(texts, 'signed', t.cancelStory),
-      actions(button(t.cancel, 'cancel', 'secondary')),
-    ])
+  const cancelling = (reason: string): Content => [
+    paragraph(t.cancelStory),
+    formOf(floor, 'cancel', actions(button(t.cancel, 'cancel', 'secondary')), reason),
+  ]
   const {
     signed,
     unsigned: [asked],
@@ -123,27 +123,32 @@ export function buttonsHtml(floor: Floor): Content {
   ]
 }
 
-function formOf({ meeting, motion }: Floor, content: Content): Content {
-  const { uuid } = meeting.roster.record.draft
-  return electionForm('meeting', uuid, [hidden('number', `${motion.number}`), content])
+/** Draws the button of an act, with the hash of its plan. */
+function formOf(
+  { texts, meeting, motion, roll }: Floor,
+  act: MotionAct,
+  content: Content,
+  reason: string = texts.meeting.reasons.usual,
+): Content {
+  return electionForm('meeting', meeting.roster.record.draft.uuid, [
+    hidden('number', `${motion.number}`),
+    hidden('reason', reason),
+    hidden(PLAN_FIELD, hashOfPlan(planMotion(meeting, motion, act, reason, roll))),
+    content,
+  ])
 }
 
 function nextStep(floor: Floor): Content {
-  const { texts, meeting, motion, registrar, rolls } = floor
+  const { texts, meeting, motion, registrar, roll } = floor
   const t = texts.meeting
-  const { record, number, stage, time } = motion
+  const { record, stage, time } = motion
   const waiting = paragraph(t.waits, { class: 'waiting' })
   const offer = (kind: 'open' | 'close'): Content => {
     const { signed, unsigned } = requestsFor(record, kind, registrar, time)
-    return signed.length > 0 && unsigned.length === 0
-      ? waiting
-      : formOf(floor, [
-          unsigned[0] && hidden('reason', unsigned[0].reason),
-          kind === 'close' && finalNote(texts, 'signed'),
-          actions(button(t[kind], kind)),
-        ])
+    if (signed.length > 0 && unsigned.length === 0) return waiting
+    const effect = kind === 'close' && paragraph(texts.signing.finalLater)
+    return formOf(floor, kind, [effect, actions(button(t[kind], kind))], unsigned[0]?.reason)
   }
-  const roll = motionRoll(rolls, meeting.roster.record, number)
   const standing = standingOf(record, roll)
   const outdated =
     record.roll !== undefined && standing?.accepted !== true && reminder(texts.errors['motion-outdated'])
@@ -157,12 +162,9 @@ function nextStep(floor: Floor): Content {
   const isLast = (standing?.signers.length ?? 0) + 1 >= record.draft.registrarThreshold
   return [
     paragraph(t.checked({ count: roll.voters })),
-    formOf(
-      floor,
-      actions(
-        button(t.sign, 'sign', undefined, PAUSES),
-        isLast && button(t.signAndOpen, 'open', 'secondary', PAUSES),
-      ),
+    actions(
+      formOf(floor, 'sign', button(t.sign, 'sign', undefined, PAUSES)),
+      isLast && formOf(floor, 'open', button(t.signAndOpen, 'open', 'secondary', PAUSES)),
     ),
   ]
 }

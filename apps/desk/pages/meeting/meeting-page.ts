@@ -1,7 +1,14 @@
 /** The shared wrapper of the pages about a meeting. Their address names the roster, as `election`. */
 
 import type { Proceedings } from '../../../../client/index.ts'
+import { followMeeting } from '../../../../client/index.ts'
 import { closingOf, seriesIdIn } from '../../../../core/ledger/index.ts'
+import { orFail } from '../../../office/error.ts'
+import { openSession, type Session } from '../../../office/offices.ts'
+import { FINALITY_TIMEOUT_S } from '../../limits.ts'
+import { meetingKeys } from '../../model/meeting.ts'
+import type { DeskOffice } from '../../store/keys.ts'
+import { keyPath } from '../../store/keys.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import { facts } from '../frame/components.ts'
@@ -55,13 +62,25 @@ export function linkIn(
   return linkTo(path, { election: roster.record.draft.uuid, ...more })
 }
 
-/** Starts an act in the background, and leads to the meeting's page, which shows how it ends. */
+/** Starts an act in the background, with the meeting read anew. Leads to the meeting's page, which shows how it ends. */
 export async function acting(
-  { work, network }: PageRequest,
-  meeting: Proceedings,
-  act: () => Promise<unknown>,
+  request: PageRequest,
+  known: Proceedings,
+  office: DeskOffice,
+  act: (meeting: Proceedings, session: Session) => Promise<unknown>,
 ): Promise<Redirect> {
-  const goTo = linkIn(meeting, 'meeting')
-  await work.begin(goTo, () => act().finally(() => network!.forget(meeting.id)))
+  const { work, network, folder } = request
+  const goTo = linkIn(known, 'meeting')
+  const key = (await meetingKeys(request, known))[office]
+  if (key === undefined) return { goTo }
+  await work.begin(goTo, async (reporter) => {
+    const own = { ...key, office, path: keyPath(folder, office) }
+    const session = await openSession(await network!.connection(), own, {
+      timeoutS: FINALITY_TIMEOUT_S,
+      reporter,
+    })
+    const meeting = orFail(await followMeeting(session.client, known.id, known))
+    await act(meeting, session).finally(() => network!.forget(known.id))
+  })
   return { goTo }
 }

@@ -1,32 +1,35 @@
 /** The page that publishes a new meeting. Its roster then has the tasks of an ordinary election. */
 
-import { asResult } from '../../../../client/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { MAX_SERIES, MAX_SPARES, MIN_EARLY_VOTERS } from '../../../../core/election/rules/index.ts'
 import { companionOf, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { normalisePassphrase } from '../../../../node/keys/keystore.ts'
-import { loadDraftFiles } from '../../../office/appearance/load.ts'
-import { sendFiles } from '../../../office/appearance/send.ts'
-import { sendDrafts } from '../../../office/drafts/send-drafts.ts'
+import type { PublicationPlan } from '../../../office/drafts/plan.ts'
+import { signPublication } from '../../../office/drafts/publish.ts'
 import { wholeIn } from '../../../office/drafts/shares.ts'
 import { machineTimeZone } from '../../../office/local-time.ts'
-import { rosterDraft } from '../../../office/meeting/drafts.ts'
+import { planMeeting } from '../../../office/meeting/drafts.ts'
 import { USUAL_MOTIONS } from '../../../office/meeting/limits.ts'
-import { withOffice } from '../../../office/offices.ts'
+import { planContext, takesRules } from '../../model/surroundings.ts'
 import { NO_DRAFT } from '../../store/draft.ts'
-import { heldOffices, signingOptions } from '../../store/keys.ts'
+import { heldOffices } from '../../store/keys.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { filesForForm } from '../appearance/files.ts'
 import { organiserHtml, pictureIn } from '../appearance/parts.ts'
+import { plannedLook } from '../appearance/shown.ts'
 import { mistakesOf } from '../draft/mistakes.ts'
-import { surroundingsOf, takesRules } from '../draft/surroundings.ts'
+import { draftWords } from '../draft/preview.ts'
 import { newId } from '../elections/new.ts'
+import { rulesHtml } from '../elections/rules.ts'
+import { ballotHtml, termsHtml } from '../elections/terms.ts'
 import { type Form, formOf, withFields } from '../forms.ts'
-import { actions, largePanel, panel, paragraph, remark } from '../frame/components.ts'
-import { button, checkbox, field, hidden, passphraseField, postForm } from '../frame/fields.ts'
-import { codeOf, problemHtml } from '../frame/problem.ts'
-import { sawOther, seenField } from '../frame/seen.ts'
+import { actions, details, largePanel, panel, paragraph, remark } from '../frame/components.ts'
+import { button, checkbox, field, hidden, postForm } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
+import { problemHtml } from '../frame/problem.ts'
+import type { Signing } from '../frame/signing.ts'
+import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
+import { workingScreen, workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -40,7 +43,8 @@ import { markedName } from '../practice/mark.ts'
 export const newMeetingPage: Page = {
   path: 'new-meeting',
   show: async (request) => {
-    const { from } = request.query
+    const { from, sent } = request.query
+    if (sent !== undefined) return outcomeOf(request, sent)
     const fields = from === undefined ? {} : await copiedFields(request, from)
     const { title, refused } = request.texts.editor.copy
     return fields
@@ -89,13 +93,12 @@ async function screenOf(request: PageRequest, form: Form, errors: FieldErrors = 
   const files = await filesForForm({ organiser }, request.folder.path)
   const fields = [
     organiserHtml(organiser, pictureIn(files.get(`logo ${organiser?.logo}`))),
-    seenField(organiser),
     isUuid(form.text('election')) ? hidden('election', form.text('election')) : newId(),
     field({ name: 'name', label: t.name, value: form.text('name') }, errors),
     (['opens', 'closes'] as const).map((name) =>
       timeFields(texts, { name, ...t[name], value: timeFrom(form, name) }, errors),
     ),
-    remark(texts.draft.ownClocks({ zone: machineTimeZone() })),
+    remark(texts.draft.ownClocks({ zone: formatOf(texts).zone(machineTimeZone()) })),
     NUMBERS.map(({ name, usual }) =>
       field(
         {
@@ -109,8 +112,7 @@ async function screenOf(request: PageRequest, form: Form, errors: FieldErrors = 
       ),
     ),
     checkbox('oneBallot', texts.provisions.options.oneBallot, form.text('oneBallot') === 'yes'),
-    passphraseField(texts, 'administrator', errors),
-    actions(button(t.publish)),
+    actions(button(texts.continue)),
   ]
   return { ...frame, body: [paragraph(t.story), postForm('new-meeting', fields)] }
 }
@@ -126,42 +128,60 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
   const ofDraft = Object.entries(mistakesOf({ ...NO_DRAFT, uuid: '', ...basics }, now, texts))
   const errors = Object.fromEntries(ofDraft.filter(([name]) => form.names.includes(name)))
   const look = await organiserFile(request.folder).read()
-  if (sawOther(form, look.organiser)) errors[''] = texts.plans.outdated
   const file: Record<string, unknown> = { ...basics, ...look, oneBallot: form.text('oneBallot') === 'yes' }
   for (const { name, min, max } of NUMBERS) {
     const number = wholeIn(form.text(name)) ?? -1
     if (number < min || number > max) errors[name] = texts.meeting.range({ min, max })
     if (number > 0) file[name] = number
   }
-  if (Object.keys(errors).length > 0) return screenOf(request, form, errors)
+  if (Object.keys(errors).length > 0 || form.text('does') === 'back') return screenOf(request, form, errors)
   try {
-    return { goTo: linkTo('election', { election: await publish(request, file, form) }) }
+    return await review(request, file, form)
   } catch (error) {
-    if (codeOf(error) === 'passphrase-wrong')
-      return screenOf(request, form, { passphrase: texts.errors['passphrase-wrong'] })
     const screen = await screenOf(request, form)
     return { ...screen, body: [largePanel(problemHtml(texts, error)), screen.body] }
   }
 }
 
-/** Publishes the roster and returns its uuid. The nonce comes from the form, so a second click adds nothing. */
-async function publish(request: PageRequest, file: Record<string, unknown>, form: Form): Promise<string> {
-  const files = await loadDraftFiles(file, request.folder.path)
-  const around = { ...(await surroundingsOf(request)), files, newUuid: () => form.text('election') }
-  const options = signingOptions(request, 'administrator')
-  const passphrase = () => async (): Promise<string> => normalisePassphrase(form.exact('passphrase'))
-  return withOffice(
-    'administrator',
-    options,
-    { ...request.work.prompter, passphrase },
-    async (connection, key) => {
-      const { client, trust } = connection
-      const draft = rosterDraft(file, { networkId: trust.networkId, administrator: key.publicKey }, around)
-      if ((await asResult(client.election(draft.uuid))).ok)
-        await sendFiles(connection, draft, key, options.timeout)
-      else await sendDrafts(connection, [draft], key, options.timeout)
-      request.network!.forget(draft.uuid)
-      return draft.uuid
-    },
-  )
+/** Shows and signs the roster. Its nonce and its earliest closing come from the form, so that the plan stays the same. */
+async function review(request: PageRequest, file: object, form: Form): Promise<PageResponse> {
+  const { texts } = request
+  const now = Math.min(Number(form.text('at')) || request.now, request.now)
+  const context = await planContext(request, file, request.folder.path)
+  const plan = planMeeting(file, { ...context, now, newUuid: () => form.text('election') })
+  const draft = plan.content.drafts[0]!
+  if ((await request.network!.election(draft.uuid)).value)
+    return { goTo: linkTo('publish-files', { election: draft.uuid }) }
+  const record = { ...draft, draft, administrator: context.administrator }
+  const typed = form.names.filter((name) => !['passphrase', 'username', PLAN_FIELD].includes(name))
+  const fields = { ...Object.fromEntries(typed.map((name) => [name, form.text(name)])), at: `${now}` }
+  const kept = Object.entries(fields).map(([name, value]) => hidden(name, value))
+  const signing: Signing<PublicationPlan> = {
+    title: texts.draft.steps.review,
+    plan,
+    summary: [
+      ballotHtml(await draftWords(texts), record, plannedLook(draft)),
+      termsHtml(texts, record, [
+        [texts.meeting.motions.label, form.text('motions')],
+        [texts.meeting.leastVoters, form.text('leastVoters')],
+      ]),
+    ],
+    more: [
+      postForm('new-meeting', [kept, button(texts.back, 'back', 'secondary')]),
+      details(texts.publish.rules, await rulesHtml(request, [{ record }])),
+    ],
+    button: texts.meeting.publish,
+    path: 'new-meeting',
+    fields,
+    sign: signPublication,
+    next: linkTo('new-meeting', { sent: draft.uuid }),
+  }
+  return signingPage(request, signing, form)
+}
+
+function outcomeOf(request: PageRequest, sent: string): PageResponse {
+  const place = linkTo('new-meeting', { sent })
+  if (request.work.at(place)?.state === 'failed')
+    return { title: request.texts.meeting.new, body: workReport(request, place) }
+  return workingScreen(request, place) ?? { goTo: linkTo('election', { election: sent }) }
 }

@@ -1,18 +1,24 @@
 /** The page of the chair and the registrars during a meeting. It follows the network by itself. */
-import { createReadStream } from 'node:fs'
+
 import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../../client/index.ts'
+import { utf8 } from '../../../../core/base/index.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
-import { OfficeError } from '../../../office/error.ts'
+import { isHandover } from '../../../office/handover.ts'
 import { userText } from '../../../office/html.ts'
-import { motionOnFloor, requestOnMotion, signMotion, startMotion } from '../../../office/meeting/acts.ts'
-import { MOTIONS_FILE } from '../../../office/meeting/rolls.ts'
+import { motionOnFloor, planMotion, signMotion } from '../../../office/meeting/acts.ts'
+import { MOTIONS_FILE, motionRollsIn } from '../../../office/meeting/rolls.ts'
+import { approve } from '../../../office/plan.ts'
 import { UNLOCKED_MS } from '../../limits.ts'
+import { meetingKeys, motionsOf, officesIn, rollOfMotion, rosterFolder, seatIn } from '../../model/meeting.ts'
+import { loadElection } from '../../model/situation.ts'
 import { versionOf } from '../../store/json-file.ts'
+import { saveMotions } from '../../store/motions.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
   block,
   type Content,
+  details,
   heading,
   link,
   linkButton,
@@ -27,6 +33,8 @@ import {
 } from '../frame/components.ts'
 import { button, electionFileForm, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
+import { PLAN_FIELD } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
@@ -38,18 +46,14 @@ import {
 } from '../page.ts'
 import { buttonsHtml, motionHtml, requestsHtml, turnoutHtml } from './floor.ts'
 import { acting, linkIn, meetingPage } from './meeting-page.ts'
-import { bringRolls, folderOf, keptFor, lock, officesIn, rollsOf, rollsPath, seatOf, unlock } from './seat.ts'
 
 export const chairPage: Page = meetingPage('meeting', show, submit)
 
 async function show(request: PageRequest, meeting: Proceedings): Promise<PageResponse> {
-  if (request.query.file === undefined || (await rollsOf(request, meeting)) === undefined)
-    return screenOf(request, meeting)
-  return {
-    content: createReadStream(rollsPath(request, meeting)),
-    type: 'application/json',
-    saveAs: MOTIONS_FILE,
-  }
+  const motions = request.query.file && (await motionsOf(request, meeting))
+  return motions
+    ? { content: motions.text, type: 'application/json', saveAs: MOTIONS_FILE }
+    : screenOf(request, meeting)
 }
 
 async function screenOf(
@@ -63,7 +67,7 @@ async function screenOf(
   const place = linkIn(meeting, 'meeting')
   const motion = currentMotion(meeting.motions)
   const isOver = isVoid(meeting.roster.record) && !meeting.motions.some(isOnFloor)
-  if (isOver) lock(request, meeting)
+  if (isOver) seatIn(request, meeting).keyring.lock()
   const isWorking = work.at(place)?.state === 'running'
   const above = [
     network!.silentSince !== undefined && panel(texts.errors['no-peer']),
@@ -98,7 +102,7 @@ async function screenOf(
   }
 }
 
-/** Asks for what the clerk must give once: the file of the motions, and then the passphrase. */
+/** Asks for what the clerk must give once: the passphrase, and then the file of the motions. */
 async function preparation(
   request: PageRequest,
   meeting: Proceedings,
@@ -108,12 +112,13 @@ async function preparation(
   const t = texts.meeting
   const { uuid } = meeting.roster.record.draft
   const offices = await officesIn(request, meeting)
-  if (offices.includes('registrar') && (await rollsOf(request, meeting)) === undefined)
+  const keys = await meetingKeys(request, meeting)
+  if (keys.registrar && (await motionsOf(request, meeting)) === undefined)
     return electionFileForm('meeting', uuid, [
       field({ name: 'motions', ...t.file, type: 'file' }, errors),
       actions(button(texts.continue, 'bring')),
     ])
-  const locked = offices.filter((office) => keptFor(request, meeting).keys[office] === undefined)
+  const locked = offices.filter((office) => keys[office] === undefined)
   if (locked.length === 0) return undefined
   const { names, duration } = formatOf(texts)
   const label = `${texts.passphrase} (${names(locked.map((office) => texts.keys.offices[office]))})`
@@ -130,10 +135,10 @@ async function controls(
   motion: Motion | undefined,
 ): Promise<Content> {
   const { texts } = request
-  const { administrator, registrar } = keptFor(request, meeting).keys
-  const rolls = registrar && (await rollsOf(request, meeting))
+  const { administrator, registrar } = await meetingKeys(request, meeting)
+  const roll = registrar && motion && (await rollOfMotion(request, meeting, motion))
   return [
-    motion && rolls && buttonsHtml({ texts, meeting, motion, rolls, registrar: registrar.publicKey }),
+    roll && buttonsHtml({ texts, meeting, motion, roll, registrar: registrar.publicKey }),
     administrator && wordingLinks(request, meeting, motion),
   ]
 }
@@ -166,8 +171,8 @@ function motionList({ texts }: PageRequest, { motions, uuids }: Proceedings): Co
 async function moreLinks(request: PageRequest, meeting: Proceedings): Promise<Content> {
   const { texts, folder } = request
   const t = texts.meeting
-  const { keys, rolls } = keptFor(request, meeting)
-  const { letters } = await folderOf(request, meeting).journal.read()
+  const { keyring } = seatIn(request, meeting)
+  const { letters } = await rosterFolder(request, meeting).journal.read()
   const page = letters?.page ?? (await folder.settings.read()).page[0]
   const hall = `results.html#${meeting.id}/hall`
   return [
@@ -178,43 +183,85 @@ async function moreLinks(request: PageRequest, meeting: Proceedings): Promise<Co
       isVoid(meeting.roster.record)
         ? link(linkIn(meeting, 'put-away'), texts.elections.tasks['put-away'])
         : link(linkIn(meeting, 'spares'), t.changes),
-      rolls && link(linkIn(meeting, 'meeting', { file: 'yes' }), t.saveFile),
       link(linkIn(meeting, 'series-report'), texts.afterwards.result.wholeReport),
       link(linkIn(meeting, 'meeting'), texts.lookAgain),
     ]),
-    Object.keys(keys).length > 0 &&
+    await fileHtml(request, meeting),
+    keyring.until !== undefined &&
       electionForm('meeting', meeting.roster.record.draft.uuid, button(t.lock, 'lock', 'secondary')),
   ]
 }
 
-async function submit(request: PageRequest, meeting: Proceedings, form: Form): Promise<PageResponse> {
-  const { texts } = request
-  const does = form.text('does')
-  if (does === 'sign' || does === 'open' || does === 'close' || does === 'cancel')
-    return acting(request, meeting, () => act(request, meeting, does, form))
-  if (does === 'lock') lock(request, meeting)
-  if (does === 'unlock' && !(await unlock(request, meeting, form.exact('passphrase'))))
-    return screenOf(request, meeting, { passphrase: texts.errors['passphrase-wrong'] })
-  if (
-    does === 'bring' &&
-    !(await bringRolls(request, meeting, (await form.file('motions'))?.bytes ?? new Uint8Array()))
-  )
-    return screenOf(request, meeting, { motions: texts.errors['motions-unfit'] })
-  return { goTo: linkIn(meeting, 'meeting') }
+/** Offers the file of the motions for the other registrars. It is folded once the meeting has begun. */
+async function fileHtml(request: PageRequest, meeting: Proceedings): Promise<Content> {
+  const t = request.texts.meeting
+  const { uuid, registrars } = meeting.roster.record.draft
+  const { keyring } = seatIn(request, meeting)
+  if (!(await meetingKeys(request, meeting)).registrar || !(await motionsOf(request, meeting)))
+    return undefined
+  const roster = registrars.length > 1 && (await loadElection(request, uuid))
+  const content = [
+    roster && (await handoverForm({ ...request, keyring }, roster, 'meeting')),
+    paragraph(link(linkIn(meeting, 'meeting', { file: 'yes' }), t.saveFile)),
+  ]
+  return details(t.file.label, content, registrars.length > 1 && meeting.motions.length === 0)
 }
 
-/** Acts on the motion that the form names, because the registrar has seen that one. */
-async function act(
+async function submit(request: PageRequest, meeting: Proceedings, form: Form): Promise<PageResponse> {
+  const does = form.text('does')
+  // The file outlasts the voting codes from which this desk may have derived it.
+  const motions = await motionsOf(request, meeting)
+  if (motions !== undefined) await saveMotions(rosterFolder(request, meeting), motions.text)
+  if (does === 'sign' || does === 'open' || does === 'close' || does === 'cancel')
+    return acting(request, meeting, 'registrar', async (fresh, session) => {
+      const motion = motionOnFloor(fresh, Number(form.text('number')))
+      const plan = planMotion(
+        fresh,
+        motion,
+        does,
+        form.exact('reason'),
+        await rollOfMotion(request, fresh, motion),
+      )
+      await signMotion(approve(plan, form.text(PLAN_FIELD)), session)
+    })
+  const { keyring } = seatIn(request, meeting)
+  if (does === 'lock') keyring.lock()
+  if (does === 'unlock') {
+    const before = Object.keys(await meetingKeys(request, meeting)).length
+    const after = Object.keys(await meetingKeys(request, meeting, form.exact('passphrase'))).length
+    if (after === before && after < (await officesIn(request, meeting)).length)
+      return screenOf(request, meeting, { passphrase: request.texts.errors['passphrase-wrong'] })
+  }
+  if (does === 'handover' && motions !== undefined) {
+    const roster = (await loadElection(request, meeting.roster.record.draft.uuid))!
+    const file = await handoverDownload({ ...request, keyring }, roster, form, 'motions', {
+      [MOTIONS_FILE]: utf8(motions.text),
+    })
+    return 'content' in file ? file : screenOf(request, meeting, file.errors)
+  }
+  const errors = does === 'bring' && (await bring({ ...request, keyring }, meeting, form))
+  return errors ? screenOf(request, meeting, errors) : { goTo: linkIn(meeting, 'meeting') }
+}
+
+/** Stores another registrar's file, encrypted or plain, if it fits. */
+async function bring(
   request: PageRequest,
   meeting: Proceedings,
-  does: 'sign' | 'open' | 'close' | 'cancel',
   form: Form,
-): Promise<unknown> {
-  const seat = await seatOf(request, meeting, 'registrar')
-  const motion = motionOnFloor(seat.meeting, Number(form.text('number')))
-  const reason = form.exact('reason') || request.texts.meeting.reasons.usual
-  if (does === 'close' || does === 'cancel') return requestOnMotion(seat, motion.record, does, reason)
-  const rolls = await rollsOf(request, meeting)
-  if (rolls === undefined) throw new OfficeError('motions-unfit', `this desk lacks ${MOTIONS_FILE}`)
-  return does === 'sign' ? signMotion(seat, rolls, motion) : startMotion(seat, rolls, motion, reason)
+): Promise<FieldErrors | undefined> {
+  let bytes = (await form.file('motions'))?.bytes
+  if (bytes && isHandover(bytes)) {
+    const roster = (await loadElection(request, meeting.roster.record.draft.uuid))!
+    const opened = await handoverParts(request, roster, form, 'motions', bytes)
+    if ('errors' in opened) return opened.errors
+    bytes = opened.parts[MOTIONS_FILE]
+  }
+  const text = new TextDecoder().decode(bytes)
+  try {
+    motionRollsIn(text, meeting)
+  } catch {
+    return { motions: request.texts.errors['motions-unfit'] }
+  }
+  await saveMotions(rosterFolder(request, meeting), text)
+  return undefined
 }

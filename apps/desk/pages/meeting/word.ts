@@ -3,10 +3,14 @@
 import { isOnFloor, type Proceedings } from '../../../../client/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { wholeIn } from '../../../office/drafts/shares.ts'
-import { OfficeError } from '../../../office/error.ts'
-import { putMotion, requestOnMotion, signMotion } from '../../../office/meeting/acts.ts'
+import type { WordingPlan } from '../../../office/meeting/acts.ts'
+import { planMotion, planWording, signMotion, signWording } from '../../../office/meeting/acts.ts'
 import { motionDraft, type Wording, writtenQuestion } from '../../../office/meeting/drafts.ts'
+import type { Session } from '../../../office/offices.ts'
+import type { Approved } from '../../../office/plan.ts'
+import { approve, hashOfPlan } from '../../../office/plan.ts'
 import { nameKey } from '../../../office/voters/names.ts'
+import { meetingKeys, rollOfMotion, seatIn } from '../../model/meeting.ts'
 import { linesOf, NO_DRAFT } from '../../store/draft.ts'
 import { mistakesInRules } from '../draft/rule-mistakes.ts'
 import { shareFields, shareFrom } from '../draft/share-fields.ts'
@@ -17,7 +21,6 @@ import { problemHtml } from '../frame/problem.ts'
 import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
 import { markedName } from '../practice/mark.ts'
 import { acting, linkIn, meetingPage } from './meeting-page.ts'
-import { keptFor, rollsOf, seatOf } from './seat.ts'
 
 export const motionPage: Page = meetingPage('motion', show, submit)
 
@@ -25,7 +28,8 @@ export const motionPage: Page = meetingPage('motion', show, submit)
 const [MAJORITY, NEEDS, SEATS] = ['majority-1-1', 'needs-1', 'places-1'] as const
 
 async function show(request: PageRequest, meeting: Proceedings): Promise<PageResponse> {
-  const { keys, worded } = keptFor(request, meeting)
+  const { worded } = seatIn(request, meeting)
+  const keys = await meetingKeys(request, meeting)
   if (keys.administrator === undefined) return { goTo: linkIn(meeting, 'meeting') }
   const { kind } = request.query
   const empty = {
@@ -139,28 +143,25 @@ async function submit(request: PageRequest, meeting: Proceedings, form: Form): P
     const screen = screenOf(request, meeting, wording)
     return { ...screen, body: [largePanel(problemHtml(texts, error)), screen.body] }
   }
-  return acting(request, meeting, () => put(request, meeting, wording, Number(form.text('number'))))
+  // The clerk has typed the wording, and has seen only which number it gets.
+  const reason = texts.meeting.reasons.reworded
+  const shown = hashOfPlan(planWording(meeting, wording, reason, Number(form.text('number'))))
+  return acting(request, meeting, 'administrator', (fresh, session) =>
+    put(request, approve(planWording(fresh, wording, reason), shown), session),
+  )
 }
 
 /** Drafts the motion. A chair who is also a registrar signs it, and signs the cancellation of the earlier one. */
-async function put(
-  request: PageRequest,
-  meeting: Proceedings,
-  wording: Wording,
-  number: number,
-): Promise<void> {
-  const chair = await seatOf(request, meeting, 'administrator')
-  if (number !== chair.meeting.motions.length + 1)
-    throw new OfficeError('motion-moved-on', `motion ${number} has been worded already`)
-  const kept = keptFor(request, meeting)
-  kept.worded = wording
-  const reason = request.texts.meeting.reasons.reworded
-  const motion = await putMotion(chair, motionDraft(chair.meeting, wording), reason)
-  const key = kept.keys.registrar
+async function put(request: PageRequest, plan: Approved<WordingPlan>, session: Session): Promise<void> {
+  const { meeting, content } = plan
+  seatIn(request, meeting).worded = content.wording
+  const motion = await signWording(plan, session)
+  const { registrar: key } = await meetingKeys(request, meeting)
   if (key === undefined) return
-  const seat = { ...chair, key }
-  for (const { record } of chair.meeting.motions.filter(isOnFloor))
-    if (record.roll !== undefined) await requestOnMotion(seat, record, 'cancel', reason)
-  const rolls = await rollsOf(request, meeting)
-  if (rolls !== undefined) await signMotion(seat, rolls, motion)
+  const roll = await rollOfMotion(request, meeting, motion)
+  const replaced = meeting.motions.filter((one) => isOnFloor(one) && one.record.roll !== undefined)
+  const acts = replaced.map((one) => planMotion(meeting, one, 'cancel', content.reason))
+  if (roll !== undefined) acts.push(planMotion(meeting, motion, 'sign', content.reason, roll))
+  // These acts follow from the approved wording alone.
+  for (const act of acts) await signMotion(approve(act, hashOfPlan(act)), { ...session, key })
 }

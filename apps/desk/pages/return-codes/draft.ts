@@ -7,6 +7,7 @@ import { faultOfQuestions, trusteesFault } from '../../../office/drafts/return-c
 import { isVacancy } from '../../../office/founding/vacancy.ts'
 import type { Html } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
+import { surroundingsOf } from '../../model/surroundings.ts'
 import {
   accessOf,
   type DigitFields,
@@ -15,7 +16,6 @@ import {
   textIn,
 } from '../../store/draft.ts'
 import { heldOffices } from '../../store/keys.ts'
-import { surroundingsOf } from '../draft/surroundings.ts'
 import type { Form } from '../forms.ts'
 import { block, heading, list, paragraph, stack } from '../frame/components.ts'
 import { checkbox, errorAt, type Select, selectField } from '../frame/fields.ts'

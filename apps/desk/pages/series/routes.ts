@@ -28,12 +28,11 @@ export function detourOf(
   election: DeskElection,
   path: string,
 ): PageResponse | undefined {
-  const { uuid, name, papers, reading, situation } = election
+  const { uuid, papers, reading, situation } = election
   const series = seriesOfPaper(reading.value?.record)
   if (series !== undefined && OF_ALL.includes(path)) return { goTo: linkTo(path, { election: series }) }
   if (papers === undefined) return undefined
   if (path === 'result') return { goTo: linkTo('papers-result', { election: uuid }) }
-  if (path === 'draft') return { title: name, body: election.custody }
   if (path !== 'totals') return undefined
   const t = texts.elections
   const body = paperLinks(texts, papers, path, (record) => {

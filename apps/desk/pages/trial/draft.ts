@@ -10,6 +10,7 @@ import { isYes } from '../../../office/drafts/provisions.ts'
 import { type RuledQuestions, splitRule } from '../../../office/drafts/rules.ts'
 import { readTime } from '../../../office/reading/times.ts'
 import type { TrialElection, TrialQuestion } from '../../../pages/index.ts'
+import { groupNames } from '../../model/groups.ts'
 import {
   accessOf,
   answersOf,
@@ -21,7 +22,6 @@ import {
   profileOf,
   withAnswers,
 } from '../../store/draft.ts'
-import { groupNames } from '../draft/groups.ts'
 
 /**
  * The dummy voting code for trial runs. It looks like a real code, so that people can practise typing one.

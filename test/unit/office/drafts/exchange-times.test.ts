@@ -1,14 +1,12 @@
 /** The times of an exchange leave room for trustees that miss their turns. */
 
 import { strict as assert } from 'node:assert'
-import { accessFacts } from '../../../../apps/desk/pages/draft/access.ts'
-import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
-import { exchangeWarnings } from '../../../../apps/office/drafts/exchange-drafts.ts'
+import { exchangeProblems, exchangeWarnings } from '../../../../apps/office/drafts/exchange-drafts.ts'
 import type { ExchangeFields } from '../../../../apps/office/drafts/exchange-field.ts'
 import * as plans from '../../../../apps/office/drafts/exchange-plan.ts'
+import { textOf } from '../../../../apps/office/message.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { type ElectionDraft, mixingTurnMs } from '../../../../core/ledger/index.ts'
-import { DRAFT } from '../../../support/desk/desk-drafts.ts'
 import { aDraft, aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
 
 const MINUTE = 60_000
@@ -26,7 +24,7 @@ function anElection(opensAt: number): ElectionDraft {
 
 function planned(fields: ExchangeFields, election: ElectionDraft) {
   const plan = unwrap(plans.planExchange({ voters: VOTERS, ...fields }, election, AROUND))
-  const warning = exchangeWarnings(plan, election).find((text) => /misses its turn/.test(text))
+  const warning = exchangeProblems(plan, 'UTC').find(({ code }) => code === 'tight-exchange')?.advice
   return { plan, warning, roomMs: election.opensAt - (plan.reserve ?? plan.first).closesAt }
 }
 
@@ -57,8 +55,7 @@ describe('the plan of an exchange', () => {
     const { plan, warning } = planned(fields, election)
     assert.deepEqual(plan.first, { opensAt: NOW + 60 * MINUTE, closesAt: NOW + 105 * MINUTE })
     assertSafeAsAdvised(fields, warning)
-    const facts = accessFacts(TEXTS, { ...DRAFT, exchange: true }, election, plan)
-    assert.match(JSON.stringify(facts), /If one trustee does not respond.*start of voting to .*2027/)
+    assert.match(textOf(exchangeProblems(plan, 'UTC')[0]!.message), /2027-\d\d-\d\d \d\d:\d\d\./)
   })
 
   it('is not moved so early that its key ceremony cannot be repeated', () => {
@@ -93,9 +90,10 @@ describe('the plan of an exchange', () => {
     const election = anElection(NOW + 60 * MINUTE)
     const { plan, warning } = planned({}, election)
     assert.equal(warning, undefined)
-    assert.match(exchangeWarnings(plan, election).join(), /registrars have no time/)
-    const facts = accessFacts(TEXTS, { ...DRAFT, exchange: true }, election, plan)
-    assert.match(JSON.stringify(facts), /less than 10 minutes/)
+    assert.deepEqual(
+      exchangeProblems(plan, 'UTC').map(({ code }) => code),
+      ['short-signing'],
+    )
   })
 
   it('has the same times in all electorates of a poll, with room for the largest', () => {

@@ -5,9 +5,10 @@ import { checkEligible } from '../../../../apps/office/drafts/eligible.ts'
 import { identifiedDrafts, readPollDraft } from '../../../../apps/office/drafts/poll-file.ts'
 import { draftPreview, rulesIn } from '../../../../apps/office/drafts/preview.ts'
 import { readStructured } from '../../../../apps/office/reading/structured.ts'
-import { showTerms } from '../../../../apps/office/records/terms.ts'
+import { termsLines } from '../../../../apps/office/records/terms.ts'
 import { type Refusal, type Result, unwrap, utf8 } from '../../../../core/base/index.ts'
 import type { Rules } from '../../../../core/election/rules/index.ts'
+import type { WithCompanion } from '../../../../core/ledger/index.ts'
 import { draftBody } from '../../../../core/ledger/index.ts'
 import { aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
 
@@ -152,11 +153,7 @@ describe('the rules in a draft file', () => {
     const draft = unwrap(
       read(`${BUDGET}, costs: [1, 2, 3]`, 'quorum: at least 3 voters\ntranslations: {de: {No: Ja}}'),
     )
-    const shown = (record: Parameters<typeof showTerms>[0]): string => {
-      const lines: string[] = []
-      showTerms(record, { progress: (line: string) => lines.push(line) } as never)
-      return lines.join('\n')
-    }
+    const shown = (record: WithCompanion): string => termsLines(record).join('\n')
     const terms = shown(draftBody(draft, new Uint8Array(32)))
     assert.match(terms, /- No\s+= Ja.*2\sEUR: Yes.*budget is 900\sEUR.*at least 3 voters/s)
     assert.doesNotMatch(terms, /Companion|DOES NOT HAVE/)

@@ -2,15 +2,17 @@
 
 import { strict as assert } from 'node:assert'
 import { custodySection } from '../../../../apps/desk/pages/elections/custody.ts'
-import { termsSection } from '../../../../apps/desk/pages/elections/terms.ts'
+import { ballotHtml, doubtsHtml, termsHtml } from '../../../../apps/desk/pages/elections/terms.ts'
+import { stack } from '../../../../apps/desk/pages/frame/components.ts'
 import { formatOf } from '../../../../apps/desk/pages/frame/format.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { readLanguage, timeWriter } from '../../../../apps/office/letters/language.ts'
 import { clockTime, localTime } from '../../../../apps/office/local-time.ts'
-import { showTerms } from '../../../../apps/office/records/terms.ts'
+import { termsLines } from '../../../../apps/office/records/terms.ts'
 import { ENGLISH_RULES } from '../../../../client/rules/index.ts'
 import { isoTime } from '../../../../core/base/index.ts'
 import { exchangeQuestion } from '../../../../core/election/internal.ts'
+import type { WithCompanion } from '../../../../core/ledger/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { MAX_TEXT_BYTES, MAX_TOTAL_WEIGHT } from '../../../../core/ledger/limits.ts'
 import type { Answerer } from '../../../../network/index.ts'
@@ -58,6 +60,10 @@ function withElection(ms: number, use: (commands: ChainCommands, rolls: () => nu
 }
 
 const WORDS = { ...ENGLISH_RULES, texts: TEXTS }
+
+function atTheDesk(record: WithCompanion): string {
+  return stack([ballotHtml(WORDS, record), termsHtml(TEXTS, record), doubtsHtml(TEXTS, record)]).text
+}
 
 describe('the terms: an election whose times differ from those in the file of its administrator', () => {
   it('is shown as the chain has it to registrars who publish, check or sign its roll @long', () =>
@@ -113,14 +119,10 @@ describe('the terms: an election whose times differ from those in the file of it
     const extra = JSON.stringify({ type: 'PreferentialVoting', method: 'STV', seats: 1, blank: false })
     const answers = ['\u05be Ann \u05be instead of \u05be Bob', 'Cy']
     const draft = aDraft({ questions: [{ type: 'NonHomomorphic', question: 'Council', answers, extra }] })
-    const linesOf = (shown: typeof draft): string => {
-      const lines: string[] = []
-      showTerms({ draft: shown }, { progress: (line: string) => lines.push(line) } as never)
-      return lines.join('\n')
-    }
+    const linesOf = (shown: typeof draft): string => termsLines({ draft: shown }).join('\n')
     assert.match(linesOf(draft), /no blank vote.*RIGHT TO LEFT/s)
     assert.doesNotMatch(linesOf(aDraft()), /RIGHT TO LEFT/)
-    assert.match(termsSection(WORDS, { draft }, 'Town', 'UTC').text, /cannot leave this question blank/)
+    assert.match(atTheDesk({ draft }), /cannot leave this question blank/)
   })
 
   it('is shown with each of its grades, and with a warning of its translations', () => {
@@ -133,13 +135,9 @@ describe('the terms: an election whose times differ from those in the file of it
       description: `Translations: ${'a'.repeat(64)}`,
       questions: [{ type: 'NonHomomorphic', question: 'Council', answers: ['A', 'B'], extra }],
     })
-    const lines: string[] = []
-    showTerms({ draft }, { progress: (line: string) => lines.push(line) } as never)
+    const lines = termsLines({ draft })
     assert.match(lines.join('\n'), /grade 2 of 2: Good, Poor.*TRANSLATIONS/s)
-    assert.match(
-      termsSection(WORDS, { draft }, 'Town', 'UTC').text,
-      /<li><bdi>Good, Poor<.*has translations/s,
-    )
+    assert.match(atTheDesk({ draft }), /<li><bdi>Good, Poor<.*has translations/s)
   })
 
   it('cannot hide a question from the terms by making it look like an exchange', () => {
@@ -151,8 +149,7 @@ describe('the terms: an election whose times differ from those in the file of it
   })
 
   it('is shown at the desk with its length, and with a warning if that is short', () => {
-    const shown = (ms: number): string =>
-      termsSection(WORDS, { draft: aDraft({ opensAt, closesAt: opensAt + ms }) }, 'Town', 'UTC').text
+    const shown = (ms: number): string => atTheDesk({ draft: aDraft({ opensAt, closesAt: opensAt + ms }) })
     assert.match(shown(60_000), /Voting ends.*<br>1 minute<.*less than a day/s)
     assert.match(shown(1.5 * DAY_MS), /<br>1 day, 12 hours</)
     assert.doesNotMatch(shown(DAY_MS), /less than a day/)
@@ -163,7 +160,7 @@ describe('the rules in the terms: an administrator that makes an election part o
   it('has the desk tell registrars that the rules apply to the whole poll', () => {
     const shown = (uuid: string): string => {
       const { companion, ...draft } = aDraftWith(COMPANION, { uuid, questions: RULED_QUESTIONS })
-      return termsSection({ ...ENGLISH_RULES, texts: TEXTS }, { draft, companion }, 'Town', 'UTC').text
+      return atTheDesk({ draft, companion })
     }
     assert.match(shown(`${'A'.repeat(28)}11`), /all groups of voters together/)
     assert.doesNotMatch(shown('A'.repeat(14)), /all groups/)

@@ -1,0 +1,132 @@
+/** Reads a draft file, shows its plan at the terminal, and publishes it. */
+
+import { dirname } from 'node:path'
+import type { CertifiedElection } from '../../../client/index.ts'
+import { asResult } from '../../../client/index.ts'
+import { createUuid } from '../../../core/election/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { loadDraftFiles } from '../../office/appearance/load.ts'
+import { differenceLines } from '../../office/drafts/differences.ts'
+import { timeZoneOf } from '../../office/drafts/draft-file.ts'
+import { exchangePreview, exchangeWarnings, sizesPreview } from '../../office/drafts/exchange-drafts.ts'
+import type { ExchangePlan } from '../../office/drafts/exchange-plan.ts'
+import type { PlanContext, PublicationPlan } from '../../office/drafts/plan.ts'
+import { byElectorate, planPublication } from '../../office/drafts/plan.ts'
+import { draftPreview } from '../../office/drafts/preview.ts'
+import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
+import { OfficeError, ofFile, orFail } from '../../office/error.ts'
+import { readBytesAs } from '../../office/files.ts'
+import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
+import { machineTimeZone } from '../../office/local-time.ts'
+import type { OfficeOptions, Session } from '../../office/offices.ts'
+import { withOffice } from '../../office/offices.ts'
+import { problemLine } from '../../office/problem.ts'
+import { readStructured } from '../../office/reading/structured.ts'
+import { custodyText } from '../../office/records/custody.ts'
+import { versionIn } from '../../office/risks.ts'
+import { audienceOf, audienceText } from '../../office/series/allot.ts'
+import { oneLine } from '../../office/text.ts'
+import { warnOfWeights } from '../../office/voters/roll.ts'
+import type { VoterOptions } from '../../office/voters/voter-list.ts'
+import type { WeightReport } from '../../office/voters/weight-report.ts'
+import { confirmPlan } from '../confirm.ts'
+import type { Context } from '../context.ts'
+import { confirmAllotment, confirmVoters } from '../voters.ts'
+
+export interface DraftOptions extends OfficeOptions, VoterOptions {
+  /** The path to the list of voters, whose weights are checked while there is still time to change them. */
+  readonly voters?: string
+  /** Whether to only show the draft, without sending it. */
+  readonly dryRun?: boolean
+}
+
+/** Returns the plan with its final elections; undefined after a dry run. */
+export async function publishFile(
+  file: string,
+  options: DraftOptions,
+  context: Context,
+  planFile: typeof planPublication = planPublication,
+): Promise<
+  | { plan: PublicationPlan; final: readonly CertifiedElection[]; weights: WeightReport | undefined }
+  | undefined
+> {
+  const json = await readBytesAs(file, DRAFT_BYTES_MAX, (bytes) =>
+    readStructured(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`)),
+  )
+  const files = await loadDraftFiles(json, dirname(file), context)
+  const list =
+    options.voters === undefined ? undefined : await confirmVoters(options.voters, options, context)
+  const weights = list && warnOfWeights(list.voters, context)
+  const listed = list?.voters.map(({ weight }) => weight)
+  return withOffice('administrator', options, context, async (session) => {
+    const plan = ofFile(file, await planFile(json, { ...(await planContextOf(session)), files, listed }))
+    if (plan.papers && list) await confirmAllotment(plan.papers.series, list, context)
+    for (const line of exchangeLines(plan, (one) => exchangeWarnings(one, plan.content.drafts[0]!)))
+      context.warn(line)
+    const lines = planLines(plan, timeZoneOf(json) ?? machineTimeZone())
+    if (options.dryRun === true) {
+      for (const problem of plan.problems) context.warn(problemLine(problem))
+      for (const line of lines) context.progress(line)
+      return undefined
+    }
+    const approved = await confirmPlan(context, plan, [...lines, '', 'A draft cannot be changed afterwards.'])
+    if (approved === undefined)
+      throw new OfficeError('not-confirmed', `nothing was drafted; correct ${file}, then repeat the command`)
+    const final = await signPublication(approved, session)
+    for (const path of await keepTranslations(plan, options.home ?? '.'))
+      context.progress(
+        `translations: ${path}. Copy this file to translations/ in the home ` +
+          'of each node that serves pages, and beside pages on other servers',
+      )
+    return { plan, final, weights }
+  })
+}
+
+async function planContextOf({ client, trust, key, genesis }: Session): Promise<PlanContext> {
+  return {
+    networkId: trust.networkId,
+    administrator: key.publicKey,
+    offices: genesis,
+    genesis: genesis.next,
+    version: versionIn(await client.governance()),
+    now: Date.now(),
+    newUuid: () => createUuid(systemRandom),
+    findRecord: async (uuid) => {
+      const read = await asResult(client.election(uuid))
+      return !read.ok && read.error.code === 'unknown-election' ? undefined : orFail(read).record
+    },
+  }
+}
+
+function planLines(plan: PublicationPlan, timeZone: string): readonly string[] {
+  const { content, papers, poll, schedules, original } = plan
+  const draft = content.drafts[0]!
+  const ballots = papers?.drafts.flatMap((paper, i) => [
+    '',
+    `BALLOT PAPER ${i + 1} of ${papers.drafts.length}, for ${audienceText(audienceOf(papers.series, i))}`,
+    ...draftPreview(paper, timeZone),
+  ])
+  return [
+    ...(ballots ?? draftPreview(draft, timeZone)),
+    ...(poll ? [`electorates  ${poll.names.join(', ')}`] : []),
+    ...(schedules ? exchangePreview(schedules[0]!, draft, timeZone) : []),
+    ...exchangeLines(plan, sizesPreview).map((line) => `   ${line}`),
+    ...custodyPreview(plan),
+    ...(original ? differenceLines(original, { ...draft, draft }, timeZone) : []),
+  ]
+}
+
+function exchangeLines(
+  { poll, schedules = [] }: PublicationPlan,
+  linesOf: (one: ExchangePlan) => readonly string[],
+): readonly string[] {
+  const all = schedules.map((one) => linesOf(one).map((line) => line.trim()))
+  return byElectorate(poll?.names, all, String, (line, name) => `${name}: ${line}`)
+}
+
+/** Says who can decrypt. If the electorates of a poll have different trustees, lists each one separately. */
+function custodyPreview({ content, custodies }: PublicationPlan): readonly string[] {
+  const texts = custodies.map(custodyText)
+  if (new Set(texts.map((lines) => lines.join('\n'))).size === 1) return ['', ...texts[0]!]
+  return content.drafts.flatMap(({ name }, i) => ['', `${oneLine(name)}:`, ...texts[i]!])
+}

@@ -1,0 +1,72 @@
+/**
+ * Handles the draft of a poll. In a poll, several groups of voters answer the same questions, and each group
+ * has its own election, roll and result. These elections get their ids when the poll is published. From then
+ * on, each group has its own folder next to the draft's folder, and `groups.json` lists the ids.
+ */
+
+import { isSeriesId } from '../../../core/ledger/index.ts'
+import type { PublicationPlan } from '../../office/drafts/plan.ts'
+import { keepProofreader, proofreaderOf } from '../store/checks.ts'
+import type { DraftContent } from '../store/draft.ts'
+import { ElectionFolder } from '../store/election.ts'
+import type { DeskFolder } from '../store/folder.ts'
+import { groupsFile } from '../store/groups.ts'
+import { papersAt } from './combined.ts'
+import type { NetworkCache } from './network-cache.ts'
+import { membersOf } from './polls.ts'
+
+/** Returns the names of the groups of voters. The array is empty if there is only one list of voters. */
+export function groupNames({ electorates = [] }: DraftContent): readonly string[] {
+  return electorates.map((one) => (typeof one === 'string' ? one : one.name))
+}
+
+/**
+ * Returns the id of the poll that was published from a draft, or undefined if any of the poll's elections is
+ * not on the network. Another administrator cannot publish a poll with this id, because the id is a hash that
+ * includes the administrator's key.
+ */
+export async function publishedPoll(
+  folder: ElectionFolder,
+  network: NetworkCache,
+): Promise<string | undefined> {
+  const { poll } = await groupsFile(folder).read()
+  if (isSeriesId(poll)) return (await papersAt(network, poll)).value?.id
+  return poll !== '' && (await membersOf(network, poll)) !== undefined ? poll : undefined
+}
+
+/**
+ * Returns the ids that were sent to the network: one for each group's election, then the poll's own. The
+ * array is empty if nothing was sent.
+ */
+export async function sentGroups(folder: ElectionFolder): Promise<readonly string[]> {
+  const { poll, elections } = await groupsFile(folder).read()
+  return poll === '' ? elections : [...elections, poll]
+}
+
+/**
+ * Creates the folder of each group, or the one folder of all ballot papers. Call it before sending the first
+ * election, so that the folders exist even if the desk is killed while sending.
+ */
+export async function keepGroups(
+  desk: DeskFolder,
+  folder: ElectionFolder,
+  draft: DraftContent,
+  plan: PublicationPlan,
+  publisher: string,
+): Promise<void> {
+  const { papers, poll, content, elections } = plan
+  if (papers !== undefined) {
+    await new ElectionFolder(desk, papers.id).draft.change(() => ({ ...draft, uuid: papers.id }))
+    await groupsFile(folder).change((groups) => ({ ...groups, poll: papers.id }))
+  }
+  if (poll === undefined) return
+  const { electorates: _, ...common } = draft
+  const proofreader = await proofreaderOf(folder)
+  for (const { uuid, name } of content.drafts) {
+    const group = new ElectionFolder(desk, uuid)
+    await group.journal.change((journal) => ({ ...journal, publisher }))
+    await group.draft.change(() => ({ ...common, uuid, name }))
+    await keepProofreader(group, proofreader)
+  }
+  await groupsFile(folder).change((groups) => ({ ...groups, poll: poll.id, elections: [...elections] }))
+}

@@ -1,0 +1,102 @@
+/**
+ * Keeps what a clerk needs to act on a motion with one click: the unlocked keys and the checked rolls. They
+ * stay in memory for this one meeting, until the clerk locks them, their time ends or the desk closes.
+ */
+
+import type { Motion, Proceedings } from '../../../client/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import type { Wording } from '../../office/meeting/drafts.ts'
+import type { MotionRolls } from '../../office/meeting/rolls.ts'
+import { acceptedRoll, motionRoll, motionRollsIn, motionsText } from '../../office/meeting/rolls.ts'
+import type { SigningKey } from '../../office/offices.ts'
+import { credentialsIn } from '../../office/voters/credentials-file.ts'
+import type { RollFile } from '../../office/voters/roll.ts'
+import { UNLOCKED_MS } from '../limits.ts'
+import { ElectionFolder } from '../store/election.ts'
+import type { DeskFolder } from '../store/folder.ts'
+import type { DeskOffice } from '../store/keys.ts'
+import { heldOffices } from '../store/keys.ts'
+import { hasMotions, loadMotions } from '../store/motions.ts'
+import type { Desk } from './desk.ts'
+import type { Keyring } from './keyring.ts'
+import { loadElection } from './situation.ts'
+
+interface Seat {
+  readonly keyring: Keyring
+  motions?: { readonly text: string; readonly rolls: MotionRolls }
+  /** The last wording, for rewording. */
+  worded?: Wording
+}
+
+const SEATS = new WeakMap<DeskFolder, Map<string, Seat>>()
+
+export function seatIn({ folder, keyring }: Desk, { id }: Proceedings): Seat {
+  const all = SEATS.get(folder) ?? new Map<string, Seat>()
+  const seat = all.get(id) ?? { keyring: keyring.separate(UNLOCKED_MS) }
+  SEATS.set(folder, all.set(id, seat))
+  return seat
+}
+
+/** Returns the offices that this desk holds in a meeting. */
+export async function officesIn(
+  { folder }: Desk,
+  { roster: { record } }: Proceedings,
+): Promise<readonly DeskOffice[]> {
+  const holders = { administrator: [record.administrator], registrar: record.draft.registrars }
+  return (await heldOffices(folder))
+    .filter(({ office, publicKey }) => holders[office].some((key) => equalBytes(key, publicKey)))
+    .map(({ office }) => office)
+}
+
+/** Returns the unlocked keys of those offices, after trying `passphrase` on the locked ones. */
+export async function meetingKeys(
+  desk: Desk,
+  meeting: Proceedings,
+  passphrase = '',
+): Promise<Partial<Record<DeskOffice, SigningKey>>> {
+  const keys: Partial<Record<DeskOffice, SigningKey>> = {}
+  for (const office of await officesIn(desk, meeting)) {
+    const key = await seatIn(desk, meeting).keyring.unlock(office, passphrase)
+    if (key !== undefined) keys[office] = key
+  }
+  return keys
+}
+
+export function rosterFolder({ folder }: Desk, { roster }: Proceedings): ElectionFolder {
+  return new ElectionFolder(folder, roster.record.draft.uuid)
+}
+
+/**
+ * Returns the rolls of the motions, from their file or from the accepted voting codes. Returns undefined if the
+ * clerk has yet to bring the file.
+ */
+export async function motionsOf(desk: Desk, meeting: Proceedings): Promise<Seat['motions']> {
+  const seat = seatIn(desk, meeting)
+  const folder = rosterFolder(desk, meeting)
+  const isStored = await hasMotions(folder)
+  const codes = isStored ? undefined : await acceptedCodes(desk, meeting)
+  if (!isStored && codes === undefined) return undefined
+  if (seat.motions !== undefined) return seat.motions
+  const text = await (codes === undefined ? loadMotions(folder) : motionsText(meeting, codes))
+  seat.motions = { text, rolls: motionRollsIn(text, meeting) }
+  return seat.motions
+}
+
+/** Returns the directory with the codes of the accepted roll, if this desk has them. */
+async function acceptedCodes(desk: Desk, { roster: { record } }: Proceedings): Promise<string | undefined> {
+  const election = await loadElection(desk, record.draft.uuid)
+  if (election?.situation.files.roll !== toHex(acceptedRoll(record).hash)) return undefined
+  const { credentials } = election.folder
+  return (await exists(await credentialsIn(credentials))) ? credentials : undefined
+}
+
+/** Returns the roll of a motion; undefined without the file of the motions. */
+export async function rollOfMotion(
+  desk: Desk,
+  meeting: Proceedings,
+  { number }: Motion,
+): Promise<RollFile | undefined> {
+  const motions = await motionsOf(desk, meeting)
+  return motions && motionRoll(motions.rolls, meeting.roster.record, number)
+}

@@ -1,0 +1,87 @@
+/**
+ * Plans and publishes the desk's drafts. The desk records the attempt in its journal before it sends. After a
+ * crash, the desk therefore knows that the draft might already have been published.
+ */
+
+import { asResult } from '../../../client/index.ts'
+import { toHex, utf8 } from '../../../core/base/index.ts'
+import type { PublicationPlan } from '../../office/drafts/plan.ts'
+import { planPublication } from '../../office/drafts/plan.ts'
+import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
+import { isFailure } from '../../office/error.ts'
+import type { Session } from '../../office/offices.ts'
+import type { Approved } from '../../office/plan.ts'
+import { readStructured } from '../../office/reading/structured.ts'
+import { lacksEligible } from '../pages/draft/rule-mistakes.ts'
+import { papersFile } from '../pages/series/draft.ts'
+import type { DraftContent } from '../store/draft.ts'
+import { accessOf } from '../store/draft.ts'
+import type { ElectionFolder } from '../store/election.ts'
+import type { Desk } from './desk.ts'
+import { keepGroups } from './groups.ts'
+import type { DeskElection } from './situation.ts'
+import { planContext } from './surroundings.ts'
+import { viewList } from './voters/list.ts'
+
+/**
+ * The error codes that mean the network has permanently refused a draft. After such a refusal, the clerk may
+ * edit the draft again.
+ */
+const REFUSALS: readonly string[] = [
+  'draft-invalid',
+  'unknown-administrator',
+  'unknown-registrar',
+  'wrong-version',
+]
+
+/** Plans an election's draft. If its rules lack the eligible voters, they get those of the imported list. */
+export async function planDraft(
+  desk: Desk,
+  { folder, journal }: DeskElection,
+): Promise<{ readonly draft: DraftContent; readonly plan: Awaited<ReturnType<typeof planPublication>> }> {
+  let draft = await folder.draft.read()
+  // The groups of a poll get their lists later.
+  const needsList = accessOf(draft) !== 'letters' && draft.electorates === undefined
+  const list = needsList && journal.voters ? (await viewList(folder, journal.voters)).list : undefined
+  const listed = list?.ok ? list.value.voters.map(({ weight }) => weight) : undefined
+  // An interrupted publication must go on with the same draft.
+  if (listed && lacksEligible(draft) && !journal.isPublishing) {
+    const weight = listed.reduce((sum, one) => sum + Number(one), 0)
+    draft = { ...draft, eligible: { people: listed.length, weight } }
+  }
+  const context = { ...(await planContext(desk, draft, folder.path)), listed }
+  const file = draft.paperHeads
+    ? papersFile(draft)
+    : { ...draft, ...(draft.electorates && { uuid: undefined }) }
+  // Ids are hashes of the content as a command reads it from a file, which turns most numbers into strings.
+  const json = readStructured(utf8(JSON.stringify(file)))
+  return { draft, plan: json.ok ? await planPublication(json.value, context) : json }
+}
+
+/** Publishes the plan of `draft`, and waits until it is final. */
+export async function sendDraft(
+  desk: Desk,
+  folder: ElectionFolder,
+  draft: DraftContent,
+  plan: Approved<PublicationPlan>,
+  session: Session,
+): Promise<void> {
+  const publisher = toHex(session.key.publicKey)
+  const setPublishing = (isPublishing: boolean): Promise<unknown> =>
+    folder.journal.change((journal) => ({ ...journal, isPublishing, publisher }))
+  await keepGroups(desk.folder, folder, draft, plan, publisher)
+  await setPublishing(true)
+  // Another window could edit the draft until now. The folder must keep the draft that is published.
+  await folder.draft.change(() => draft)
+  try {
+    await signPublication(plan, session)
+  } catch (error) {
+    if (isFailure(error, ...REFUSALS)) await setPublishing(false)
+    // The uuid that is already taken might belong to one of the draft's exchanges or groups. So report
+    // success only if the election itself exists.
+    const isThere =
+      isFailure(error, 'election-exists') && (await asResult(session.client.election(folder.uuid))).ok
+    if (!isThere) throw error
+  }
+  await keepTranslations(plan, '.')
+}

@@ -1,0 +1,45 @@
+/** Finds out what the network allows a new draft to have. */
+
+import { createUuid } from '../../../core/election/index.ts'
+import { applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { loadDraftFiles } from '../../office/appearance/load.ts'
+import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
+import type { PlanContext } from '../../office/drafts/plan.ts'
+import { foundersOf } from '../../office/names.ts'
+import { versionIn } from '../../office/risks.ts'
+import { heldOffices } from '../store/keys.ts'
+import type { Desk } from './desk.ts'
+
+/** Returns what the desk needs to read a draft as `psephos election draft` does. */
+export async function surroundingsOf(desk: Desk): Promise<DraftSurroundings & { readonly version: number }> {
+  const { network, now } = desk
+  const [offices, version] = await Promise.all([network!.offices(), protocolVersion(desk)])
+  const genesis = offices.value?.next ?? network!.trust.genesis
+  return { genesis, version, now, newUuid: () => createUuid(systemRandom) }
+}
+
+/** Whether the network can certify an election's rules. */
+export async function takesRules(desk: Desk): Promise<boolean> {
+  return applies('longerForms', await protocolVersion(desk))
+}
+
+/** Assumes the newest version while the network is silent, so that no draft loses its rules then. */
+async function protocolVersion({ network }: Desk): Promise<number> {
+  const governance = (await network?.governance())?.value
+  return governance === undefined ? NEWEST_VERSION : versionIn(governance)
+}
+
+/** Returns what the office needs to plan a publication. A desk without an administrator can only preview it. */
+export async function planContext(desk: Desk, file: unknown, directory: string): Promise<PlanContext> {
+  const network = desk.network!
+  const held = (await heldOffices(desk.folder)).find(({ office }) => office === 'administrator')
+  return {
+    ...(await surroundingsOf(desk)),
+    networkId: network.trust.networkId,
+    administrator: (held ?? network.members.administrators[0]!).publicKey,
+    offices: (await network.offices()).value ?? foundersOf(network.trust),
+    files: await loadDraftFiles(file, directory),
+    findRecord: async (uuid) => (await network.election(uuid)).value?.record,
+  }
+}

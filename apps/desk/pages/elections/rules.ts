@@ -1,0 +1,54 @@
+/** The page "Rules and security of this vote", with the background that the signing pages leave out. */
+
+import type { Drafted } from '../../../../client/index.ts'
+import { isNumbers } from '../../../../core/election/index.ts'
+import { companionOf } from '../../../../core/ledger/index.ts'
+import type { Html } from '../../../office/html.ts'
+import { planDraft } from '../../model/publication.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { takesRules } from '../../model/surroundings.ts'
+import { provisionsHtml } from '../changes/parts.ts'
+import { stepLink } from '../draft/steps.ts'
+import type { Content } from '../frame/components.ts'
+import { paragraph, stack } from '../frame/components.ts'
+import { risksHtml } from '../network/risks.ts'
+import type { Page, PageRequest, PageResponse } from '../page.ts'
+import { custodySection } from './custody.ts'
+import { electionPage } from './election-page.ts'
+
+export const rulesPage: Page = electionPage({ path: 'rules', show })
+
+async function show(request: PageRequest, election: DeskElection): Promise<PageResponse> {
+  const { texts } = request
+  const title = texts.publish.rules
+  if (election.members.length > 0)
+    return {
+      title,
+      body: [await rulesHtml(request, election.members), paragraph(texts.elections.compareTerms)],
+    }
+  const review = stepLink(election.uuid, 'review')
+  const { plan } = await planDraft(request, election)
+  if (!plan.ok) return { goTo: review }
+  const { administrator } = election.situation
+  const drafts = plan.value.content.drafts.map((draft) => ({ record: { ...draft, draft, administrator } }))
+  return { title, back: [review, texts.draft.steps.review], body: await rulesHtml(request, drafts) }
+}
+
+/** Draws the background of elections that are published together. Equal sections appear once. */
+export async function rulesHtml(request: PageRequest, elections: readonly Drafted[]): Promise<Content> {
+  const { texts, network } = request
+  const hasProvisions = await takesRules(request)
+  const sections = new Map<string, Html>()
+  for (const election of elections) {
+    const { record } = election
+    const hasBudget = companionOf(record).rules?.questions.some(({ kind }) => kind === 'budget')
+    const own = [
+      hasProvisions && (await provisionsHtml(texts, record)),
+      await custodySection(request, election),
+      record.draft.questions.some(isNumbers) && paragraph(texts.draft.counted.published),
+      hasBudget && paragraph(texts.decision.unlimited),
+    ]
+    for (const one of own.map(stack)) sections.set(one.text, one)
+  }
+  return [...sections.values(), await risksHtml(texts, network!)]
+}

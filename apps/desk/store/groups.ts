@@ -1,0 +1,17 @@
+/** Stores in `groups.json` which ids were sent for the draft of a poll, or of several ballot papers. */
+
+import { join } from 'node:path'
+import * as z from 'zod'
+import type { ElectionFolder } from './election.ts'
+import { JsonFile } from './json-file.ts'
+
+const GROUPS = z.looseObject({
+  version: z.literal(1),
+  /** The id of the poll; empty before it is published. */
+  poll: z.string().default(''),
+  elections: z.array(z.string()).default([]),
+})
+
+export function groupsFile({ path }: ElectionFolder): JsonFile<z.infer<typeof GROUPS>> {
+  return new JsonFile(join(path, 'groups.json'), GROUPS, { version: 1 })
+}

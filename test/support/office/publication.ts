@@ -1,0 +1,19 @@
+/** Plans publications on a test's chain. */
+
+import type { PlanContext } from '../../../apps/office/drafts/plan.ts'
+import { certifiedGenesis } from '../../../client/index.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { aDraft, keyOf, type TestChain } from '../ledger/ledger-builders.ts'
+
+export function aPlanContext({ genesis, networkId }: TestChain, now: number = Date.now()): PlanContext {
+  return {
+    genesis,
+    networkId,
+    now,
+    version: NEWEST_VERSION,
+    administrator: keyOf('administrator 1'),
+    offices: certifiedGenesis(genesis, { amendments: [], height: 1, time: 0 }),
+    newUuid: () => aDraft().uuid,
+    findRecord: async () => undefined,
+  }
+}

@@ -1,0 +1,88 @@
+/** The plan of a publication, and the differences of a corrected copy. */
+import { strict as assert } from 'node:assert'
+import { differencesOf } from '../../../../apps/office/drafts/differences.ts'
+import type { PublicationPlan } from '../../../../apps/office/drafts/plan.ts'
+import { planPublication } from '../../../../apps/office/drafts/plan.ts'
+import { hashOfPlan } from '../../../../apps/office/plan.ts'
+import { problemLine } from '../../../../apps/office/problem.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { draftBody } from '../../../../core/ledger/index.ts'
+import { aChain, aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
+import { aPlanContext } from '../../../support/office/publication.ts'
+
+const chain = aChain(
+  aGenesis({ trustees: [1, 2, 3].map((i) => aTrustee(`trustee ${i}`)), validators: 4, registrars: 2 }),
+)
+const NOW = Date.parse('2027-03-01T12:00Z')
+const QUESTION = { question: 'Who?', answers: ['Ann', 'Kathrine', 'Cy'], seats: 1 }
+const FILE = {
+  name: 'Council',
+  questions: [QUESTION],
+  timeZone: 'UTC',
+  opensAt: '2027-03-09 08:00',
+  closesAt: '2027-03-12 18:00',
+}
+
+async function planOf(more: object = {}, now = NOW): Promise<PublicationPlan> {
+  return unwrap(await planPublication({ ...FILE, ...more }, aPlanContext(chain, now)))
+}
+
+describe('the plan of a publication', () => {
+  const codesOf = async (more: object): Promise<readonly string[]> =>
+    (await planOf(more)).problems.map(({ code }) => code)
+
+  it('has a problem for each real risk', async () => {
+    const digits = { returnCodes: true, spares: 5 }
+    assert.deepEqual(await codesOf(digits), [])
+    assert.deepEqual(await codesOf({ ...digits, opensAt: '2027-03-08 08:00' }), ['return-key-late'])
+    assert.deepEqual(await codesOf({ closesAt: '2027-03-12 00:00' }), ['midnight'])
+    assert.deepEqual(await codesOf({ trusteeThreshold: 1 }), ['lone-trustee'])
+    assert.deepEqual(await codesOf({ exchange: { voters: 3 } }), ['few-alike'])
+  })
+
+  it('names the electorate that alone has a risk', async () => {
+    const { problems } = await planOf({ electorates: ['North', { name: 'South', trusteeThreshold: 1 }] })
+    assert.deepEqual(
+      problems.map((one) => problemLine(one).split(':')[0]),
+      ['South'],
+    )
+  })
+
+  it('has a hash that follows the content, but not the clock', async () => {
+    const papers = ['Mayor', 'Ward'].map((name) => ({ name, questions: [QUESTION] }))
+    for (const kind of [
+      {},
+      { exchange: true },
+      { electorates: ['North', 'South'] },
+      { papers, questions: undefined },
+    ]) {
+      const hash = hashOfPlan(await planOf(kind))
+      assert.equal(hashOfPlan(await planOf(kind, NOW + 60_000)), hash)
+      assert.notEqual(hashOfPlan(await planOf({ ...kind, withdrawals: true })), hash)
+    }
+  })
+})
+
+describe('the differences of a corrected copy', () => {
+  async function placesOf(more: object): Promise<readonly string[]> {
+    const [original, copy] = [await planOf(), await planOf({ uuid: 'CopyCopyCopyCo', ...more })].map(
+      ({ content }) => draftBody(content.drafts[0]!, new Uint8Array(32)),
+    )
+    return differencesOf(original as unknown as ElectionRecord, copy!).map(({ path }) => path.join('.'))
+  }
+
+  const asking = (more: object): object => ({ questions: [{ ...QUESTION, ...more }] })
+  for (const [what, more, places] of [
+    ['nothing but the id', {}, []],
+    ['a name', asking({ answers: ['Ann', 'Katherine', 'Cy'] }), ['questions.0.answers.1']],
+    ['a removed candidate', asking({ answers: ['Kathrine', 'Cy'] }), ['questions.0.answers.0']],
+    ['a rule', asking({ tieOrder: ['Cy', 'Ann', 'Kathrine'] }), ['rules.questions.0.tieOrder']],
+    ['a time', { closesAt: '2027-03-12 19:00' }, ['closesAt']],
+    ['a power', { spares: 9 }, ['provisions.spares']],
+    ['a translation', { translations: { de: { Ann: 'Cy' } } }, ['translations.de.Ann']],
+    ['the maker of the codes', { printer: 'registrar 2' }, ['registrars.0', 'registrars.1']],
+    ['a claimed name', { administrator: 'Mayor' }, ['administratorName']],
+  ] as const)
+    it(`are exact if ${what} differs`, async () => assert.deepEqual(await placesOf(more), places))
+})

@@ -21,10 +21,6 @@ import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/files.ts'
 import type { Reporter } from '../../../office/prompter.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
-import { versionOf } from '../../store/json-file.ts'
-import type { DeskElection } from '../situation.ts'
-import { enrolledIn } from '../tasks/enrolment.ts'
-import { votersOf } from '../voters/list.ts'
 import {
   COUNTED,
   type Counted,
@@ -34,7 +30,11 @@ import {
   fileOf,
   folderOf,
   matchingRolls,
-} from './counted.ts'
+} from '../../store/enrolment.ts'
+import { versionOf } from '../../store/json-file.ts'
+import type { DeskElection } from '../situation.ts'
+import { enrolledIn } from '../tasks/enrolment.ts'
+import { votersOf } from '../voters/list.ts'
 import { keepRegisters } from './registers.ts'
 import { standingOf } from './standing.ts'
 

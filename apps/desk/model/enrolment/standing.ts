@@ -6,18 +6,7 @@
 
 import type { Terms } from '../../../enrolment/entries/terms.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
-
-/**
- * The states of the evidence.
- *
- * - `differing`: the files disagree about the enrolment settings, such as the dates, and no version has a
- *   majority.
- * - `few`: the files that agree on the settings come from at most half of the enrolment desks.
- * - `doubtful`: a missing file could change the roll, so the clerk must confirm that no file is missing.
- * - `agreed`: the rolls can be signed.
- */
-export const STANDINGS = ['differing', 'few', 'doubtful', 'agreed'] as const
-export type EnrolmentStatus = (typeof STANDINGS)[number]
+import type { EnrolmentStatus } from '../../store/enrolment.ts'
 
 /** The evidence file of a registrar's enrolment desk. */
 export interface Brought {

@@ -11,7 +11,7 @@ import { enrolledBeside, missingBeside } from '../../../office/voters/missing.ts
 import { type Electorate, electorateOf, electorateWithMissing } from '../../../office/voters/paper-list.ts'
 import { readRegister } from '../../../office/voters/register.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
-import { countedIn, registerPath } from '../enrolment/counted.ts'
+import { countedIn, registerPath } from '../../store/enrolment.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
 import type { DeskElection } from '../situation.ts'
 import { changedRegisterOf } from '../spares.ts'

@@ -8,30 +8,13 @@ import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { readInput } from '../../../office/files.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../../office/limits.ts'
-import {
-  type Counted,
-  countedIn,
-  evidencePath,
-  matchingRolls,
-  rollHashes,
-} from '../../model/enrolment/counted.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
+import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import {
-  actions,
-  details,
-  heading,
-  largePanel,
-  link,
-  list,
-  panel,
-  paragraph,
-  stack,
-} from '../frame/components.ts'
+import { actions, details, heading, largePanel, link, list, paragraph, stack } from '../frame/components.ts'
 import { button, choices, electionForm } from '../frame/fields.ts'
-import { formatOf } from '../frame/format.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest } from '../page.ts'
 
 /** Serves a stored evidence file for download, so that the clerk can pass it to another clerk. */
@@ -107,15 +90,11 @@ export async function otherListHtml(
   ])
 }
 
-/**
- * Lists the stored evidence files with their fingerprints. Warns if an enrolment desk is ignored because its
- * files contradict each other, or if another registrar has signed a different roll.
- */
+/** Lists the stored evidence files with their fingerprints. */
 export function filesHtml(
   { texts }: PageRequest,
   { uuid, situation }: DeskElection,
-  { files = [], leftOut = [] }: Counted,
-  { differing }: Agreement,
+  { files = [] }: Counted,
 ): Html {
   const t = texts.enrolment
   const nameOf = (key: string): string => situation.nameOf(fromHex(key)!)
@@ -127,14 +106,7 @@ export function filesHtml(
       link(linkTo('evidence', { election: uuid, file: fingerprint }), t.saveFile),
     ]),
   )
-  const warning = (text: typeof t.leftOut, names: readonly string[]): Html | undefined =>
-    names.length === 0 ? undefined : panel(text({ names: formatOf(texts).names(names) }))
-  const stored = stack([heading(t.filesTitle), paragraph(t.filesStory), list(rows)])
-  return stack([
-    warning(t.leftOut, leftOut.map(nameOf)),
-    warning(t.otherSigned, differing),
-    rows.length > 0 && stored,
-  ])
+  return stack(rows.length > 0 && [heading(t.filesTitle), paragraph(t.filesStory), list(rows)])
 }
 
 /** Draws the form that removes one registrar's evidence files. */

@@ -8,9 +8,9 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from '../../../office/exchange/weights.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../../office/limits.ts'
 import type { Problem } from '../../../office/problem.ts'
-import type { MadeRoll } from '../../model/enrolment/counted.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { viewList } from '../../model/voters/list.ts'
+import type { MadeRoll } from '../../store/enrolment.ts'
 import { problemsOf } from '../voters/signing.ts'
 
 /** Returns the problems of the election's exchanges. `rolls` are those that the registrar is about to sign. */

@@ -12,7 +12,6 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { type Counted, countedIn, missingPath, rollHashes } from '../../model/enrolment/counted.ts'
 import {
   bringEvidence,
   confirmCount,
@@ -28,17 +27,16 @@ import type { DeskElection } from '../../model/situation.ts'
 import { enrolledIn } from '../../model/tasks/enrolment.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import type { ElectionFolder } from '../../store/election.ts'
+import { type Counted, countedIn, missingPath, rollHashes } from '../../store/enrolment.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
   details,
   heading,
-  largePanel,
   lead,
   linkButton,
   list,
-  panel,
   paragraph,
   remark,
   stack,
@@ -96,22 +94,24 @@ async function screenOf(
   const counted = await countedIn(folder)
   const agreement = counted && (await agreementOf(election, counted))
   const overlap = counted && agreement?.isToSign ? await overlapOfAll(election, counted) : undefined
-  const twice = overlap?.twice ?? []
+  const warnings = [
+    [t.twice, overlap?.twice],
+    [t.leftOut, counted?.leftOut?.map((key) => election.situation.nameOf(fromHex(key)!))],
+    [t.otherSigned, agreement?.differing],
+  ] as const
   return {
     ...common,
-    notices: [
-      {
-        rank: 'act',
-        when: twice.length > 0,
-        content: paragraph(t.twice({ names: formatOf(texts).names(twice) })),
-      },
-    ],
+    notices: warnings.map(([text, names = []]) => ({
+      rank: 'act',
+      when: names.length > 0,
+      content: paragraph(text({ names: formatOf(texts).names(names) })),
+    })),
     body: [
       workReport(request, linkTo('enrolment', { election: uuid })),
       counted !== undefined && countedHtml(request, election, counted),
       await otherListHtml(request, election),
       agreement?.isSigned && paragraph(t.signed),
-      counted && agreement && filesHtml(request, election, counted, agreement),
+      counted && filesHtml(request, election, counted),
       counted &&
         (overlap
           ? nextStep(request, election, counted, overlap, errors)
@@ -154,7 +154,7 @@ function countedHtml(
   const t = texts.enrolment
   const { enrolled, eligible, desks, at, closesAt, faults, hasMissing } = counted
   if (counted.standing === 'few' && desks.length === 0) return html``
-  if (counted.standing === 'differing') return panel(texts.errors['terms-differ'])
+  if (counted.standing === 'differing') return paragraph(texts.errors['terms-differ'])
   const until = formatOf(texts).time(closesAt)
   const isOpen = now < closesAt
   const asOf = t.asOf({
@@ -171,7 +171,7 @@ function countedHtml(
     hasMissing &&
       isOpen &&
       details(t.remind, readyText(texts, 'reminder', t.remind, t.reminder({ election: name, until }))),
-    faults.length > 0 && largePanel([heading(t.faults), faultList(texts, counted)]),
+    faults.length > 0 && stack([heading(t.faults), faultList(texts, counted)]),
   ])
 }
 
@@ -225,13 +225,13 @@ function nextStep(
   const { closesAt, at, rolls, standing } = counted
   const t = texts.enrolment
   const missing = awaitedHtml(texts, election, counted)
-  if (standing === 'differing' || standing === 'few') return largePanel([paragraph(t.few), missing])
+  if (standing === 'differing' || standing === 'few') return stack([paragraph(t.few), missing])
   if (now < closesAt) return missing
   // Enrolment desks still accept entries for a while after enrolment closes, so a file exported during that
   // period might be incomplete.
   if (at < finalFrom(counted))
-    return stack([panel(t.bringAgain({ minutes: LATE_ENTRY_MS / 60_000 })), missing])
-  if (rolls.length === 0) return stack([missing, panel(t.nobody)])
+    return stack([paragraph(t.bringAgain({ minutes: LATE_ENTRY_MS / 60_000 })), missing])
+  if (rolls.length === 0) return stack([missing, paragraph(t.nobody)])
   const options = [
     { value: 'yes', text: t.completeYes },
     { value: 'no', text: t.completeNo },

@@ -18,7 +18,6 @@ import {
   link,
   linkButton,
   list,
-  panel,
   paragraph,
   quiet,
   remark,
@@ -64,7 +63,7 @@ async function screenOf(request: PageRequest, election: DeskElection, wanted: Wa
     ...(offered && { back: [linkTo('voters', { election: uuid }), texts.back] as const }),
   }
   const view = stored && (await hasList(folder, stored)) ? await viewList(folder, stored) : undefined
-  if (!view?.list.ok) return { ...frame, body: panel(texts.elections.obstacles['no-voters']) }
+  if (!view?.list.ok) return { ...frame, body: paragraph(texts.elections.obstacles['no-voters']) }
   const rows = offered ? listRows(view.list.value) : await rowsWithStates(election, view.list.value)
   const errors: FieldErrors = looksLikeCode(wanted('search')) ? { search: texts.voting.isCode } : {}
   const search = errors.search === undefined ? wanted('search') : ''
@@ -87,7 +86,7 @@ async function screenOf(request: PageRequest, election: DeskElection, wanted: Wa
     ...frame,
     errors,
     body: [
-      offered ? panel(t.offered) : outdatedListHtml(texts, election),
+      offered ? paragraph(t.offered) : outdatedListHtml(texts, election),
       formOf(
         block({ class: 'sides search' }, [
           block(

@@ -4,16 +4,28 @@
  */
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
-import { toHex } from '../../../../core/base/index.ts'
-import { payloadHash } from '../../../../core/election/index.ts'
-import { exists } from '../../../../node/home/home.ts'
-import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
-import { readText } from '../../../office/files.ts'
-import { ROLL_BYTES_MAX, VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { isRollOf } from '../../../office/voters/roll-forms.ts'
-import type { ElectionFolder } from '../../store/election.ts'
-import { JsonFile } from '../../store/json-file.ts'
-import { STANDINGS } from './standing.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { payloadHash } from '../../../core/election/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { finalFrom } from '../../enrolment/evidence/completeness.ts'
+import { readText } from '../../office/files.ts'
+import { ROLL_BYTES_MAX, VOTERS_BYTES_MAX } from '../../office/limits.ts'
+import { isRollOf } from '../../office/voters/roll-forms.ts'
+import type { ElectionFolder } from './election.ts'
+import { JsonFile } from './json-file.ts'
+
+/**
+ * The states of the evidence.
+ *
+ * - `differing`: the files disagree about the enrolment settings, such as the dates, and no version has a
+ *   majority.
+ * - `few`: the files that agree on the settings come from at most half of the enrolment desks.
+ * - `doubtful`: a missing file could change the roll, so the clerk must confirm that no file is missing.
+ * - `agreed`: the rolls can be signed.
+ */
+const STANDINGS = ['differing', 'few', 'doubtful', 'agreed'] as const
+
+export type EnrolmentStatus = (typeof STANDINGS)[number]
 
 /** A roll to sign, for the election itself or for one of its exchanges. */
 export interface MadeRoll {

@@ -49,6 +49,8 @@ export interface RunningDesk {
   readonly folder: string
   /** Whether another process already runs the desk for this folder. If so, `stop` does nothing. */
   readonly isOther: boolean
+  /** Whether work runs in the background. */
+  readonly isWorking: () => boolean
   /** Resolves when the clerk presses the button that closes the desk. The caller must then call `stop`. */
   readonly closed: Promise<void>
   /** Interrupts all work, and resolves when everything is closed. */
@@ -129,7 +131,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     // Ignore a failure to remove the lock file, because the next desk to start replaces a stale lock file.
     await releaseLock(folder.path, own).catch(() => {})
   }
-  return { url, isOther, closed, stop, folder: folder.path }
+  return { url, isOther, closed, stop, folder: folder.path, isWorking: () => work.isRunning }
 }
 
 /** Opens a desk's folder. Refuses that of a practice, whose keys the real desk's pages would give out. */

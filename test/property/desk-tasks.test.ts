@@ -5,8 +5,10 @@
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import fc from 'fast-check'
+import { Keyring } from '../../apps/desk/model/keyring.ts'
 import { paperStatus } from '../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../apps/desk/model/tasks/index.ts'
+import { Work } from '../../apps/desk/model/work.ts'
 import { DeskFolder } from '../../apps/desk/store/folder.ts'
 import { toHex } from '../../core/base/index.ts'
 import {
@@ -145,7 +147,8 @@ const kinds = Object.keys(SHOWN) as readonly Owed[]
 describe('an outstanding signature, spare letter or message to voters', () => {
   it('is a task of both registrars', () =>
     inTemporaryDirectory(async (directory) => {
-      const desk = { folder: await DeskFolder.open(join(directory, 'desk')), network: undefined }
+      const folder = await DeskFolder.open(join(directory, 'desk'))
+      const desk = { folder, network: undefined, work: new Work(), keyring: new Keyring(folder), now: 0 }
       const seen = new Set<Owed>()
       const property = fc.asyncProperty(SCRIPTS, async (script) => {
         const chain = aChain()

@@ -3,7 +3,7 @@
  * voters need no second form. That election is as far as its slowest paper. Its roll stands for one roll of
  * each paper, and has the hash of the roll of all voters if this desk has made or compared these rolls.
  */
-import { join } from 'node:path'
+
 import * as z from 'zod'
 import { type CertifiedElection, readSeries } from '../../../client/index.ts'
 import { concatAll, equalBytes, fromHex, present, toHex } from '../../../core/base/index.ts'
@@ -12,6 +12,7 @@ import {
   closingOf,
   type ElectionRecord,
   type ElectionStatus,
+  isRoster,
   isSeriesId,
   isVoid,
   memberUuid,
@@ -22,8 +23,32 @@ import {
 import { OfficeError } from '../../office/error.ts'
 import { type CertifiedPapers, papersIn } from '../../office/series/papers.ts'
 import type { ElectionFolder } from '../store/election.ts'
+import { fileIn } from '../store/files.ts'
 import { JsonFile } from '../store/json-file.ts'
 import type { NetworkCache, Reading } from './network-cache.ts'
+
+/** What an id stands for. A meeting goes by the uuid of its roster. */
+export interface ResolvedElection {
+  readonly kind: 'election' | 'papers' | 'meeting'
+  /** The certified ballot papers, or a list of the one election. Empty until they are published. */
+  readonly members: readonly CertifiedElection[]
+  /** The one election, or the one that stands for all `papers`. */
+  readonly reading: Reading<CertifiedElection>
+  readonly papers?: CertifiedPapers | undefined
+}
+
+export async function resolveElection(
+  network: NetworkCache,
+  folder: ElectionFolder,
+): Promise<ResolvedElection> {
+  const { value: papers, ...state } = await papersAt(network, folder.uuid)
+  const reading = papers
+    ? { ...state, value: await combine(folder, papers) }
+    : await network.election(folder.uuid)
+  if (papers !== undefined) return { kind: 'papers', members: papers.papers, reading, papers }
+  const members = reading.value ? [reading.value] : []
+  return { kind: members.some(({ record }) => isRoster(record)) ? 'meeting' : 'election', members, reading }
+}
 
 /** Reads the ballot papers with this id. The reading has no value unless all of them are drafted. */
 export async function papersAt(network: NetworkCache, id: string): Promise<Reading<CertifiedPapers>> {
@@ -48,7 +73,7 @@ const ROLL_SETS = z.looseObject({
 })
 
 function rollSetsFile({ path }: ElectionFolder): JsonFile<{ readonly sets: RollSets }> {
-  return new JsonFile<{ readonly sets: RollSets }>(join(path, 'rolls.json'), ROLL_SETS, { version: 1 })
+  return new JsonFile<{ readonly sets: RollSets }>(fileIn(path, 'rolls.json'), ROLL_SETS, { version: 1 })
 }
 
 /** Records which rolls belong together. Throws if the roll of all voters already belongs to other rolls. */
@@ -83,7 +108,7 @@ export const PROGRESS: Readonly<Record<ElectionStatus, number>> = {
 }
 
 /** Returns the one election that stands for all papers. It has no result, and its counts are one paper's. */
-export async function combine(
+async function combine(
   folder: ElectionFolder,
   { id, series, papers }: CertifiedPapers,
 ): Promise<CertifiedElection> {

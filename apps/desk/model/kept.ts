@@ -9,13 +9,14 @@ import { proofsPath } from '../../office/audit/proofs.ts'
 import { ZIP_BYTES_MAX } from '../../office/limits.ts'
 import { type ZippedFile, zipOf } from '../../office/zip.ts'
 import type { ElectionFolder } from '../store/election.ts'
+import { fileIn } from '../store/files.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
 import type { DeskElection } from './situation.ts'
 
 /** Returns the paths of the public record and the report. */
 export function recordFiles({ path }: ElectionFolder): { readonly report: string; readonly archive: string } {
-  return { report: join(path, 'report.html'), archive: join(path, 'election.bel') }
+  return { report: fileIn(path, 'report.html'), archive: fileIn(path, 'election.bel') }
 }
 
 export const KEPT = ['record', 'proofs', 'companion', 'report', 'table', 'roll', 'network'] as const
@@ -55,7 +56,7 @@ export async function keptFiles(
  * stored a roll that was never accepted.
  */
 async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
-  for (const file of [join(path, 'credentials/roll.json'), join(path, 'roll-of-others.json')])
+  for (const file of [join(path, 'credentials/roll.json'), fileIn(path, 'roll-of-others.json')])
     if ((await exists(file)) && (await rollHash(file, hash)) === hash) return file
   return undefined
 }

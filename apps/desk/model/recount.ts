@@ -1,7 +1,6 @@
 /** Fetches and recounts public records, and stores them with their reports. */
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
-import { join } from 'node:path'
 import { seriesIdIn } from '../../../core/ledger/index.ts'
 import { auditFailure } from '../../office/audit/verify.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
@@ -11,6 +10,7 @@ import { wholeSeries } from '../../office/records/series.ts'
 import { keepRecord, seriesReport } from '../../office/report/certified.ts'
 import { afterwardsFile, isCurrent, stateOf } from '../store/afterwards.ts'
 import type { ElectionFolder } from '../store/election.ts'
+import { fileIn } from '../store/files.ts'
 import { recordFiles } from './kept.ts'
 
 interface Recount {
@@ -48,7 +48,7 @@ export async function recountSeries(
   if (series === undefined) return
   const { page, problem } = await seriesReport(series, connection, reporter, language, calls)
   await makePrivateDirectory(folder.path)
-  await replaceFile(join(folder.path, 'series-report.html'), page)
+  await replaceFile(fileIn(folder.path, 'series-report.html'), page)
   if (calls !== undefined)
     await afterwardsFile(folder).change((after) => ({ ...after, callsInJointReport: calls }))
   if (problem !== undefined) throw auditFailure(problem)
@@ -57,7 +57,7 @@ export async function recountSeries(
 export async function storedSeriesReport(
   folder: ElectionFolder,
 ): Promise<{ readonly time: number; readonly open: () => AsyncIterable<Uint8Array> } | undefined> {
-  const file = join(folder.path, 'series-report.html')
+  const file = fileIn(folder.path, 'series-report.html')
   const written = await stat(file).catch(() => undefined)
   return written && { time: written.mtimeMs, open: () => createReadStream(file) }
 }

@@ -6,13 +6,12 @@
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
-import { isRoster, seriesIdIn } from '../../../core/ledger/index.ts'
+import { companionOf, seriesIdIn, type WithCompanion } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { isYes } from '../../office/drafts/provisions.ts'
 import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
+import { canShowTimesIn, machineTimeZone } from '../../office/local-time.ts'
 import { readTime } from '../../office/reading/times.ts'
-import type { CertifiedPapers } from '../../office/series/papers.ts'
-import { electionZone } from '../pages/frame/subject.ts'
-import type { PageRequest } from '../pages/page.ts'
 import { isPutAway, isRecounted, placesLeft } from '../store/afterwards.ts'
 import { attendanceUntil } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
@@ -22,7 +21,8 @@ import { countedIn, exchangesWithVoters } from '../store/enrolment.ts'
 import { heldOffices } from '../store/keys.ts'
 import { mailsSent } from '../store/mail.ts'
 import { rollHash } from '../store/roll-hash.ts'
-import { combine, papersAt } from './combined.ts'
+import { type ResolvedElection, resolveElection } from './combined.ts'
+import type { Desk } from './desk.ts'
 import { draftProblems } from './draft.ts'
 import { readFollowUps } from './follow-ups.ts'
 import { publishedPoll, sentGroups } from './groups.ts'
@@ -32,18 +32,13 @@ import type { DeskFiles, Situation } from './tasks/task.ts'
 import { settledFiles } from './voters/settled.ts'
 
 /** An election with its files and its certified record. */
-export interface DeskElection {
+export interface DeskElection extends ResolvedElection {
   readonly uuid: string
   readonly folder: ElectionFolder
   readonly journal: Journal
-  readonly reading: Reading<CertifiedElection>
-  /** The certified ballot papers, or a list of the one election. Empty until they are published. */
-  readonly members: readonly CertifiedElection[]
   readonly situation: Situation
   /** The id of the poll, if this draft has several groups and was published as a poll. */
   readonly poll?: string | undefined
-  /** The ballot papers, if `uuid` is the id of their series. `reading` then stands for all of them. */
-  readonly papers?: CertifiedPapers | undefined
   /** The election's name; empty if the draft has none yet. */
   readonly name: string
   readonly timeZone: string
@@ -51,31 +46,31 @@ export interface DeskElection {
 
 /** Reads an election. Returns undefined if neither the desk nor the network has it. See {@link settledFiles}. */
 export async function loadElection(
-  request: PageRequest,
+  desk: Desk,
   uuid: string,
   settles = false,
 ): Promise<DeskElection | undefined> {
   if (!isUuid(uuid)) return undefined
-  const { network, now } = request
-  const stored = new ElectionFolder(request.folder, uuid)
-  const { value: papers, ...state } = await papersAt(network!, uuid)
-  const [read, offices, held, hasDraft] = await Promise.all([
-    papers ? { ...state, value: await combine(stored, papers) } : network!.election(uuid),
+  const { network, now } = desk
+  const stored = new ElectionFolder(desk.folder, uuid)
+  const [found, offices, held, hasDraft] = await Promise.all([
+    resolveElection(network!, stored),
     network!.offices(),
-    heldOffices(request.folder),
+    heldOffices(desk.folder),
     stored.hasDraft(),
   ])
+  const { kind, reading: read, papers } = found
   if (read.value === undefined && !hasDraft) return undefined
   const accepted = read.value?.record.roll
-  const { folder, journal, originalMaker } = await settledFiles(request, stored, read.value?.record, settles)
+  const { folder, journal, originalMaker } = await settledFiles(desk, stored, read.value?.record, settles)
   const reading = unlessTaken(read, journal)
   const draft = await folder.draft.read()
-  const timeZone = await electionZone(request, uuid, reading.value?.record)
+  const timeZone = await electionZone(desk, uuid, reading.value?.record)
   const opening = readTime(draft.opensAt, now, timeZone)
   const roll = await folder.roll()
   const exchanges = papers ? [] : reading.value && (await network!.exchanges(reading.value)).value
-  const published = papers?.papers ?? (reading.value ? [reading.value] : [])
-  const records = published.map(({ record }) => record)
+  const members = reading.value ? found.members : []
+  const records = members.map(({ record }) => record)
   const counted = await countedIn(folder)
   const keyOf = (office: string): Uint8Array | undefined =>
     held.find((one) => one.office === office)?.publicKey
@@ -86,7 +81,7 @@ export async function loadElection(
     logsIn: accessOf(draft) !== 'letters' || counted !== undefined,
     exchangesWithVoters: counted && exchangesWithVoters(counted),
     opensAt: opening.ok ? opening.value : undefined,
-    isRecounted: await isRecounted(request.folder, published),
+    isRecounted: await isRecounted(desk.folder, members),
     isTried: await isTried(folder, draft),
     voters: journal.voters?.voters,
     roll: roll && (await rollHash(roll, accepted && toHex(accepted.hash))),
@@ -95,17 +90,17 @@ export async function loadElection(
       journal.voters !== undefined &&
       journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX),
     isPutAway: papers ? (await placesLeft(folder)).length === 0 : await isPutAway(folder),
-    paper: await paperStatus(request, uuid, records),
+    paper: await paperStatus(desk, uuid, records),
     allowsPaper: isYes(draft.votingOnPaper) || journal.votingOnPaper === true,
     codeSets: Object.keys(journal.codeSets ?? {}),
-    ...(await readFollowUps(request, { folder, papers, reading, members: published })),
+    ...(await readFollowUps(desk, { folder, papers, reading, members })),
     attendance: await attendanceUntil(folder),
   }
   const situation: Situation = {
     now,
     election: reading.value,
     papers: papers?.papers,
-    motions: records.some(isRoster) ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined,
+    motions: kind === 'meeting' ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined,
     files,
     originalMaker,
     exchanges: exchanges?.map(({ read }) => read) ?? [],
@@ -116,10 +111,11 @@ export async function loadElection(
   const poll = (draft.electorates ?? draft.paperHeads) && (await publishedPoll(folder, network!))
   return {
     uuid,
+    kind,
     folder,
     journal,
     reading,
-    members: published,
+    members,
     situation,
     timeZone,
     poll,
@@ -148,7 +144,7 @@ function isTaken(election: CertifiedElection | undefined, { publisher }: Journal
  * needs: its own uuid, or that of one of its groups.
  */
 export async function takenId(
-  { network }: PageRequest,
+  { network }: Desk,
   { uuid, folder, journal, reading }: DeskElection,
 ): Promise<Refusal<'id-taken'> | undefined> {
   if (reading.value !== undefined || journal.publisher === undefined) return undefined
@@ -165,6 +161,13 @@ export async function takenId(
 }
 
 /** Says why there is no certified record to show. */
-export function whyNoRecord({ texts }: PageRequest, { reading }: DeskElection): string {
+export function whyNoRecord({ texts }: { readonly texts: Texts }, { reading }: DeskElection): string {
   return reading.problem === undefined ? texts.elections.obstacles['not-published'] : texts.errors['no-peer']
+}
+
+/** Returns the zone of the published draft, or else that of this desk's draft or of this machine. */
+export async function electionZone({ folder }: Desk, uuid: string, record?: WithCompanion): Promise<string> {
+  const published = record && companionOf(record).timeZone
+  const zone = published ?? (await new ElectionFolder(folder, uuid).draft.read()).timeZone
+  return canShowTimesIn(zone) ? zone : machineTimeZone()
 }

@@ -26,6 +26,7 @@ import {
   type VoterRegister,
 } from '../../office/voters/voter-register.ts'
 import type { ElectionFolder } from '../store/election.ts'
+import { fileIn } from '../store/files.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
 import type { DeskElection } from './situation.ts'
@@ -40,7 +41,7 @@ function registerFor({ folder }: Published, record: ElectionRecord): Promise<str
   const [home, part] = member?.series.kind === 'papers' ? [member.id, uuid] : [uuid, '']
   const path = join(folder.path, '..', home)
   return registerIn(
-    home === folder.uuid ? folder : { path, credentials: join(path, 'credentials') },
+    home === folder.uuid ? folder : { path, credentials: fileIn(path, 'credentials') },
     record,
     part,
   )

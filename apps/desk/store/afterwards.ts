@@ -1,6 +1,5 @@
 /** Uses `afterwards.json` to record which steps the clerk has completed after the election. */
 
-import { join } from 'node:path'
 import * as z from 'zod'
 import { type Figures, recordFigures } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
@@ -9,9 +8,10 @@ import { agreedTotals, closingOf, type ElectionRecord } from '../../../core/ledg
 import { deletePrivate } from '../../office/voters/forget.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
+import { fileIn, type PlaceId } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
-import { PLACES, type PlaceId } from './places.ts'
+import { PLACES } from './places.ts'
 
 const RECOUNT = z.object({
   /** The state of the election when the desk fetched the record ({@link stateOf}). */
@@ -43,7 +43,7 @@ const AFTERWARDS = z.looseObject({
 export type Afterwards = z.infer<typeof AFTERWARDS>
 
 export function afterwardsFile({ path }: ElectionFolder): JsonFile<Afterwards> {
-  return new JsonFile(join(path, 'afterwards.json'), AFTERWARDS, { version: 1 })
+  return new JsonFile(fileIn(path, 'afterwards.json'), AFTERWARDS, { version: 1 })
 }
 
 /**

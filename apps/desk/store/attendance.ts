@@ -4,12 +4,12 @@
  */
 
 import { rm } from 'node:fs/promises'
-import { join } from 'node:path'
 import * as z from 'zod'
 import { moveDurably } from '../../../node/file-system.ts'
 import { exists } from '../../../node/home/home.ts'
 import { deletePrivate } from '../../office/voters/forget.ts'
 import { ElectionFolder, electionsIn } from './election.ts'
+import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
 
@@ -29,12 +29,12 @@ type Attendance = Readonly<z.infer<typeof SCHEMA>>
 type Folder = Pick<ElectionFolder, 'path'>
 
 export function attendanceFile({ path }: Folder): JsonFile<Attendance> {
-  return new JsonFile(join(path, 'attendance.json'), SCHEMA, { version: 1 })
+  return new JsonFile(fileIn(path, 'attendance.json'), SCHEMA, { version: 1 })
 }
 
 /** Returns the path of `who-voted.xlsx`, whether or not the file exists. */
 export function attendancePath({ path }: Folder): string {
-  return join(path, 'who-voted.xlsx')
+  return fileIn(path, 'who-voted.xlsx')
 }
 
 /** Returns the day on which the list must be deleted; undefined if there is no list. */
@@ -54,7 +54,7 @@ export async function makeAttendance(
 ): Promise<void> {
   // Store the day of deletion first, because a list without that day would never be deleted.
   await attendanceFile(folder).change((before) => ({ ...before, ...about, deletedAt: undefined }))
-  const draft = join(folder.path, 'who-voted.new.xlsx')
+  const draft = fileIn(folder.path, 'who-voted.new.xlsx')
   await rm(draft, { force: true })
   await write(draft)
   await moveDurably(draft, attendancePath(folder))

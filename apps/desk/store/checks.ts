@@ -2,10 +2,11 @@
  * Stores in `checks.json` which version of a draft was tried, and who proof-read it. If the questions change,
  * the trial must be repeated.
  */
-import { join } from 'node:path'
+
 import * as z from 'zod'
 import type { DraftContent } from './draft.ts'
 import type { ElectionFolder } from './election.ts'
+import { fileIn } from './files.ts'
 import { JsonFile, versionOf } from './json-file.ts'
 
 interface Checks {
@@ -23,7 +24,7 @@ const CHECKS: z.ZodType<Checks> = z.looseObject({
 })
 
 function checksOf({ path }: ElectionFolder): JsonFile<Checks> {
-  return new JsonFile(join(path, 'checks.json'), CHECKS, { version: 1 })
+  return new JsonFile(fileIn(path, 'checks.json'), CHECKS, { version: 1 })
 }
 
 /** Returns the version of a draft's texts. Dates are left out, so they can change without a new trial. */

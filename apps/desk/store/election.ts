@@ -1,16 +1,4 @@
-/**
- * The files of an election in the desk's folder:
- *
- *     draft.json            the draft, in the format that `psephos election draft` reads
- *     files/                the draft's logo, pictures and documents
- *     voters-1.xlsx ...     the imported lists of voters; journal.json says which one is in use
- *     credentials/          the output of `psephos credentials generate`
- *     credentials.roll-HASH the voting codes for this desk's other rolls, kept until one roll is accepted
- *     register-HASH.csv     the register of another registrar's roll or of an exchange's roll
- *     paper.json            the people who vote on paper; the lists of their names are in paper-1.xlsx ...
- *     who-voted.xlsx        an optional list of who has voted; attendance.json says why and how long it is kept
- *     journal.json          any state that the other files do not record
- */
+/** An election's folder and its journal. `files.ts` lists the folder's files. */
 
 import { realpathSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
@@ -21,6 +9,7 @@ import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
 import { type DraftContent, draftContent, NO_DRAFT } from './draft.ts'
+import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
 
@@ -34,54 +23,6 @@ export interface StoredList {
   readonly bytes?: Uint8Array
 }
 
-/**
- * The settings for the voters' letters: the language, the address of the voters' page, and whom to contact
- * for help.
- */
-export interface LetterSettings {
-  readonly language: string
-  readonly page: string
-  readonly contact: string
-  readonly sender?: string | undefined
-  /** The date of the letters, such as `2027-04-19`; empty for the day of printing. */
-  readonly date?: string | undefined
-  /** Whether the paper already has a letterhead. */
-  readonly isPreprinted?: boolean | undefined
-}
-
-/** The content of `journal.json`. */
-export interface Journal {
-  readonly version: 1
-  /** Whether the draft might already have been sent to the network. If so, it must not be edited. */
-  readonly isPublishing: boolean
-  /** The key of the administrator that sent the draft, in hexadecimal. */
-  readonly publisher?: string | undefined
-  readonly voters?: StoredList | undefined
-  /** A list of voters that the clerk has imported, but not accepted yet. */
-  readonly offered?: Omit<StoredList, 'voters'> | undefined
-  /**
-   * For each set of voting codes, the list of voters from which the set was made. The key is the hash of the
-   * set's roll. See `voters/code-sets.ts`.
-   */
-  readonly codeSets?: Readonly<Record<string, StoredList>> | undefined
-  /**
-   * For each roll from another registrar, the list of voters that this desk compared it with. The key is the
-   * roll's hash.
-   */
-  readonly comparedLists?: Readonly<Record<string, StoredList>> | undefined
-  /** The clerk's newest list of voters, if the accepted roll was made from an older list. */
-  readonly newerVoters?: StoredList | undefined
-  /** For a corrected copy with old voting codes: the election or series for which they were first made. */
-  readonly codesFrom?: string | undefined
-  /** Whether the maker of the codes has said that people also vote on paper. */
-  readonly votingOnPaper?: boolean | undefined
-  readonly letters?: LetterSettings | undefined
-  /** The clerk's own texts for letters, by language and kind of letter, such as `de page`. */
-  readonly letterTexts?: Readonly<Record<string, string>> | undefined
-  /** Which batches of letters the clerk has printed. Batches are numbered from 1. */
-  readonly printed: readonly number[]
-}
-
 export const LIST_OPTIONS: z.ZodType<VoterOptions> = z
   .looseObject({
     encoding: z.string(),
@@ -92,18 +33,36 @@ export const LIST_OPTIONS: z.ZodType<VoterOptions> = z
   })
   .partial() as z.ZodType<VoterOptions>
 
-const STORED_LIST = z.object({ file: z.string(), options: LIST_OPTIONS, voters: z.int() })
+const STORED_LIST: z.ZodType<StoredList> = z.object({
+  file: z.string(),
+  options: LIST_OPTIONS,
+  voters: z.int(),
+})
 
 const JOURNAL = z.looseObject({
   version: z.literal(1),
+  /** Whether the draft might already have been sent to the network. If so, it must not be edited. */
   isPublishing: z.boolean().default(false),
+  /** The key of the administrator that sent the draft, in hexadecimal. */
   publisher: z.string().optional(),
   voters: STORED_LIST.optional(),
+  /**
+   * For each set of voting codes, the list of voters from which the set was made. The key is the hash of the
+   * set's roll. See `voters/code-sets.ts`.
+   */
   codeSets: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
+  /**
+   * For each roll from another registrar, the list of voters that this desk compared it with. The key is the
+   * roll's hash.
+   */
   comparedLists: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
+  /** For a corrected copy with old voting codes: the election or series for which they were first made. */
   codesFrom: z.string().optional(),
+  /** Whether the maker of the codes has said that people also vote on paper. */
   votingOnPaper: z.boolean().optional(),
+  /** The clerk's newest list of voters, if the accepted roll was made from an older list. */
   newerVoters: STORED_LIST.optional(),
+  /** A list of voters that the clerk has imported, but not accepted yet. */
   offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
   letters: z
     .object({
@@ -111,13 +70,19 @@ const JOURNAL = z.looseObject({
       page: z.string(),
       contact: z.string(),
       sender: z.string().optional(),
+      /** The date of the letters, such as `2027-04-19`; empty for the day of printing. */
       date: z.string().optional(),
+      /** Whether the paper already has a letterhead. */
       isPreprinted: z.boolean().optional(),
     })
     .optional(),
+  /** The clerk's own texts for letters, by language and kind of letter, such as `de page`. */
   letterTexts: z.record(z.string(), z.string()).optional(),
-  printed: z.array(z.int()).default([]),
-}) as z.ZodType<Journal>
+  /** Which batches of letters the clerk has printed. Batches are numbered from 1. */
+  printed: z.array(z.int()).readonly().default([]),
+})
+export type Journal = z.infer<typeof JOURNAL>
+export type LetterSettings = NonNullable<Journal['letters']>
 
 export class ElectionFolder {
   readonly uuid: string
@@ -130,8 +95,8 @@ export class ElectionFolder {
     this.uuid = uuid
     this.path = join(desk.path, 'elections', uuid)
     requireOwnFolder(this.path, uuid)
-    this.draft = new JsonFile(join(this.path, 'draft.json'), draftContent, { ...NO_DRAFT, uuid })
-    this.journal = new JsonFile(join(this.path, 'journal.json'), JOURNAL, { version: 1 })
+    this.draft = new JsonFile(fileIn(this.path, 'draft.json'), draftContent, { ...NO_DRAFT, uuid })
+    this.journal = new JsonFile(fileIn(this.path, 'journal.json'), JOURNAL, { version: 1 })
   }
 
   /** Whether this desk has drafted the election. */
@@ -141,7 +106,7 @@ export class ElectionFolder {
 
   /** The path of the directory with the voting codes, the register and the roll. */
   get credentials(): string {
-    return join(this.path, 'credentials')
+    return fileIn(this.path, 'credentials')
   }
 
   /** Returns a view of this folder that reads the voting codes from another directory. */

@@ -12,6 +12,7 @@ import { readText } from '../../office/files.ts'
 import { ROLL_BYTES_MAX, VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { isRollOf } from '../../office/voters/roll-forms.ts'
 import type { ElectionFolder } from './election.ts'
+import { fileIn } from './files.ts'
 import { JsonFile } from './json-file.ts'
 
 /**
@@ -98,9 +99,9 @@ export const COUNTED = z.object({
 // Returns the file `enrolment.json`. Its size limit is high, because earlier releases did not limit the
 // length of the `faults` that they stored.
 export const fileOf = ({ path }: ElectionFolder): JsonFile<Counted> =>
-  new JsonFile(join(path, 'enrolment.json'), COUNTED, { version: 1 }, VOTERS_BYTES_MAX)
+  new JsonFile(fileIn(path, 'enrolment.json'), COUNTED, { version: 1 }, VOTERS_BYTES_MAX)
 
-export const folderOf = ({ path }: ElectionFolder): string => join(path, 'enrolment')
+export const folderOf = ({ path }: ElectionFolder): string => fileIn(path, 'enrolment')
 
 /** Returns the stored result of counting the evidence; undefined if no evidence was imported. */
 export async function countedIn(folder: ElectionFolder): Promise<Counted | undefined> {

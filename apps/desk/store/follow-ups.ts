@@ -1,7 +1,8 @@
 /** Stores the ids of the requests whose follow-up the clerk has marked as done. */
-import { join } from 'node:path'
+
 import * as z from 'zod'
 import { ElectionFolder } from './election.ts'
+import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
 
@@ -9,5 +10,5 @@ const FOLLOW_UPS = z.looseObject({ version: z.literal(1), done: z.array(z.string
 
 export function followUpsFile(desk: DeskFolder, uuid: string): JsonFile<z.infer<typeof FOLLOW_UPS>> {
   const { path } = new ElectionFolder(desk, uuid)
-  return new JsonFile(join(path, 'follow-ups.json'), FOLLOW_UPS, { version: 1 })
+  return new JsonFile(fileIn(path, 'follow-ups.json'), FOLLOW_UPS, { version: 1 })
 }

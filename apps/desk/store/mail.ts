@@ -15,6 +15,7 @@ import type { MailServer } from '../../office/mail/server.ts'
 import { MAILINGS } from '../../office/mail/text.ts'
 import type { MailsSent } from '../model/tasks/task.ts'
 import type { ElectionFolder } from './election.ts'
+import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
 
@@ -48,11 +49,11 @@ const SETTINGS = z.looseObject({
 export type MailSettings = z.infer<typeof SETTINGS>
 
 export function mailFile({ path }: ElectionFolder): JsonFile<MailSettings> {
-  return new JsonFile(join(path, 'mail.json'), SETTINGS, { version: 1 })
+  return new JsonFile(fileIn(path, 'mail.json'), SETTINGS, { version: 1 })
 }
 
 export function bookOf({ path }: ElectionFolder): MailBook {
-  return MailBook.at(join(path, 'mail.jsonl'))
+  return MailBook.at(fileIn(path, 'mail.jsonl'))
 }
 
 /** Summarises the sent e-mails for the list of tasks. */

@@ -1,8 +1,9 @@
 /** Declares `paper.json`, which lists the people that a registrar has ticked off as having voted on paper. */
-import { join } from 'node:path'
+
 import * as z from 'zod'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { type ElectionFolder, LIST_OPTIONS } from './election.ts'
+import { fileIn } from './files.ts'
 import { JsonFile } from './json-file.ts'
 
 const VOTER = z.object({
@@ -46,5 +47,5 @@ export type DoubleVoter = Readonly<z.infer<typeof DOUBLE_VOTER>>
 export type PaperFile = Readonly<z.infer<typeof PAPER_FILE>>
 
 export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<PaperFile> {
-  return new JsonFile(join(path, 'paper.json'), PAPER_FILE, { version: 1 }, VOTERS_BYTES_MAX)
+  return new JsonFile(fileIn(path, 'paper.json'), PAPER_FILE, { version: 1 }, VOTERS_BYTES_MAX)
 }

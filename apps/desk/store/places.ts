@@ -8,6 +8,7 @@ import { exists } from '../../../node/home/home.ts'
 import { codesIn, placesIn, registersIn } from '../../office/voters/forget.ts'
 import { attendanceUntil, deleteAttendance } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
+import { groupOfFile, type PlaceId } from './files.ts'
 
 /** Files that are destroyed together. */
 export interface Place {
@@ -26,16 +27,14 @@ export interface Place {
   readonly destroy?: (folder: ElectionFolder, now: number) => Promise<void>
 }
 
-export type PlaceId = 'codes' | 'register' | 'lists' | 'mails' | 'paper' | 'attendance'
-
 export const PLACES: Readonly<Record<PlaceId, Place>> = {
-  codes: { find: codes, isEvidence: false },
-  register: { find: registers, isEvidence: true },
-  lists: { find: lists, isEvidence: true },
-  mails: { find: named(/^mail\.jsonl$/), isEvidence: false },
-  paper: { find: named(/^paper[.-]/), isEvidence: true },
+  codes: { find: finder('codes', inCredentials(codesIn)), isEvidence: false },
+  register: { find: finder('register', inCredentials(registersIn)), isEvidence: true },
+  lists: { find: finder('lists', leftBehind), isEvidence: true },
+  mails: { find: finder('mails'), isEvidence: false },
+  paper: { find: finder('paper'), isEvidence: true },
   attendance: {
-    find: named(/^who-voted\./),
+    find: finder('attendance'),
     isEvidence: true,
     until: attendanceUntil,
     destroy: deleteAttendance,
@@ -43,50 +42,35 @@ export const PLACES: Readonly<Record<PlaceId, Place>> = {
 }
 
 /**
- * Returns a function that finds the files and subfolders in an election's folder whose names match `pattern`.
- */
-function named(pattern: RegExp): Place['find'] {
-  return async (folder) => {
-    const names = await readdir(folder).catch(() => [])
-    return names.filter((name) => pattern.test(name)).map((name) => join(folder, name))
-  }
-}
-
-/**
  * How long a temporary file must be unchanged before the desk assumes that a killed process left it behind.
  */
 const LEFT_MS = 3_600_000
 
-/**
- * Finds the lists of voters, the evidence files exported by enrolment desks, and temporary files left behind
- * when the desk was killed. All these files can contain names.
- */
-async function lists(folder: string): Promise<readonly string[]> {
-  const drafts = await named(/^\.[0-9a-f-]{36}$/)(folder)
+/** Returns a function that finds the declared files of a group, after those that `findMore` finds. */
+function finder(id: PlaceId, findMore?: Place['find']): Place['find'] {
+  return async (folder) => [
+    ...((await findMore?.(folder)) ?? []),
+    ...(await pathsIn(folder, (name) => groupOfFile(name) === id)),
+  ]
+}
+
+async function pathsIn(folder: string, fits: (name: string) => boolean): Promise<readonly string[]> {
+  const names = await readdir(folder).catch(() => [])
+  return names.filter(fits).map((name) => join(folder, name))
+}
+
+/** Finds the temporary files of a desk that was killed. They can contain names. */
+async function leftBehind(folder: string): Promise<readonly string[]> {
+  const drafts = await pathsIn(folder, (name) => /^\.[0-9a-f-]{36}$/.test(name))
   const ages = await Promise.all(drafts.map((path) => stat(path).catch(() => undefined)))
-  const left = drafts.filter((_, i) => (ages[i]?.mtimeMs ?? Infinity) < Date.now() - LEFT_MS)
-  return [...(await named(/^voters-\d+\.|^enrolment(?:\.json)?$/)(folder)), ...left]
-}
-
-/**
- * Finds the register for the voting codes that this desk made, and the registers that belong to other
- * registrars' rolls.
- */
-async function registers(folder: string): Promise<readonly string[]> {
-  return [...(await inCredentials(folder, registersIn)), ...(await named(/^register-/)(folder))]
-}
-
-/**
- * Finds the voting codes and the letters that contain them. Includes sets of codes that are unfinished or not
- * in use.
- */
-async function codes(folder: string): Promise<readonly string[]> {
-  return [...(await inCredentials(folder, codesIn)), ...(await named(/^credentials\.(new|roll)-/)(folder))]
+  return drafts.filter((_, i) => (ages[i]?.mtimeMs ?? Infinity) < Date.now() - LEFT_MS)
 }
 
 /** Searches the directory of the codes, and those of its ballot papers. */
-async function inCredentials(folder: string, find: Place['find']): Promise<readonly string[]> {
-  const directory = join(folder, 'credentials')
-  const places = (await exists(directory)) ? await placesIn(directory) : []
-  return (await Promise.all(places.map(find))).flat()
+function inCredentials(find: Place['find']): Place['find'] {
+  return async (folder) => {
+    const directory = join(folder, 'credentials')
+    const places = (await exists(directory)) ? await placesIn(directory) : []
+    return (await Promise.all(places.map(find))).flat()
+  }
 }

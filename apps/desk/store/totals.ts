@@ -1,7 +1,8 @@
 /** Declares `totals.json`, which holds the paper totals that two people type. */
-import { join } from 'node:path'
+
 import * as z from 'zod'
 import type { ElectionFolder } from './election.ts'
+import { fileIn } from './files.ts'
 import { JsonFile } from './json-file.ts'
 
 const NUMBERS = z.record(z.string(), z.int().min(0))
@@ -36,5 +37,5 @@ export type BroughtFile = Readonly<z.infer<typeof BROUGHT>>
 export type Typed = Readonly<z.infer<typeof TYPED>>
 
 export function typedFile({ path }: ElectionFolder): JsonFile<Typed> {
-  return new JsonFile(join(path, 'totals.json'), TYPED, { version: 1 })
+  return new JsonFile(fileIn(path, 'totals.json'), TYPED, { version: 1 })
 }

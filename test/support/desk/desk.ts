@@ -22,6 +22,7 @@ import {
   privateKeyOf,
   type TestChain,
 } from '../ledger/ledger-builders.ts'
+import { FolderWatch, type WatchedDesk } from './folder-watch.ts'
 import { htmlFaults } from './html.ts'
 import { keepPage } from './kept-pages.ts'
 import { ruleFaults } from './page-rules.ts'
@@ -82,8 +83,9 @@ export function ask(
   })
 }
 
-/** Opens a desk at the address that it printed. */
-export async function aBrowser(url: string): Promise<Browser> {
+/** Opens a desk at the address that it printed. A desk in this process can be `watched`. */
+export async function aBrowser(url: string, watched?: WatchedDesk): Promise<Browser> {
+  const watch = new FolderWatch(watched)
   const { host, origin } = new URL(url)
   const opened = await ask(url)
   const cookie = /^[^;]+/.exec(opened.headers['set-cookie']?.[0] ?? '')?.[0] ?? ''
@@ -107,7 +109,7 @@ export async function aBrowser(url: string): Promise<Browser> {
   const open = async (page: string): Promise<Reply> => {
     const get = (headers = {}): ReturnType<typeof ask> =>
       ask(`${origin}/${place}/${page}`, { cookie, ...headers })
-    const reply = await follow(await get(), page, async (language) => {
+    const reply = await follow(await watch.get(page, get), page, async (language) => {
       const { status, text } = await get({ 'accept-language': language })
       return status === 200 ? text : undefined
     })
@@ -123,7 +125,7 @@ export async function aBrowser(url: string): Promise<Browser> {
     const encoded = new Response(data)
     const headers = { cookie, origin, 'content-type': encoded.headers.get('content-type') ?? '' }
     const body = new Uint8Array(await encoded.arrayBuffer())
-    return follow(await ask(`${origin}/${place}/${page}`, headers, 'POST', body), page)
+    return follow(await watch.post(() => ask(`${origin}/${place}/${page}`, headers, 'POST', body)), page)
   }
   const sign: Browser['sign'] = ({ page, text }, passphrase = PASSPHRASE) => {
     const form = signingForm(text)
@@ -156,7 +158,7 @@ export interface SceneOptions {
   /** Whose key the desk has. Default: the first registrar's. */
   readonly registrar?: string
   /** Starts the desk. Default: in this process. */
-  readonly start?: (options: DeskOptions) => Promise<Pick<RunningDesk, 'url' | 'stop'>>
+  readonly start?: (options: DeskOptions) => Promise<Pick<RunningDesk, 'url' | 'stop'> & Partial<WatchedDesk>>
   /** The protocol version of the network. Default: the newest. */
   readonly protocolVersion?: number
   /** The number of administrators in the network. Default: 1. */
@@ -224,9 +226,11 @@ export function atADesk(
       )
     }
     let desk = await start({ folder })
+    const browse = (): Promise<Browser> =>
+      aBrowser(desk.url, desk.isWorking && { folder, isWorking: desk.isWorking })
     try {
       await use({
-        browser: await aBrowser(desk.url),
+        browser: await browse(),
         chain,
         folder,
         peer: node.address,
@@ -234,7 +238,7 @@ export function atADesk(
         restart: async () => {
           await desk.stop()
           desk = await start({ folder })
-          return aBrowser(desk.url)
+          return browse()
         },
       })
     } finally {

@@ -69,7 +69,7 @@ describe('every page of the desk', () => {
         pages = await checkAll(await scene.restart(), election)
         shows('Next: See and announce the result', 'election')
         shows(at(closesAt), 'result')
-        shows('This step is final', 'destroy')
+        shows('lost permanently', 'destroy')
         const last = await scene.restart()
         await last.send('result', { election })
         assert.match((await last.open(`election?election=${election}`)).text, /Next: Archive/)

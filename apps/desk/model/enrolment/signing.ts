@@ -1,7 +1,6 @@
 /** Signs the rolls that follow from the enrolment desks' evidence, or from the exchanges. */
 
 import { rm } from 'node:fs/promises'
-import { join } from 'node:path'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
@@ -12,6 +11,7 @@ import type { Session } from '../../../office/offices.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
 import { standingOf } from '../../../office/voters/roll-transactions.ts'
 import { type Counted, type MadeRoll, rollPath } from '../../store/enrolment.ts'
+import { fileIn } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../situation.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
@@ -98,7 +98,7 @@ export async function signExchanged(
   { uuid, folder, journal }: DeskElection,
   session: Session,
 ): Promise<void> {
-  const out = join(folder.path, 'exchanged')
+  const out = fileIn(folder.path, 'exchanged')
   await rm(out, { recursive: true, force: true })
   const options = {
     list: journal.voters && (await votersOf(folder, journal.voters)),

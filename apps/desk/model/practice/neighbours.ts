@@ -11,8 +11,8 @@ import { sendAndWait } from '../../../office/transact.ts'
 import { credentialsIn, type Holder, readCredentials } from '../../../office/voters/credentials-file.ts'
 import { randomChoice } from '../../../office/voters/random-choice.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
-import type { PageRequest } from '../../pages/page.ts'
 import type { ElectionFolder } from '../../store/election.ts'
+import type { Desk } from '../desk.ts'
 import { NEIGHBOURS_MAX } from './limits.ts'
 
 /** Returns the voters with their codes; none if the codes are not made yet, or deleted. */
@@ -22,7 +22,7 @@ export async function codeHolders({ credentials }: ElectionFolder): Promise<read
 }
 
 /** Resolves when the ballots are final. Skips the voters who have voted or may not vote. */
-export async function neighboursVote({ network }: PageRequest, folder: ElectionFolder): Promise<void> {
+export async function neighboursVote({ network }: Desk, folder: ElectionFolder): Promise<void> {
   assert(network?.trust.genesis.practice === true, 'the desk casts ballots only in a practice network')
   const { uuid } = folder
   const connection = await network.connection()

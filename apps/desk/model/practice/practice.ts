@@ -14,6 +14,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { DeskFolder } from '../../store/folder.ts'
+import type { Desk } from '../desk.ts'
 import { Keyring } from '../keyring.ts'
 import { NetworkCache } from '../network-cache.ts'
 import { Work } from '../work.ts'
@@ -22,12 +23,7 @@ import { BLOCK_LOOK_MS } from './limits.ts'
 /** The name of the subfolder, and the first segment of the pages' addresses. */
 export const PRACTICE = 'practice'
 
-export interface PracticeDesk {
-  readonly folder: DeskFolder
-  readonly network: NetworkCache
-  readonly work: Work
-  readonly keyring: Keyring
-}
+type PracticeDesk = Omit<Desk, 'now'> & { readonly network: NetworkCache }
 
 export class Practice {
   readonly #path: string

@@ -15,6 +15,7 @@ import { ROLL_BYTES_MAX } from '../../../office/limits.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
 import { isRollOf } from '../../../office/voters/roll-forms.ts'
 import type { ElectionFolder, Journal, StoredList } from '../../store/election.ts'
+import { fileIn } from '../../store/files.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { useAddresses } from './newer-addresses.ts'
 
@@ -155,5 +156,5 @@ async function noteSet({ journal }: ElectionFolder, hash: string, voters: Stored
 }
 
 function directoryOf({ path }: ElectionFolder, hash: string): string {
-  return join(path, `credentials.roll-${hash.slice(0, NAME_DIGITS)}`)
+  return fileIn(path, `credentials.roll-${hash.slice(0, NAME_DIGITS)}`)
 }

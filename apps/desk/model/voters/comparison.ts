@@ -15,6 +15,7 @@ import { REGISTERS_FILE } from '../../../office/series/registers.ts'
 import { mayFixRegister } from '../../../office/voters/fixed-registers.ts'
 import { planRolls, type RollPlan, signRolls } from '../../../office/voters/roll-signing.ts'
 import type { StoredList } from '../../store/election.ts'
+import { fileIn } from '../../store/files.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { keyPath } from '../../store/keys.ts'
 import { noteRolls } from '../combined.ts'
@@ -91,7 +92,7 @@ export async function compareParts(
   const { uuid, folder, journal, papers, members } = election
   last.delete(desk.work)
   const names = partNames(election)
-  const paths = names.map((name) => join(folder.path, `register-offered-${name}`))
+  const paths = names.map((name) => fileIn(folder.path, `register-offered-${name}`))
   // The registers of ballot papers and exchanges are noted beside the key, and that note is never replaced.
   const isNoted = papers !== undefined || exchangeIn(members[0]!.record.draft.questions) !== undefined
   try {

@@ -5,7 +5,6 @@
  */
 
 import { rm } from 'node:fs/promises'
-import { join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
 import { moveDurably } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
@@ -16,11 +15,12 @@ import { readingsOf } from '../../../office/voters/directory.ts'
 import { type Registered, readRegister } from '../../../office/voters/register.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
+import { fileIn } from '../../store/files.ts'
 import type { DeskElection } from '../situation.ts'
 
 /** Returns the path at which the register of a roll is kept. */
 export function keptPath({ path }: Pick<ElectionFolder, 'path'>, rollHash: Uint8Array): string {
-  return join(path, `register-${toHex(rollHash)}.csv`)
+  return fileIn(path, `register-${toHex(rollHash)}.csv`)
 }
 
 /**
@@ -35,7 +35,7 @@ export async function keepRegister(
 ): Promise<void> {
   const path = keptPath(folder, rollHash)
   if (!replaces && (await exists(path))) return requireSame(path, voters)
-  const draft = join(folder.path, 'register-new.csv')
+  const draft = fileIn(folder.path, 'register-new.csv')
   await rm(draft, { force: true })
   const rows = voters.map(({ name, credential, id = '', email = '' }) => [name, credential, id, email])
   await writeTable(draft, ['name', 'credential', 'number', 'email'], rows, 0o600)

@@ -1,9 +1,8 @@
 /** Ties a page to its election: the frame names the election, and all times are in its zone. */
 
-import { companionOf, type WithCompanion } from '../../../../core/ledger/index.ts'
-import { canShowTimesIn, machineTimeZone } from '../../../office/local-time.ts'
+import { machineTimeZone } from '../../../office/local-time.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
-import { ElectionFolder } from '../../store/election.ts'
+import { electionZone } from '../../model/situation.ts'
 import type { PageRequest, PageResponse, Subject } from '../page.ts'
 
 /** Draws a page about `subject`. `draw` gets a request whose texts have the subject's zone. */
@@ -18,17 +17,6 @@ export async function about<T extends PageResponse>(
 
 export function inZone(request: PageRequest, timeZone: string | undefined): PageRequest {
   return { ...request, texts: { ...request.texts, timeZone } }
-}
-
-/** Returns the zone of the published draft, or else that of this desk's draft or of this machine. */
-export async function electionZone(
-  { folder }: PageRequest,
-  uuid: string,
-  record?: WithCompanion,
-): Promise<string> {
-  const published = record && companionOf(record).timeZone
-  const zone = published ?? (await new ElectionFolder(folder, uuid).draft.read()).timeZone
-  return canShowTimesIn(zone) ? zone : machineTimeZone()
 }
 
 /** Like {@link electionZone}, but reads the record. */

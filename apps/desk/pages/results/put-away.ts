@@ -20,7 +20,8 @@ import {
   placesLeft,
 } from '../../store/afterwards.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import { PLACES, type PlaceId } from '../../store/places.ts'
+import type { PlaceId } from '../../store/files.ts'
+import { PLACES } from '../../store/places.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
@@ -230,7 +231,7 @@ async function keeping(
     paragraph(linkButton(linkTo('kept', { election: uuid, file: 'all' }), t.saveAll)),
     electionForm('put-away', uuid, [
       isArchived
-        ? paragraph(t.archivedOn({ time: formatOf(texts).time(after.archivedAt) }))
+        ? paragraph(t.archivedOn({ time: formatOf(texts).time(after.archivedAt!) }))
         : paragraph(t.archivedStory),
       isArchived ? button(t.notArchived, 'undo', 'plain') : button(t.archived, 'archived', 'secondary'),
     ]),

@@ -10,16 +10,11 @@ import {
   statusOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
-import { planRequests, signRequests } from '../../../office/changes/requests.ts'
 import { type Html, userText } from '../../../office/html.ts'
-import { withOffice } from '../../../office/offices.ts'
-import type { Prompter } from '../../../office/prompter.ts'
-import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'
 import { codeHolders, neighboursVote } from '../../model/practice/neighbours.ts'
-import { holdSample } from '../../model/practice/sample.ts'
+import { closeAndCount, holdSample } from '../../model/practice/sample.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
-import { signingOptions } from '../../store/keys.ts'
 import {
   actions,
   block,
@@ -50,14 +45,14 @@ export const overviewPage: Page = {
     if (does === 'sample') await beginSample(request)
     if (does === 'neighbours')
       await work.begin(OVERVIEW, () => neighboursVote(request, new ElectionFolder(folder, uuid)))
-    if (does === 'close') await work.begin(OVERVIEW, (prompter) => closeAndCount(request, uuid, prompter))
+    if (does === 'close') await work.begin(OVERVIEW, (reporter) => closeAndCount(request, uuid, reporter))
     return { goTo: OVERVIEW }
   },
 }
 
 /** Starts the work on a new sample election, whose progress this page shows. */
 export function beginSample(request: PageRequest): Promise<void> {
-  return request.work.begin(OVERVIEW, (prompter) => holdSample(request, prompter))
+  return request.work.begin(OVERVIEW, (reporter) => holdSample(request, reporter))
 }
 
 async function screenOf(request: PageRequest): Promise<Screen> {
@@ -142,21 +137,4 @@ function closingStep({ texts: { practice: t }, now }: PageRequest, record: Elect
     paragraph(t.closeStory),
     actions(button(t.close, 'close', 'secondary')),
   ])
-}
-
-async function closeAndCount(request: PageRequest, uuid: string, prompter: Prompter): Promise<void> {
-  await withOffice('registrar', signingOptions(request, 'registrar'), prompter, async (connection, key) => {
-    const { client } = connection
-    const { record } = await client.election(uuid)
-    const wish = { record, change: { kind: 'close' } } as const
-    if (isUnderWay(record))
-      await signRequests(
-        connection,
-        planRequests([wish], request.texts.practice.title, key),
-        key,
-        FINALITY_TIMEOUT_S,
-      )
-    await client.waitFor(uuid, hasResult, FINALITY_TIMEOUT_S * 1000)
-  })
-  request.network!.forget(uuid)
 }

@@ -26,14 +26,12 @@ export const PRACTICE_PAGES: readonly Page[] = [
   },
 ]
 
-/** Adds the advice that applies only in the practice: on passphrases, dates and letters. */
+/** Adds the advice that applies only in the practice: on dates and letters. */
 export function practiceTexts(texts: Texts): Texts {
-  const { meeting, draft, letters } = texts
-  const { passphraseHint, datesHint, lettersHint } = texts.practice
+  const { draft, letters } = texts
+  const { datesHint, lettersHint } = texts.practice
   return {
     ...texts,
-    passphraseHint,
-    meeting: { ...meeting, unlockHint: () => passphraseHint },
     draft: {
       ...draft,
       ownClocks: (place) => `${draft.ownClocks(place)} ${datesHint}`,

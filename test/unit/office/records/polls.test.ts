@@ -11,6 +11,7 @@ import { entriesOf } from '../../../../apps/pages/results/list.ts'
 import type { Network } from '../../../../apps/pages/results/network.ts'
 import { observe } from '../../../../apps/pages/results/observing.ts'
 import { pollScreen } from '../../../../apps/pages/results/poll.ts'
+import { PsephosError } from '../../../../client/error.ts'
 import { type CertifiedElection, certifiedGenesis } from '../../../../client/index.ts'
 import { publicCredentialsJson } from '../../../../core/election/index.ts'
 import {
@@ -152,7 +153,10 @@ describe('the electorates of a poll: a poll among whose ids another administrato
 
   it('is not replaced for observers by an election with its id when it cannot be read', async () => {
     const errorAfter = (code: string): Promise<unknown> => {
-      const refusing = (error: object) => async () => ({ ok: false, error })
+      const refusing =
+        ({ code, detail }: { code: string; detail: string }) =>
+        () =>
+          Promise.reject(new PsephosError(code as PsephosError['code'], detail))
       const other = refusing({ code: 'no-peer', detail: 'the election' })
       const client = { poll: refusing({ code, detail: 'the poll' }), election: other, genesis: other }
       return observe({ client } as unknown as Network, 'A'.repeat(28), () => assert.fail())

@@ -113,6 +113,7 @@ describe('a meeting at the desk', () => {
       const { press, sees, word, act, record, vote, count } = scene
       await word('Raise the <b>dues</b>?')
       await act(1, 'sign', 1)
+      assert.match((await scene.browser.open('elections')).text, /To do.*Hold the meeting: /)
       assert.match((await press('bring', { motions: Buffer.from('[]') })).text, /not the sealed file/)
       assert.equal((await press('unlock', { passphrase: 'wrong' })).status, 422)
       await takeSeat(scene)

@@ -79,6 +79,10 @@ describe('spare codes at the desk', () => {
       const batch = words(await browser.open(`letters-file?election=${election}&batch=1`))
       assert.doesNotMatch(batch, /Ada/)
       assert.match(batch, /Ben/)
+      const tasks = await browser.open(`election?election=${election}`)
+      assert.match(words(tasks), /Give spare letter 1 to \W*Ada.*Responsible: \W*registrar 1/)
+      const done = formFields(tasks.text).done!
+      assert.doesNotMatch(words(await browser.send('election', { election, done })), /Give spare letter/)
       const [spare] = codes(election, 'spare-codes.csv')
       scene.vote(spare!)
       browser = await scene.restart()

@@ -162,6 +162,16 @@ describe('changes of plans at the desk', () => {
       assert.equal(waiting(chain, election).length, 1)
     }))
 
+  it('offer a later and an earlier end apart, each with its own times @long', () =>
+    withPublished({ ...LATER, 'has-earliest': 'yes', leastVoters: '3' }, async ({ browser }, election) => {
+      const { text } = await browser.open(`changes?election=${election}`)
+      assert.deepEqual(text.match(/(?<=act=)\w+/g), ['move', 'correct', 'shorten', 'draft'])
+      for (const wrong of [{ act: 'shorten' }, { 'end-date': dayIn(29) }]) {
+        const refused = await browser.send('change', { election, ...MOVE, reason: 'A storm', ...wrong })
+        assert.match(refused.text, /end-date-mistake/)
+      }
+    }))
+
   it('reach all groups of a poll @long', () =>
     withPublished(
       { ...LATER, 'has-withdrawals': 'yes', lists: 'several', groups: 'A\nB' },
@@ -187,7 +197,7 @@ describe('changes of plans at the desk', () => {
       extend(chain, [aSignature(chain, other, 2, request)])
       const browser = await restart()
       for (const page of ['elections', `election?election=${other}`])
-        assert.match((await browser.open(page)).text, /A registrar asks you to sign/)
+        assert.match((await browser.open(page)).text, /request=\w{40}&amp;does=sign/)
       const preview = await browser.open(
         `request?election=${election}&request=${requestId(request)}&does=sign`,
       )

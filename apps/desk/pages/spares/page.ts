@@ -47,7 +47,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
   if (home && home !== election.uuid) return { goTo: linkTo('spares', { election: home }) }
   // The parameter `request` leads straight to the signature. Only a new voter must be typed at each desk.
   const id = request.query.request
-  const register = id === undefined ? undefined : await signersRegister(request, election)
+  const register = id === undefined ? undefined : await signersRegister(election)
   const row = register?.changes.find(({ requests }) => requests.includes(id!))
   const voter = row && isJoinable(row) && register!.find(row.person!)
   if (!voter) return screenOf(request, election)
@@ -71,7 +71,7 @@ async function screenOf(
   const { title, ...t } = texts.spares
   if (!recordsOf(election).some((record) => record.roll && provisionsOf(record).spares))
     return { title, body: panel(textOf((all) => all.spares.fixed, texts.tag)) }
-  const register = await signersRegister(request, election)
+  const register = await signersRegister(election)
   if (register === undefined) return { title, body: panel(t.noRegister) }
   const rows = register.changes.toReversed().map((row) => {
     const text = textOf(entryText(row), texts.tag)

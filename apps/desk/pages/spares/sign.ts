@@ -26,10 +26,7 @@ const KINDS = { lost: 'replace', stolen: 'replace', proxy: 'proxy', add: 'add', 
 export type Cause = keyof typeof KINDS
 
 /** Loads the register for signing; undefined if this desk has none. Throws if it lacks that of a paper. */
-export async function signersRegister(
-  request: PageRequest,
-  election: DeskElection,
-): Promise<VoterRegister | undefined> {
+export async function signersRegister(election: DeskElection): Promise<VoterRegister | undefined> {
   const all = (await registerOf(election)) ?? (await keptRegister(election))
   if (all === undefined || !isRegistrar(election.situation)) return undefined
   return loadVoterRegister(
@@ -47,7 +44,7 @@ export async function takeDecision(
   const { texts } = request
   const { uuid, situation } = election
   const cause = form.text('cause') as Cause
-  let register = await signersRegister(request, election)
+  let register = await signersRegister(election)
   if (register === undefined || !Object.hasOwn(KINDS, cause)) return refuse({})
   const decision =
     cause === 'add'

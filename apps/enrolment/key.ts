@@ -18,12 +18,10 @@ import { provisionsOf } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/keys/keys.ts'
 import { systemRandom } from '../../node/random.ts'
 import { OfficeError, usageError } from '../office/error.ts'
-import { requireFree, writeNewFile } from '../office/files.ts'
+import { writeNewFile } from '../office/files.ts'
 import { textOf } from '../office/message.ts'
 import { nameOf } from '../office/names.ts'
-import { type OfficeOptions, withOffice } from '../office/offices.ts'
-import type { Prompter } from '../office/prompter.ts'
-import { readTime } from '../office/reading/times.ts'
+import type { Session } from '../office/offices.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'
 
 const HEX = (bytes: number): z.ZodString => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
@@ -38,62 +36,47 @@ const FILE = z.object({
   privateKey: HEX(PRIVATE_KEY_BYTES),
 })
 
-export interface EnrolmentKeyOptions extends OfficeOptions {
-  /** The path of the new key file. */
-  readonly out: string
-  /**
-   * The time until which the enrolment server may sign receipts. Defaults to the time when the election
-   * opens.
-   */
-  readonly until?: string
-}
-
 /**
  * Creates an enrolment server's key for an election, and writes it to a new file. One of the election's
- * registrars signs the key.
+ * registrars signs the key. It is valid until the time `wanted`, or else until the election opens.
  */
 export async function createEnrolmentKey(
   election: string,
-  { out, until: text, ...options }: EnrolmentKeyOptions,
-  prompter: Prompter,
+  { out, wanted }: { readonly out: string; readonly wanted: number | undefined },
+  { client, trust, key: signingKey, genesis }: Session,
 ): Promise<{ readonly registrar: string; readonly until: number; readonly electionName: string }> {
-  await requireFree(out)
-  const wanted = text === undefined ? undefined : readTime(text, Date.now(), undefined)
-  if (wanted?.ok === false) throw usageError(`--until: ${wanted.error.detail}`)
-  return withOffice('registrar', options, prompter, async ({ client, trust }, signingKey, genesis) => {
-    const { record } = await client.election(election)
-    if (provisionsOf(record).returnCodes)
-      throw new OfficeError(
-        'only-letters',
-        textOf((t) => t.returnCodes.onlyLetters),
-      )
-    const { draft } = record
-    const registrar = toHex(signingKey.publicKey)
-    if (!draft.registrars.some((key) => toHex(key) === registrar))
-      throw new OfficeError(
-        'unknown-registrar',
-        `the key in ${options.key} belongs to no registrar of election ${election}; ` +
-          'voters would refuse the receipts of its desk',
-      )
-    const until = wanted?.value ?? draft.opensAt
-    if (until <= Date.now())
-      throw usageError('--until: the time is over; a desk needs its key at least until the end of enrolment')
-    const network = toHex(trust.networkId)
-    const privateKey = systemRandom(PRIVATE_KEY_BYTES)
-    const key = { publicKey: toHex(publicKeyOf(privateKey)), registrar, until }
-    const signature = toHex(sign(deskKeyBytes(network, election, key), signingKey.privateKey))
-    const file: z.infer<typeof FILE> = {
-      kind: 'psephos enrolment desk',
-      network,
-      election,
-      ...key,
-      signature,
-      privateKey: toHex(privateKey),
-    }
-    await writeNewFile(out, `${JSON.stringify(file, undefined, 2)}\n`, 0o600)
-    const name = nameOf(genesis, 'registrar', signingKey.publicKey)
-    return { registrar: name, until, electionName: draft.name }
-  })
+  const { record } = await client.election(election)
+  if (provisionsOf(record).returnCodes)
+    throw new OfficeError(
+      'only-letters',
+      textOf((t) => t.returnCodes.onlyLetters),
+    )
+  const { draft } = record
+  const registrar = toHex(signingKey.publicKey)
+  if (!draft.registrars.some((key) => toHex(key) === registrar))
+    throw new OfficeError(
+      'unknown-registrar',
+      `this key belongs to no registrar of election ${election}; ` +
+        'voters would refuse the receipts of its desk',
+    )
+  const until = wanted ?? draft.opensAt
+  if (until <= Date.now())
+    throw usageError('--until: the time is over; a desk needs its key at least until the end of enrolment')
+  const network = toHex(trust.networkId)
+  const privateKey = systemRandom(PRIVATE_KEY_BYTES)
+  const key = { publicKey: toHex(publicKeyOf(privateKey)), registrar, until }
+  const signature = toHex(sign(deskKeyBytes(network, election, key), signingKey.privateKey))
+  const file: z.infer<typeof FILE> = {
+    kind: 'psephos enrolment desk',
+    network,
+    election,
+    ...key,
+    signature,
+    privateKey: toHex(privateKey),
+  }
+  await writeNewFile(out, `${JSON.stringify(file, undefined, 2)}\n`, 0o600)
+  const name = nameOf(genesis, 'registrar', signingKey.publicKey)
+  return { registrar: name, until, electionName: draft.name }
 }
 
 interface KeyPlace {

@@ -15,7 +15,7 @@ import { makePrivateDirectory, readBytesAs } from '../office/files.ts'
 import { readVoterList, type VoterList } from '../office/index.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { type Connection, genesisPeers, readTrust, withClient } from '../office/network.ts'
-import type { Prompter } from '../office/prompter.ts'
+import type { Reporter } from '../office/prompter.ts'
 import { unclearText } from '../office/reading/table.ts'
 import { missingColumn } from './entries/people.ts'
 import { missing, readEnrolmentKey } from './key.ts'
@@ -119,7 +119,7 @@ async function readSecret(path: string | undefined): Promise<string | undefined>
  */
 export async function openEnrolmentServer(
   settings: EnrolmentSettings,
-  prompter: Pick<Prompter, 'signal'>,
+  reporter: Pick<Reporter, 'signal'>,
   logger: Logger,
 ): Promise<RunningEnrolmentServer> {
   const files = await readServerFiles(settings)
@@ -130,14 +130,14 @@ export async function openEnrolmentServer(
       first: unclearText(unclear[0]),
     })
   await makePrivateDirectory(settings.data)
-  const facts = await factsFor(settings, files, prompter, logger)
+  const facts = await factsFor(settings, files, reporter, logger)
   const registrar = registrarOf(facts, files.key)
   const options: EnrolmentOptions = { ...files, ...facts, settings, registrar }
   const database = await openLevelDatabase(join(settings.data, 'entries'))
   const withNetwork: SubmitterOptions['withNetwork'] = (use) =>
-    askNetwork(settings, files, prompter, ({ client }) => use(client))
+    askNetwork(settings, files, reporter, ({ client }) => use(client))
   const ask = async (): Promise<boolean> => {
-    const read = await askNetwork(settings, files, prompter, ({ client }) =>
+    const read = await askNetwork(settings, files, reporter, ({ client }) =>
       asResult(client.election(settings.election)),
     )
     return statusOf(orFail(read).record) === 'cancelled'
@@ -154,7 +154,7 @@ export async function openEnrolmentServer(
 export function askNetwork<T>(
   { peers }: Pick<EnrolmentSettings, 'peers'>,
   { trust }: Pick<ServerFiles, 'trust'>,
-  { signal }: Pick<Prompter, 'signal'>,
+  { signal }: Pick<Reporter, 'signal'>,
   use: (connection: Connection) => Promise<T>,
 ): Promise<T> {
   return withClient(trust, peers ?? genesisPeers(trust.genesis), { signal, warn: () => {} }, use)
@@ -172,12 +172,12 @@ export function registrarOf({ registrars }: ElectionFacts, key: EnrolmentSigner)
 async function factsFor(
   settings: EnrolmentSettings,
   files: ServerFiles,
-  prompter: Pick<Prompter, 'signal'>,
+  reporter: Pick<Reporter, 'signal'>,
   logger: Logger,
 ): Promise<ElectionFacts> {
   const { data, election } = settings
   const ask = (): Promise<ElectionFacts | undefined> =>
-    askNetwork(settings, files, prompter, ({ client }) => readFacts(client, election))
+    askNetwork(settings, files, reporter, ({ client }) => readFacts(client, election))
   const kept = await keptFacts(data, election)
   for (let isTold = false; ; isTold = true) {
     const facts = await ask().catch((error: unknown) => {
@@ -192,6 +192,6 @@ async function factsFor(
       return noted
     }
     if (!isTold) logger.info('waiting for the trustees, who are still making the keys of the exchange')
-    await wait(FACTS_PAUSE_MS, undefined, { signal: prompter.signal() }).catch(interrupted)
+    await wait(FACTS_PAUSE_MS, undefined, { signal: reporter.signal() }).catch(interrupted)
   }
 }

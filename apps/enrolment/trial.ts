@@ -14,7 +14,7 @@ import { addressIn } from '../office/mail/addresses.ts'
 import { MailConnection } from '../office/mail/server.ts'
 import { textOf } from '../office/message.ts'
 import { fetchOutside } from '../office/outgoing.ts'
-import type { Prompter } from '../office/prompter.ts'
+import type { Reporter } from '../office/prompter.ts'
 import { cellDoubtsOf } from '../office/voters/doubts.ts'
 import { linesWithOtherDates, People, type Unfindable } from './entries/people.ts'
 import { exchangesOf } from './entries/terms.ts'
@@ -38,13 +38,13 @@ type TrialResult = Omit<Finding, 'about'>
 /** Runs all checks, and returns their results. */
 export async function trySettings(
   settings: EnrolmentSettings,
-  prompter: Pick<Prompter, 'signal'>,
+  reporter: Pick<Reporter, 'signal'>,
 ): Promise<readonly Finding[]> {
   const files = await tryServerFiles(settings)
   if ('faults' in files) return files.faults.map((fault) => ({ about: 'files', ...problem(fault) }))
   const trials: readonly (readonly [Finding['about'], () => Promise<readonly TrialResult[]>])[] = [
     ['voters', async () => votersOutcome(settings, files)],
-    ['network', () => tryNetwork(settings, files, prompter)],
+    ['network', () => tryNetwork(settings, files, reporter)],
     ['provider', () => tryProvider(settings, files)],
     ['certificate', () => tryCertificate(settings)],
     ['mail', () => tryMail(settings, files)],
@@ -121,10 +121,10 @@ function unfindableText({ lines, names, reason }: Unfindable, columns: readonly 
 async function tryNetwork(
   settings: EnrolmentSettings,
   files: ServerFiles,
-  prompter: Pick<Prompter, 'signal'>,
+  reporter: Pick<Reporter, 'signal'>,
 ): Promise<readonly TrialResult[]> {
   const { election, closesAt } = settings
-  const facts = await askNetwork(settings, files, prompter, ({ client }) => readFacts(client, election))
+  const facts = await askNetwork(settings, files, reporter, ({ client }) => readFacts(client, election))
   if (facts === undefined)
     return [warning('the trustees are still making the keys of the exchange; the desk waits for them')]
   const { electionName, exchanges, opensAt } = facts

@@ -35,7 +35,9 @@ export async function runExport(
   options: ExportOptions & { readonly hints?: boolean },
   context: Context,
 ): Promise<void> {
-  const { of, archives } = await exportArchives(id, options, context)
+  const { of, archives } = await withNetwork(options, context, ({ client }) =>
+    exportArchives(client, id, options.out, context),
+  )
   const hints: (string | undefined)[] = []
   if (options.hints === true)
     for (const { archive } of archives) hints.push(await writeHints(archive, context))

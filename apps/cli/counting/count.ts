@@ -11,6 +11,7 @@ import { usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { count } from '../../office/text.ts'
 import type { Context } from '../context.ts'
+import { confirmFiles } from './confirm.ts'
 
 interface Options extends CountOptions, BudgetOptions {
   /** A new file for the ballots. Its ending chooses the format. */
@@ -32,7 +33,8 @@ export async function runCount(files: readonly string[], options: Options, conte
     context.end({ ok: true, ...budgetView(counted), ...written })
     return
   }
-  const counted = await countFiles(files, options, context)
+  const counted = await countFiles(files, options)
+  await confirmFiles(counted.files, context)
   const note = out === undefined ? [] : ['', await writeBallots(out, counted)]
   context.say(countText(counted), ...note)
   context.end({ ok: true, ...fileCountView(counted), ...written })

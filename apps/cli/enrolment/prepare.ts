@@ -1,18 +1,30 @@
 /** Implements `psephos enrolment key` and `check`. */
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
-import { createEnrolmentKey, type EnrolmentKeyOptions } from '../../enrolment/key.ts'
+import { createEnrolmentKey } from '../../enrolment/key.ts'
 import { readServerFiles } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import { type Finding, trySettings } from '../../enrolment/trial.ts'
 import { type TrialLogIn, tryLogIn } from '../../enrolment/trial-log-in.ts'
-import { OfficeError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
+import { requireFree } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
+import { type OfficeOptions, withOffice } from '../../office/offices.ts'
+import { readTime } from '../../office/reading/times.ts'
 import type { Context } from '../context.ts'
 
-export async function runKey(uuid: string, options: EnrolmentKeyOptions, context: Context): Promise<void> {
+export async function runKey(
+  uuid: string,
+  options: OfficeOptions & { readonly out: string; readonly until?: string },
+  context: Context,
+): Promise<void> {
   const { out } = options
-  const { registrar, until, electionName } = await createEnrolmentKey(uuid, options, context)
+  await requireFree(out)
+  const wanted = options.until === undefined ? undefined : readTime(options.until, Date.now(), undefined)
+  if (wanted?.ok === false) throw usageError(`--until: ${wanted.error.detail}`)
+  const { registrar, until, electionName } = await withOffice('registrar', options, context, (session) =>
+    createEnrolmentKey(uuid, { out, wanted: wanted?.value }, session),
+  )
   context.say(
     `${out} is the key of ${registrar}'s desk for "${electionName}", until ${localTime(until)}.`,
     'Copy it to the server of the desk, and name it under "key" in enrolment.yaml. ' +

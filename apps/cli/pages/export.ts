@@ -1,6 +1,6 @@
 /** `psephos pages export DIR`: writes the web pages to a directory, so that any web server can serve them. */
 import { resolve } from 'node:path'
-import { type ExportOptions, exportPages } from '../../office/pages/export.ts'
+import { type ExportOptions, exportPages, planExport } from '../../office/pages/export.ts'
 import { count } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
@@ -10,13 +10,16 @@ export async function runPagesExport(
   context: Context,
 ): Promise<void> {
   const path = resolve(directory)
-  const exported = await exportPages(path, options, context)
-  const { done, site, created, replaced, unchanged, others } = exported
-  const end = (): void => context.end({ ok: true, directory: path, ...exported })
+  const plan = await planExport(path, options, context)
+  const { site, created, replaced, unchanged, others } = plan
+  const done = replaced.length === 0 || (await context.agrees(preview(path, replaced, plan.hasPages)))
+  const end = (): void =>
+    context.end({ ok: true, directory: path, site, created, replaced, unchanged, others, done })
   if (!done) {
     context.say('\nNothing was changed. To replace the files, repeat the command with --yes')
     return end()
   }
+  await exportPages(path, plan)
   if (site.hosts.length === 1)
     context.warn('the pages ask only one node, which could show them an old state: name several with --host')
   const stayed = others.length === 0 ? '' : ` ${count(others.length, 'other file')} stayed.`
@@ -35,4 +38,12 @@ export async function runPagesExport(
     `  psephos pages check ${options.address ?? 'https://...'}`,
   )
   end()
+}
+
+function preview(directory: string, replaced: readonly string[], hasPages: boolean): string {
+  const what = hasPages ? 'from an earlier export' : 'not from psephos, because it has no pages there yet'
+  return (
+    `These files in ${directory} are ${what}, and will be replaced:\n` +
+    `${replaced.map((name) => `  ${name}`).join('\n')}`
+  )
 }

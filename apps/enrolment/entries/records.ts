@@ -11,7 +11,6 @@ import { copyLevelDatabase, openLevelDatabase, StorageError } from '../../../sto
 import { OfficeError } from '../../office/error.ts'
 import { requireFree } from '../../office/files.ts'
 import { readTrust } from '../../office/network.ts'
-import type { Prompter } from '../../office/prompter.ts'
 import { writeTable } from '../../office/spreadsheet.ts'
 import { writeEvidence } from '../evidence/file.ts'
 import { readEnrolmentKey } from '../key.ts'
@@ -147,7 +146,7 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
 /** Deletes all entries of an enrolment server, which must be stopped. Returns false if the user declines. */
 export async function forgetEntries(
   { data }: EnrolmentSettings,
-  prompter: Pick<Prompter, 'agrees'>,
+  user: { agrees(what: string): Promise<boolean> },
 ): Promise<boolean> {
   const entries = join(data, 'entries')
   if (!(await stat(entries).catch(() => undefined))?.isDirectory()) throw noEntries(data)
@@ -156,7 +155,7 @@ export async function forgetEntries(
     throw new OfficeError('desk-running', 'the desk is running; stop it first')
   })
   await database.close()
-  const isWanted = await prompter.agrees(
+  const isWanted = await user.agrees(
     `This deletes all entries in ${data}: who enrolled, with which ticket, ` +
       'and the log-ins that prove it. It cannot be undone. Do it after the deadline for complaints.',
   )

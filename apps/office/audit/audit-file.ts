@@ -8,7 +8,7 @@ import { compileLate } from '../../../node/compile-late.ts'
 import type { Language } from '../../locales/index.ts'
 import { readInput, requireFree } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { sharedBytes, startAuditThreads } from './audit-threads.ts'
 import { readCompanion } from './companion.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
@@ -38,7 +38,7 @@ const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 export async function auditFile(
   file: string,
   options: AuditOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<TimedAudit> {
   const { html, hints } = options
   if (html !== undefined) await requireFree(html)
@@ -62,7 +62,7 @@ export async function auditFile(
   // If no worker threads are running, decide again whether to start some. The size of a piped archive is
   // known only now that it has been read.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads
-  const audit = await timedAudit(archive, prompter, late, undefined, { hints: helping, proofs, companion })
+  const audit = await timedAudit(archive, reporter, late, undefined, { hints: helping, proofs, companion })
   if (html !== undefined) {
     const { writeReport } = await import('../report/page.ts')
     await writeReport(
@@ -72,7 +72,7 @@ export async function auditFile(
       options.language,
       audit.companion.companion,
     )
-    prompter.progress(`the report is in ${html}; open or print it in any browser`)
+    reporter.progress(`the report is in ${html}; open or print it in any browser`)
   }
   return audit
 }

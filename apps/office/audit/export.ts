@@ -14,8 +14,8 @@ import { type ElectionRecord, isRoster, statusOf } from '../../../core/ledger/in
 import { statusText } from '../changes/course.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../files.ts'
-import { type NetworkOptions, withNetwork } from '../network.ts'
-import { type Prompter, type Reporter, slowProgress } from '../prompter.ts'
+import type { NetworkOptions } from '../network.ts'
+import { type Reporter, slowProgress } from '../prompter.ts'
 import { pollOf } from '../records/poll-text.ts'
 import { wholeSeries } from '../records/series.ts'
 import { oneLine } from '../text.ts'
@@ -50,62 +50,60 @@ export interface Exported {
 /**
  * Writes the archive of an election into a file, or the archives of a poll or series into a directory.
  */
-export function exportArchives(
+export async function exportArchives(
+  client: Client,
   id: string,
-  options: ExportOptions,
-  prompter: Prompter,
+  out: string,
+  reporter: Reporter,
 ): Promise<{ readonly of: 'election' | 'poll' | 'series'; readonly archives: readonly Exported[] }> {
-  const { out } = options
-  return withNetwork(options, prompter, async ({ client }) => {
-    const poll = await pollOf(client, id)
-    const series = await wholeSeries(client, id)
-    const parts =
-      poll?.electorates.map(({ name, read }) => ({ name, record: read.record })) ??
-      series?.records
-        .filter((record) => !isRoster(record))
-        .map((record) => ({ name: record.draft.name, record }))
-    if (parts === undefined) return { of: 'election', archives: [await exportTo(client, id, out, prompter)] }
-    await makePrivateDirectory(out)
-    for (const name of series?.missing ?? [])
-      prompter.warn(`${oneLine(name)} has no archive: it is not drafted`)
-    const archives: Exported[] = []
-    const digits = String(parts.length).length
-    for (const [i, { name, record }] of parts.entries()) {
-      const { uuid } = record.draft
-      // A series can grow, so its files are named by uuids and not by places.
-      const prefix = poll === undefined ? uuid : String(i + 1).padStart(digits, '0')
-      const path = join(out, `${prefix}-${fileName(name)}.bel`)
-      if (record.board === undefined)
-        prompter.warn(`${oneLine(name)} has no archive: it is ${statusText(record)}`)
-      else
-        archives.push({
-          ...(poll && { electorate: name }),
-          ...(await exportTo(client, uuid, path, prompter)),
-        })
-    }
-    if (archives.length > 0) return { of: poll === undefined ? 'series' : 'poll', archives }
-    const part = poll === undefined ? `part of ${id}` : `electorate of ${oneLine(poll.name)}`
-    throw new OfficeError('not-open', `no ${part} has opened yet`)
-  })
+  const poll = await pollOf(client, id)
+  const series = await wholeSeries(client, id)
+  const parts =
+    poll?.electorates.map(({ name, read }) => ({ name, record: read.record })) ??
+    series?.records
+      .filter((record) => !isRoster(record))
+      .map((record) => ({ name: record.draft.name, record }))
+  if (parts === undefined) return { of: 'election', archives: [await exportTo(client, id, out, reporter)] }
+  await makePrivateDirectory(out)
+  for (const name of series?.missing ?? [])
+    reporter.warn(`${oneLine(name)} has no archive: it is not drafted`)
+  const archives: Exported[] = []
+  const digits = String(parts.length).length
+  for (const [i, { name, record }] of parts.entries()) {
+    const { uuid } = record.draft
+    // A series can grow, so its files are named by uuids and not by places.
+    const prefix = poll === undefined ? uuid : String(i + 1).padStart(digits, '0')
+    const path = join(out, `${prefix}-${fileName(name)}.bel`)
+    if (record.board === undefined)
+      reporter.warn(`${oneLine(name)} has no archive: it is ${statusText(record)}`)
+    else
+      archives.push({
+        ...(poll && { electorate: name }),
+        ...(await exportTo(client, uuid, path, reporter)),
+      })
+  }
+  if (archives.length > 0) return { of: poll === undefined ? 'series' : 'poll', archives }
+  const part = poll === undefined ? `part of ${id}` : `electorate of ${oneLine(poll.name)}`
+  throw new OfficeError('not-open', `no ${part} has opened yet`)
 }
 
 /**
  * Writes an archive, its factor proofs and its companion. If `out` already holds an archive, the new archive
  * must extend it (T25).
  */
-async function exportTo(client: Client, uuid: string, out: string, prompter: Prompter): Promise<Exported> {
+async function exportTo(client: Client, uuid: string, out: string, reporter: Reporter): Promise<Exported> {
   const isUpdate = await stat(out).then(
     () => true,
     () => false,
   )
   const { record, bytes } = await replaceFileBy(out, async (draft) => {
-    const exported = await fetchArchive(client, uuid, draft, prompter)
+    const exported = await fetchArchive(client, uuid, draft, reporter)
     if (isUpdate) checkExtends(out, draft.path, exported.record)
     return exported
   })
   const proofs = await writeProofs(out, proofsFileOf(record))
   const companion = await writeCompanion(out, record)
-  const files = await writeFiles(client, out, record, prompter)
+  const files = await writeFiles(client, out, record, reporter)
   return { archive: out, proofs, companion, files, bytes, record, isUpdate }
 }
 

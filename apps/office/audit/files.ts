@@ -4,7 +4,7 @@ import type { Client } from '../../../client/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { fetchPublished, savePublished } from '../appearance/published.ts'
 import { isFailure } from '../error.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { oneLine } from '../text.ts'
 import { pathBeside } from './beside.ts'
 
@@ -16,7 +16,7 @@ export async function writeFiles(
   client: Client,
   archive: string,
   record: ElectionRecord,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<string | undefined> {
   if (record.pieces === undefined) return undefined
   const directory = pathBeside(archive, 'files')
@@ -25,7 +25,7 @@ export async function writeFiles(
     return directory
   } catch (error) {
     if (!isFailure(error, 'file-invalid')) throw error
-    prompter.warn(`the election's files are not saved, because one is malformed: ${oneLine(error.message)}`)
+    reporter.warn(`the election's files are not saved, because one is malformed: ${oneLine(error.message)}`)
     return undefined
   }
 }

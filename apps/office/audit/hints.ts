@@ -11,7 +11,7 @@ import {
 } from '../../../core/election/audit/index.ts'
 import type { Draft } from '../../../node/file-system.ts'
 import { replaceFileBy } from '../files.ts'
-import { type Prompter, slowProgress } from '../prompter.ts'
+import { type Reporter, slowProgress } from '../prompter.ts'
 import { type MadeHints, nextBallots } from './audit-task.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
@@ -27,7 +27,7 @@ export function hintsPath(archive: string): string {
  */
 export async function writeHints(
   archive: string,
-  prompter: Pick<Prompter, 'progress' | 'signal'>,
+  reporter: Pick<Reporter, 'progress' | 'signal'>,
 ): Promise<string | undefined> {
   const file = await openShared(archive)
   const { work } = openAudit(sourceOfShared(file))
@@ -36,7 +36,7 @@ export async function writeHints(
   const ballots = ballotCount(work)
   const threads = startAuditThreads(file.length)
   const path = hintsPath(archive)
-  const tell = slowProgress(prompter)
+  const tell = slowProgress(reporter)
   const write = async (draft: Draft): Promise<void> => {
     await draft.write(maker.head)
     const made = new Map<number, MadeHints>()
@@ -48,7 +48,7 @@ export async function writeHints(
         written = next.to
       }
       tell(() => `hints: ${written} of ${ballots} ballots`, written / ballots)
-      prompter.signal().throwIfAborted()
+      reporter.signal().throwIfAborted()
     }
     const { archive: _, ...lists } = work
     const task = { archive: file, work: lists, taken: new Int32Array(new SharedArrayBuffer(4)) }

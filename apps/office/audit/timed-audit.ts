@@ -10,7 +10,7 @@ import {
 } from '../../../core/election/audit/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
-import { type Prompter, slowProgress } from '../prompter.ts'
+import { type Reporter, slowProgress } from '../prompter.ts'
 import { count, oneLine, table } from '../text.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
 import { companionNote } from './companion.ts'
@@ -56,13 +56,13 @@ export interface TimedAudit {
 /** Audits an archive, and reports progress if that takes long. Stops `threads` at the end. */
 export async function timedAudit(
   archive: SharedArchive,
-  prompter: Pick<Prompter, 'progress'>,
+  reporter: Pick<Reporter, 'progress'>,
   threads: AuditThreads = startAuditThreads(archive.length),
   signal?: AbortSignal,
   beside: BesideArchive = {},
 ): Promise<TimedAudit> {
   const start = performance.now()
-  const tell = slowProgress(prompter)
+  const tell = slowProgress(reporter)
   const onProgress: Progress = (verified, ballots) =>
     tell(() => `audit: ${verified} of ${ballots} ballots verified`, verified / ballots)
   const report =

@@ -8,7 +8,7 @@ import type { BudgetRule } from '../../../core/election/rules/index.ts'
 import { type BudgetVerdict, fundProjects } from '../../../core/election/verdict/index.ts'
 import { OfficeError, ofFile, usageError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { readTextBytes } from '../reading/text.ts'
 import { oneLine } from '../text.ts'
 import { hasPoints } from './ballots.ts'
@@ -50,13 +50,13 @@ export function isBudgetFile(file: string): boolean {
 export async function countBudgetFile(
   file: string,
   options: BudgetOptions,
-  prompter: Pick<Prompter, 'progress'>,
+  reporter: Pick<Reporter, 'progress'>,
 ): Promise<BudgetCount> {
   const { text } = await readBytesAs(file, BUDGET_BYTES_MAX, (bytes) =>
     readTextBytes(bytes, options.encoding),
   )
   const budget = ofFile(file, readPabulib(text))
-  for (const names of budget.leftOut) prompter.progress(oneLine(`Left out of ${names}`))
+  for (const names of budget.leftOut) reporter.progress(oneLine(`Left out of ${names}`))
   return countBudget(budget, options)
 }
 

@@ -8,7 +8,7 @@ import { PAGES_SETTINGS, type PagesSettings, pagesFaults, type Site } from '../.
 import { OfficeError, usageError } from '../error.ts'
 import { readInput, replaceFile, unwritable } from '../files.ts'
 import { GENESIS_BYTES_MAX } from '../limits.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { MANIFEST_FILE, releasedFiles } from './release.ts'
 import { MARK, serverFiles } from './server-files.ts'
 
@@ -28,9 +28,11 @@ export interface ExportOptions {
   readonly enrolment?: readonly string[]
 }
 
-/** The changes that an export made, or would make. */
-export interface Exported {
-  readonly done: boolean
+/** The changes that an export would make. */
+export interface ExportPlan {
+  readonly contents: ReadonlyMap<string, Uint8Array>
+  /** Whether the directory has the pages of an earlier export. */
+  readonly hasPages: boolean
   readonly site: Site
   /** The names of the files that are new, replaced, and unchanged. */
   readonly created: readonly string[]
@@ -40,12 +42,12 @@ export interface Exported {
   readonly others: readonly string[]
 }
 
-/** Writes the pages. Asks before it replaces anything, and deletes nothing. */
-export async function exportPages(
+/** Compares the pages with the files in a directory. */
+export async function planExport(
   directory: string,
   options: ExportOptions,
-  prompter: Pick<Prompter, 'agrees' | 'warn'>,
-): Promise<Exported> {
+  reporter: Pick<Reporter, 'warn'>,
+): Promise<ExportPlan> {
   const { site, genesis } = await siteOf(options)
   const files = await releasedFiles({ site, genesis, address: options.address })
   const path = options.address === undefined ? '/' : new URL(options.address).pathname.replace(/\/*$/, '/')
@@ -54,7 +56,7 @@ export async function exportPages(
   for (const [name, text] of serverFiles(files, path)) {
     const isForeign = present.has(name) && !(await isOwn(join(directory, name)))
     if (isForeign)
-      prompter.warn(
+      reporter.warn(
         `${join(directory, name)} is not from psephos and stays: add what is in ${name}.psephos to it`,
       )
     contents.set(isForeign ? `${name}.psephos` : name, utf8(text))
@@ -65,31 +67,24 @@ export async function exportPages(
   const replaced: string[] = []
   for (const name of found)
     if (!(await hasContent(join(directory, name), contents.get(name)!))) replaced.push(name)
-  const plan = {
+  return {
+    contents,
+    hasPages: present.has(MANIFEST_FILE),
     site,
     created: names.filter((name) => !present.has(name)),
     replaced,
     unchanged: found.filter((name) => !replaced.includes(name)),
     others: [...present].filter((name) => !contents.has(name)),
   }
-  if (plan.replaced.length > 0 && !(await prompter.agrees(preview(directory, plan.replaced, present))))
-    return { ...plan, done: false }
+}
+
+/** Writes the pages, and deletes nothing. */
+export async function exportPages(directory: string, plan: ExportPlan): Promise<void> {
   await mkdir(directory, { recursive: true }).catch(unwritable(directory))
   // Write the HTML files last, so that a page never refers to a file that is still missing.
   const isPage = (name: string): number => Number(name.endsWith('.html'))
   for (const name of [...plan.created, ...plan.replaced].sort((a, b) => isPage(a) - isPage(b)))
-    await replaceFile(join(directory, name), contents.get(name)!)
-  return { ...plan, done: true }
-}
-
-function preview(directory: string, replaced: readonly string[], present: ReadonlySet<string>): string {
-  const what = present.has(MANIFEST_FILE)
-    ? 'from an earlier export'
-    : 'not from psephos, because it has no pages there yet'
-  return (
-    `These files in ${directory} are ${what}, and will be replaced:\n` +
-    `${replaced.map((name) => `  ${name}`).join('\n')}`
-  )
+    await replaceFile(join(directory, name), plan.contents.get(name)!)
 }
 
 /** Returns the file names in a directory, or an empty set if the directory does not exist. */

@@ -28,7 +28,7 @@ import { problemOf } from '../audit/verify.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../files.ts'
 import type { Connection } from '../network.ts'
-import { type Prompter, partOf } from '../prompter.ts'
+import { partOf, type Reporter } from '../prompter.ts'
 import type { WholeSeries } from '../records/series.ts'
 import { archiveFacts } from './archive.ts'
 import type { ReportContent } from './figures.ts'
@@ -50,11 +50,11 @@ export async function reportElection(
   uuid: string,
   file: string,
   network: Network,
-  prompter: Prompter,
+  reporter: Reporter,
   language?: Language,
 ): Promise<CertifiedContent> {
   await requireFree(file)
-  const content = await contentOf(uuid, network, prompter)
+  const content = await contentOf(uuid, network, reporter)
   await writeNewFile(file, reportPage(content, await wordsFor(content, language)), 0o644)
   return content
 }
@@ -64,11 +64,11 @@ export async function keepRecord(
   uuid: string,
   files: { readonly report: string; readonly archive: string },
   network: Network,
-  prompter: Prompter,
+  reporter: Reporter,
   language?: Language,
   calls?: number,
 ): Promise<CertifiedContent> {
-  const content = await contentOf(uuid, network, prompter, (archive) => copyTo(files.archive, archive))
+  const content = await contentOf(uuid, network, reporter, (archive) => copyTo(files.archive, archive))
   await writeProofs(files.archive, proofsFileOf(content.chain.records.read.record))
   await writeCompanion(files.archive, content.chain.records.read.record)
   await replaceFile(files.report, reportPage({ ...content, calls }, await wordsFor(content, language)))
@@ -94,14 +94,14 @@ export async function reportPoll(
   poll: CertifiedPoll,
   file: string,
   network: Network,
-  prompter: Prompter,
+  reporter: Reporter,
   language?: Language,
 ): Promise<{ readonly sum: Figures | undefined; readonly problem: string | undefined }> {
   await requireFree(file)
   const contents: CertifiedContent[] = []
   for (const { name, read } of poll.electorates) {
-    prompter.progress(`${name}:`)
-    contents.push(await contentOf(read.record.draft.uuid, network, prompter))
+    reporter.progress(`${name}:`)
+    contents.push(await contentOf(read.record.draft.uuid, network, reporter))
   }
   const names = poll.electorates.map(({ name }) => name)
   const { id, name, otherDescriptions = [] } = poll
@@ -120,7 +120,7 @@ export async function reportPoll(
 export async function seriesReport(
   series: WholeSeries,
   network: Network,
-  prompter: Prompter,
+  reporter: Reporter,
   language?: Language,
   calls?: number,
 ): Promise<{ readonly page: string; readonly problem: string | undefined }> {
@@ -128,7 +128,7 @@ export async function seriesReport(
   const contents: CertifiedContent[] = []
   for (const [i, { draft }] of records.entries())
     contents.push(
-      await contentOf(draft.uuid, network, partOf(prompter, i / records.length, (i + 1) / records.length)),
+      await contentOf(draft.uuid, network, partOf(reporter, i / records.length, (i + 1) / records.length)),
     )
   const [problem] = contents.flatMap((content, i) =>
     content.problem === undefined ? [] : `${records[i]!.draft.uuid}: ${content.problem}`,
@@ -155,19 +155,19 @@ async function problemOfChanges(
 function contentOf(
   uuid: string,
   { client, trust }: Network,
-  prompter: Prompter,
+  reporter: Reporter,
   keep?: (archive: ByteSource) => Promise<void>,
 ): Promise<CertifiedContent> {
   return withTemporaryFile(async (archive) => {
-    prompter.progress('fetching the acts and the public record of the election, and verifying them')
-    const { records, certified } = await readAtOnce(client, uuid, archive, partOf(prompter, 0, 0.5))
+    reporter.progress('fetching the acts and the public record of the election, and verifying them')
+    const { records, certified } = await readAtOnce(client, uuid, archive, partOf(reporter, 0, 0.5))
     const chain = { records, trust }
     // An administrator must not be able to prevent a report with a missing or damaged logo.
     const fetched = await asResult(client.logo(records.read.record))
     const logo = fetched.ok ? fetched.value : undefined
     if (certified === undefined) return { chain, logo }
     const proofs = proofsFileOf(certified.record)
-    const audit = await timedAudit(archive.shared(), partOf(prompter, 0.5, 1), undefined, prompter.signal(), {
+    const audit = await timedAudit(archive.shared(), partOf(reporter, 0.5, 1), undefined, reporter.signal(), {
       proofs,
       companion: companionFileOf(certified.record),
       record: certified.record,
@@ -195,14 +195,14 @@ async function readAtOnce(
   client: Client,
   uuid: string,
   archive: TemporaryFile,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<{ readonly records: ElectionRecords; readonly certified?: CertifiedExport }> {
   for (let tries = 0; tries < TRIES_MAX; tries++) {
     const records = await client.records(uuid)
     const { record } = records.read
     if (record.board === undefined) return { records }
     await archive.restart()
-    const certified = await fetchArchive(client, uuid, archive, prompter)
+    const certified = await fetchArchive(client, uuid, archive, reporter)
     const { decryptions } = certified.record
     if (statusOf(certified.record) !== statusOf(record) || decryptions.length !== record.decryptions.length)
       continue

@@ -11,7 +11,7 @@ import { readArchivedRankings } from '../counting/archive.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { readInput, requireFree, writeStacks } from '../files.ts'
 import { ARCHIVE_BYTES_MAX, BALLOTS_IN_FILE_MAX } from '../limits.ts'
-import type { Prompter } from '../prompter.ts'
+import type { Reporter } from '../prompter.ts'
 import { archiveFacts } from './archive.ts'
 import { type BallotsContent, ballotsFile } from './ballots-page.ts'
 
@@ -29,12 +29,12 @@ export interface PrintedBallots extends BallotsContent {
 export async function printBallots(
   file: string,
   { out, question }: PrintOptions,
-  prompter: Prompter,
+  reporter: Reporter,
 ): Promise<PrintedBallots> {
   await requireFree(out)
   // Read first, because the audit of an archive that is too large takes minutes.
   const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
-  const { report, companion: checked } = await auditFile(file, {}, prompter)
+  const { report, companion: checked } = await auditFile(file, {}, reporter)
   requireSound(file, report)
   const read = ofFile(file, readArchivedRankings(bytes, question))
   const { title = '', answers, ballots, grades, method, archived } = read

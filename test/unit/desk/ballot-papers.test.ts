@@ -157,6 +157,6 @@ describe('several ballot papers at the desk', () => {
       countPapers(scene)
       browser = await scene.restart()
       const totals = await browser.open(`totals?election=${memberUuid(election, 2)}`)
-      assert.match(words(totals), /South Two people/)
+      assert.match(words(totals), /South Count the paper ballots.*Two people/)
     }))
 })

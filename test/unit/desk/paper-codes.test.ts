@@ -138,7 +138,7 @@ describe('the desk of a polling station', () => {
         (await browser.send('paper', { election, does: 'take-over', file: Buffer.from(content) })).text
       assert.match(await takeOver(file.replace('Room 3', 'Room 4')), /does not match/)
       const taken = await takeOver(file)
-      assert.match(taken, /1 voter is ticked off/)
+      assert.match(taken, /Voter with the code.*Room 3/)
       assert.match(taken, /not checked/)
     }))
 })

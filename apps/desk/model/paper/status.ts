@@ -43,7 +43,7 @@ export interface PaperStatus {
 
 /** Reads the status. `records` has the election `id`, or the ballot papers of the series `id`. */
 export async function paperStatus(
-  desk: Desk,
+  desk: Pick<Desk, 'folder' | 'network'>,
   id: string,
   records: readonly ElectionRecord[],
 ): Promise<PaperStatus> {
@@ -88,7 +88,7 @@ export function copiesAmong(records: readonly ElectionRecord[]): readonly string
 
 /** Returns the ticks from before a correction, until the clerk has decided on them. A copy has no strikes. */
 export async function uncopiedTicks(
-  desk: Desk,
+  desk: Pick<Desk, 'folder' | 'network'>,
   id: string,
   records: readonly ElectionRecord[],
 ): Promise<readonly KnownVoter[]> {
@@ -97,7 +97,10 @@ export async function uncopiedTicks(
   return isSeriesId(id) ? sent : earlierTicks(desk, records[0])
 }
 
-async function earlierTicks(desk: Desk, copy: ElectionRecord | undefined): Promise<readonly KnownVoter[]> {
+async function earlierTicks(
+  desk: Pick<Desk, 'folder' | 'network'>,
+  copy: ElectionRecord | undefined,
+): Promise<readonly KnownVoter[]> {
   const uuid = copy && companionOf(copy).corrects
   if (uuid === undefined) return []
   const file = await paperFileOf(new ElectionFolder(desk.folder, uuid)).read()

@@ -197,10 +197,7 @@ async function tickHtml(
   const left = html`<span${attributesOf({ 'data-until': deadline })}>${leftText(deadline - now)}</span>`
   const takesCodes = !election.papers && !hasDigits(situation) && (people === undefined || logsIn(situation))
   return [
-    file.waiting.length + file.sent.length === 0 && [
-      paragraph(t.story),
-      rankingsHtml(texts, situation.election!.record),
-    ],
+    file.sent.length === 0 && [paragraph(t.story), rankingsHtml(texts, situation.election!.record)],
     deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
     await otherListHtml(request, election),
     people === undefined

@@ -81,7 +81,8 @@ describe("a desk with another registrar's file of voters on paper", () => {
     atADesk(async (scene) => {
       prepare(scene)
       const page = await takeOver(scene.browser, election, lineOf('Ada'), lineOf('invented'))
-      assert.match(page, /not on the list of this election.*Nobody is ticked off now/s)
+      assert.match(page, /not on the list of this election/)
+      assert.match((await scene.browser.open(`paper?election=${election}`)).text, /Nobody is ticked off now/)
     }, SECOND))
 
   it('takes the whole file back, and keeps its own ticks @long', () =>
@@ -175,7 +176,8 @@ describe('a file with telephone codes from another registrar', () => {
       const blanks = ' '.repeat(30_000)
       const line = `x,Room${blanks}3,${credential},${code.slice(0, 30)}${blanks}${code.slice(30)}`
       const file = Buffer.from(`name,about,credential,code\n${line}\n`)
-      const { text } = await scene.browser.send('paper', { election, does: 'take-over', file })
+      await scene.browser.send('paper', { election, does: 'take-over', file })
+      const { text } = await scene.browser.open(`paper?election=${election}`)
       assert.match(text, /1 voter is ticked off/)
       assert.ok((await readFile(join(scene.folder, 'elections', election, 'paper.json'))).length < 1000)
     }, SECOND))

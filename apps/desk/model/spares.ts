@@ -26,13 +26,13 @@ import {
   type VoterRegister,
 } from '../../office/voters/voter-register.ts'
 import type { ElectionFolder } from '../store/election.ts'
+import { keptPath } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { rollHash } from '../store/roll-hash.ts'
+import type { ResolvedElection } from './combined.ts'
 import type { Desk } from './desk.ts'
-import type { DeskElection } from './situation.ts'
-import { keptPath } from './voters/kept-register.ts'
 
-type Published = Pick<DeskElection, 'folder' | 'papers' | 'reading'>
+export type Published = Pick<ResolvedElection, 'papers' | 'reading'> & { readonly folder: ElectionFolder }
 
 /** Returns the path of the register of a record's accepted roll, if this desk has it. */
 function registerFor({ folder }: Published, record: ElectionRecord): Promise<string | undefined> {
@@ -79,9 +79,9 @@ export async function knownRegisters(election: Published, all: string): Promise<
 /** Returns this desk's files of the election that the visited one corrects. */
 export async function oldFilesOf(
   { network }: Pick<Desk, 'network'>,
-  election: DeskElection,
+  election: Published,
 ): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes'> | undefined> {
-  const copy = election.papers === undefined ? election.situation.election?.record : undefined
+  const copy = election.papers === undefined ? election.reading.value?.record : undefined
   const corrects = copy && companionOf(copy).corrects
   if (corrects === undefined) return undefined
   const { value } = await network!.election(corrects)

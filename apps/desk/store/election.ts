@@ -4,6 +4,7 @@ import { realpathSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import * as z from 'zod'
+import { toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -148,4 +149,9 @@ function realName(path: string): string {
 export async function electionsIn(desk: DeskFolder): Promise<readonly string[]> {
   const names = await readdir(join(desk.path, 'elections')).catch(() => [])
   return names.filter(isUuid)
+}
+
+/** Returns the path at which the register of a roll is kept. */
+export function keptPath({ path }: Pick<ElectionFolder, 'path'>, rollHash: Uint8Array): string {
+  return fileIn(path, `register-${toHex(rollHash)}.csv`)
 }

@@ -13,7 +13,6 @@ import { MAILS_PER_MINUTE } from '../../office/mail/limits.ts'
 import { readRecipients, registerIn } from '../../office/mail/recipients.ts'
 import type { MailServer } from '../../office/mail/server.ts'
 import { MAILINGS } from '../../office/mail/text.ts'
-import type { MailsSent } from '../model/tasks/task.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
@@ -54,6 +53,22 @@ export function mailFile({ path }: ElectionFolder): JsonFile<MailSettings> {
 
 export function bookOf({ path }: ElectionFolder): MailBook {
   return MailBook.at(fileIn(path, 'mail.jsonl'))
+}
+
+export interface MailsSent {
+  /**
+   * Whether the `notice` or the `codes` mailing is finished, meaning that each of its e-mails was sent or has
+   * failed.
+   */
+  readonly isAnnounced: boolean
+  /** Whether all voters got their codes by e-mail, so that no letter is needed. */
+  readonly hasReplacedLetters: boolean
+  readonly isReminded: boolean
+  /**
+   * The number of voters whose e-mail was refused or has bounced, and who have not been reached in another
+   * way.
+   */
+  readonly unreached: number
 }
 
 /** Summarises the sent e-mails for the list of tasks. */

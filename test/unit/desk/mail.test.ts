@@ -180,7 +180,7 @@ describe('e-mails at the desk', () => {
         assert.deepEqual(receivers(server).slice(1), people)
         assert.match(server.mails[1]!.source, /Good day Ada <b>,/)
         const tasks = await browser.open(`election?election=${election}`)
-        assert.match(tasks.text, /Send e-mails to the voters<.*>Done<.*you cannot reach by e-mail<.*>To do</s)
+        assert.match(tasks.text, /you cannot reach by e-mail<.*>To do<.*Send e-mails to the voters<.*>Done</s)
       },
     ))
 
@@ -258,7 +258,7 @@ describe('e-mails at the desk', () => {
         assert.ok(code !== undefined && source.includes(code) && !example.text.includes(code), to)
       }
       const tasks = (): Promise<Reply> => browser.open(`election?election=${election}`)
-      assert.match((await tasks()).text, /Print the letters<.{0,60}>To do</s)
+      assert.match((await tasks()).text, /Next: Print the letters/)
       for (const name of ['dora', 'eve']) {
         const found = await browser.send('mailing', { election, mailing, does: 'find', name })
         const voter = /voter=(\w+)"><bdi>/.exec(found.text)?.[1] ?? ''

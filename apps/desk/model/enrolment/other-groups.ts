@@ -9,9 +9,9 @@ import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { nameKey } from '../../../office/voters/names.ts'
 import { type Registered, readRegister } from '../../../office/voters/register.ts'
+import { keptPath } from '../../store/election.ts'
 import { type Counted, type MadeRoll, matchingRolls, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../situation.ts'
-import { keptPath } from '../voters/kept-register.ts'
 
 /** The result of comparing a roll with the rolls of other groups. */
 export interface Overlap {

@@ -16,6 +16,7 @@ import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { codesIn } from '../../../office/voters/forget.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
 import type { ElectionFolder } from '../../store/election.ts'
+import { keptPath } from '../../store/election.ts'
 import {
   type Counted,
   countedIn,
@@ -27,7 +28,6 @@ import {
 } from '../../store/enrolment.ts'
 import type { DeskElection } from '../situation.ts'
 import { acceptedRolls } from '../tasks/enrolment.ts'
-import { keptPath } from '../voters/kept-register.ts'
 
 /** The rolls that the network has accepted. */
 interface Accepted {

@@ -13,6 +13,7 @@ import {
   requestsOf,
   type SignatureRequest,
 } from '../../../office/requests/requests.ts'
+import type { MailsSent } from '../../store/mail.ts'
 import type { PaperStatus } from '../paper/status.ts'
 import type { SpareLetter } from '../spares.ts'
 
@@ -67,22 +68,6 @@ export interface DeskFiles {
    * there is no such list.
    */
   readonly attendance?: string | undefined
-}
-
-export interface MailsSent {
-  /**
-   * Whether the `notice` or the `codes` mailing is finished, meaning that each of its e-mails was sent or has
-   * failed.
-   */
-  readonly isAnnounced: boolean
-  /** Whether all voters got their codes by e-mail, so that no letter is needed. */
-  readonly hasReplacedLetters: boolean
-  readonly isReminded: boolean
-  /**
-   * The number of voters whose e-mail was refused or has bounced, and who have not been reached in another
-   * way.
-   */
-  readonly unreached: number
 }
 
 export interface Situation {

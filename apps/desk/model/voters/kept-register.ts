@@ -15,13 +15,9 @@ import { readingsOf } from '../../../office/voters/directory.ts'
 import { type Registered, readRegister } from '../../../office/voters/register.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
+import { keptPath } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import type { DeskElection } from '../situation.ts'
-
-/** Returns the path at which the register of a roll is kept. */
-export function keptPath({ path }: Pick<ElectionFolder, 'path'>, rollHash: Uint8Array): string {
-  return fileIn(path, `register-${toHex(rollHash)}.csv`)
-}
 
 /**
  * Stores the register of a roll. If one is already stored, it is overwritten only if `replaces` is set.

@@ -15,11 +15,8 @@ export function startThread(
 ): Worker {
   const url = typeof program === 'string' ? new URL(`./${program}.${IS_SOURCE ? 'ts' : 'js'}`, from) : program
   if (!IS_SOURCE) return new Worker(url, { ...options, workerData })
-  // Do not inherit the command-line options that import a loader. If the thread runs TypeScript, the code
-  // below imports one.
-  const execArgv: string[] = []
-  if (!url.pathname.endsWith('.ts')) return new Worker(url, { ...options, workerData, execArgv })
-  const loader = JSON.stringify(new URL('../scripts/loader.js', import.meta.url))
-  const start = `import(${loader}).then(() => import(${JSON.stringify(url)}))`
-  return new Worker(start, { ...options, eval: true, workerData, execArgv })
+  const loader = JSON.stringify(new URL('../scripts/import-bundled.js', import.meta.url))
+  const start = `import(${loader}).then(({ importBundled }) => importBundled(${JSON.stringify(url)}))`
+  // The thread needs none of the command-line options, which import the hooks for TypeScript.
+  return new Worker(start, { ...options, eval: true, workerData, execArgv: [] })
 }

@@ -4,7 +4,7 @@
  */
 import { hash, randomUUID } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 
 const CACHE = join(import.meta.dirname, '../.cache/modules')
 const ESBUILD = join(import.meta.dirname, '../node_modules/esbuild/package.json')
@@ -34,9 +34,9 @@ async function withoutTypes(sourcefile, source) {
 }
 
 /** Writes a file in one step, because other processes read it at the same time. */
-function save(path, text) {
+export function save(path, text) {
   const unfinished = `${path}.${randomUUID()}`
-  mkdirSync(CACHE, { recursive: true })
+  mkdirSync(dirname(path), { recursive: true })
   writeFileSync(unfinished, text)
   renameSync(unfinished, path)
 }

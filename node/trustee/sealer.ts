@@ -36,15 +36,10 @@ export function sealingWith(random: Random): (job: SealJob) => Uint8Array {
 
 /** Starts its thread with the first job, and again if the thread has failed. */
 export class ThreadSealer implements Sealer {
-  readonly #program: string | URL
   #worker: Worker | undefined
   /** The jobs without an answer, oldest first. The thread answers in this order. */
   readonly #waiting: { resolve(sealed: Uint8Array): void; reject(error: unknown): void }[] = []
   #isStopped = false
-
-  constructor(program: string | URL = 'sealer-worker') {
-    this.#program = program
-  }
 
   async seal(job: SealJob): Promise<Uint8Array> {
     if (this.#isStopped) throw new Error('the node has stopped')
@@ -60,7 +55,7 @@ export class ThreadSealer implements Sealer {
 
   #start(): Worker {
     let cause: unknown
-    return startThread(this.#program, import.meta.url)
+    return startThread('sealer-worker', import.meta.url)
       .on('message', (sealed: Uint8Array) => this.#waiting.shift()?.resolve(sealed))
       .on('error', (error) => {
         cause = error

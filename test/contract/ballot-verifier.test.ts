@@ -13,7 +13,6 @@ import { aTalliedBoardOfAnyType } from '../support/election/any-election.ts'
 import { accelerated, anElectionNamed, ballotsOf, jobsOf, spoiled } from '../support/node/ballot-jobs.ts'
 import { createInlineVerifier } from '../support/node/inline-verifier.ts'
 import { DEATHS, POISON } from '../support/node/mortal-verifier.ts'
-import { threadProgram } from '../support/node/thread-program.ts'
 import { testBallotVerifier } from './ballot-verifier-suite.ts'
 
 const logger = SILENT
@@ -21,19 +20,18 @@ const onFailure = (error: unknown): void => {
   throw new AssertionFailure(`the pool fails: ${error}`)
 }
 
-const program = await threadProgram('node/verifier/verifier-worker.ts')
-const mortalProgram = await threadProgram('test/support/node/mortal-verifier.ts')
+const mortalProgram = new URL('../support/node/mortal-verifier.ts', import.meta.url)
 
 testBallotVerifier('in this thread', (maxJobs) =>
   createInlineVerifier({ clock: createManualClock(0), maxJobs }),
 )
 testBallotVerifier('in a thread of its own', (maxJobs) =>
-  createVerifierPool({ threads: 1, logger, onFailure, maxJobs, program }),
+  createVerifierPool({ threads: 1, logger, onFailure, maxJobs }),
 )
 
 describe('threads that verify ballots', () => {
   it('verify the past although other ballots keep coming', async () => {
-    const pool = createVerifierPool({ threads: 1, logger, onFailure, program })
+    const pool = createVerifierPool({ threads: 1, logger, onFailure })
     const election = anElectionNamed('flooded')
     const [past, ...flood] = jobsOf(election, ballotsOf(election, 5))
     const limit = 20 * MAX_OVERTAKING_BATCHES
@@ -51,7 +49,7 @@ describe('threads that verify ballots', () => {
   })
 
   it('verify a ballot once when it is asked for twice, as urgently as the more urgent asks', async () => {
-    const pool = createVerifierPool({ threads: 1, logger, onFailure, program })
+    const pool = createVerifierPool({ threads: 1, logger, onFailure })
     const election = anElectionNamed('twice')
     const jobs = jobsOf(election, ballotsOf(election, 6))
     const order: string[] = []
@@ -66,7 +64,7 @@ describe('threads that verify ballots', () => {
   it('get ballots with accelerators in large batches however slow they seem, and those that come singly together @long', async () => {
     const sizes: number[] = []
     const meter: Meter = { ...NO_METER, verified: ({ ballots }) => void sizes.push(ballots) }
-    const pool = createVerifierPool({ threads: 1, logger, onFailure, program, meter })
+    const pool = createVerifierPool({ threads: 1, logger, onFailure, meter })
     const election = anElectionNamed('together')
     const jobs = accelerated(jobsOf(election, ballotsOf(election, 41)))
     // The first batch waits for the thread to start, so its ballot seems to take very long.
@@ -76,7 +74,7 @@ describe('threads that verify ballots', () => {
   })
 
   it('refuse a ballot with a ranking in an election of plain questions, and go on', async () => {
-    const pool = createVerifierPool({ threads: 1, logger, onFailure, program })
+    const pool = createVerifierPool({ threads: 1, logger, onFailure })
     const election = anElectionNamed('another form')
     const [good] = ballotsOf(election, 1)
     const { credential, signature } = good!
@@ -98,7 +96,7 @@ describe('threads that verify ballots', () => {
   })
 
   it('give each ranking its own verdict among ballots of other elections', async () => {
-    const pool = createVerifierPool({ threads: 1, logger, onFailure, program })
+    const pool = createVerifierPool({ threads: 1, logger, onFailure })
     const rankings = ['Who?', 'Who else?'].map((question): readonly BallotJob[] => {
       const { election, ballots } = aTalliedBoardOfAnyType({
         questions: [{ type: 'NonHomomorphic', question, answers: ['Ada', 'Bob'] }],
@@ -123,7 +121,7 @@ describe('threads that verify ballots', () => {
   })
 
   it('share the work, whatever the election @long', async () => {
-    const pool = createVerifierPool({ threads: 2, logger, onFailure, program })
+    const pool = createVerifierPool({ threads: 2, logger, onFailure })
     const some = ['one', 'another', 'a third'].map((name) => {
       const election = anElectionNamed(name)
       const [good, other] = ballotsOf(election, 2)
@@ -140,7 +138,7 @@ describe('threads that verify ballots', () => {
   })
 
   it('verify ballots of many elections together, and tell which of them are wrong', async () => {
-    const pool = createVerifierPool({ threads: 1, logger, onFailure, program })
+    const pool = createVerifierPool({ threads: 1, logger, onFailure })
     const some = Array.from({ length: 6 }, (_, index) => {
       const election = anElectionNamed(`commune ${index}`)
       const [good, other] = jobsOf(election, ballotsOf(election, 2))
@@ -177,7 +175,6 @@ describe('threads that verify ballots', () => {
 
   it('make an accelerator of a ballot that came without one, where it is wanted @long', async () => {
     const election = anElectionNamed('The bridge')
-    // The program of the product, as it is started from source.
     const pool = createVerifierPool({ threads: 1, logger, onFailure })
     const [job, other] = jobsOf(election, ballotsOf(election, 2))
     const [{ accelerator } = job!] = accelerated([job!])
@@ -195,7 +192,7 @@ describe('threads that verify ballots', () => {
 
   it('look at accelerators, and say of each what they found', async () => {
     const election = anElectionNamed('The tunnel')
-    const pool = createVerifierPool({ threads: 1, logger, onFailure, program })
+    const pool = createVerifierPool({ threads: 1, logger, onFailure })
     const [first, second, third] = jobsOf(election, ballotsOf(election, 3))
     const [quick] = accelerated([first!])
     const outcomes = await pool.verify(
@@ -248,7 +245,7 @@ describe('threads that verify ballots', () => {
   })
 
   it('let go of what waits when they are stopped in the middle', async () => {
-    const pool = createVerifierPool({ threads: 1, logger, onFailure, program })
+    const pool = createVerifierPool({ threads: 1, logger, onFailure })
     const election = anElectionNamed('stopped')
     const work = pool.verify(jobsOf(election, ballotsOf(election, 8)), 'urgent')
     await pool.stop()

@@ -8,15 +8,11 @@ import type { Made, Order } from './ballot-worker.ts'
 
 /**
  * Makes a ballot with random answers for each private credential. Yields encoded transactions in batches, in
- * any order. Tests pass the path of a bundled worker as `program`.
+ * any order.
  */
-export function makeBallots(
-  record: ElectionRecord,
-  credentials: readonly string[],
-  program: string | URL = 'ballot-worker',
-): AsyncGenerator<Made> {
+export function makeBallots(record: ElectionRecord, credentials: readonly string[]): AsyncGenerator<Made> {
   const encoded = encodeRecord(record)
-  return onThreads(() => startThread(program, import.meta.url, encoded), ordersOf(credentials))
+  return onThreads(() => startThread('ballot-worker', import.meta.url, encoded), ordersOf(credentials))
 }
 
 function* ordersOf(credentials: readonly string[]): Generator<Order> {

@@ -16,13 +16,11 @@ import { type PagesSettings, type RunningWeb, startWeb, type WebOptions } from '
 import { MAX_HEADER_BYTES, SHARED_MS } from '../../../node/web/limits.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis } from '../../support/ledger/ledger-builders.ts'
-import { threadProgram } from '../../support/node/thread-program.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const GENESIS = genesisFile(aGenesis())
 const NETWORK = networkIdOf(GENESIS)
 const CERTIFICATES = join(ROOT, 'test/fixtures/certificates')
-const PROGRAM = await threadProgram('node/web/web-worker.ts')
 const PAGE = '<!doctype html><title>Vote</title>'.padEnd(2000)
 const SCRIPT = 'go()'.padEnd(3000)
 
@@ -54,7 +52,7 @@ async function serve(
     logger: { error: note, warn: note, info: note },
     startThread: (name, ...data) => {
       assert.equal(name, 'web-worker')
-      const worker = startThread(PROGRAM, ...data)
+      const worker = startThread(name, ...data)
       workers.push(worker)
       return worker
     },

@@ -40,7 +40,6 @@ import {
   seededRandom,
 } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../../support/ledger/mixing-builders.ts'
-import { threadProgram } from '../../../support/node/thread-program.ts'
 
 const chain = aChain()
 const uuid = anOpenElection(chain)
@@ -121,17 +120,12 @@ describe('a file of prepared ballots', () => {
 })
 
 describe('threads that make ballots', () => {
-  let program: URL
-  before(async () => {
-    program = await threadProgram('apps/cli/load/ballot-worker.ts')
-  })
-
   it('make a valid one for each credential, each thread several orders, all of them different @long', async () => {
     const count = 2 * BALLOTS_PER_ORDER * 2 + 3
     const credentials = Array.from({ length: count }, (_, i) => createCredential(seededRandom(`voter ${i}`)))
     const made: Ballot[] = []
     const trackers = new Set<string>()
-    for await (const batch of makeBallots(recordOf(chain, uuid), credentials, program))
+    for await (const batch of makeBallots(recordOf(chain, uuid), credentials))
       for (const { bytes, accelerator } of batch) {
         const transaction = unwrap(decodeTransaction(bytes))
         assert.ok(transaction.kind === 'ballot')
@@ -151,11 +145,7 @@ describe('threads that make ballots', () => {
     const id = anOpenElection(newest, { draft: aDraft({ questions: [...ALL_TYPES, ...numbers] }) })
     const typed = anyBeleniosOf(newest, id)
     const problems = []
-    for await (const [made] of makeBallots(
-      recordOf(newest, id),
-      [createCredential(seededRandom('a'))],
-      program,
-    )) {
+    for await (const [made] of makeBallots(recordOf(newest, id), [createCredential(seededRandom('a'))])) {
       const transaction = unwrap(decodeTransaction(made!.bytes))
       assert.ok(transaction.kind === 'ballot')
       problems.push(...anyBallotProblems(typed, [transaction.ballot]))
@@ -173,7 +163,7 @@ describe('threads that make ballots', () => {
 
   it('end when nobody wants more of them @long', async () => {
     const credentials = Array.from({ length: 200 }, (_, i) => createCredential(seededRandom(`voter ${i}`)))
-    for await (const batch of makeBallots(recordOf(chain, uuid), credentials, program)) {
+    for await (const batch of makeBallots(recordOf(chain, uuid), credentials)) {
       assert.equal(batch.length, BALLOTS_PER_ORDER)
       break
     }

@@ -3,7 +3,6 @@ import { strict as assert } from 'node:assert'
 import { encodeAnyBallot } from '../../../../core/election/index.ts'
 import { ThreadSealer } from '../../../../node/trustee/sealer.ts'
 import { aBallot, aChain, aFrozenElection, beleniosOf } from '../../../support/ledger/ledger-builders.ts'
-import { threadProgram } from '../../../support/node/thread-program.ts'
 
 describe('the thread that seals envelopes @long', () => {
   it('answers each job with its own result, starts again after a failure, and ends when stopped', async () => {
@@ -11,7 +10,7 @@ describe('the thread that seals envelopes @long', () => {
     const election = beleniosOf(chain, aFrozenElection(chain))
     const ballot = encodeAnyBallot(aBallot(election, 0))
     const job = { networkId: chain.networkId, election: election.json, ballot, index: 1, share: 5n }
-    const sealer = new ThreadSealer(await threadProgram('node/trustee/sealer-worker.ts'))
+    const sealer = new ThreadSealer()
     try {
       await assert.rejects(sealer.seal({ ...job, ballot: ballot.slice(1) }), /has ended/)
       const answers = await Promise.all([1, 2, 3].map((index) => sealer.seal({ ...job, index })))

@@ -6,9 +6,6 @@ import { ACCELERATED_BATCH_BYTES } from '../../../../node/verifier/limits.ts'
 import type { BallotVerifier } from '../../../../node/verifier/verifier.ts'
 import { createVerifierPool } from '../../../../node/verifier/verifier-pool.ts'
 import { accelerated, anElectionNamed, ballotsOf, jobsOf } from '../../../support/node/ballot-jobs.ts'
-import { threadProgram } from '../../../support/node/thread-program.ts'
-
-const program = await threadProgram('node/verifier/verifier-worker.ts')
 
 describe('the threads that verify ballots', () => {
   const election = anElectionNamed('The ferry')
@@ -17,7 +14,7 @@ describe('the threads that verify ballots', () => {
   let pool: BallotVerifier
   beforeEach(() => {
     sizes.length = 0
-    pool = createVerifierPool({ threads: 1, logger: SILENT, onFailure: assert.ifError, program, meter })
+    pool = createVerifierPool({ threads: 1, logger: SILENT, onFailure: assert.ifError, meter })
   })
   afterEach(() => pool.stop())
 

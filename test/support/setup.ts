@@ -10,6 +10,7 @@ import fc from 'fast-check'
 import { collectWithoutHelpers } from '../../apps/cli/memory.ts'
 import { compileLate } from '../../node/compile-late.ts'
 import { buildLocales } from '../../scripts/build/locales.ts'
+import { rememberScrypt } from './basics/remembered-scrypt.ts'
 
 // The source imports the compiled translations, which are not in git.
 await buildLocales()
@@ -18,6 +19,8 @@ await buildLocales()
 // generation in `.mocharc.json` save about a fifth of a scenario's processor time.
 compileLate('daemon')
 collectWithoutHelpers()
+
+rememberScrypt()
 
 // `psephos vote` stores a ballot until it is final, and sends it again before the voter's next one. Each test
 // process stores ballots in its own directory, because many tests use the same election and credential.

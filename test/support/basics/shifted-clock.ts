@@ -2,7 +2,7 @@
  * A wall clock that a test shares with all its processes and can set forward. Elections can then last for
  * hours, so no command is late on a slow machine, and the test never has to wait.
  */
-import { renameSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inTemporaryDirectory } from './temporary-directory.ts'
 
@@ -34,11 +34,8 @@ function withSkippingClock<T>(use: (skipTo: SkipTo) => Promise<T>): Promise<T> {
   return inTemporaryDirectory(async (directory) => {
     const file = join(directory, 'shift')
     const { now } = Date
-    const skipTo: SkipTo = (time) => {
-      writeFileSync(`${file}.new`, `${time - now()}`)
-      renameSync(`${file}.new`, file)
-    }
-    writeFileSync(file, '0')
+    const skipTo: SkipTo = (time) => writeFileSync(file, Float64Array.of(time - now()), { flag: 'r+' })
+    writeFileSync(file, Float64Array.of(0))
     const { shiftDate } = (await import(HOOK.href)) as { shiftDate(file: string): () => void }
     const undo = shiftDate(file)
     const { NODE_OPTIONS: options = '' } = process.env

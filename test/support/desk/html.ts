@@ -1,5 +1,9 @@
 /** Checks the HTML that the product writes: whether it is valid, and which tags it has. */
-import { HtmlValidate, type ResolvedConfig, StaticConfigLoader } from 'html-validate'
+import { hash } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { HtmlValidate, type ResolvedConfig, StaticConfigLoader, version } from 'html-validate'
+import { ROOT } from '../source/source-files.ts'
 
 /** All documents have the same settings, whose preparation takes a third of the time of a check. */
 class SameSettings extends StaticConfigLoader {
@@ -24,19 +28,27 @@ const validator = new HtmlValidate(
   }),
 )
 
-/** Pages without a fault, without their words. Tests open most pages again with others. */
-const valid = new Set<string>()
+/**
+ * Has an empty file for each page that these rules have found valid, named by the page without its words. Tests
+ * open most pages again with other words, also in other processes.
+ */
+const VALID = join(
+  ROOT,
+  '.cache/valid-pages',
+  hash('sha256', `${version}${readFileSync(import.meta.filename)}`),
+)
+mkdirSync(VALID, { recursive: true })
 
 /** Returns all faults of a document, one line each: syntax, structure and accessibility. */
 export async function htmlFaults(page: string): Promise<readonly string[]> {
   const short = withShortLists(page)
-  const form = withNumberedIds(withoutWords(short))
-  if (valid.has(form)) return []
+  const mark = join(VALID, hash('sha256', withNumberedIds(withoutWords(short))))
+  if (existsSync(mark)) return []
   const { results } = await validator.validateString(short)
   const faults = results.flatMap(({ messages }) =>
     messages.map(({ line, column, ruleId, message }) => `${line}:${column} ${ruleId}: ${message}`),
   )
-  if (faults.length === 0) valid.add(form)
+  if (faults.length === 0) writeFileSync(mark, '')
   return faults
 }
 

@@ -12,8 +12,16 @@ import type { AccompaniedDraft, ElectionDraft } from '../../../core/ledger/index
 import { aDraftWith } from './companions.ts'
 import { QUESTIONS } from './ledger-builders.ts'
 
+const portraits = new Map<number, Uint8Array>()
+
 /** Draws a head with shoulders. Its grain makes it about as large as a photo. */
 export function aPortrait(seed: number): Uint8Array {
+  const portrait = portraits.get(seed) ?? drawPortrait(seed)
+  portraits.set(seed, portrait)
+  return portrait.slice()
+}
+
+function drawPortrait(seed: number): Uint8Array {
   const pixels = painted({ width: 180, height: 240 }, (x, y) => {
     const coat =
       Math.hypot(x - 90, y - 245) < 90 ? [(seed * 53) % 160, 70, (seed * 97) % 160] : [200, 210, 220]
@@ -40,7 +48,7 @@ export function aLogo(): Uint8Array {
 
 /** Returns a file that begins like a PDF, and whose pieces all differ. */
 export function aDocument(bytes = 100_000): Uint8Array {
-  return utf8(`%PDF-1.4\n%${Array.from({ length: bytes / 2 }, (_, i) => i)}`.slice(0, bytes))
+  return utf8(`%PDF-1.4\n%${Array.from({ length: bytes / 4 + 100 }, (_, i) => i)}`.slice(0, bytes))
 }
 
 /** The fields of a draft file, without name and times, and the files that they name. */

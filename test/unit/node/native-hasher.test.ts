@@ -10,7 +10,7 @@ import { aForgedBlock } from '../../support/ledger/forged-blocks.ts'
 import { aChain, seededRandom } from '../../support/ledger/ledger-builders.ts'
 
 describe('the native hasher', () => {
-  afterEach(() => setHasher(portable))
+  beforeEach(() => setHasher(portable))
 
   it('gives all trees the roots that they have without it', async () => {
     const random = seededRandom('trees')

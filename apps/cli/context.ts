@@ -23,6 +23,8 @@ export interface Surroundings extends Pick<Prompter, 'signal'> {
   readonly screen?: Screen
   /** The scrypt cost parameter (n) for new keystores. Only tests set it, to override the default. */
   readonly scryptN?: number
+  /** Takes the log of a daemon, as lines of JSON. Default: the standard error of the process. */
+  readonly log?: { write(line: string): void }
   /**
    * Calls `act` at each SIGHUP, which tells a daemon that its settings changed. Undefined on systems without
    * signals.

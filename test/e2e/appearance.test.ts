@@ -11,7 +11,7 @@ import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { officialRefusals } from './official-tool.ts'
 import { psephosJson, requireBuild, until } from './processes.ts'
-import { aRoll, aTown, draft, statusOf, untilFrozen } from './town.ts'
+import { aRoll, aTownHere, draft, statusOf, untilFrozen } from './town.ts'
 
 describe('an election with files @long', () => {
   before(requireBuild)
@@ -19,7 +19,7 @@ describe('an election with files @long', () => {
   it('reaches a node that was down, and has an archive that the official tool accepts', function () {
     requireBeleniosTool(this)
     return withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTown(join(directory, 'town'), 4)
+      const town = await aTownHere(join(directory, 'town'), 4)
       const path = (name: string): string => join(town.directory, name)
       try {
         await town.kill(3)

@@ -6,8 +6,8 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { reservePorts } from './ports.ts'
-import { type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { anElectionOpenAtOnce, aTown, statusOf } from './town.ts'
+import { HERE, type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
+import { anElectionOpenAtOnce, aTownHere, statusOf } from './town.ts'
 
 /**
  * Blocks between a proposal and its effect, tried one after the other: ten of them are the notice, in the
@@ -47,7 +47,7 @@ describe('institutions that join and leave @long', () => {
 
   it('do so by their cards while ballots are cast, and clients follow from the genesis file', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTown(join(directory, 'town'), 4)
+      const town = await aTownHere(join(directory, 'town'), 4)
       const home = join(directory, 'theatre')
       const store = join(directory, 'light')
       let theatre: NodeProcess | undefined
@@ -68,7 +68,7 @@ describe('institutions that join and leave @long', () => {
         const listen = ['--listen', `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`, '--unencrypted']
         await psephosJson(['init', '--home', home, '--name', 'The theatre', ...listen])
         await psephosJson(['genesis', 'join', '--newcomer', '--home', home, town.genesis])
-        theatre = await startNode(home)
+        theatre = await startNode(home, [], HERE)
         const [one = '', two = '', three = '', four = ''] = town.homes
         const joins = await decide([one, two, three], ['join', join(home, 'card.json')])
         await vote(1)

@@ -7,14 +7,24 @@ import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { createInterface } from 'node:readline'
+import { Readable } from 'node:stream'
 import { setTimeout as wait } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
+import { runCommandLine } from '../../apps/cli/run.ts'
+import { MIN_SCRYPT_N } from '../../node/keys/limits.ts'
 import { assertFields } from '../promises/json-fields.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { rememberSignatures } from '../support/consensus/remembered-signatures.ts'
 import { runCommand } from '../unit/cli/command-line.ts'
 
 /** The executable of the build. */
 export const MAIN: string = fileURLToPath(new URL('../../dist/program/main.js', import.meta.url))
+
+/**
+ * In place of an executable: runs a daemon in the process of the tests, whose code is loaded and optimised
+ * already. Its sockets, files and threads are real. It takes no signals, and `kill` stops it in order.
+ */
+export const HERE = 'this process'
 
 /** What a command printed and how it ended. */
 export interface CommandRun {
@@ -110,7 +120,7 @@ export async function expectRefusal(
   assert.match(error.code, new RegExp(`^(?:${code})$`))
 }
 
-/** A node, or a trustee, of a test: an operating-system process. */
+/** A node, or a trustee, of a test. */
 export interface NodeProcess {
   readonly home: string
   readonly pid: number
@@ -142,13 +152,17 @@ export function startNode(
 }
 
 /** The same for the trustee of a home, which has no validator. */
-export function startTrustee(home: string, options: readonly string[] = []): Promise<NodeProcess> {
-  return startProcess(home, ['trustee', 'run', '--home', home, '--poll', '1', ...options])
+export function startTrustee(
+  home: string,
+  options: readonly string[] = [],
+  program: string = MAIN,
+): Promise<NodeProcess> {
+  return startProcess(home, ['trustee', 'run', '--home', home, '--poll', '1', ...options], program)
 }
 
 /** The same for an enrolment desk, whose settings are in a file. */
-export function startDesk(config: string): Promise<NodeProcess> {
-  return startProcess(config, ['enrolment', 'run', '--config', config])
+export function startDesk(config: string, program: string = MAIN): Promise<NodeProcess> {
+  return startProcess(config, ['enrolment', 'run', '--config', config], program)
 }
 
 /** Starts a command that runs until it is stopped, and resolves when it says that it is ready. */
@@ -157,6 +171,7 @@ export async function startProcess(
   args: readonly string[],
   program: string = MAIN,
 ): Promise<NodeProcess> {
+  if (program === HERE) return startHere(home, args)
   const child = spawn(process.execPath, [program, ...args, '--json'], { stdio: ['ignore', 'pipe', 'pipe'] })
   running.add(child)
   let log = ''
@@ -190,6 +205,42 @@ export async function startProcess(
       child.kill('SIGKILL')
       await ended
     },
+  }
+}
+
+async function startHere(home: string, args: readonly string[]): Promise<NodeProcess> {
+  rememberSignatures()
+  const stopping = new AbortController()
+  let log = ''
+  const stderr = { write: (text: string) => (log += text) }
+  let ended: Promise<number>
+  const ready = await new Promise<string>((resolve, reject) => {
+    ended = runCommandLine([...args, '--json'], {
+      stdin: Readable.from([]),
+      stdout: { write: resolve },
+      stderr,
+      log: stderr,
+      scryptN: MIN_SCRYPT_N,
+      signal: () => stopping.signal,
+      self: [process.execPath, MAIN],
+      version: '1.2.3',
+    })
+    ended.then((code) => resolve(`ended with ${code}`), reject)
+  })
+  assert.match(ready, /"ready":true/, `${home}: ${ready}\n${log}`)
+  const stop = (): Promise<number> => {
+    stopping.abort()
+    return ended
+  }
+  return {
+    home,
+    get pid(): number {
+      return assert.fail(`${home} has no process of its own`)
+    },
+    ready,
+    log: () => log.slice(-10_000),
+    stop,
+    kill: async () => void (await stop()),
   }
 }
 

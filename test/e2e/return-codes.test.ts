@@ -11,7 +11,7 @@ import { codesIn } from '../support/desk/spares.ts'
 import { CONTACT, rowsIn, YES_NO } from '../support/office/check-numbers.ts'
 import { runCommand } from '../unit/cli/command-line.ts'
 import { psephosJson, requireBuild, until } from './processes.ts'
-import { aTown, draft, publish } from './town.ts'
+import { aTownHere, draft, publish } from './town.ts'
 
 const COUNCIL = { question: 'Who?', answers: ['Ada', 'Bo', 'Cy'], blank: true, min: 0, max: 2 }
 
@@ -20,7 +20,7 @@ describe('an election with return codes @long', () => {
 
   it("shows a voter the numbers that stand beside her answers in the letter, after the printer's secret is deleted", () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTown(join(directory, 'town'), 2)
+      const town = await aTownHere(join(directory, 'town'), 2)
       const path = (name: string): string => join(directory, name)
       const save = (name: string, text: string): string => {
         writeFileSync(path(name), text)

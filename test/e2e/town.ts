@@ -15,7 +15,7 @@ import { type Diagnostics, readHome } from '../../node/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { createClient } from '../support/client/client.ts'
 import { reservePorts } from './ports.ts'
-import { type NodeProcess, psephosJson, type RunOptions, startNode, until } from './processes.ts'
+import { HERE, MAIN, type NodeProcess, psephosJson, type RunOptions, startNode, until } from './processes.ts'
 
 /** Homes, keys and a client of a network; whether its nodes run is another matter. */
 export interface Offices {
@@ -110,6 +110,20 @@ export async function aTown(
   options: readonly string[] = [],
 ): Promise<Town> {
   return aStartedTown(await someOffices(directory, validators, options))
+}
+
+/** Like {@link aTown}, but the nodes run {@link HERE}, except those at the places of `processes`. */
+export async function aTownHere(
+  directory: string,
+  validators: number,
+  options: readonly string[] = [],
+  processes: readonly number[] = [],
+): Promise<Town> {
+  const offices = await someOffices(directory, validators, options)
+  return aStartedTown(
+    offices,
+    offices.homes.map((_, place) => (processes.includes(place) ? MAIN : HERE)),
+  )
 }
 
 /**

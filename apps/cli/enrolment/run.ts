@@ -19,7 +19,7 @@ export async function runEnrolmentServer(
   context: Context,
 ): Promise<void> {
   const settings = await readSettings(config)
-  const logger = createLogger(logLevel, await logStream(settings.logFormat))
+  const logger = createLogger(logLevel, context.log ?? (await logStream(settings.logFormat)))
   const signal = context.signal()
   const server = await openEnrolmentServer(settings, context, logger)
   const { address, eligible, book } = server

@@ -62,7 +62,7 @@ export async function prepareDaemon(
   const { settings } = home
   const logger = createLogger(
     options.logLevel ?? settings.logLevel,
-    await logStream(inForce(settings).logFormat),
+    context.log ?? (await logStream(inForce(settings).logFormat)),
   )
   const stop = new AbortController()
   if (options.stopWithStdin === true) void atEnd(context.stdin).then(() => stop.abort())

@@ -9,6 +9,21 @@ const NEEDED = "Debian's package chromium, or the path of another Chromium in CH
 /** No page uses WebGL, so Chromium need not imitate a graphics card. */
 const WITHOUT_GPU = ['--disable-gpu', '--disable-software-rasterizer']
 
+/** Turning these off saves a quarter of the processor time of loading a page. */
+const COSTLY_FEATURES = [
+  'RenderDocument',
+  'SpareRendererForSitePerProcess',
+  'ProactivelySwapBrowsingInstance',
+]
+
+/** Playwright relies on these being off in the headless shell, and our list replaces its own. */
+const DISTURBING_FEATURES = [
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'PaintHolding',
+  'ThirdPartyStoragePartitioning',
+]
+
 /** Returns the path in `CHROMIUM`, or else one on PATH; undefined if the program is missing. */
 export function findChromium(): string | undefined {
   const named = process.env.CHROMIUM
@@ -30,5 +45,11 @@ export async function startChromium(args: readonly string[] = []): Promise<Brows
   const executablePath = shell ?? findChromium()
   if (executablePath === undefined) throw new Error(`this needs ${NEEDED}`)
   const isRoot = process.getuid?.() === 0
-  return chromium.launch({ executablePath, chromiumSandbox: !isRoot, args: [...WITHOUT_GPU, ...args] })
+  const features =
+    shell === undefined ? [] : [`--disable-features=${[...COSTLY_FEATURES, ...DISTURBING_FEATURES]}`]
+  return chromium.launch({
+    executablePath,
+    chromiumSandbox: !isRoot,
+    args: [...WITHOUT_GPU, ...features, ...args],
+  })
 }

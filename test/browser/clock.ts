@@ -22,7 +22,10 @@ export function skippingPages(browser: Browser, skipTo: SkipTo): SkipPagesTo {
 }
 
 /** Opens a context with nothing stored, whose pages have the test's clock. */
-export async function aContext(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
+export async function aContext(
+  browser: Browser,
+  options: BrowserContextOptions = {},
+): Promise<BrowserContext> {
   // Chromium draws a turning wheel sixty times a second, which takes processor time from other tests.
   const context = await browser.newContext({ reducedMotion: 'reduce', ...options })
   const shiftMs = shifts.get(browser)

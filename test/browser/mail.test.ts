@@ -10,8 +10,8 @@ import { ELECTION as election, settingsOf, withMail } from '../support/desk/mail
 import { refusal } from '../support/office/mail-server.ts'
 import { withTokenIssuer } from '../support/office/oauth-mail.ts'
 import { requireChromium, startChromium } from './chromium.ts'
+import { newFaultsOf } from './desk/kinds.ts'
 import { tabTo } from './vote/keyboard.ts'
-import { faultsOf } from './vote/screen.ts'
 
 const LIST = `Name;E-mail\n${Array.from({ length: 15 }, (_, i) => `Voter ${i + 1};v${i + 1}@athens.example\n`).join('')}`
 
@@ -43,7 +43,7 @@ async function openPage(chromium: Chromium, { host, place, cookie }: Browser, pa
 /** Waits for a text, and checks the page that has it. */
 async function sees(page: Page, text: string | RegExp): Promise<void> {
   await page.getByText(text).first().waitFor()
-  assert.deepEqual(await faultsOf(page), [], String(text))
+  assert.deepEqual(await newFaultsOf(page), [], String(text))
 }
 
 describe('e-mails to voters, by keyboard alone', () => {

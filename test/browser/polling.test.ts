@@ -4,37 +4,29 @@
  */
 
 import assert from 'node:assert/strict'
-import { cpSync, mkdirSync, writeFileSync } from 'node:fs'
+import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
-import { type RunningDesk, startDesk } from '../../apps/desk/index.ts'
-import { saveOfficeKey } from '../../apps/office/keys.ts'
+import type { RunningDesk } from '../../apps/desk/index.ts'
 import { unwrap } from '../../core/base/index.ts'
-import { loadKey } from '../../node/keys/keys.ts'
 import { requireBuild } from '../e2e/processes.ts'
 import type { Prepared } from '../e2e/town.ts'
 import { requireChromium, startChromium } from './chromium.ts'
+import { PASSPHRASE } from './desk/clerk.ts'
+import { newFaultsOf } from './desk/kinds.ts'
+import { aSettledDesk } from './desk/settled.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
 import { aTownWithPages, type PagesTown } from './town.ts'
-import { faultsOf } from './vote/screen.ts'
-
-const PASSPHRASE = 'five green apples'
 
 /**
  * Opens the desk of a registrar, with the files that the commands have made. Only the first registrar has the
  * voting codes.
  */
-async function aDesk(town: PagesTown, registrar: 0 | 1, { uuid, letters }: Prepared): Promise<RunningDesk> {
+function aDesk(town: PagesTown, registrar: 0 | 1, { uuid, letters }: Prepared): Promise<RunningDesk> {
   const folder = join(town.directory, `desk-${registrar + 1}`)
-  mkdirSync(join(folder, 'keys/registrar'), { recursive: true })
-  writeFileSync(join(folder, 'desk.json'), JSON.stringify({ version: 1, peers: town.pages }))
-  cpSync(town.genesis, join(folder, 'genesis.json'))
-  const key = await loadKey(town.registrarKeys[registrar], 'registrar')
-  const holder = { office: 'registrar', name: `registrar-${registrar + 1}` } as const
-  await saveOfficeKey(join(folder, 'keys/registrar/registrar.key'), key, holder, { passphrase: PASSPHRASE })
   if (registrar === 0)
     cpSync(join(letters[0]!, '../..'), join(folder, 'elections', uuid, 'credentials'), { recursive: true })
-  return startDesk({ folder })
+  return aSettledDesk(town, folder, [town.registrarKeys[registrar]])
 }
 
 /** Opens the election at a desk. A busy machine can have an abandoned one, too. */
@@ -49,7 +41,7 @@ async function open(browser: Browser, { url }: RunningDesk): Promise<Page> {
 /** Waits for a text, and checks the page as people with a screen reader get it. */
 async function sees(page: Page, text: string | RegExp): Promise<void> {
   await page.getByText(text).first().waitFor()
-  assert.deepEqual(await faultsOf(page), [], String(text))
+  assert.deepEqual(await newFaultsOf(page), [], String(text))
 }
 
 async function find(page: Page, name: string): Promise<void> {

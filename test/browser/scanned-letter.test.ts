@@ -34,7 +34,7 @@ describe('a scanned letter', () => {
         const letters = await browser.newPage({ deviceScaleFactor: 2 })
         await letters.goto(pathToFileURL(out).href)
         const [link = ''] = await codesOf(letters, 'section', await browser.newPage())
-        const page = await browser.newPage({ locale: 'en' })
+        const page = await browser.newPage({ locale: 'en', reducedMotion: 'reduce' })
         await page.goto(link)
         await page.getByRole('button', { name: 'Start' }).click()
         assert.equal(await page.getByLabel('Your voting code').inputValue(), credentials[0])

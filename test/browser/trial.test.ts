@@ -25,7 +25,10 @@ interface Window {
 }
 
 async function aWindow(browser: Browser, { browser: { cookie, host, place } }: DeskScene): Promise<Window> {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 900 } })
+  const context = await browser.newContext({
+    viewport: { width: 1280, height: 900 },
+    reducedMotion: 'reduce',
+  })
   const [name = '', value = ''] = cookie.split('=')
   await context.addCookies([{ name, value, domain: '127.0.0.1', path: `/${place}/` }])
   const complaints: string[] = []

@@ -47,7 +47,11 @@ describe('a whole election in the pages', () => {
           questions: [QUESTION],
         })
         const [code = ''] = credentials
-        const page = await browser.newPage({ viewport: { width: 390, height: 844 }, locale: 'en-GB' })
+        const page = await browser.newPage({
+          viewport: { width: 390, height: 844 },
+          locale: 'en-GB',
+          reducedMotion: 'reduce',
+        })
         page.setDefaultTimeout(MAX_WAIT_MS)
         const sent = watch(page)
 

@@ -11,7 +11,9 @@ import { unwrap } from '../../core/base/index.ts'
 import { type Ballot, createBallot, credentialSecret } from '../../core/election/index.ts'
 import { choiceElectionOf, closingOf, memberUuid, openingOf, seriesIdIn } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
-import { aClerk, type Clerk, close, dayIn, openDesk, PASSPHRASE, settle } from '../browser/desk/clerk.ts'
+import { aContext } from '../browser/clock.ts'
+import { aClerk, type Clerk, dayIn, PASSPHRASE } from '../browser/desk/clerk.ts'
+import { twoDesks } from '../browser/desk/settled.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { faultsOf } from '../browser/vote/screen.ts'
 import { officialRefusals } from '../e2e/official-tool.ts'
@@ -75,13 +77,13 @@ export function meeting(size: Size): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const network = await aTownWithPages(join(directory, 'town'), size.validators)
     const browser = await startChromium()
-    const desks = await Promise.all(['chair', 'second'].map((name) => openDesk(join(directory, name))))
+    const desks = await twoDesks(network)
     try {
       const [chair, second] = (await Promise.all(desks.map(({ url }) => aClerk(browser, url, true)))) as [
         Clerk,
         Clerk,
       ]
-      const hall = await (await browser.newContext({ viewport: { width: 1920, height: 1080 } })).newPage()
+      const hall = await (await aContext(browser, { viewport: { width: 1920, height: 1080 } })).newPage()
       const telephone = await aTelephone(browser, 'about:blank')
       for (const page of [hall, telephone]) page.setDefaultTimeout(PAGE_MS)
       await hold({ ...size, directory, network, chair, second, hall, telephone }).catch(async (error) => {
@@ -91,7 +93,7 @@ export function meeting(size: Size): Promise<void> {
       })
     } finally {
       await browser.close()
-      for (const { desk } of desks) await close(desk)
+      for (const desk of desks) await desk.stop()
       await network.close()
     }
   })
@@ -146,13 +148,9 @@ const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 
 /** Does all that happens before the meeting, and returns the codes in the letters. */
 async function setUp(scene: Scene, members: number): Promise<readonly string[]> {
-  const { network, chair, second } = scene
+  const { chair, second } = scene
   const list = join(scene.directory, 'members.csv')
   writeFileSync(list, ['Name', ...Array.from({ length: members }, (_, i) => `Member ${i + 1}`)].join('\n'))
-  await Promise.all([
-    settle(chair, network, { administrator: network.administratorKey, registrar: network.registrarKeys[0] }),
-    settle(second, network, { registrar: network.registrarKeys[1] }),
-  ])
   await chair.click('Elections')
   await chair.click('New meeting')
   await chair.type('Name of the meeting', NAME)
@@ -269,9 +267,8 @@ async function count(scene: Scene, uuid: string, { verdict }: Item): Promise<num
   return took
 }
 
-/** Keeps a picture of a screen and checks its accessibility, if pictures are wanted. */
+/** Checks the accessibility of a screen, and keeps a picture of it if pictures are wanted. */
 async function look({ out }: Scene, name: string, page: Page): Promise<void> {
-  if (out === undefined) return
-  await page.screenshot({ path: join(out, `${name}.png`), fullPage: true })
+  if (out !== undefined) await page.screenshot({ path: join(out, `${name}.png`), fullPage: true })
   assert.deepEqual(await faultsOf(page), [], name)
 }

@@ -13,7 +13,8 @@ import { createBallot, credentialSecret } from '../../core/election/index.ts'
 import { choiceElectionOf, type ElectionRecord } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { type SkipPagesTo, skippingPages } from '../browser/clock.ts'
-import { aClerk, type Clerk, close, openDesk, PASSPHRASE, settle } from '../browser/desk/clerk.ts'
+import { aClerk, type Clerk, PASSPHRASE } from '../browser/desk/clerk.ts'
+import { aSettledDesk } from '../browser/desk/settled.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { psephos, psephosJson } from '../e2e/processes.ts'
 import { skipToOpening, skipToResult, untilFrozen } from '../e2e/town.ts'
@@ -76,7 +77,10 @@ export function verneuil(size: Size): Promise<void> {
     const place = join(directory, 'town')
     const network = await aTownWithPages(place, size.validators, undefined, undefined, registrars)
     const browser = await startChromium()
-    const desks = await Promise.all(COMMUNES.map(([name]) => openDesk(join(directory, name))))
+    const keyOf = (i: number): string => network.registrarKeys[0].replace('registrar-1', `registrar-${i + 1}`)
+    const desks = await Promise.all(
+      COMMUNES.map(([name], i) => aSettledDesk(network, join(directory, name), [keyOf(i)])),
+    )
     try {
       const clerks = await Promise.all(desks.map(({ url }) => aClerk(browser, url, true)))
       for (const { page } of clerks) page.setDefaultTimeout(PAGE_MS)
@@ -89,7 +93,7 @@ export function verneuil(size: Size): Promise<void> {
       })
     } finally {
       await browser.close()
-      for (const { desk } of desks) await close(desk)
+      for (const desk of desks) await desk.stop()
       await network.close()
     }
   })
@@ -97,9 +101,6 @@ export function verneuil(size: Size): Promise<void> {
 
 async function hold(scene: Scene, clerks: readonly Clerk[]): Promise<void> {
   const { network, checks } = scene
-  const keyOf = (i: number): string => network.registrarKeys[0].replace('registrar-1', `registrar-${i + 1}`)
-  await Promise.all(clerks.map((clerk, i) => settle(clerk, network, { registrar: keyOf(i) })))
-  say('three desks have their network and keys')
   const { poll, elections } = await draft(scene)
   const communes = COMMUNES.map(([name, counts], i): Commune => {
     const choices = choicesOf(counts, scene.size.scale)
@@ -219,7 +220,7 @@ const voterName = (i: number): string => `Voter ${i + 1}`
  * the latter at the end.
  */
 async function vote(
-  { network, browser }: Scene,
+  { network, browser, size }: Scene,
   { name, uuid, atHome, onPaper }: Commune,
   codes: readonly string[],
 ): Promise<readonly string[]> {
@@ -231,13 +232,14 @@ async function vote(
   const places = [...atHome.keys(), ...later]
   const choiceAt = (place: number): number => atHome[place] ?? 1
   const receipts: string[] = []
-  for (const place of places.slice(0, TELEPHONES)) {
+  const telephones = Math.ceil(TELEPHONES * size.scale)
+  for (const place of places.slice(0, telephones)) {
     const link = letterLink(network.pages[place % network.pages.length]!, uuid, codes[place]!)
     const page = await voteByTelephone(browser, link, CHOICES[choiceAt(place)]!)
     receipts.push(await saveReceipt(page))
     await page.context().close()
   }
-  const ballots = places.slice(TELEPHONES).map((place) => {
+  const ballots = places.slice(telephones).map((place) => {
     const answers = [CHOICES.map((_, i) => (i === choiceAt(place) ? 1 : 0))]
     return unwrap(createBallot(election, credentialSecret(uuid, codes[place]!), answers, random))
   })
@@ -251,7 +253,7 @@ async function vote(
  * the polling station are told that their ballot does not count.
  */
 async function check(
-  { network, browser, checks }: Scene,
+  { network, browser, checks, size }: Scene,
   { name, uuid, atHome }: Commune,
   receipts: readonly string[],
 ): Promise<void> {
@@ -264,8 +266,9 @@ async function check(
     genuine.length,
     receipts.length,
   )
-  const counting = receipts.slice(0, Math.min(CHECKED, atHome.length))
-  const struck = receipts.slice(atHome.length).slice(0, CHECKED)
+  const checked = Math.ceil(CHECKED * size.scale)
+  const counting = receipts.slice(0, Math.min(checked, atHome.length))
+  const struck = receipts.slice(atHome.length).slice(0, checked)
   const address = `${network.pages[0]}#${uuid}`
   const answers = await checkReceipts(browser, address, [...counting, ...struck])
   checks.equal(`the voters' page says which of their ballots count: ${name}`, answers, {

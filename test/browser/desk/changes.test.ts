@@ -18,7 +18,8 @@ import { type SkipTo, withDirectoryAndClock } from '../../support/basics/shifted
 import { requireBeleniosTool } from '../../support/programs/belenios-tool.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { aTownWithPages, type PagesTown } from '../town.ts'
-import { aClerk, type Clerk, close, dayIn, openDesk, PASSPHRASE, settle } from './clerk.ts'
+import { aClerk, type Clerk, dayIn, PASSPHRASE } from './clerk.ts'
+import { twoDesks } from './settled.ts'
 
 const MISTYPED = 'The old brigde'
 const NAME = 'The old bridge'
@@ -64,14 +65,10 @@ function withScene(use: (scene: Scene) => Promise<void>): Promise<void> {
   return withDirectoryAndClock(async (directory, skipTo) => {
     const town = await aTownWithPages(join(directory, 'town'), 1)
     const browser = await startChromium()
-    const desks = await Promise.all(['clerk', 'second'].map((name) => openDesk(join(directory, name))))
+    const desks = await twoDesks(town)
     try {
-      const [clerk, second] = [await aClerk(browser, desks[0]!.url), await aClerk(browser, desks[1]!.url)]
+      const [clerk, second] = [await aClerk(browser, desks[0].url), await aClerk(browser, desks[1].url)]
       for (const { page } of [clerk, second]) page.setDefaultTimeout(PAGE_MS)
-      await Promise.all([
-        settle(clerk, town, { administrator: town.administratorKey, registrar: town.registrarKeys[0] }),
-        settle(second, town, { registrar: town.registrarKeys[1] }),
-      ])
       await use({ town, browser, clerk, second, skipTo })
       assert.deepEqual([...clerk.complaints, ...second.complaints], [])
     } catch (cause) {
@@ -80,7 +77,7 @@ function withScene(use: (scene: Scene) => Promise<void>): Promise<void> {
       throw new Error(`a step failed while the windows showed:\n${texts.join('\n-----\n')}`, { cause })
     } finally {
       await browser.close()
-      for (const { desk } of desks) await close(desk)
+      for (const desk of desks) await desk.stop()
       await town.close()
     }
   })

@@ -7,8 +7,9 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { idText } from '../../../apps/office/text.ts'
 import { MAIN } from '../../e2e/processes.ts'
 import type { Browser as DeskBrowser } from '../../support/desk/desk.ts'
+import { aContext } from '../clock.ts'
 import type { PagesTown } from '../town.ts'
-import { faultsOf } from '../vote/screen.ts'
+import { newFaultsOf } from './kinds.ts'
 
 export const PASSPHRASE = 'five green apples'
 export const NAME = 'The "old" <b>bridge</b>'
@@ -47,7 +48,7 @@ export async function close(desk: ChildProcess, signal: 'SIGINT' | 'SIGKILL' = '
 }
 
 export async function aClerk(browser: Browser, url: string, isInHurry = false): Promise<Clerk> {
-  const page = await (await browser.newContext()).newPage()
+  const page = await (await aContext(browser)).newPage()
   page.setDefaultTimeout(60_000)
   const complaints: string[] = []
   page.on('console', (message) => {
@@ -64,9 +65,10 @@ export async function aClerk(browser: Browser, url: string, isInHurry = false): 
     click: async (name) => {
       effort.clicks++
       const target = page.getByRole('button', { name }).or(page.getByRole('link', { name })).first()
-      await target.waitFor()
-      if (!isInHurry)
-        assert.deepEqual(await faultsOf(page, 'desk'), [], `${page.url()}: faults that axe finds`)
+      if (!isInHurry) {
+        await target.waitFor()
+        assert.deepEqual(await newFaultsOf(page), [], `${page.url()}: faults that axe finds`)
+      }
       await target.click()
     },
     type: async (label, text) => {

@@ -7,8 +7,8 @@ import { atADesk } from '../../support/desk/desk.ts'
 import { anEditor } from '../../support/desk/draft-editor.ts'
 import { aDocument, aLogo, aPortrait } from '../../support/ledger/appearance.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
-import { faultsOf } from '../vote/screen.ts'
 import { openTab } from './clerk.ts'
+import { newFaultsOf } from './kinds.ts'
 
 const NAMES = Array.from({ length: 30 }, (_, i) => `Candidate ${i + 1}`)
 
@@ -31,7 +31,7 @@ const choose = (page: Page, id: string, ...files: ReturnType<typeof aFile>[]): P
 
 async function sees(page: Page, text: string): Promise<void> {
   await page.getByText(text).first().waitFor()
-  assert.deepEqual(await faultsOf(page), [], text)
+  assert.deepEqual(await newFaultsOf(page), [], text)
 }
 
 describe("the desk's editor", () => {

@@ -1,6 +1,5 @@
 import { requireBuild } from '../../e2e/processes.ts'
 import { meeting } from '../../rehearsals/meeting.ts'
-import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { requireBeleniosTool } from '../../support/programs/belenios-tool.ts'
 import { requireChromium } from '../chromium.ts'
 
@@ -10,6 +9,6 @@ describe('a meeting by clicks', () => {
     requireChromium(this)
     requireBeleniosTool(this)
     requireBuild()
-    await inTemporaryDirectory((out) => meeting({ scale: 0.02, validators: 1, out }))
+    await meeting({ scale: 0.02, validators: 1 })
   })
 })

@@ -2,21 +2,21 @@
  * Every page of the desk, in the states that the tests of `test/unit/desk` pass: axe finds no fault, and the
  * page is no wider than a telephone. So a new page is checked as soon as it has a test.
  * (`test/support/desk/desk.ts` has checked the HTML already.) The longest pages are also opened in all other
- * languages, and axe checks one of them there.
+ * languages, and axe checks the texts of one of them there.
  */
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { isAsset, readAsset } from '../../../apps/desk/assets.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { kindsIn } from '../../support/desk/kept-pages.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { faultsOf } from '../vote/screen.ts'
+import { type KeptPage, keptIn } from './kinds.ts'
 
 const MOCHA = join(import.meta.dirname, '../../../node_modules/mocha/bin/mocha.js')
 const TESTS = 'test/unit/desk/**/*.test.ts'
@@ -26,7 +26,8 @@ const LONGEST = 6
 
 interface Chosen {
   readonly name: string
-  readonly hasAxe: boolean
+  /** The rules that axe checks, if any. */
+  readonly rules: 'all' | 'texts' | undefined
 }
 
 /**
@@ -38,28 +39,35 @@ async function keepPages(directory: string): Promise<void> {
   await once(tests, 'exit')
 }
 
+/** Returns the pages with a kind that no page before them has. */
+function withNewKinds(pages: readonly KeptPage[]): readonly KeptPage[] {
+  const seen = new Set<string>()
+  return pages.filter(({ kinds }) => {
+    const { size } = seen
+    for (const kind of kinds) seen.add(kind)
+    return seen.size > size
+  })
+}
+
 /**
- * Chooses the pages to check: all that have something new, the longest first; and the longest ones in the
- * other languages.
+ * Chooses the pages to open: all that have something new, the longest first; and the longest ones in the
+ * other languages. axe leaves out a page if shorter ones among them have all its kinds.
  */
 function chosenIn(directory: string): readonly Chosen[] {
   const names = readdirSync(directory)
-  const sizeOf = (name: string): number => statSync(join(directory, name)).size
-  const english = names.filter((name) => name.endsWith('.en.html')).toSorted((a, b) => sizeOf(b) - sizeOf(a))
-  const seen = new Set<string>()
-  const chosen = english.filter((name) => {
-    const path = name.replace(/-\w+\.en\.html$/, '')
-    const kinds = [path, ...kindsIn(readFileSync(join(directory, name), 'utf8'))]
-    const hasNew = kinds.some((kind) => !seen.has(kind))
-    for (const kind of kinds) seen.add(kind)
-    return hasNew
-  })
-  const longest = chosen.filter((name) => names.includes(name.replace('.en.', '.de.'))).slice(0, LONGEST)
+  const chosen = withNewKinds(keptIn(directory))
+  const forAxe = withNewKinds(chosen.toReversed())
+  const longest = chosen
+    .map(({ name }) => name)
+    .filter((name) => names.includes(name.replace('.en.', '.de.')))
+    .slice(0, LONGEST)
   const inEnglish = (name: string): string => name.replace(/\.\w+\.html$/, '.en.html')
   const translated = names.filter((name) => !name.endsWith('.en.html') && longest.includes(inEnglish(name)))
   return [
-    ...chosen.map((name) => ({ name, hasAxe: true })),
-    ...translated.map((name) => ({ name, hasAxe: inEnglish(name) === longest[0] })),
+    ...chosen.map((one): Chosen => ({ name: one.name, rules: forAxe.includes(one) ? 'all' : undefined })),
+    ...translated.map(
+      (name): Chosen => ({ name, rules: inEnglish(name) === longest[0] ? 'texts' : undefined }),
+    ),
   ]
 }
 
@@ -69,7 +77,7 @@ async function serve(directory: string): Promise<{ readonly server: Server; read
     const name = url.slice(1)
     if (isAsset(name)) {
       const { type, content } = await readAsset(name)
-      return response.setHeader('content-type', type).end(content)
+      return response.writeHead(200, { 'content-type': type, 'cache-control': 'max-age=3600' }).end(content)
     }
     if (!name.endsWith('.html')) return response.writeHead(404).end()
     const text = readFileSync(join(directory, name), 'utf8')
@@ -83,11 +91,13 @@ async function serve(directory: string): Promise<{ readonly server: Server; read
 }
 
 /** Returns the faults of a page, each with the page's name. */
-async function faultsAt(page: Page, origin: string, { name, hasAxe }: Chosen): Promise<readonly string[]> {
+async function faultsAt(page: Page, origin: string, { name, rules }: Chosen): Promise<readonly string[]> {
   await page.goto(`${origin}/${name}`, { waitUntil: 'load' })
   const width = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
   const wide = width > 0 ? [`is ${width} px wider than the window`] : []
-  return [...wide, ...(hasAxe ? await faultsOf(page) : [])].map((fault) => `${name}: ${fault}`)
+  return [...wide, ...(rules === undefined ? [] : await faultsOf(page, rules))].map(
+    (fault) => `${name}: ${fault}`,
+  )
 }
 
 describe('the pages of the desk', () => {

@@ -9,8 +9,8 @@ import { aBrowser, atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
-import { faultsOf } from '../vote/screen.ts'
 import { openTab } from './clerk.ts'
+import { newFaultsOf } from './kinds.ts'
 
 const press = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole('button', { name }).first().click()
@@ -22,7 +22,7 @@ async function sees(page: Page, text: string | RegExp): Promise<void> {
   } catch (cause) {
     throw new Error(`no ${text}. The page says:\n${await page.innerText('body')}`, { cause })
   }
-  assert.deepEqual(await faultsOf(page), [], String(text))
+  assert.deepEqual(await newFaultsOf(page), [], String(text))
 }
 
 async function bringList(page: Page, names: string): Promise<void> {

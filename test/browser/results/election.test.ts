@@ -43,7 +43,11 @@ describe('the observers’ pages of an election', () => {
     requireChromium(this)
     requireBuild()
     ;[browser, town] = await Promise.all([startChromium(), aTownWithPages(join(directory, 'town'), 1)])
-    page = await browser.newPage({ viewport: { width: 320, height: 640 }, locale: 'en-GB' })
+    page = await browser.newPage({
+      viewport: { width: 320, height: 640 },
+      locale: 'en-GB',
+      reducedMotion: 'reduce',
+    })
     later = await draft(town, { ...DRAFT, name: 'Later vote', opensAt: '+1h', closesAt: '+2h' })
     poll = await aPoll(town)
   })

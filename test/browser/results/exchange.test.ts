@@ -37,7 +37,11 @@ describe('the pages of a network with an exchange', () => {
     const view = () => viewOf(chain)
     peers = await Promise.all([aWebPeer(chain.networkId, view), aWebPeer(chain.networkId, view)])
     ;[browser, site] = await Promise.all([startChromium(), servePages(chain, peers)])
-    page = await browser.newPage({ viewport: { width: 400, height: 800 }, locale: 'en-GB' })
+    page = await browser.newPage({
+      viewport: { width: 400, height: 800 },
+      locale: 'en-GB',
+      reducedMotion: 'reduce',
+    })
   })
   after(async () => {
     await browser?.close()

@@ -56,7 +56,7 @@ describe('the recount of a file in a page', () => {
     use: (page: Page) => Promise<void>,
     other?: { readonly name: string; readonly content: Uint8Array },
   ): Promise<void> {
-    const page = await browser.newPage()
+    const page = await browser.newPage({ reducedMotion: 'reduce' })
     const complaints: string[] = []
     page.on('pageerror', (error) => complaints.push(String(error)))
     page.on('console', (message) => {
@@ -95,7 +95,7 @@ describe('the recount of a file in a page', () => {
   it('recounts without the functions that Lockdown Mode turns off', async () => {
     const questions = [aQuestion({ answers: ['Red', 'Blue'], min: 1, max: 1 })]
     const buffer = Buffer.from(aWholeElection({ seed: 'lockdown', questions, weights: [1n, 1n, 1n] }).archive)
-    const page = await browser.newPage()
+    const page = await browser.newPage({ reducedMotion: 'reduce' })
     await takeAway(page, LOCKDOWN)
     await page.goto(`${site.origin}/results.html#recount`)
     await page.locator('#file').setInputFiles({ name: 'election.bel', mimeType: 'application/x-tar', buffer })
@@ -210,7 +210,7 @@ describe('the recount of a file in a page', () => {
   it('says that something went wrong if the file vanishes', async () => {
     const path = join(directory, 'election.bel')
     writeFileSync(path, archive)
-    const page = await browser.newPage()
+    const page = await browser.newPage({ reducedMotion: 'reduce' })
     await page.goto(`${site.origin}/results.html#recount`)
     const input = page.locator('#file')
     // The page learns of the choice only when the file is gone.

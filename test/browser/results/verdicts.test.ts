@@ -41,7 +41,11 @@ describe('verdicts on the observers’ page', () => {
     view = viewOf(chain)
     peers = await Promise.all([0, 1].map(() => aWebPeer(chain.networkId, () => view)))
     ;[browser, site, offline] = await Promise.all([startChromium(), servePages(chain, peers), serveOffline()])
-    page = await browser.newPage({ viewport: { width: 320, height: 640 }, locale: 'en-GB' })
+    page = await browser.newPage({
+      viewport: { width: 320, height: 640 },
+      locale: 'en-GB',
+      reducedMotion: 'reduce',
+    })
     page.setDefaultTimeout(60_000)
     page.on('pageerror', (error) => complaints.push(String(error)))
     page.on('console', (message) => {

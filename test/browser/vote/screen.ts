@@ -8,13 +8,38 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import type axe from 'axe-core'
-import type { Page } from 'playwright-core'
+import type { CDPSession, Page } from 'playwright-core'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { htmlFaults } from '../../support/desk/html.ts'
 import { kindsIn } from '../../support/desk/kept-pages.ts'
 
 const TREES = join(import.meta.dirname, '../trees')
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
+
+/** The rules of axe whose outcome depends on the language or the words of a page. */
+const TEXT_RULES = [
+  'aria-command-name',
+  'aria-input-field-name',
+  'aria-progressbar-name',
+  'aria-valid-attr-value',
+  'button-name',
+  'document-title',
+  'empty-heading',
+  'empty-table-header',
+  'html-has-lang',
+  'html-lang-valid',
+  'image-alt',
+  'image-redundant-alt',
+  'label',
+  'landmark-unique',
+  'link-name',
+  'role-img-alt',
+  'scrollable-region-focusable',
+  'select-name',
+  'summary-name',
+  'svg-img-alt',
+  'valid-lang',
+]
 
 const TREE_LIMIT_MS = 10_000
 const TREE_PAUSE_MS = 50
@@ -74,8 +99,9 @@ async function treeOf(page: Page): Promise<string> {
 
 /**
  * Shows the current state in each language and then in the first one again. All of them must fit into the
- * window. axe checks the first language and one other, which differs from state to state, because each
- * language has the same elements. With `PSEPHOS_EVERY_LANGUAGE=1` it checks all. The focus stays where it is.
+ * window. Each language has the same elements, so axe checks the first language fully, and the texts of one
+ * other, which differs from state to state. With `PSEPHOS_EVERY_LANGUAGE=1` it checks all fully. The focus
+ * stays where it is.
  */
 export async function assertEveryLanguage(page: Page, state: string): Promise<void> {
   const own = await page.locator('#language').inputValue()
@@ -83,8 +109,13 @@ export async function assertEveryLanguage(page: Page, state: string): Promise<vo
   const second = others[Buffer.from(state).reduce((sum, byte) => sum + byte, 0) % others.length]
   for (const language of [...others, own]) {
     const width = await page.evaluate(overflowIn, language)
-    if (language === own || language === second || process.env.PSEPHOS_EVERY_LANGUAGE === '1')
-      assert.deepEqual(await faultsOf(page), [], `${state} in ${language}: faults that axe finds`)
+    const isFull = language === own || process.env.PSEPHOS_EVERY_LANGUAGE === '1'
+    if (isFull || language === second)
+      assert.deepEqual(
+        await faultsOf(page, isFull ? 'all' : 'texts'),
+        [],
+        `${state} in ${language}: faults that axe finds`,
+      )
     assert.ok(width <= 0, `${state} in ${language} is ${width} px wider than the window`)
   }
   await page.evaluate(() => {
@@ -114,35 +145,41 @@ export async function atHeading(page: Page, heading: string): Promise<void> {
   await page.getByRole('heading', { level: 1, name: heading }).waitFor({ timeout: 20_000 })
 }
 
-/**
- * Pages without a finding: their server, language, and kinds of tags. Clerks open most pages several times.
- */
+/** Pages without a finding: their server, the rules, their language, and their kinds of tags. */
 const accessible = new Set<string>()
 
-/**
- * Returns what axe finds in the current state of the page, for WCAG 2.2 AA and good practice. Servers with
- * the same pages and styles can share a name.
- */
-export async function faultsOf(
-  page: Page,
-  server: string = new URL(page.url()).host,
-): Promise<readonly string[]> {
+const sessions = new WeakMap<Page, CDPSession>()
+
+/** Returns what axe finds in the current state of the page, for WCAG 2.2 AA and good practice. */
+export async function faultsOf(page: Page, rules: 'all' | 'texts' = 'all'): Promise<readonly string[]> {
   const { language, html, hasAxe } = await page.evaluate(() => ({
     language: document.documentElement.lang,
     html: document.documentElement.outerHTML,
     hasAxe: 'axe' in globalThis,
   }))
-  const form = [server, language, ...kindsIn(html)].join('\n')
+  const form = [new URL(page.url()).host, rules, language, ...kindsIn(html)].join('\n')
   if (accessible.has(form)) return []
-  // The policy of the page allows no foreign script, but the debugger may run one.
-  if (!hasAxe) await page.evaluate(AXE)
-  const faults = await page.evaluate(async () => {
-    const { axe: inPage } = globalThis as unknown as { readonly axe: typeof axe }
-    const { violations } = await inPage.run({ resultTypes: ['violations'] })
-    return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html}`))
-  })
+  if (!hasAxe) await loadAxe(page)
+  const faults = await page.evaluate(
+    async (options) => {
+      const { axe: inPage } = globalThis as unknown as { readonly axe: typeof axe }
+      const { violations } = await inPage.run({ resultTypes: ['violations'], selectors: false, ...options })
+      return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html}`))
+    },
+    rules === 'texts' ? { runOnly: TEXT_RULES } : {},
+  )
   if (faults.length === 0) accessible.add(form)
   return faults
+}
+
+/**
+ * Loads axe through the debugger, because the page's policy allows no foreign script. Unlike with
+ * `page.evaluate`, Chromium keeps the compiled code for the next page.
+ */
+async function loadAxe(page: Page): Promise<void> {
+  const session = sessions.get(page) ?? (await page.context().newCDPSession(page))
+  sessions.set(page, session)
+  await session.send('Runtime.evaluate', { expression: AXE })
 }
 
 /** What html-validate says of forms that are sent. Those of the pages never are. */

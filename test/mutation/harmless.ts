@@ -10,4 +10,12 @@ export const HARMLESS: Readonly<Record<string, string>> = {
   '732d4dfb44': 'verifyNoElections: every uuid is absent from the empty set.',
   e395a4564d: 'openingOf: a batch is formed only for an exchange that exists, and none is ever removed.',
   cc5aa94099: 'provenCredentials: without an owner there are no factors. The test only narrows the type.',
+  d9a7f52486: 'rowsOf: undefined is not greater than zero either.',
+  a1d43266b9: 'Page: packed or not, a page holds the same values.',
+  db92b06d59: 'verdictOn: the dealer and its share were checked before. The test only narrows the types.',
+  b73ac9bfa6: 'sectionOf: with all credentials in one section, the search is slower but finds the same.',
+  '5a7ab3770c': 'seatCandidates: readers treat a `tie` that is undefined like a missing one.',
+  '126e69027c': 'climb: every overlap but `quorum` means a third.',
+  '7b30805150': 'eligibleWeight: an election with a result has a roll, whose weight is at least 1.',
+  fe90b00365: 'succeededBy: its only caller has just accepted the roll.',
 }

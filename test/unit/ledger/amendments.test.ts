@@ -21,7 +21,12 @@ import {
   validatorsRoot,
   verifyGovernance,
 } from '../../../core/ledger/index.ts'
-import { decodeAmendments, encodeAmendments } from '../../../core/ledger/state/amendments.ts'
+import { MAX_NAME_LENGTH } from '../../../core/ledger/limits.ts'
+import {
+  decodeAmendments,
+  encodeAmendments,
+  hasBeenValidator,
+} from '../../../core/ledger/state/amendments.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
@@ -70,6 +75,25 @@ function withFifth(): TestChain {
 }
 
 describe('validators that change', () => {
+  it('count as validators only once they have accepted their own seat', () => {
+    const chain = aNetwork()
+    const known = (): boolean[] => [5, 6].map((i) => hasBeenValidator(chain.state, keyOf(`validator ${i}`)))
+    decide(chain, offices(6, aChange('validator', { joining: 'validator 5' })))
+    assert.deepEqual(known(), [false, false])
+    extend(chain, [anAcceptance(chain, 'validator 5', 1)])
+    assert.deepEqual(known(), [true, false])
+  })
+
+  it('may have a name of the greatest length, and no longer one', () => {
+    const chain = aNetwork()
+    const fits = [MAX_NAME_LENGTH, MAX_NAME_LENGTH + 1].map((length) => {
+      const measure = offices(6, aChange('validator', { joining: 'v'.repeat(length) }))
+      return checkTransaction(chain.state, aMotionFor(chain, 'validator 1', measure), chain.state.head.time)
+        .ok
+    })
+    assert.deepEqual(fits, [true, false])
+  })
+
   it('join at the height that was decided, once they have accepted, and headers announce them', () => {
     const chain = withFifth()
     assert.deepEqual(

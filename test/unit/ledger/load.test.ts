@@ -22,6 +22,7 @@ import {
   recordKey,
   strikeKey,
 } from '../../../core/ledger/state/image.ts'
+import { loadRecent, recentBallotsOf } from '../../../core/ledger/state/recent-ballots.ts'
 import { agreed, replacing } from '../../support/ledger/changes.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
@@ -321,5 +322,16 @@ describe('the refusal of a damaged image', () => {
           const key = new Uint8Array(wrong).fill(kind.charCodeAt(0), 0, 1)
           assert.equal(refusalWith([key, new Uint8Array(4)]), `an unknown key ${toHex(key)}`)
         }
+  })
+})
+
+describe("the count of each voter's recent ballots", () => {
+  it('is rebuilt exactly from the ballots of the last minute', () => {
+    const voters = [2, 0, 1, 0]
+    const recent = loadRecent(7, 1, voters.length, (position) => voters[position]!)
+    assert.deepEqual(
+      [0, 1, 2].map((voter) => recentBallotsOf(recent, voter, 7 * 60_000)),
+      [2, 1, 0],
+    )
   })
 })

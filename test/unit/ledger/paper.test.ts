@@ -232,7 +232,7 @@ describe('a voter who voted on paper', () => {
         'registrar 1',
       ) as typeof good
     const [first, second] = good.credentials
-    assertRefused(chain, list([]), 'strike-invalid', 'check')
+    assertRefused(chain, list([]), 'strike-invalid', 'check', /0 voters in a list/)
     assertRefused(chain, list([first!, first!]), 'strike-invalid', 'check')
     assertRefused(chain, list([second!, first!]), 'strike-invalid', 'check')
     assertRefused(chain, list([aRoll(4)[3]!.credential]), 'unknown-credential', 'check')

@@ -51,6 +51,7 @@ describe('a poll over several electorates', () => {
   it('is told by the records of its elections alone, with the names of all', () => {
     assert.equal(poll.id, 'x19R9eCvUSNJ6eX77Lof7cko3guX', 'another id is another protocol')
     assert.ok(isPollId(poll.id))
+    assert.ok(!isPollId(poll.drafts[0]!.uuid))
     assert.deepEqual(
       poll.drafts.map(({ uuid, name }) => [uuid, name]),
       COMMUNES.electorates.map((name, i) => [electorateUuid(poll.id, i), `${COMMUNES.poll}: ${name}`]),

@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert'
-import { electionCeremony, identified, restsUntil } from '../../../core/ledger/index.ts'
+import { electionCeremony, identified, memberUuid, restsUntil, seriesId } from '../../../core/ledger/index.ts'
 import { BlockTimes } from '../../../node/agreement/block-times.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
-import { atSecond, aVote } from '../../support/ledger/changes.ts'
+import { atSecond, aVote, frozenWith } from '../../support/ledger/changes.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
@@ -13,6 +14,7 @@ import {
   aPreparation,
   aRoll,
   extend,
+  keyOf,
   recordOf,
   restart,
   type TestChain,
@@ -114,5 +116,21 @@ describe('a rest', () => {
     }
     extend(chain, [], clock.now())
     assert.deepEqual(recordOf(chain, uuid).changes?.standstills, [{ from: atSecond(2400), to: clock.now() }])
+  })
+})
+
+describe('a meeting', () => {
+  it('keeps the network from resting, unlike another election that waits for its opening', () => {
+    const rests = [true, false].map((isMeeting) => {
+      const chain = aChain()
+      const series = { kind: 'meeting', name: 'Town', nonce: aDraft().uuid, motions: 1 } as const
+      const uuid = memberUuid(seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series), 0)
+      const provisions = { opensByHand: true } as const
+      const draft = isMeeting ? aDraftWith({ series, provisions }, { uuid }) : aDraftWith({ provisions })
+      frozenWith(chain, { ...draft, closesAt: atSecond(3000) })
+      for (let second = 15; second < 120; second += 15) extend(chain, [], atSecond(second))
+      return restsUntil(chain.state) !== undefined
+    })
+    assert.deepEqual(rests, [false, true])
   })
 })

@@ -116,7 +116,9 @@ describe('a count that validators review', () => {
       anApproval(chain, 'validator 2', motion),
       anApproval(chain, 'validator 3', motion),
     ])
-    while (chain.state.head.height < from) extend(chain, [])
+    while (chain.state.head.height < from - 1) extend(chain, [])
+    assert.equal(codeOf(count, aFinding(count, 4, outcome)), 'unknown-validator')
+    extend(chain, [])
     extend(chain, [aFinding(count, 2, outcome)])
     assert.deepEqual(acceptedIn(count), ['tally 0'])
     extend(chain, [aFinding(count, 1, outcome)])

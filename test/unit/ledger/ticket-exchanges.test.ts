@@ -1,7 +1,8 @@
 /** Which tickets a strike may name, before and from protocol version 4. */
 
 import { strict as assert } from 'node:assert'
-import { exchangeUuid } from '../../../core/election/internal.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
 import {
   type ElectionDraft,
   electionCeremony,
@@ -9,8 +10,10 @@ import {
   provenCiphertexts,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
+import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
 import { findElection } from '../../../core/ledger/state/state.ts'
-import { checkTicketStrike } from '../../../core/ledger/tickets/tickets.ts'
+import { strikesWeight } from '../../../core/ledger/tickets/ticket-evidence.ts'
+import { checkTicketStrike, splitTicketStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
@@ -70,6 +73,36 @@ describe('a ticket of an exchange with other registrars', () => {
     const evidence = { tickets: [tickets.ticketOf(2)], lists: [], ballots: [], shuffles: [] }
     const proven = provenCiphertexts({ networkId: chain.networkId, election, exchange }, evidence)
     assert.match(proven.ok ? '' : proven.error.detail, /other registrars/)
+  })
+})
+
+describe('tickets', () => {
+  it('are refused in version 3, too, if their exchange is for another election', () => {
+    const chain = aChain(aGenesis({ protocolVersion: 3 }))
+    const credentials = tickets.holdExchange(chain, { voters: 2, stated: { election: 'AnotherE1ection' } })
+    tickets.freezeElection(chain, credentials)
+    assertRefused(chain, aTicketStrike(chain, 'registrar 1', [0]), 'unknown-ticket', 'check')
+  })
+
+  it('of a reserve strike off only a credential of its own weight, and other tickets any', () => {
+    const election = recordOf(anExchangedElection({ voters: 2 }, 4), ELECTION)
+    const strikes = (isReserve: boolean): boolean[] => {
+      const questions = [exchangeQuestion({ election: ELECTION, weight: 2n, group: 0, groups: 1, isReserve })]
+      const exchange = { ...election, draft: { ...election.draft, questions } }
+      return [2n, 3n].map((weight) => strikesWeight(election, exchange, weight))
+    }
+    assert.deepEqual(strikes(true), [true, false])
+    assert.deepEqual(strikes(false), [true, true])
+  })
+
+  it('are split into as few lists as their limit allows', () => {
+    const all = Array.from({ length: MAX_BATCH_TICKETS + 1 }, (_, i) => sha256(`ticket ${i}`))
+    const lists = splitTicketStrikes(ELECTION, keyOf('registrar 1'), all)
+    assert.equal(lists.length, 2)
+    assert.deepEqual(
+      lists.map((list) => list.tickets.length),
+      [MAX_BATCH_TICKETS, 1],
+    )
   })
 })
 

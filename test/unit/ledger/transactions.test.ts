@@ -2,14 +2,17 @@ import { strict as assert } from 'node:assert'
 import { concat, toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sha256, verifySignature } from '../../../core/crypto/index.ts'
 import { ballotId } from '../../../core/election/index.ts'
+import { isLists } from '../../../core/election/internal.ts'
 import {
   decodeTransaction,
+  dependsOnState,
   encodeTransaction,
   splitRoll,
   type Transaction,
   transactionId,
 } from '../../../core/ledger/index.ts'
-import { CHUNK_ENTRIES, MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
+import { CHUNK_ENTRIES, MAX_TEXT_BYTES, MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
+import { QUESTIONS } from '../../../core/ledger/record/questions-ssz.ts'
 import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
 import { signingBytes } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { aCeremonyRun, anAttempt, complaintBy } from '../../support/ledger/ceremony-builders.ts'
@@ -33,6 +36,7 @@ import {
   privateKeyOf,
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
 
 /** One transaction of each kind, as a node would see them. */
 function oneOfEach(): readonly Transaction[] {
@@ -182,5 +186,22 @@ describe('a roll that is split', () => {
     const longer = encodeTransaction({ ...full, entries: [...entries, entries[0]!] })
     for (const wrong of [longer, bytes.subarray(0, -1), bytes.subarray(0, -39)])
       assert.ok(!decodeTransaction(wrong).ok)
+  })
+})
+
+describe('the proofs of a transaction', () => {
+  it('hold in every later state for a ballot, but not for each other kind', () => {
+    assert.deepEqual([dependsOnState('ballot'), dependsOnState('ticketDecryption')], [false, true])
+  })
+})
+
+describe('a long question of a draft', () => {
+  it('is refused if its pieces are cut at another place', () => {
+    const long = { ...ALL_TYPES.find(isLists)!, question: 'x'.repeat(MAX_TEXT_BYTES) }
+    const plain = QUESTIONS.toSsz([long]) as [{ answers: Uint8Array[] }]
+    assert.deepEqual(QUESTIONS.fromSsz(plain), [long])
+    const { answers } = plain[0]
+    answers.splice(1, 2, answers[1]!.slice(1), concat(answers[1]!.slice(0, 1), answers[2]!))
+    assert.throws(() => QUESTIONS.fromSsz(plain), /only form/)
   })
 })

@@ -55,6 +55,12 @@ describe('a list tree', () => {
     assert.throws(() => appended(list, value(0)), /not longer than its limit/)
   })
 
+  it('keeps the values of an earlier version when a later one replaces them', () => {
+    const earlier = listOf(DEPTH, values(2 ** DEPTH))
+    const later = withValue(earlier, 3, value(100))
+    assert.deepEqual([valueAt(earlier, 3), valueAt(later, 3)], [value(3), value(100)])
+  })
+
   it('has the SSZ root after more changes than are hashed at once', () => {
     const [depth, length] = [16, 40_000]
     const all = Array.from({ length }, () => new Uint8Array(32) as Uint8Array)

@@ -1,7 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { type LightBlock, sentHeader } from '../../../../client/light/block.ts'
+import { findWay } from '../../../../client/light/find-way.ts'
 import { memoryLightStore } from '../../../../client/light/store.ts'
 import { verifyWay, type Way, wayTo, withQuorum } from '../../../../client/light/way.ts'
+import type { Peers } from '../../../../client/peers.ts'
 import { decodeCertificate, quorum } from '../../../../consensus/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
@@ -35,6 +37,21 @@ describe('the way from a genesis to a head', () => {
     const to = await way(9, [3, 5])
     assert.deepEqual(to, { path: [], validators: [] })
     assert.equal(arrives(chain.light(9), to), 'ok')
+  })
+
+  it('is refused as a lie, not as silence, if a peer answers with something else than blocks', async () => {
+    const verdicts: boolean[] = []
+    const peers: Pick<Peers, 'ask'> = {
+      ask: async (question) => {
+        assert.ok('check' in question)
+        verdicts.push((await question.check([Uint8Array.of(1)], 'liar')).ok)
+        return { answers: [], lies: [], silent: [] }
+      },
+    }
+    await findWay(chain.light(35), { path: [], validators: [] }, chain.trust, peers, () =>
+      assert.fail('asked for more'),
+    )
+    assert.deepEqual(verdicts, [false])
   })
 
   it('has the blocks at which sets ended below the head, and no others', async () => {

@@ -31,6 +31,13 @@ function someWitnesses(): { witnesses: Witnesses; store: LightStore; asked: stri
 }
 
 describe('the witnesses of a light client', () => {
+  it('take back no block of a peer whose head descends from that of another', async () => {
+    const { witnesses, asked } = someWitnesses()
+    await witnesses.hold(chain.light(5), 'a')
+    assert.ok((await witnesses.hold(chain.light(7), 'b')).ok)
+    assert.deepEqual(asked, ['b 5'])
+  })
+
   it('report a fork if the first head that they see contradicts a stored block', async () => {
     const { witnesses, store, asked } = someWitnesses()
     await store.add([chain.light(5)])

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { addFigures } from '../../../../client/records/figures.ts'
 import type { Figures } from '../../../../client/result/index.ts'
 import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
+import { decisionField } from '../../../../client/verdict/json.ts'
 import { aDraft } from '../../../support/ledger/ledger-builders.ts'
 
 const HALF = { comparison: 'more-than', numerator: 1, denominator: 2, base: 'valid' } as const
@@ -88,5 +89,14 @@ describe('a count with more ballots than voters', () => {
     assert.deepEqual(view!.headline, [
       'No decision: with the paper ballots, more votes were cast than the voters have.',
     ])
+  })
+})
+
+describe('figures without a roll or a result', () => {
+  it('give programs no decision', () => {
+    const figures = aMotion({ voted: 0, onPaper: 0 })
+    const { result: _result, roll: _roll, ...early } = figures
+    assert.deepEqual(Object.keys(decisionField(decide(figures))), ['decision'])
+    assert.deepEqual(decisionField(decide(early)), {})
   })
 })

@@ -73,6 +73,14 @@ describe('the closing', () => {
     assertImpossible(chain, uuid, moving(18 + MAX_MOVES, 200), /32 times/)
   })
 
+  it('T46 is not moved by a request that was half signed before another move', () => {
+    const { chain, uuid } = openWith({ closing: RANGE })
+    const [first, second] = agreed(chain, uuid, moving(20, 200))
+    extend(chain, [first!, ...agreed(chain, uuid, moving(20, 100)), ...agreed(chain, uuid, moving(100, 20))])
+    extend(chain, [second!])
+    assert.equal(closingOf(recordOf(chain, uuid)), atSecond(20))
+  })
+
   it('T48 comes early only if enough ballots hide each other', () => {
     const { chain, uuid } = openWith({ closing: RANGE })
     extend(chain, [aVote(chain, uuid, 0), aVote(chain, uuid, 1)], atSecond(14))

@@ -1,5 +1,8 @@
 /** What clerks do in several scenarios, by clicks and typing. */
+
+import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
+import { READING_FRESH_MS } from '../../apps/desk/limits.ts'
 import type { Clerk } from '../browser/desk/clerk.ts'
 import { PASSPHRASE } from '../browser/desk/clerk.ts'
 import type { MailOffice } from './mail-office.ts'
@@ -31,6 +34,8 @@ export async function saved(clerk: Clerk, link: string): Promise<string> {
 
 /** Opens the tasks of an election, or of a group of a poll. */
 export async function toTasks(clerk: Clerk, name: string, group?: string): Promise<void> {
+  // The desk reuses the network's answers for this long, and would miss what others have just done.
+  await wait(READING_FRESH_MS)
   await clerk.click('Elections')
   await clerk.click(name)
   if (group !== undefined) await clerk.click(group)

@@ -8,14 +8,13 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { letterLink } from '../../client/index.ts'
 import { Voter } from '../../client/programs.ts'
-import { requireBuild } from '../e2e/processes.ts'
+import { HERE, requireBuild } from '../e2e/processes.ts'
 import { aRoll, DRAFT, draft, type Prepared, skipToOpening, skipToResult } from '../e2e/town.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
 import { requireChromium } from './chromium.ts'
 import { type Engine, firefox, olderChromium, webKit } from './engines.ts'
-import { aLiar, type Liar } from './liar.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
-import { aTownWithPages, type PagesTown } from './town.ts'
+import { aTownWithLiar, type PagesTown } from './town.ts'
 import type { Visitor } from './web-driver.ts'
 
 const ENGINES: Readonly<Record<string, Engine>> = {
@@ -23,7 +22,6 @@ const ENGINES: Readonly<Record<string, Engine>> = {
   WebKit: webKit,
   'older Chromium': olderChromium,
 }
-const LIAR = 1
 const DYING = 2
 
 describe('the web pages in Firefox, in WebKit, and in a Chromium as old as Safari 16.4', () => {
@@ -35,12 +33,7 @@ describe('the web pages in Firefox, in WebKit, and in a Chromium as old as Safar
 
   it('let people vote, check their ballots, change their votes and recount results, although one node lies and one dies', () =>
     anHourAgo(async (directory, skipTo) => {
-      const liars: Liar[] = []
-      const town = await aTownWithPages(join(directory, 'town'), 4, async (page, place) => {
-        if (place !== LIAR) return page
-        liars.push(await aLiar(page))
-        return liars[0]!.address
-      })
+      const town = await aTownWithLiar(join(directory, 'town'), HERE)
       try {
         const park = await draft(town, { ...DRAFT, name: 'The park', opensAt: '+15m', closesAt: '+30m' })
         const ended = await aRoll(town, park, 3)
@@ -71,9 +64,8 @@ describe('the web pages in Firefox, in WebKit, and in a Chromium as old as Safar
           visit.status === 'rejected' ? [String(visit.reason)] : [],
         )
         assert.deepEqual(failures, [])
-        assert.ok(liars[0]!.lies() > 0, 'the pages asked the node that lies, too')
+        assert.ok(town.liar.lies() > 0, 'the pages asked the node that lies, too')
       } finally {
-        await Promise.all(liars.map((liar) => liar.close()))
         await town.close()
       }
     }))

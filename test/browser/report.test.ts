@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Browser } from 'playwright-core'
-import { psephosJson, requireBuild, startNode } from '../e2e/processes.ts'
+import { HERE, psephosJson, requireBuild, startNode } from '../e2e/processes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { htmlFaults } from '../support/desk/html.ts'
 import { requireChromium, startChromium } from './chromium.ts'
@@ -31,7 +31,7 @@ describe('the report of the demo in a browser', () => {
         ['demo', '--validators', '1', '--voters', '5', '--out', directory],
         { limitMs: 120_000 },
       )
-      const node = await startNode(home)
+      const node = await startNode(home, [], HERE)
       try {
         await psephosJson(['records', demo.election, '--html', file, '--home', home])
         const { result } = await psephosJson<Demo>(['election', 'result', demo.election, '--home', home])

@@ -2,7 +2,9 @@
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { reservePorts } from '../e2e/ports.ts'
+import { HERE, MAIN } from '../e2e/processes.ts'
 import { aStartedTown, someOffices, type Town } from '../e2e/town.ts'
+import { aLiar, type Liar } from './liar.ts'
 
 /** A running town, and the web address of each node's pages. */
 export interface PagesTown extends Town {
@@ -11,8 +13,8 @@ export interface PagesTown extends Town {
 
 /**
  * Makes a network, gives each node the setting `pages`, and starts all of them. `seen` can put other
- * addresses in the place of the other nodes'. The pages name these enrolment desks. The last argument has
- * more options of `psephos testnet`.
+ * addresses in the place of the other nodes'. The pages name these enrolment desks. `options` are more
+ * options of `psephos testnet`. By default a single node runs in this process, and several run in their own.
  */
 export async function aTownWithPages(
   directory: string,
@@ -20,6 +22,7 @@ export async function aTownWithPages(
   seen: (page: string, place: number) => string | Promise<string> = (page) => page,
   enrolment?: readonly string[],
   options: readonly string[] = [],
+  program: string = validators === 1 ? HERE : MAIN,
 ): Promise<PagesTown> {
   const offices = await someOffices(directory, validators, options)
   const pages = (await freePorts(validators)).map((port) => `http://127.0.0.1:${port}/`)
@@ -34,7 +37,30 @@ export async function aTownWithPages(
     }
     appendFileSync(join(home, 'node.yaml'), `\npages: ${JSON.stringify(settings)}\n`)
   }
-  return { ...(await aStartedTown(offices)), pages }
+  return {
+    ...(await aStartedTown(
+      offices,
+      pages.map(() => program),
+    )),
+    pages,
+  }
+}
+
+/** Starts four nodes. The pages reach the second one through a liar, which lies if a path matches `about`. */
+export async function aTownWithLiar(
+  directory: string,
+  program: string,
+  about?: RegExp,
+): Promise<PagesTown & { readonly liar: Liar }> {
+  const liars: Liar[] = []
+  const seen = async (page: string, place: number): Promise<string> => {
+    if (place !== 1) return page
+    liars.push(await aLiar(page, about))
+    return liars[0]!.address
+  }
+  const town = await aTownWithPages(directory, 4, seen, undefined, [], program)
+  const liar = liars[0]!
+  return { ...town, liar, close: () => liar.close().then(town.close) }
 }
 
 /** Ports that only this test process uses. */

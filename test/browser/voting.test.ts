@@ -9,7 +9,7 @@ import type { Browser, Page } from 'playwright-core'
 import { verifyChallenge, verifyReceipt } from '../../client/index.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { isWebSocket } from '../../network/multiaddrs.ts'
-import { aTown, DRAFT, type Prepared, type Town } from '../e2e/town.ts'
+import { aTownHere, DRAFT, type Prepared, type Town } from '../e2e/town.ts'
 import { startChromium } from './chromium.ts'
 import { callsOf, filesOf } from './pages.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
@@ -158,7 +158,7 @@ describe('a voter in a browser', () => {
 /** A town whose election is open, a site with the page, and a browser, as long as `use` takes. */
 async function onStage(use: (stage: Stage) => Promise<void>): Promise<void> {
   await anHourAgo(async (directory, skipTo) => {
-    const town = await aTown(`${directory}/town`, 3, ['--websockets'])
+    const town = await aTownHere(`${directory}/town`, 3, ['--websockets'])
     const closings: (() => Promise<void>)[] = [() => town.close()]
     try {
       const prepared = await openAtPresent(town, skipTo, 3)

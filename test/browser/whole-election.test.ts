@@ -8,14 +8,13 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
-import { requireBuild } from '../e2e/processes.ts'
+import { MAIN, requireBuild } from '../e2e/processes.ts'
 import { DRAFT } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { skippingPages } from './clock.ts'
-import { aLiar, type Liar } from './liar.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
-import { aTownWithPages } from './town.ts'
+import { aTownWithLiar } from './town.ts'
 
 /** Words that are nowhere else, so that a choice can be found in what the page sends and stores. */
 const ANSWERS = ['Quince', 'Medlar']
@@ -23,7 +22,6 @@ const QUESTION = { question: 'Which tree?', answers: ANSWERS, blank: false, min:
 /** How pages and ballots write a choice. */
 const CHOICE = /\[[01],[01]\]|"answers":|"choices":/
 
-const LIAR = 1
 const DYING = 2
 
 describe('a whole election in the pages', () => {
@@ -34,12 +32,7 @@ describe('a whole election in the pages', () => {
 
   it('gets every vote counted although one node lies and one dies, and gives nothing away', () =>
     anHourAgo(async (directory, skipTo) => {
-      const liars: Liar[] = []
-      const town = await aTownWithPages(join(directory, 'town'), 4, async (page, place) => {
-        if (place !== LIAR) return page
-        liars.push(await aLiar(page))
-        return liars[0]!.address
-      })
+      const town = await aTownWithLiar(join(directory, 'town'), MAIN)
       const browser = await startChromium()
       try {
         const { uuid, credentials, closesAt } = await openAtPresent(town, skipTo, 3, {
@@ -78,8 +71,8 @@ describe('a whole election in the pages', () => {
         await page.getByRole('button', { name: 'Recount here' }).click()
         await page.getByRole('heading', { name: 'The recount gives the certified result.' }).waitFor()
 
-        assert.ok(liars[0]!.lies() > 0, 'the liar was asked')
-        const hosts = new Set([...town.pages, liars[0]!.address].map((address) => new URL(address).origin))
+        assert.ok(town.liar.lies() > 0, 'the liar was asked')
+        const hosts = new Set([...town.pages, town.liar.address].map((address) => new URL(address).origin))
         assert.deepEqual(
           [...sent.origins].filter((origin) => !hosts.has(origin)),
           [],
@@ -92,7 +85,6 @@ describe('a whole election in the pages', () => {
         }
       } finally {
         await browser.close()
-        await Promise.all(liars.map((liar) => liar.close()))
         await town.close()
       }
     }))

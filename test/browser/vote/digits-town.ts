@@ -6,12 +6,12 @@ import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { unwrap } from '../../../core/base/index.ts'
-import { psephos, psephosJson, requireBuild, until } from '../../e2e/processes.ts'
+import { HERE, psephos, psephosJson, requireBuild, until } from '../../e2e/processes.ts'
 import { draft } from '../../e2e/town.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
-import { aLiar, type Liar } from '../liar.ts'
-import { aTownWithPages, type PagesTown } from '../town.ts'
+import type { Liar } from '../liar.ts'
+import { aTownWithLiar, type PagesTown } from '../town.ts'
 
 /** A voter's letter, as it is printed. */
 export interface Letter {
@@ -47,21 +47,16 @@ export function withDigitsTown<T>(plans: readonly Plan[], use: (town: DigitsTown
   requireBuild()
   return withDirectoryAndClock(async (directory, skipTo) => {
     skipTo(Date.now() - HOUR_MS)
-    const liars: Liar[] = []
-    const town = await aTownWithPages(join(directory, 'town'), 4, async (page, place) => {
-      if (place !== 1) return page
-      liars.push(await aLiar(page, ENVELOPES))
-      return liars[0]!.address
-    })
+    const town = await aTownWithLiar(join(directory, 'town'), HERE, ENVELOPES)
     try {
       const prepared = []
       for (const plan of plans) prepared.push(await prepare(town, plan))
       skipTo(Date.now() + HOUR_MS)
       for (const uuid of prepared.flatMap(({ uuids }) => uuids))
         unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS))
-      return await use({ town, liar: liars[0]!, votes: prepared })
+      return await use({ town, liar: town.liar, votes: prepared })
     } finally {
-      await Promise.all([town.close(), liars[0]!.close()])
+      await town.close()
     }
   })
 }

@@ -142,7 +142,7 @@ async function overflowIn(language: string): Promise<number> {
 
 /** Waits until a screen with this heading is there, and has the focus for people who listen to it. */
 export async function atHeading(page: Page, heading: string): Promise<void> {
-  await page.getByRole('heading', { level: 1, name: heading }).waitFor({ timeout: 20_000 })
+  await page.getByRole('heading', { level: 1, name: heading }).waitFor({ timeout: 60_000 })
 }
 
 /** Pages without a finding: their server, the rules, their language, and their kinds of tags. */

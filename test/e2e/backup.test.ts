@@ -9,7 +9,7 @@ import { Statements, startEavesdropper } from '../chaos/statements.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { anElectionOpenAtOnce, aTown, statusOf, untilBlocksOrRest } from './town.ts'
+import { anElectionOpenAtOnce, aTownHere, statusOf, untilBlocksOrRest } from './town.ts'
 
 const LOST = 3
 const VOTERS = 64
@@ -19,7 +19,7 @@ describe('a backup under load @long', () => {
 
   it('T31 becomes a validator that votes again, contradicts nothing, and has every final ballot', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTown(join(directory, 'town'), 4)
+      const town = await aTownHere(join(directory, 'town'), 4, [], [LOST])
       const statements = new Statements()
       const eavesdropper = await startEavesdropper(town.trust, town.addresses, statements)
       try {

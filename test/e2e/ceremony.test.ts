@@ -19,7 +19,7 @@ import { officialRefusals } from './official-tool.ts'
 import { type NodeProcess, requireBuild, startTrustee, until } from './processes.ts'
 import {
   aRoll,
-  aTown,
+  aTownHere,
   aTrusteeHome,
   DRAFT,
   draft,
@@ -46,7 +46,9 @@ describe('a key ceremony whose daemons are killed @long', () => {
 })
 
 async function holdElection(directory: string, skipTo: SkipTo): Promise<void> {
-  const town = await aTown(directory, VALIDATORS)
+  // The registrars work through the first validator.
+  const victim = 1 + randomInt(VALIDATORS - 1)
+  const town = await aTownHere(directory, VALIDATORS, [], [victim])
   const notary = await aTrusteeHome(town, 'Notary')
   const court = await aTrusteeHome(town, 'Court')
   const alone = [notary.home, court.home].map(aloneAt)
@@ -62,7 +64,10 @@ async function holdElection(directory: string, skipTo: SkipTo): Promise<void> {
       opensAt: '+1h',
       closesAt: '+2h',
     })
-    const [prepared, kills] = await Promise.all([aRoll(town, uuid, 2), killAtEachStep(town, uuid, alone)])
+    const [prepared, kills] = await Promise.all([
+      aRoll(town, uuid, 2),
+      killAtEachStep(town, uuid, victim, alone),
+    ])
     await check(town, uuid, kills)
     await compareWithSeeds(town, uuid, { Notary: notary.home, Court: court.home })
     await skipToOpening(town, uuid, skipTo)
@@ -122,15 +127,14 @@ async function compareWithSeeds(
   assert.deepEqual(materialOnChain(record, ceremony), expected)
 }
 
-/**
- * Kills those who run alone and a random daemon at the first sight of each step, and starts it again at once.
- * Never two are away at a time, for then nothing is finalised; and never the one through which the registrars
- * work.
- */
-async function killAtEachStep(town: Town, uuid: string, alone: readonly Alone[]): Promise<readonly Kill[]> {
+/** Kills the trustees that run alone and one daemon at the first sight of each step, and restarts them. */
+async function killAtEachStep(
+  town: Town,
+  uuid: string,
+  victim: number,
+  alone: readonly Alone[],
+): Promise<readonly Kill[]> {
   const kills: Kill[] = []
-  let victim = 0
-  let away: Promise<void> | undefined
   for (const step of STEPS.slice(0, -1)) {
     const seen = await until(
       `step "${step}" after ${JSON.stringify(kills)}`,
@@ -141,16 +145,11 @@ async function killAtEachStep(town: Town, uuid: string, alone: readonly Alone[])
     if (seen.attempt > 1) break
     // A busy machine may look too late.
     if (seen.step !== step) continue
-    if (away === undefined) victim = 1 + randomInt(VALIDATORS - 1)
     await Promise.all([town.kill(victim), ...alone.map((one) => one.kill())])
     await Promise.all([town.start(victim), ...alone.map((one) => one.start())])
-    const returned = hasCaughtUp(town, victim).then(() => {
-      if (away === returned) away = undefined
-    })
-    away = returned
     kills.push({ step, name: `node-${victim + 1}` }, { step, name: 'Notary' })
   }
-  await away
+  await hasCaughtUp(town, victim)
   return kills
 }
 
@@ -164,7 +163,7 @@ async function ceremonyAt(town: Town, uuid: string, step: CeremonyStep): Promise
   return isReached ? ceremony : undefined
 }
 
-/** Waits until a daemon has caught up; one that was killed again meanwhile is asked until it has started. */
+/** Waits until a daemon has caught up. */
 async function hasCaughtUp(town: Town, place: number): Promise<void> {
   const home = town.homes[place] ?? ''
   const ask = async (): Promise<true | undefined> => {

@@ -12,7 +12,7 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aBrowser, type Browser, PASSPHRASE } from '../support/desk/desk.ts'
 import { psephosJson, requireBuild } from './processes.ts'
-import { anOpenElection, aTown, type Prepared, type Town } from './town.ts'
+import { anOpenElection, aTownHere, type Prepared, type Town } from './town.ts'
 
 /**
  * Two of three voters vote at home. The second one then votes on paper, so that the electronic ballot does
@@ -45,7 +45,7 @@ describe("a registrar's desk after the vote @long", () => {
 
   it('leads from the paper ballots to an archive that everybody can recount', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTown(join(directory, 'town'), 1)
+      const town = await aTownHere(join(directory, 'town'), 1)
       const folder = join(directory, 'desk')
       const desk = await startDesk({ folder })
       try {

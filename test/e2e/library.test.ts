@@ -13,7 +13,7 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { psephosJson, requireBuild } from './processes.ts'
-import { anOpenElection, aTown, DRAFT } from './town.ts'
+import { anOpenElection, aTownHere, DRAFT } from './town.ts'
 
 const run = promisify(execFile)
 const LIMIT = { timeout: MAX_WAIT_MS }
@@ -91,7 +91,7 @@ describe('the programs in docs/library.md @long', () => {
   it('cast a ballot, write a receipt that the command verifies, and follow the chain', () =>
     inTemporaryDirectory(async (directory) => {
       const { voter, follower } = aProject(join(directory, 'project'))
-      const town = await aTown(join(directory, 'town'), 1)
+      const town = await aTownHere(join(directory, 'town'), 1)
       try {
         const { uuid, letters } = await anOpenElection(town, 1, DRAFT)
         const receipt = join(directory, 'receipt.json')

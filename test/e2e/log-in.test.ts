@@ -30,7 +30,7 @@ import {
 } from './log-in-office.ts'
 import { reservePorts } from './ports.ts'
 import { type CommandRun, psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTown, untilFrozen } from './town.ts'
+import { aTownHere, untilFrozen } from './town.ts'
 
 const VOTERS: readonly string[] = ['ada', 'ben', 'cleo', 'dora']
 const TIMES: LogInTimes = { enrolled: 3600, exchange: [7200, 10_800], vote: [14_400, 18_000] }
@@ -44,7 +44,7 @@ describe('an election whose voters log in @long', () => {
   it('gets a roll that nobody can link to names, although a desk dies, and counts the votes', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const path = (name: string): string => join(directory, name)
-      const town = await aTown(directory, 2, ['--registrars', '3'])
+      const town = await aTownHere(directory, 2, ['--registrars', '3'])
       const people = { voters: VOTERS, others: ['stranger'], twins: ['twin'] }
       const office = await aLogInOffice(town, { ...people, port: await reservePorts(3), pages: [], path })
       try {

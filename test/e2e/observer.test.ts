@@ -12,6 +12,7 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { reservePorts } from './ports.ts'
 import {
   expectRefusal,
+  HERE,
   type NodeProcess,
   psephos,
   psephosJson,
@@ -19,7 +20,7 @@ import {
   startNode,
   until,
 } from './processes.ts'
-import { anOpenElection, aTown, statusOf, type Town } from './town.ts'
+import { anOpenElection, aTownHere, statusOf, type Town } from './town.ts'
 
 interface Head {
   readonly height: number
@@ -52,7 +53,7 @@ describe('without a vote @long', () => {
   before(async () => {
     requireBuild()
     directory = await mkdtemp(join(tmpdir(), 'psephos-test-'))
-    town = await aTown(join(directory, 'town'), 4)
+    town = await aTownHere(join(directory, 'town'), 4)
   })
   after(async () => {
     await town?.close()
@@ -84,7 +85,7 @@ describe('without a vote @long', () => {
     town.nodes.delete(3)
     const guards = ['journal', 'last-signed'].map((name) => join(home, 'data', name))
     const before = guards.map((path) => readFileSync(path))
-    town.nodes.set(3, await startNode(home, ['--observe']))
+    town.nodes.set(3, await startNode(home, ['--observe'], HERE))
     await reaches(home, town.homes[0] ?? '')
     const { role, isTrustee, height } = await statusOf(home)
     assert.deepEqual([role, isTrustee], ['observer', false])
@@ -155,7 +156,7 @@ async function outlivesItsPeer(town: Town, home: string, credential: string, uui
 async function secondStart(town: Town, home: string, observer: NodeProcess): Promise<NodeProcess> {
   const address = await addressOf(home)
   await observer.kill()
-  const again = await startNode(home, ['--observe'])
+  const again = await startNode(home, ['--observe'], HERE)
   await reaches(home, town.homes[1] ?? '')
   assert.equal(await addressOf(home), address, 'the same key and the same port')
   return again

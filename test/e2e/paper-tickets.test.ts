@@ -11,7 +11,7 @@ import type { ElectionRecord } from '../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTown, DRAFT, draft, publish, type Town, untilFrozen } from './town.ts'
+import { aTownHere, DRAFT, draft, publish, type Town, untilFrozen } from './town.ts'
 
 /** Waits until voting begins, or for the result. Fails if the election was abandoned, or is already over. */
 async function reaches({ client }: Town, uuid: string, phase: 'open' | 'tallied'): Promise<ElectionRecord> {
@@ -30,7 +30,7 @@ describe('a voter on paper whose credential nobody knows @long', () => {
 
   it('is struck off by name, and the count waits for that', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTown(join(directory, 'town'), 1)
+      const town = await aTownHere(join(directory, 'town'), 1)
       try {
         await holdElection(town, directory, skipTo)
       } finally {

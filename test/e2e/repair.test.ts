@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { aTown, statusOf, type Town, untilBlocksOrRest } from './town.ts'
+import { aTownHere, statusOf, type Town, untilBlocksOrRest } from './town.ts'
 
 const VICTIM = 3
 const OTHER = 0
@@ -64,7 +64,7 @@ describe('a validator @long', () => {
   before(async () => {
     requireBuild()
     directory = await mkdtemp(join(tmpdir(), 'psephos-test-'))
-    town = await aTown(join(directory, 'town'), 4)
+    town = await aTownHere(join(directory, 'town'), 4, [], [VICTIM])
   })
   after(async () => {
     await town?.close()

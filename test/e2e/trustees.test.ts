@@ -16,6 +16,8 @@ import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { officialRefusals } from './official-tool.ts'
 import {
   expectRefusal,
+  HERE,
+  MAIN,
   type NodeProcess,
   psephos,
   psephosJson,
@@ -25,7 +27,7 @@ import {
 } from './processes.ts'
 import {
   aRoll,
-  aTown,
+  aTownHere,
   aTrusteeHome,
   DRAFT,
   draft,
@@ -71,7 +73,7 @@ describe('an election whose trustees die @long', () => {
 
   it('T20 waits for a threshold of them, says for whom, and is tallied when one of two returns', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTown(directory, 2)
+      const town = await aTownHere(directory, 2)
       const trustees = await startAll(town)
       try {
         await refuseTwice(trustees.homes.City)
@@ -106,7 +108,9 @@ async function startAll(town: Town): Promise<Trustees> {
   const homes = Object.fromEntries(made) as Trustees['homes']
   const running = new Map<Name, NodeProcess>()
   const start = async (name: Name): Promise<void> => {
-    running.set(name, await startTrustee(homes[name].home, options[name]))
+    // Only this trustee returns after it is killed.
+    const program = name === 'Paper' ? MAIN : HERE
+    running.set(name, await startTrustee(homes[name].home, options[name], program))
   }
   await Promise.all(NAMES.map(start))
   return { homes, running, start }

@@ -7,7 +7,7 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { type CommandRun, psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTown, DRAFT, draft, publish, type Town, untilFrozen } from './town.ts'
+import { aTownHere, DRAFT, draft, publish, type Town, untilFrozen } from './town.ts'
 
 /**
  * Ways to get a credential that need an enrolment desk or an exchange: `log-in.test.ts` and
@@ -92,7 +92,7 @@ describe('a voter who follows the document @long', () => {
   it('makes a credential, votes, checks, challenges, verifies and compares with every command that it gives (T27, T39)', () =>
     withDirectoryAndClock(async (temporary, skipTo) => {
       directory = temporary
-      town = await aTown(join(directory, 'town'), 2)
+      town = await aTownHere(join(directory, 'town'), 2)
       try {
         uuid = await draft(town, { ...DRAFT, opensAt: '+1h', closesAt: '+2h' })
         copyFileSync(town.genesis, join(directory, 'genesis.json'))

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { MAIN, type NodeProcess, psephosJson, startProcess, until } from '../../e2e/processes.ts'
+import { HERE, MAIN, type NodeProcess, psephosJson, startProcess, until } from '../../e2e/processes.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 
 /** Gets the name of a command or a route, and its answer: an object for JSON, otherwise the text. */
@@ -75,7 +75,7 @@ export class Stage {
 
   /** Starts a command that runs until {@link stop}. */
   async start(line: string): Promise<NodeProcess> {
-    const started = await startProcess(line, this.words(line), this.program)
+    const started = await startProcess(line, this.words(line), this.program === MAIN ? HERE : this.program)
     this.#running.push(started)
     this.#observe(nameOf(line), JSON.parse(started.ready))
     return started

@@ -27,8 +27,10 @@ describe('whole elections under attack @long', () => {
   })
 
   it('violate nothing under any trick', async () => {
+    // A run has several tricks.
+    const tried = new Set<string>()
     for (const profile of Object.keys(TRICKS).filter((name) => name !== COSTLY))
-      for (let seed = 1, isTried = false; !isTried; seed++) {
+      for (let seed = 1; !tried.has(profile); seed++) {
         assert.ok(seed <= 10, `${profile} is tried in ten seeds`)
         const { violation, occurred } = await runElection({ seed, profile })
         assert.equal(
@@ -36,7 +38,7 @@ describe('whole elections under attack @long', () => {
           undefined,
           `npm run simulate -- --elections --seed ${seed} --profile ${profile}`,
         )
-        isTried = occurred.tricks!.includes(profile)
+        for (const trick of occurred.tricks!) tried.add(trick)
       }
   })
 

@@ -332,9 +332,15 @@ export function growthAnswer({ head, state }: View, { uuid, ballots }: GrowthReq
   return { head, ...proveBoardGrowth(state, uuid, ballots) }
 }
 
+/** The pieces of each state's list by their first place, because all peers prove the same ones. */
+const listings = new WeakMap<State, Map<number, ListAnswer['proofs']>>()
+
 /** Returns an honest list of elections. */
 export function listAnswer({ head, state }: View, from: number): ListAnswer {
-  return { head, proofs: [...proveListing(state, from)] }
+  const known = listings.get(state) ?? new Map<number, ListAnswer['proofs']>()
+  const proofs = known.get(from) ?? [...proveListing(state, from)]
+  listings.set(state, known.set(from, proofs))
+  return { head, proofs: [...proofs] }
 }
 
 /** Returns the archive of an election; empty before the election opens. */

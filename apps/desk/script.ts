@@ -33,7 +33,7 @@ for (const button of document.querySelectorAll<HTMLElement>('[data-copies]')) {
 
 // Focus the field that a button has added or moved.
 const target = document.getElementById(location.hash.slice(1))
-target?.closest('details')?.setAttribute('open', '')
+for (const fold of document.querySelectorAll('details')) fold.open ||= fold.contains(target)
 target?.focus()
 
 for (const form of document.querySelectorAll<HTMLFormElement>('form[data-uploads]'))
@@ -74,17 +74,18 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
     if (shown !== null) shown.textContent = (isSaved ? shown.dataset.saved : shown.dataset.unsaved) ?? ''
   }
   const saves = new Turns()
-  const save = async (): Promise<void> => {
+  const save = async (): Promise<boolean> => {
     const fields = new FormData(form)
     for (const [name, value] of [...fields]) if (value instanceof File) fields.delete(name)
     fields.set('does', 'quietly')
     const answer = await fetch(form.action, { method: 'POST', body: fields })
     const { version } = (await answer.json()) as { readonly version?: string }
     show(version !== undefined)
-    if (version === undefined) return
+    if (version === undefined) return false
     const field = form.elements.namedItem('version') as HTMLInputElement
     field.value = version
     form.dispatchEvent(new Event('saved'))
+    return true
   }
   let typing: ReturnType<typeof setTimeout> | undefined
   const saveNow = (): void => {
@@ -97,6 +98,15 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
     typing = setTimeout(saveNow, TYPING_MS)
   })
   form.addEventListener('submit', () => clearTimeout(typing))
+  // Leaving the step must not cut off the last save.
+  for (const step of document.querySelectorAll<HTMLAnchorElement>('.draft-steps a'))
+    step.addEventListener('click', (event) => {
+      if (!hasChanges(form)) return
+      event.preventDefault()
+      clearTimeout(typing)
+      const leave = (isSaved: boolean): void => (isSaved ? location.assign(step.href) : form.requestSubmit())
+      saves.take(save).then(leave, () => show(false))
+    })
   followForm(form)
   // The clerk can type before this script has loaded.
   if (hasChanges(form)) saveNow()

@@ -104,3 +104,8 @@ function clockAt(ms: number, timeZone: string): number {
     Date.UTC(of('year'), of('month') - 1, of('day'), of('hour'), of('minute'), of('second')) + (ms % 1000)
   )
 }
+
+/** Writes a moment as a local time such as `2027-05-02 08:00`. Swedish dates have just that format. */
+export function fieldTime(ms: number, timeZone: string): string {
+  return new Date(ms).toLocaleString('sv', { timeZone, dateStyle: 'short', timeStyle: 'short' })
+}

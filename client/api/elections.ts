@@ -102,6 +102,8 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
   readonly seriesId?: string
   readonly name: string
   readonly description: string
+  /** The number that voters can call for help, if the draft has one. `description` is without its line. */
+  readonly telephone?: string
   readonly phase: Phase
   readonly status: ElectionStatus
   /** Why the election was abandoned. */

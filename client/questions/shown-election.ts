@@ -23,6 +23,7 @@ import type { ChangedPlans, Election, ListedElection, PaperCount, Votes, Withdra
 import { electionWithoutVotes, type Reader } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import { shownQuestion } from './shown.ts'
+import { splitTelephone } from './telephone.ts'
 
 const records = new WeakMap<Election, ElectionRecord>()
 
@@ -58,7 +59,7 @@ export function shownElection({ record, height, time }: CertifiedElection): Elec
   const election: Election = {
     uuid,
     name,
-    description: splitDescription(description).text,
+    ...splitTelephone(splitDescription(description).text),
     ...companionOf(record),
     phase,
     status: statusOf(record),

@@ -9,7 +9,7 @@ import { createUuid, publicCredentialsJson } from '../../core/election/index.ts'
 import type { ElectionDraft } from '../../core/ledger/index.ts'
 import { elections } from '../../core/ledger/state/state.ts'
 import { type Browser, type DeskScene, PASSPHRASE, type Reply } from '../support/desk/desk.ts'
-import { beginDraft, formFields, WRITTEN } from '../support/desk/desk-drafts.ts'
+import { beginDraft, formFields, WRITTEN, wholeForm } from '../support/desk/desk-drafts.ts'
 import { signingForm } from '../support/desk/signing-form.ts'
 import {
   aDraft,
@@ -63,9 +63,6 @@ const COMMON: Partial<ElectionDraft> = {
 const drafted = (name: string): ElectionDraft =>
   aDraft({ ...COMMON, ...dates, name, uuid: createUuid(seededRandom(name)) })
 
-const fieldsOf = async (browser: Browser, page: string): Promise<Record<string, string>> =>
-  formFields((await browser.open(page)).text)
-
 const json = async (
   { folder }: StepScene,
   election: string,
@@ -96,7 +93,7 @@ export const STEPS: readonly Step[] = [
   {
     name: 'a draft is saved',
     act: async (browser, { written }) => {
-      const fields = await fieldsOf(browser, `draft?election=${written}`)
+      const fields = formFields(await wholeForm(browser, written, ['details', 'ballot']))
       const groups = { lists: 'several', groups: 'Athens\nPiraeus' }
       return browser.send('draft', { ...fields, ...WRITTEN, ...groups, does: 'check' })
     },

@@ -116,7 +116,7 @@ describe('bad input @long', () => {
     await expectRefusal(
       drafting('times.json', { ...DRAFT, closesAt: '+1s' }),
       'draft-invalid',
-      /closesAt must be after opensAt/,
+      /"closesAt": Voting must end after/,
     )
     await expectRefusal(
       drafting('stranger.json', DRAFT, town.registrarKeys[0]),

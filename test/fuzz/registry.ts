@@ -38,7 +38,6 @@ export const EXCEPTIONS: Readonly<Record<string, string>> = {
   'core/election/roll.ts parseRoll': 'does the same as parsePublicCredentials, by the same code',
   'core/election/questions.ts readQuestions': 'inside parseElection, for archives',
   'core/election/formats/questions-json.ts readAnyQuestions': 'inside parseAnyElection',
-  'apps/office/drafts/questions.ts readQuestions': 'inside readDraft',
   'apps/office/drafts/rules.ts readRuled': 'inside readDraft',
   'core/election/election.ts parseElectionWith': 'inside parseElection and parseAnyElection',
 }

@@ -136,6 +136,7 @@ FILE is a JSON object with these fields; any other field is an error:
   opensAt, closesAt        2027-05-02T08:00:00+02:00, or +10m for ten minutes from now (s, m, h, d)
   description, administrator, credentialAuthority      texts (optional); \
 readers mark names that are not the certified ones
+  telephone                a number that voters can call; it ends the description (optional)
   translations             for other languages: {de: {"Yes": "Ja"}}, each text by its original (optional)
   quorum                   "at least 1/4 of eligible voters", "more than 50% of total weight", "at least 30 \
 voters" or "at least 500 weight" (optional)
@@ -166,8 +167,8 @@ These optional fields provide for changes of plans (\`psephos change\`). They ne
   returnCodes              true: letters get check numbers, with which voters see whether their device cheats. \
 Each voter has one ballot only. It needs plain questions, two or more trustees of the network as the threshold, \
 and printed letters from the printer. No cryptographer outside the project has reviewed it
-  votingOnPaper            true: states that a voter with wrong check numbers can vote on paper. Without it, \
-returnCodes needs spares
+  votingOnPaper            true: voters can also vote on paper. Without it, returnCodes needs spares
+  paperPlace               where and until when; letters that are made from this file say so
   printer                  the registrar who makes the codes and letters with returnCodes. It becomes the first of \
 the registrars (default: the first)
   corrects                 the cancelled election that this one corrects (\`psephos election copy\`)

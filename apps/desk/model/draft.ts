@@ -1,10 +1,140 @@
-/** Checks the desk's drafts. */
-import { TEXTS as texts } from '../../locales/compiled/desk/en.ts'
-import type { Problem } from '../../office/problem.ts'
-import { mistakesOf } from '../pages/draft/mistakes.ts'
-import type { DraftContent } from '../store/draft.ts'
+/**
+ * Checks the desk's drafts. The office reads them as it reads a command's file. This module adds what only the
+ * desk's format has, and refuses options that would have no effect.
+ */
 
-/** Returns what the clerk must correct before the draft can be published. */
-export function draftProblems(draft: DraftContent, now: number): readonly Problem[] {
-  return Object.entries(mistakesOf(draft, now, texts)).map(([code, text]) => ({ code, message: () => text }))
+import { dependsOnEligible } from '../../../client/rules/index.ts'
+import type { AnyQuestion } from '../../../core/election/index.ts'
+import {
+  isPlainLine,
+  MAX_LABEL_LENGTH,
+  MAX_SERIES,
+  MAX_SPARES,
+  MAX_STATEMENT_LENGTH,
+} from '../../../core/election/rules/index.ts'
+import { type Genesis, MAX_ELECTORATES, pollFault } from '../../../core/ledger/index.ts'
+import { contentIn } from '../../office/drafts/draft-file.ts'
+import { readTrustees } from '../../office/drafts/draft-trustees.ts'
+import { collected, type DraftField } from '../../office/drafts/problems.ts'
+import { checkWithoutLetters } from '../../office/drafts/provisions.ts'
+import { faultOfQuestions, repeatedIn, trusteesFault } from '../../office/drafts/return-codes.ts'
+import type { Problem } from '../../office/problem.ts'
+import { nameKey } from '../../office/voters/names.ts'
+import {
+  accessOf,
+  answersOf,
+  type DraftAnswer,
+  type DraftContent,
+  finishedQuestions,
+  groupNames,
+  paperStarts,
+  profileOf,
+  profilesOf,
+  withoutLook,
+} from '../store/draft.ts'
+
+/** Returns what the clerk must correct before publishing. With `genesis`, also checks the trustees. */
+export function draftProblems(draft: DraftContent, now: number, genesis?: Genesis): readonly Problem[] {
+  const read = collected((root) => {
+    const content = contentIn({ ...draft, questions: draft.questions.map(withoutLook) }, now, root)
+    for (const [i, question] of draft.questions.entries()) {
+      const field = root.at('questions', i)
+      if (question.answers?.length === 1) field.note('answers-few', { number: i + 1 })
+      if (question.document) checkLabel(question.document.name, field.at('document'))
+      checkStatements(answersOf(question), field.at('lists' in question ? 'lists' : 'answers'))
+    }
+    if (outdatedTexts(draft).length > 0) root.at('translations').note('translation-outdated')
+    if (draft.electorates) checkGroups(groupNames(draft), root.at('electorates'))
+    checkPapers(draft, root)
+    if (draft.closesAt !== '' && draft.latestClosing === draft.closesAt)
+      root.at('latestClosing').note('latest-invalid')
+    if (draft.spares === 0) root.at('spares').note('spares-invalid', { most: MAX_SPARES })
+    if (content === undefined) return
+    if (accessOf(draft) !== 'letters') checkWithoutLetters(content.provisions, root)
+    if (lacksEligible(draft) && dependsOnEligible(content.rules!))
+      root.at('eligible').note('eligible-missing')
+    if (content.provisions.returnCodes) checkReturnCodes(draft, content.questions, root, genesis)
+  })
+  return read.ok ? [] : read.error.problems
+}
+
+/** Whether a draft has rules but no eligible voters, although its roll will only have those who log in. */
+export function lacksEligible(draft: DraftContent): boolean {
+  // Several ballot papers always need letters, and are refused for that reason.
+  if (draft.paperHeads !== undefined) return false
+  const { rules } = finishedQuestions(draft)
+  return accessOf(draft) !== 'letters' && rules !== undefined && rules.eligible === undefined
+}
+
+/** Checks the name of an organiser or a document. */
+export function checkLabel(name: string, field: DraftField): void {
+  if (!isPlainLine(name)) field.note('text-unprintable')
+  else if (name.length > MAX_LABEL_LENGTH) field.note('text-long', { count: name.length - MAX_LABEL_LENGTH })
+}
+
+function checkStatements(answers: readonly DraftAnswer[], field: DraftField): void {
+  for (const [k, { statement = '', candidates = [] }] of answers.map(profileOf).entries()) {
+    const count = statement.length - MAX_STATEMENT_LENGTH
+    if (count > 0) field.at(k, 'statement').note('text-long', { count })
+    checkStatements(candidates, field.at(k, 'candidates'))
+  }
+}
+
+function checkGroups(electorates: readonly string[], field: DraftField): void {
+  const name = repeatedIn(electorates)
+  if (name !== undefined) field.note('groups-same', { name })
+  else if (pollFault({ poll: '', electorates })) field.note('groups-invalid', { max: MAX_ELECTORATES })
+}
+
+function checkPapers(draft: DraftContent, root: DraftField): void {
+  if (draft.paperHeads === undefined) return
+  const names = new Set<string>()
+  for (const [i, { name, column, values }] of draft.paperHeads.entries()) {
+    const [field, number] = [root.at('paperHeads', i), i + 1]
+    const lacksName = name === '' && (i === 0 || column !== '')
+    if (lacksName || names.has(nameKey(name))) field.note('paper-name', { number })
+    if ((column === '') !== (values.length === 0)) field.at('column').note('paper-audience', { number })
+    if (name !== '') names.add(nameKey(name))
+  }
+  if (names.size < 2 || names.size > MAX_SERIES)
+    root.at('paperHeads', 0).note('papers-count', { max: MAX_SERIES })
+  if (accessOf(draft) !== 'letters') root.at('exchange').note('papers-need-letters')
+}
+
+function checkReturnCodes(
+  draft: DraftContent,
+  questions: readonly AnyQuestion[],
+  root: DraftField,
+  genesis?: Genesis,
+): void {
+  const starts = paperStarts(draft)
+  for (const [i, start] of starts.entries()) {
+    const fault = faultOfQuestions(questions.slice(start, starts[i + 1]))
+    if (fault)
+      root.at('questions', start + fault.question).add({ code: 'question-unfit', message: fault.words })
+  }
+  // If the draft's file names its own trustees, they are checked at publishing.
+  if (!genesis || ['trustees', 'trusteeThreshold', 'mandatoryTrustees'].some((key) => key in draft)) return
+  const trustees = readTrustees({}, genesis)
+  const message = trustees.ok && trusteesFault(trustees.value, genesis.trustees)
+  if (message) root.at('returnCodes').add({ code: 'trustees-unfit', message })
+}
+
+/** Lists the texts of a draft that can be translated. */
+export function translatableTexts(draft: DraftContent): readonly string[] {
+  const ofQuestions = draft.questions.flatMap((one) => [
+    one.question,
+    ...profilesOf(one).flatMap(({ name, statement }) => [name, statement]),
+    one.document?.name,
+  ])
+  const names = (draft.paperHeads ?? [draft]).map(({ name }) => name)
+  const all = [draft.organiser?.name, ...names, draft.description, ...ofQuestions]
+  return [...new Set(all.flatMap((text) => text || []))]
+}
+
+/** Returns the translated texts that the draft no longer has. */
+export function outdatedTexts(draft: DraftContent): readonly string[] {
+  const present = new Set(translatableTexts(draft))
+  const originals = Object.values(draft.translations ?? {}).flatMap(Object.keys)
+  return [...new Set(originals)].filter((text) => !present.has(text))
 }

@@ -15,11 +15,6 @@ import { papersAt } from './combined.ts'
 import type { NetworkCache } from './network-cache.ts'
 import { membersOf } from './polls.ts'
 
-/** Returns the names of the groups of voters. The array is empty if there is only one list of voters. */
-export function groupNames({ electorates = [] }: DraftContent): readonly string[] {
-  return electorates.map((one) => (typeof one === 'string' ? one : one.name))
-}
-
 /**
  * Returns the id of the poll that was published from a draft, or undefined if any of the poll's elections is
  * not on the network. Another administrator cannot publish a poll with this id, because the id is a hash that

@@ -9,21 +9,14 @@ import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import { JsonFile, versionOf } from './json-file.ts'
 
-interface Checks {
-  readonly version: 1
-  /** The hash of the draft's name, questions and rules at the last trial; empty if there was none. */
-  readonly tried: string
-  /** The name of the person who proof-read the draft; empty if there was none. */
-  readonly proofreader: string
-}
-
-const CHECKS: z.ZodType<Checks> = z.looseObject({
+const CHECKS = z.looseObject({
   version: z.literal(1),
+  /** The hash of the draft's name, questions and rules at the last trial; empty if there was none. */
   tried: z.string().default(''),
   proofreader: z.string().default(''),
 })
 
-function checksOf({ path }: ElectionFolder): JsonFile<Checks> {
+function checksOf({ path }: ElectionFolder): JsonFile<z.infer<typeof CHECKS>> {
   return new JsonFile(fileIn(path, 'checks.json'), CHECKS, { version: 1 })
 }
 

@@ -6,9 +6,10 @@
 import { parse } from 'node:path'
 import * as z from 'zod'
 import type { Question } from '../../../core/election/index.ts'
-import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
+import { APPORTIONMENTS, type Translations } from '../../../core/election/rules/index.ts'
 import { type RuledQuestions, readRuled } from '../../office/drafts/rules.ts'
 import { wholeIn } from '../../office/drafts/shares.ts'
+import { TRANSLATIONS_FIELD } from '../../office/drafts/translations.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
 
 /** A question in which voters rank or grade the answers. */
@@ -90,7 +91,8 @@ export function namesOf(answers: readonly DraftAnswer[] = []): readonly string[]
   return answers.map((answer) => profileOf(answer).name)
 }
 
-function withoutLook({
+/** Returns a question without its statements, pictures and document. */
+export function withoutLook({
   document: _document,
   randomOrder: _order,
   ...question
@@ -138,13 +140,16 @@ export interface DraftContent extends ProvisionFields, DigitFields {
   readonly corrects?: string | undefined
   readonly name: string
   readonly description: string
+  readonly telephone?: string | undefined
+  /** Where and until when people vote on paper, in the clerk's words. */
+  readonly paperPlace?: string | undefined
   readonly questions: readonly DraftQuestion[]
   /** One for each question, if there are several ballot papers. */
   readonly paperHeads?: readonly PaperHead[] | undefined
   readonly organiser?: DraftOrganiser | undefined
   /** The names or keys of the registrars; all of the network's if absent. */
   readonly registrars?: readonly string[] | undefined
-  readonly translations?: unknown
+  readonly translations?: Translations | undefined
   readonly quorum?: unknown
   readonly eligible?: unknown
   /**
@@ -157,14 +162,14 @@ export interface DraftContent extends ProvisionFields, DigitFields {
    * The groups of voters that vote separately, each given as a name or as an object. Absent if there is only
    * one list of voters.
    */
-  readonly electorates?: readonly (string | { readonly name: string })[]
+  readonly electorates?: readonly (string | { readonly name: string })[] | undefined
   /**
    * How voters get onto the roll:
    * - absent: they receive voting codes.
    * - `false`: they log in.
    * - `true`, or an object with settings: they log in, and an exchange hides who votes.
    */
-  readonly exchange?: boolean | object
+  readonly exchange?: boolean | object | undefined
 }
 
 /**
@@ -227,9 +232,12 @@ export const draftContent: z.ZodType<DraftContent> = z.looseObject({
   corrects: z.string().optional(),
   name: z.string().default(''),
   description: z.string().default(''),
+  telephone: z.string().optional(),
+  paperPlace: z.string().optional(),
   questions: z.array(z.union([QUESTION, COUNTED, LISTS])).default([]),
   organiser: ORGANISER.optional(),
   registrars: z.array(z.string()).optional(),
+  translations: TRANSLATIONS_FIELD,
   opensAt: z.string().default(''),
   closesAt: z.string().default(''),
   timeZone: z.string().default(machineTimeZone),
@@ -327,4 +335,31 @@ export function storedNumber(text: string): number | string {
 /** Returns the lines of a form field that are not empty. */
 export function linesOf(text: string): readonly string[] {
   return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim()]))
+}
+
+/** Returns the names of the groups of voters. The array is empty if there is only one list of voters. */
+export function groupNames({ electorates = [] }: DraftContent): readonly string[] {
+  return electorates.map((one) => (typeof one === 'string' ? one : one.name))
+}
+
+/** The head of a question that stays on the paper before. */
+export const NO_HEAD: PaperHead = { name: '', column: '', values: [] }
+
+/** Returns the index of each ballot paper's first question. */
+export function paperStarts({ paperHeads = [NO_HEAD] }: Pick<DraftContent, 'paperHeads'>): readonly number[] {
+  return paperHeads.flatMap(({ name }, i) => (name === '' && i > 0 ? [] : [i]))
+}
+
+/** Returns the draft as `psephos election draft` reads it. */
+export function papersFile({ uuid, questions, paperHeads = [], ...common }: DraftContent): object {
+  const starts = paperStarts({ paperHeads })
+  const papers = starts.map((start, i) => {
+    const { name, column, values } = paperHeads[start]!
+    return {
+      name,
+      ...(column !== '' && { for: { [column]: values } }),
+      questions: questions.slice(start, starts[i + 1]),
+    }
+  })
+  return { ...common, nonce: uuid, papers }
 }

@@ -8,6 +8,8 @@ import { toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
+import { replaceFile } from '../../office/files.ts'
+import { toJson } from '../../office/text.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
 import { type DraftContent, draftContent, NO_DRAFT } from './draft.ts'
 import { fileIn } from './files.ts'
@@ -71,6 +73,7 @@ const JOURNAL = z.looseObject({
       page: z.string(),
       contact: z.string(),
       sender: z.string().optional(),
+      paperPlace: z.string().optional(),
       /** The date of the letters, such as `2027-04-19`; empty for the day of printing. */
       date: z.string().optional(),
       /** Whether the paper already has a letterhead. */
@@ -98,6 +101,11 @@ export class ElectionFolder {
     requireOwnFolder(this.path, uuid)
     this.draft = new JsonFile(fileIn(this.path, 'draft.json'), draftContent, { ...NO_DRAFT, uuid })
     this.journal = new JsonFile(fileIn(this.path, 'journal.json'), JOURNAL, { version: 1 })
+  }
+
+  /** Stores the election as `psephos election show --json` prints it, for letters without the network. */
+  keepShown(election: object): Promise<void> {
+    return replaceFile(fileIn(this.path, 'election.json'), toJson(election))
   }
 
   /** Whether this desk has drafted the election. */

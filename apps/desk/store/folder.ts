@@ -29,6 +29,9 @@ const SETTINGS = z.looseObject({
   language: z.string().default(''),
   /** How voters can contact the election office for help. */
   contact: z.string().default(''),
+  /** The telephone number and the time zone for new drafts. */
+  telephone: z.string().optional(),
+  timeZone: z.string().optional(),
   /** The SHA-256 hash of each key file whose backup the desk has verified, by office. */
   backups: z.record(z.string(), z.string()).default({}),
 })

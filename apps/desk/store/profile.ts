@@ -10,3 +10,11 @@ const FILE = z.object({ organiser: ORGANISER.optional() })
 export function organiserFile({ path }: DeskFolder): JsonFile<Pick<DraftContent, 'organiser'>> {
   return new JsonFile(join(path, 'organiser.json'), FILE, {})
 }
+
+/** Returns how voters reach the office, for the letters of a draft. */
+export async function contactOf(desk: DeskFolder, draft: DraftContent): Promise<string> {
+  const settings = await desk.settings.read()
+  const telephone = draft.telephone ?? settings.telephone
+  const organiser = draft.organiser ?? (await organiserFile(desk).read()).organiser
+  return telephone ? [organiser?.name, telephone].filter(Boolean).join(', ') : settings.contact
+}

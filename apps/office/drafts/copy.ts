@@ -1,5 +1,5 @@
 /** Writes a published election as a draft file again, so that its administrator can correct it. */
-import { readDescription } from '../../../client/index.ts'
+import { readDescription, splitTelephone, withoutTelephone } from '../../../client/index.ts'
 import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../core/election/internal.ts'
@@ -80,9 +80,11 @@ export function contentFields(record: ElectionRecord): Fields {
   const { draft } = record
   const { rules, translations, timeZone } = companionOf(record)
   const { spares, withdrawals, oneBallot, returnCodes } = provisionsOf(record)
+  const { description, telephone } = splitTelephone(readDescription(draft.description).text)
   return present({
     name: draft.name,
-    description: readDescription(draft.description).text,
+    description,
+    telephone,
     questions: draft.questions.map((one, i) => ({
       ...questionFields(one),
       ...ruleFields(one, rules?.questions[i]),
@@ -97,7 +99,7 @@ export function contentFields(record: ElectionRecord): Fields {
     oneBallot,
     returnCodes,
     votingOnPaper: spares === undefined ? returnCodes : undefined,
-    translations,
+    translations: translations && withoutTelephone(translations, description, telephone),
     administrator: draft.administratorName,
   })
 }

@@ -11,6 +11,7 @@ import {
   type AccompaniedDraft,
   type ElectionDraft,
   type Genesis,
+  MAX_DESCRIPTION_BYTES,
   NEWEST_VERSION,
   type Party,
   pollIdIn,
@@ -22,10 +23,12 @@ import { canShowTimesIn } from '../local-time.ts'
 import { textOf } from '../message.ts'
 import { readTime as readAnyTime } from '../reading/times.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
-import { PROVISION_FIELDS, writtenProvisions } from './provisions.ts'
+import { collected, type DraftField, type DraftRefusal } from './problems.ts'
+import { PROVISION_FIELDS, timeIn, type WrittenProvisions, writtenProvisions } from './provisions.ts'
+import { checkText } from './questions.ts'
 import { returnCodesFault } from './return-codes.ts'
-import { readRuled } from './rules.ts'
-import { accompanied, TRANSLATIONS_FIELD } from './translations.ts'
+import { type RuledQuestions, ruledIn, type WrittenRules } from './rules.ts'
+import { accompanied, checkTelephone, DESCRIBED, publishedTexts } from './translations.ts'
 
 const SHORT_CARD = { name: z.string(), publicKey: z.string() }
 const TRUSTEES = z
@@ -41,7 +44,7 @@ const TRUSTEES = z
 const FILE = z.strictObject({
   uuid: z.string().optional(),
   name: z.string(),
-  description: z.string().default(''),
+  ...DESCRIBED.shape,
   questions: z.array(z.unknown()),
   quorum: z.unknown().optional(),
   eligible: z.unknown().optional(),
@@ -49,6 +52,7 @@ const FILE = z.strictObject({
   closesAt: z.string(),
   timeZone: z.string().optional(),
   ...PROVISION_FIELDS,
+  paperPlace: z.string().optional(),
   corrects: z.string().optional(),
   registrars: z.array(z.string()).optional(),
   registrarThreshold: z.int().optional(),
@@ -59,7 +63,6 @@ const FILE = z.strictObject({
   administrator: z.string().optional(),
   credentialAuthority: z.string().optional(),
   organiser: z.unknown().optional(),
-  translations: TRANSLATIONS_FIELD,
   exchange: z.undefined({ error: 'only `psephos election draft` drafts exchanges' }).optional(),
 })
 
@@ -95,15 +98,15 @@ export function readDraft(
     provisions: added,
     files: loaded,
   }: DraftSurroundings,
-): Result<AccompaniedDraft, Refusal<'draft-invalid'>> {
+): Result<AccompaniedDraft, DraftRefusal> {
   const parsed = FILE.safeParse(json)
   if (!parsed.success) return refuse('draft-invalid', issueOf(parsed.error))
   const file = parsed.data
   const split = splitAppearance(file, loaded)
   if (!split.ok) return split
-  const ruled = readRuled({ ...file, questions: split.value.questions })
-  if (!ruled.ok) return ruled
-  const { questions, rules } = ruled.value
+  const content = collected((root) => contentIn({ ...file, questions: split.value.questions }, now, root))
+  if (!content.ok) return content
+  const { questions, rules, opensAt, closesAt } = content.value
   if (rules !== undefined && pollIdIn(file.uuid ?? '') !== undefined)
     return refuse(
       'draft-invalid',
@@ -115,37 +118,53 @@ export function readDraft(
   if (!registrars.ok) return registrars
   const trustees = readTrustees(file, genesis)
   if (!trustees.ok) return trustees
-  const opensAt = readTime('opensAt', file.opensAt, now, file.timeZone)
-  if (!opensAt.ok) return opensAt
-  const closesAt = readTime('closesAt', file.closesAt, now, file.timeZone)
-  if (!closesAt.ok) return closesAt
   if (file.timeZone !== undefined && !canShowTimesIn(file.timeZone))
     return refuse('draft-invalid', '"timeZone": there is no such zone; write for example Europe/Athens')
-  if (opensAt.value <= now) return refuse('draft-invalid', 'opensAt is in the past; choose a later time')
-  if (closesAt.value <= opensAt.value) return refuse('draft-invalid', 'closesAt must be after opensAt')
+  const { description, translations } = publishedTexts(file)
   const draft: ElectionDraft = {
     uuid: file.uuid ?? newUuid(),
     name: file.name,
-    description: file.description,
+    description,
     questions,
     ...(file.administrator === undefined ? {} : { administratorName: file.administrator }),
     ...(file.credentialAuthority === undefined ? {} : { credentialAuthorityName: file.credentialAuthority }),
     registrars: registrars.value,
     registrarThreshold: file.registrarThreshold ?? Math.floor(registrars.value.length / 2) + 1,
     ...trustees.value,
-    opensAt: opensAt.value,
-    closesAt: closesAt.value,
+    opensAt,
+    closesAt,
   }
-  const written = writtenProvisions(file, draft, now, added?.opensByHand === true)
-  if (!written.ok) return written
-  const all = { ...written.value, ...added }
+  const all = { ...content.value.provisions, ...added }
   const unfit = all.returnCodes && returnCodesFault(draft, genesis.trustees)
   if (unfit) return refuse('draft-invalid', `"returnCodes": ${textOf(unfit)}`)
   const provisions = Object.keys(all).length === 0 ? undefined : all
-  const { translations, timeZone, corrects } = file
+  const { timeZone, corrects } = file
   const { appearance, statements, files } = split.value
   const attachments = { rules, translations, timeZone, provisions, series, corrects, appearance }
   return accompanied({ ...draft, ...(files.length > 0 && { files }) }, attachments, version, statements)
+}
+
+type TextField = 'name' | 'description' | 'telephone' | 'opensAt' | 'closesAt'
+type WrittenContent = WrittenRules & WrittenProvisions & Pick<z.infer<typeof FILE>, TextField>
+type Content = RuledQuestions & Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { provisions: Provisions }
+
+/** Reads the parts of a draft that depend neither on the network nor on other files. */
+export function contentIn(file: WrittenContent, now: number, draft: DraftField): Content | undefined {
+  const ruled = ruledIn(file, draft)
+  if (file.name === '') draft.at('name').note('name-empty')
+  checkText(file.name, draft.at('name'))
+  checkText(file.description, draft.at('description'), MAX_DESCRIPTION_BYTES)
+  checkTelephone(file.telephone, draft)
+  const opensAt = timeIn(file.opensAt, now, file.timeZone, draft.at('opensAt')) ?? Number.NaN
+  const closesAt = timeIn(file.closesAt, now, file.timeZone, draft.at('closesAt')) ?? Number.NaN
+  if (opensAt <= now) draft.at('opensAt').note('opens-in-past')
+  if (closesAt <= opensAt) draft.at('closesAt').note('closes-before-opening')
+  const provisions = writtenProvisions(
+    file,
+    opensAt < closesAt ? { opensAt, closesAt, now } : undefined,
+    draft,
+  )
+  return ruled && { ...ruled, opensAt, closesAt, provisions }
 }
 
 /** Describes the first error and the field in which it occurs. Lists unknown fields by name. */

@@ -1,8 +1,8 @@
 /** Reads the fields of a draft file that say what registrars may change after the election is published. */
 
 import * as z from 'zod'
-import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import { checkedJson, fault } from '../../../core/base/json/index.ts'
+import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
+import { fault } from '../../../core/base/json/index.ts'
 import {
   type ClosingRange,
   MAX_REOPEN_MS,
@@ -11,9 +11,9 @@ import {
   type Provisions,
 } from '../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, type ElectionDraft, provisionsOf } from '../../../core/ledger/index.ts'
-import { textOf } from '../message.ts'
 import { readTime } from '../reading/times.ts'
-import { wholeIn } from './shares.ts'
+import { collected, type DraftField } from './problems.ts'
+import { whole } from './shares.ts'
 
 const NAMES = [
   'earliestClosing',
@@ -27,8 +27,10 @@ const NAMES = [
   'votingOnPaper',
 ] as const
 type Field = (typeof NAMES)[number]
-type Written = { readonly [Name in Field]?: unknown } & { readonly timeZone?: string | undefined }
-type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'>
+export type WrittenProvisions = { readonly [Name in Field]?: unknown } & {
+  readonly timeZone?: string | undefined
+}
+type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { readonly now: number }
 
 /** The fields, for the schema of a draft file. {@link writtenProvisions} checks their values. */
 export const PROVISION_FIELDS = Object.fromEntries(
@@ -36,40 +38,34 @@ export const PROVISION_FIELDS = Object.fromEntries(
 ) as Record<Field, z.ZodOptional<z.ZodUnknown>>
 
 /** The default of `leastVoters`. Fewer ballots are too often all alike, which reveals each vote. */
-const LEAST_VOTERS = 10
+export const LEAST_VOTERS = 10
 
 /** Returns the provisions that a draft file states. `spares: 0` and `false` state none. */
 export function writtenProvisions(
-  file: Written,
-  times: Times,
-  now: number,
-  opensByHand: boolean,
-): Result<Provisions, Refusal<'draft-invalid'>> {
-  return checkedJson('draft-invalid', () => {
-    const closing = closingRange(file, times, now)
-    if (closing && closing.earliest <= times.opensAt && !opensByHand)
-      fault('"earliestClosing"', 'must be after opensAt')
-    const spares = wholeIn(file.spares ?? 0)
-    if (spares === undefined || spares > MAX_SPARES)
-      fault('"spares"', `must be a whole number from 0 to ${MAX_SPARES}`)
-    return {
-      ...(closing && { closing }),
-      ...(spares > 0 && { spares }),
-      ...(isSet(file, 'withdrawals') && { withdrawals: true as const }),
-      ...(isSet(file, 'oneBallot') && { oneBallot: true as const }),
-      ...returnCodesIn(file, spares),
-    }
-  })
+  file: WrittenProvisions,
+  times: Times | undefined,
+  draft: DraftField,
+): Provisions {
+  const closing = times && closingRange(file, times, draft)
+  const most = MAX_SPARES
+  const spares = draft.at('spares').read(whole(file.spares ?? 0, 0, most), 'spares-invalid', { most })
+  return {
+    ...(closing && { closing }),
+    ...(spares && { spares }),
+    ...(isSet(file, 'withdrawals') && { withdrawals: true as const }),
+    ...(isSet(file, 'oneBallot') && { oneBallot: true as const }),
+    ...returnCodesIn(file, spares, draft),
+  }
 }
 
 /** Returns the provisions that `returnCodes` stands for. `votingOnPaper` is only the writer's statement. */
-function returnCodesIn(file: Written, spares: number): Provisions {
+function returnCodesIn(file: WrittenProvisions, spares: number | undefined, draft: DraftField): Provisions {
   const hasPaper = isSet(file, 'votingOnPaper')
   if (!isSet(file, 'returnCodes')) return {}
   if (file.oneBallot !== undefined && !isSet(file, 'oneBallot'))
     fault('"returnCodes"', 'allow one ballot only; leave out "oneBallot" or "returnCodes"')
   if (spares === 0 && !hasPaper)
-    fault('"returnCodes"', `need "spares" or "votingOnPaper: true". ${textOf((t) => t.returnCodes.noRemedy)}`)
+    draft.at('votingOnPaper').add({ code: 'no-remedy', message: (t) => t.returnCodes.noRemedy })
   return { oneBallot: true, returnCodes: true }
 }
 
@@ -78,15 +74,17 @@ export function checkSpares(
   draft: AccompaniedDraft,
   hasExchange: boolean,
 ): Result<undefined, Refusal<'draft-invalid'>> {
-  const { spares, returnCodes } = provisionsOf({ ...draft, draft })
-  if (hasExchange && returnCodes)
-    return refuse(
-      'draft-invalid',
-      `${textOf((t) => t.returnCodes.onlyLetters)} Leave out "returnCodes" or "exchange"`,
-    )
-  return hasExchange && spares !== undefined
-    ? refuse('draft-invalid', '"spares" need codes that a registrar makes; leave out "spares" or "exchange"')
+  return hasExchange
+    ? collected((root) => checkWithoutLetters(provisionsOf({ ...draft, draft }), root))
     : ok(undefined)
+}
+
+/** Checks the provisions of an election whose voters get no codes from a registrar. */
+export function checkWithoutLetters({ spares, returnCodes }: Provisions, draft: DraftField): undefined {
+  if (returnCodes)
+    draft.at('exchange').add({ code: 'only-letters', message: (t) => t.returnCodes.onlyLetters })
+  const advice = 'need codes that a registrar makes; leave out "spares" or "exchange"'
+  if (spares) draft.at('spares').read((where) => fault(where, advice), 'spares-need-letters')
 }
 
 /** Whether a value in a draft file switches a provision on. */
@@ -94,30 +92,50 @@ export function isYes(value: unknown): boolean {
   return /^(?:true|yes)$/i.test(String(value))
 }
 
-function isSet(file: Written, field: Field): boolean {
+/** Returns where and until when people vote on paper: empty if a draft does not say, undefined if they do not. */
+export function paperPlaceOf(file: {
+  votingOnPaper?: unknown
+  paperPlace?: string | undefined
+}): string | undefined {
+  return file.paperPlace || (isYes(file.votingOnPaper) ? '' : undefined)
+}
+
+function isSet(file: WrittenProvisions, field: Field): boolean {
   const value = String(file[field] ?? false)
   if (isYes(value)) return true
   return /^(?:false|no)$/i.test(value) ? false : fault(`"${field}"`, 'must be true or false')
 }
 
-function closingRange(file: Written, { closesAt }: Times, now: number): ClosingRange | undefined {
-  const timeOf = (field: Field): number => {
-    if (file[field] === undefined) return closesAt
-    const time = readTime(String(file[field]), now, file.timeZone)
-    return time.ok ? time.value : fault(`"${field}"`, time.error.detail)
-  }
+function closingRange(file: WrittenProvisions, times: Times, draft: DraftField): ClosingRange | undefined {
+  const { opensAt, closesAt, now } = times
+  const timeOf = (name: Field): number | undefined =>
+    file[name] === undefined ? closesAt : timeIn(String(file[name]), now, file.timeZone, draft.at(name))
   const [earliest, latest] = [timeOf('earliestClosing'), timeOf('latestClosing')]
-  if (earliest > closesAt) fault('"earliestClosing"', 'must not be after closesAt')
-  if (latest < closesAt) fault('"latestClosing"', 'must not be before closesAt')
+  if (earliest === undefined || latest === undefined) return undefined
+  if (earliest > closesAt || earliest <= opensAt) draft.at('earliestClosing').note('earliest-invalid')
+  if (latest < closesAt) draft.at('latestClosing').note('latest-invalid')
   const reopenMs = reopenTime(file.reopenWithin ?? '0s')
   if (reopenMs > 0 && latest === closesAt)
     fault('"reopenWithin"', 'needs a latestClosing after closesAt, until which voting can reopen')
   if (file.leastVoters !== undefined && earliest === closesAt)
     fault('"leastVoters"', 'only limits an early closing; add an earliestClosing, or state a quorum instead')
-  const leastVoters = wholeIn(file.leastVoters ?? LEAST_VOTERS) ?? 0
-  if (leastVoters < MIN_EARLY_VOTERS)
-    fault('"leastVoters"', `must be a whole number from ${MIN_EARLY_VOTERS} on, to keep the votes secret`)
+  const least = MIN_EARLY_VOTERS
+  const readLeast = whole(file.leastVoters ?? LEAST_VOTERS, least)
+  const leastVoters = draft.at('leastVoters').read(readLeast, 'least-voters-invalid', { least }) ?? least
   return earliest === latest ? undefined : { earliest, latest, reopenMs, leastVoters }
+}
+
+/** Reads a time of a draft (see `apps/office/reading/times.ts`). */
+export function timeIn(
+  text: string,
+  now: number,
+  zone: string | undefined,
+  field: DraftField,
+): number | undefined {
+  const time = readTime(text, now, zone)
+  // A form's complete local time is unclear only if a change of the clocks skips or repeats it.
+  const code = /\d \d/.test(text) ? 'time-unclear' : 'time-missing'
+  return time.ok ? time.value : field.read((where) => fault(where, time.error.detail), code)
 }
 
 function reopenTime(written: unknown): number {

@@ -7,20 +7,22 @@
  * - `{ question, lists: [{ name, candidates }] }`: voters choose a list, and then candidates from that list.
  */
 import * as z from 'zod'
-import { type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { fault } from '../../../core/base/json/index.ts'
 import { METHODS } from '../../../core/election/counting/index.ts'
-import { type AnyQuestion, isLists, parseAnyQuestions } from '../../../core/election/index.ts'
+import { type AnyQuestion, isLists, isNumbers, parseAnyQuestions } from '../../../core/election/index.ts'
 import { methodExtra, type NumbersQuestion, statedMethod } from '../../../core/election/internal.ts'
 import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
+import { MAX_ANSWERS, MAX_NUMBERS, MAX_TEXT_BYTES } from '../../../core/ledger/index.ts'
 import { count } from '../text.ts'
 import { nameKey } from '../voters/names.ts'
+import type { DraftField } from './problems.ts'
 
 const COUNTED = z.strictObject({
   question: z.string(),
   answers: z.array(z.string()),
   method: z.enum(METHODS, { error: `a method is one of ${[...METHODS, ...APPORTIONMENTS].join(', ')}` }),
   seats: z.int().min(1).optional(),
-  grades: z.array(z.string()).min(2).optional(),
+  grades: z.array(z.string()).optional(),
   points: z.int().min(1).max(255).optional(),
   ties: z.literal('earlier-rounds').optional(),
   tieOrder: z.array(z.string()).optional(),
@@ -31,7 +33,7 @@ type CountedQuestion = z.infer<typeof COUNTED>
 
 const LISTS = z.strictObject({
   question: z.string(),
-  lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).min(1) })).min(2),
+  lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).min(1) })),
 })
 
 const PLAIN_FIELDS: readonly string[] = ['question', 'answers', 'min', 'max', 'blank']
@@ -43,27 +45,28 @@ const SEATED: readonly string[] = ['stv', 'scottish-stv']
 const GRADED: readonly string[] = ['majority-judgment', 'majority-judgment-belenios']
 
 /** Reads the questions of a draft. Refuses empty texts, and answers that voters could not tell apart. */
-export function readQuestions(
-  json: readonly unknown[],
-): Result<readonly AnyQuestion[], Refusal<'draft-invalid'>> {
-  const written: unknown[] = []
-  for (const [i, question] of json.entries()) {
-    const belenios = beleniosForm(question)
-    if (typeof belenios === 'string') return refuse('draft-invalid', `question ${i + 1}: ${belenios}`)
-    written.push(belenios)
-  }
-  const questions = parseAnyQuestions(written)
-  if (!questions.ok) return refuse('draft-invalid', questions.error.detail)
-  const fault = faultOfTexts(questions.value)
-  return fault === undefined ? questions : refuse('draft-invalid', fault)
+export function questionsIn(json: readonly unknown[], field: DraftField): readonly AnyQuestion[] | undefined {
+  if (json.length === 0) return field.note('questions-none')
+  const written = json.map((question, i) => {
+    const belenios = beleniosForm(question, field.at(i))
+    return typeof belenios === 'string' ? fault(field.at(i).where, belenios) : belenios
+  })
+  const questions = field.isValid ? field.take(parseAnyQuestions(written)) : undefined
+  for (const [i, question] of questions?.entries() ?? []) checkWording(question, field.at(i))
+  return field.isValid ? questions : undefined
+}
+
+/** Returns the number of the question to which a field belongs, counted from 1. */
+function numberOf({ path }: DraftField): number {
+  return Number(path[1]) + 1
 }
 
 /** Converts a question to Belenios' format. Returns an error message if its short form is invalid. */
-function beleniosForm(question: unknown): object | string | undefined {
+function beleniosForm(question: unknown, field: DraftField): object | string | undefined {
   if (typeof question !== 'object' || question === null) return question as undefined
   if ('method' in question) {
     const read = COUNTED.safeParse(question)
-    return read.success ? countedForm(read.data) : issueOf(read.error)
+    return read.success ? countedForm(read.data, field) : issueOf(read.error)
   }
   if (!('lists' in question)) {
     const unknown = 'answers' in question && Object.keys(question).find((key) => !PLAIN_FIELDS.includes(key))
@@ -73,12 +76,15 @@ function beleniosForm(question: unknown): object | string | undefined {
   }
   const read = LISTS.safeParse(question)
   if (!read.success) return issueOf(read.error)
+  if (read.data.lists.length < 2) return field.note('answers-few', { number: numberOf(field) })
   const answers = read.data.lists.map(({ name, candidates }) => [name, ...candidates])
   return { type: 'Lists', value: { answers, question: read.data.question } }
 }
 
-function countedForm(written: CountedQuestion): object | string {
+function countedForm(written: CountedQuestion, field: DraftField): object | string | undefined {
   const { question, answers, method, grades = [], seats, points, ties, tieOrder, blank } = written
+  if (written.grades && grades.length < 2)
+    return field.at('grades').note('grades-few', { number: numberOf(field) })
   if (GRADED.includes(method) !== grades.length > 0)
     return grades.length > 0
       ? `the method ${method} has no grades`
@@ -91,9 +97,7 @@ function countedForm(written: CountedQuestion): object | string {
     return `${count(seats, 'seat')}, but ${count(answers.length, 'answer')}; add answers, or lower "seats"`
   if (method === 'instant-runoff' && (seats ?? 1) > 1)
     return `the method ${method} fills one seat; for ${seats} seats, use stv or scottish-stv`
-  const order = tieOrder?.map((name) => answers.indexOf(name))
-  if (order && (order.length !== answers.length || new Set(order).size < order.length || order.includes(-1)))
-    return '"tieOrder" must have each answer once, as it is written in "answers"'
+  const order = tieOrder && tieOrderOf(tieOrder, field, answers)
   const settings = {
     answers: answers.length,
     ...(seats !== undefined && { seats }),
@@ -115,33 +119,48 @@ function issueOf({ issues }: z.ZodError): string {
   return place === '' ? message : `"${place}": ${message}`
 }
 
-/**
- * Finds empty texts, and answers that voters could not tell apart. The ledger would accept both, and a draft
- * cannot be corrected afterwards.
- */
-function faultOfTexts(questions: readonly AnyQuestion[]): string | undefined {
-  for (const [i, asked] of questions.entries()) {
-    const place = `question ${i + 1}`
-    if (asked.question.trim() === '') return `${place} has no text`
-    const answers = asked.answers.flat()
-    const empty = answers.findIndex((answer) => answer.trim() === '')
-    if (empty >= 0) return `${place}: answer ${empty + 1} has no text`
-    // Candidates on different lists may have the same name, because their lists tell them apart.
-    const groups = isLists(asked) ? [asked.answers.map(([list = '']) => list), ...asked.answers] : [answers]
-    const [first, second] = groups.flatMap(sameNames)
-    if (first !== undefined)
-      return `${place}: the answers "${first}" and "${second}" are the same; voters could not tell them apart`
-  }
-  return undefined
+/** Reads the order in which the answers of a question win a tie. */
+export function tieOrderOf(
+  written: unknown,
+  question: DraftField,
+  names: readonly unknown[],
+): readonly number[] | undefined {
+  const order = [written].flat().map((name) => names.indexOf(name))
+  const isComplete = order.length === names.length && names.every((_, k) => order.includes(k))
+  return isComplete ? order : question.at('tieOrder').note('tie-order-invalid')
 }
 
-/** Returns the first two names that read the same, or none. */
-function sameNames(names: readonly string[]): readonly string[] {
+/** Checks the texts of a question. The ledger would accept empty and equal ones. */
+function checkWording(asked: AnyQuestion, field: DraftField): void {
+  if (asked.question.trim() === '') field.note('question-empty', { number: numberOf(field) })
+  checkText(asked.question, field)
+  const max = isNumbers(asked) ? MAX_NUMBERS : MAX_ANSWERS
+  if (asked.answers.flat().length > max) field.note('answers-many', { max })
+  const key = isLists(asked) ? 'lists' : 'answers'
   const seen = new Map<string, string>()
-  for (const name of names) {
-    const earlier = seen.get(nameKey(name))
-    if (earlier !== undefined) return [earlier, name]
-    seen.set(nameKey(name), name)
+  for (const [k, answer] of asked.answers.entries()) {
+    const [name = '', ...candidates] = [answer].flat()
+    checkAnswer(name, `${k + 1}`, seen, field.at(key, k))
+    // Candidates on different lists may have the same name, because their lists tell them apart.
+    const onList = new Map([[nameKey(name), `${k + 1}`]])
+    for (const [n, candidate] of candidates.entries())
+      checkAnswer(candidate, `${k + 1}.${n + 1}`, onList, field.at(key, k, 'candidates', n))
   }
-  return []
+}
+
+/** Checks one answer. `seen` has the number of each earlier name. */
+function checkAnswer(name: string, number: string, seen: Map<string, string>, field: DraftField): void {
+  const question = numberOf(field)
+  const first = seen.get(nameKey(name))
+  if (name.trim() === '') field.note('answer-empty', { question, answer: number })
+  else if (first !== undefined) field.note('answers-same', { question, first, second: number })
+  else seen.set(nameKey(name), number)
+  checkText(name, field)
+}
+
+/** Checks a text against the network's limit. That limit is in bytes, but the message counts characters. */
+export function checkText(text: string, field: DraftField, maxBytes = MAX_TEXT_BYTES): void {
+  const { read } = new TextEncoder().encodeInto(text, new Uint8Array(maxBytes))
+  if (read < text.length) field.note('text-long', { count: [...text.slice(read)].length })
+  else if (/[^\P{Cc}\n\t\u0080-\u009f]/u.test(text)) field.note('text-unprintable')
 }

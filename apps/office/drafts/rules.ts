@@ -3,12 +3,21 @@
  * election's `quorum` and `eligible`. A field that could change a winner has no default, and a field that
  * does not belong to the question's rule is refused.
  */
-import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
-import { checkedJson, fault, object, oneOf } from '../../../core/base/json/index.ts'
+import type { Result } from '../../../core/base/index.ts'
+import { fault, object, oneOf } from '../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
-import { APPORTIONMENTS, parseRules, type Rules } from '../../../core/election/rules/index.ts'
-import { readQuestions } from './questions.ts'
-import { majorityOf, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, wholeIn } from './shares.ts'
+import {
+  APPORTIONMENTS,
+  currencyOf,
+  MAX_CURRENCY_LENGTH,
+  MAX_SEATS,
+  type Majority,
+  parseRules,
+  type Rules,
+} from '../../../core/election/rules/index.ts'
+import { collected, type DraftField, type DraftRefusal } from './problems.ts'
+import { questionsIn, tieOrderOf } from './questions.ts'
+import { majorityOf, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, whole } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -53,20 +62,30 @@ export interface RuledQuestions {
 }
 
 /** Reads the questions of a draft file together with its rules. */
-export function readRuled(file: WrittenRules): Result<RuledQuestions, Refusal<'draft-invalid'>> {
+export function readRuled(file: WrittenRules): Result<RuledQuestions, DraftRefusal> {
+  return collected((draft) => ruledIn(file, draft))
+}
+
+/** Reads like {@link readRuled}. The rules of the questions are checked once their wording is right. */
+export function ruledIn(file: WrittenRules, draft: DraftField): RuledQuestions | undefined {
   const { quorum, eligible } = file
   const parts = file.questions.map(splitRule)
-  const read = readQuestions(parts.map(({ question }) => question))
-  if (!read.ok) return read
-  const questions = read.value
-  if (!statesRules(file)) return ok({ questions })
-  const json = checkedJson('draft-invalid', () => ({
-    questions: questions.map((question, i) => ruleOf(parts[i]!.rule, `question ${i + 1}`, question)),
-    ...(quorum !== undefined && { quorum: quorumOf(quorum, 'quorum') }),
-    ...(eligible !== undefined && { eligible: eligibleOf(eligible, quorum) }),
-  }))
-  const rules = json.ok ? parseRules(json.value, questions) : json
-  return rules.ok ? ok({ questions, rules: rules.value }) : rules
+  const field = draft.at('questions')
+  const questions = questionsIn(
+    parts.map(({ question }) => question),
+    field,
+  )
+  if (!statesRules(file)) return questions && { questions }
+  const isFixed = Object.values(QUORUM_WORDS.fixed).includes(phraseOf(quorum).ending)
+  const code = isFixed ? 'number-invalid' : 'share-invalid'
+  const json = {
+    questions: questions?.map((question, i) => ruleOf(parts[i]!.rule, field.at(i), question)),
+    ...(quorum !== undefined && { quorum: draft.at('quorum').read((at) => quorumOf(quorum, at), code) }),
+    ...(eligible !== undefined && { eligible: eligibleOf(eligible, quorum, draft.at('eligible')) }),
+  }
+  if (questions === undefined || !draft.isValid) return undefined
+  const rules = field.take(parseRules(json, questions))
+  return rules && { questions, rules }
 }
 
 /** Whether a draft file has any field of a rule. */
@@ -92,7 +111,8 @@ export function isFields(json: unknown): json is Fields {
 }
 
 /** Converts a question's rule to the JSON that `parseRules` checks. */
-function ruleOf(fields: Fields, where: string, question: AnyQuestion): Fields {
+function ruleOf(fields: Fields, field: DraftField, question: AnyQuestion): Fields {
+  const { where } = field
   if (Object.keys(fields).length === 0) return { kind: 'none' }
   const kind = kindOf(fields, where, question)
   const { needed, optional } = FIELDS[kind]
@@ -104,13 +124,14 @@ function ruleOf(fields: Fields, where: string, question: AnyQuestion): Fields {
   const names = isLists(question) ? question.answers.map(([list = '']) => list) : question.answers.flat()
   switch (kind) {
     case 'motion':
-      return { kind, ...motionOf(fields, where, names) }
+      if ('max' in question && question.max !== 1) field.at('max').note('motion-max')
+      return { kind, ...motionOf(fields, field, names) }
     case 'seats':
-      return { kind, ...seatsOf(fields, where, names) }
+      return { kind, ...seatsOf(fields, field, names) }
     case 'lists':
-      return { kind, ...listsOf(fields, where, isLists(question)), ...tiesOf(fields, where, names) }
+      return { kind, ...listsOf(fields, field, isLists(question)), ...tiesOf(fields, field, names) }
     case 'budget':
-      return { kind, ...budgetOf(fields, where, names) }
+      return { kind, ...budgetOf(fields, field, names) }
     case 'ranked':
       return { kind, ...fields }
   }
@@ -128,55 +149,73 @@ function kindOf(fields: Fields, where: string, question: AnyQuestion): keyof typ
   )
 }
 
-function motionOf({ motion, majority }: Fields, where: string, names: readonly string[]): Fields {
-  if (!isFields(motion)) fault(`${where}, motion`, `must name two answers, such as ${EXAMPLES.motion}`)
-  const sides = object(motion, `${where}, motion`, ['for', 'against'])
+function motionOf({ motion, majority }: Fields, field: DraftField, names: readonly string[]): Fields {
+  const { where } = field.at('motion')
+  if (!isFields(motion)) fault(where, `must name two answers, such as ${EXAMPLES.motion}`)
+  const sides = object(motion, where, ['for', 'against'])
+  const [yes, no] = ['for', 'against'].map((side) =>
+    field.at('motion', side).read((at) => answerOf(sides[side], at, names), 'motion-sides'),
+  )
+  if (yes !== undefined && yes === no) field.at('motion', 'against').note('motion-sides')
+  const majorities = [majority].flat().map((one, k) => majorityIn(one, field.at('majority', k)))
+  const bases = majorities.map((one) => one?.base)
+  const repeated = bases.findIndex((base, k) => base !== undefined && bases.indexOf(base) < k)
+  if (repeated >= 0) field.at('majority', repeated).note('bases-same')
+  return { yes, no, majorities }
+}
+
+function majorityIn(written: unknown, field: DraftField): Majority | undefined {
+  return field.read((where) => majorityOf(written, where), 'share-invalid')
+}
+
+function seatsIn({ seats }: Fields, field: DraftField): number | undefined {
+  return field.at('seats').read(whole(seats, 1, MAX_SEATS), 'seats-invalid', { max: MAX_SEATS })
+}
+
+function seatsOf(fields: Fields, field: DraftField, names: readonly string[]): Fields {
+  if (Array.isArray(fields.majority))
+    fault(`${field.where}, majority`, 'only a motion can have a list of them')
   return {
-    yes: answerOf(sides.for, `${where}, motion, for`, names),
-    no: answerOf(sides.against, `${where}, motion, against`, names),
-    majorities: [majority].flat().map((one) => majorityOf(one, `${where}, majority`)),
+    seats: seatsIn(fields, field),
+    ...('majority' in fields && { majority: majorityIn(fields.majority, field.at('majority')) }),
+    ...tiesOf(fields, field, names),
   }
 }
 
-function seatsOf(fields: Fields, where: string, names: readonly string[]): Fields {
-  if (Array.isArray(fields.majority)) fault(`${where}, majority`, 'only a motion can have a list of them')
-  return {
-    seats: wholeOf(fields.seats, `${where}, seats`),
-    ...('majority' in fields && { majority: majorityOf(fields.majority, `${where}, majority`) }),
-    ...tiesOf(fields, where, names),
-  }
-}
-
-function listsOf(fields: Fields, where: string, hasCandidates: boolean): Fields {
+function listsOf(fields: Fields, field: DraftField, hasCandidates: boolean): Fields {
+  const { where } = field
   const { method, candidates = 'list-order', unfilled = 'stay-empty' } = fields
   if (hasCandidates && fields.candidates === undefined)
     fault(where, "say who takes a list's seats: add candidates: personal-votes, or candidates: list-order")
   if (!hasCandidates && ('candidates' in fields || 'unfilled' in fields))
     fault(where, '"candidates" and "unfilled" need a question with "lists" instead of "answers"')
   return {
-    seats: wholeOf(fields.seats, `${where}, seats`),
+    seats: seatsIn(fields, field),
     method,
     candidates,
     unfilled,
-    ...('threshold' in fields && { threshold: thresholdOf(fields.threshold, `${where}, threshold`) }),
+    ...('threshold' in fields && {
+      threshold: field.at('threshold').read((at) => thresholdOf(fields.threshold, at), 'share-invalid'),
+    }),
   }
 }
 
-function budgetOf(fields: Fields, where: string, names: readonly string[]): Fields {
-  const amount = wholeOf(fields.budget, `${where}, budget`)
-  const costs = costsOf(fields.costs, `${where}, costs`, names).map((written, k) => {
-    const place = `${where}, cost of "${names[k]}"`
-    const cost = wholeOf(written, place)
-    return cost <= amount ? cost : fault(place, `${cost} is more than the whole budget of ${amount}`)
-  })
-  const { currency, tooCostly, minimumVotes } = fields
+function budgetOf(fields: Fields, field: DraftField, names: readonly string[]): Fields {
+  const { budget, currency, tooCostly, minimumVotes } = fields
+  const amount = field.at('budget').read(whole(budget, 1), 'budget-invalid')
+  const costs = costsOf(fields.costs, field.at('costs').where, names).map(
+    (cost, k) => field.at('costs', k).read(whole(cost, 0, amount), 'cost-invalid', { number: k + 1 }) ?? 0,
+  )
+  const max = MAX_CURRENCY_LENGTH
   return {
     amount,
-    currency,
+    currency: field.at('currency').read((at) => currencyOf(currency, at), 'currency-invalid', { max }),
     costs,
     tooCostly,
-    ...(minimumVotes !== undefined && { minimumVotes: wholeOf(minimumVotes, `${where}, minimumVotes`) }),
-    ...tiesOf(fields, where, names, costs),
+    ...(minimumVotes !== undefined && {
+      minimumVotes: field.at('minimumVotes').read(whole(minimumVotes, 1), 'number-invalid'),
+    }),
+    ...tiesOf(fields, field, names, costs),
   }
 }
 
@@ -188,13 +227,17 @@ function costsOf(costs: unknown, where: string, names: readonly string[]): reado
   return names.map((name) => (Object.hasOwn(costs, name) ? costs[name] : fault(where, `"${name}" has none`)))
 }
 
-function tiesOf(fields: Fields, where: string, names: readonly string[], costs?: readonly number[]): Fields {
+function tiesOf(
+  fields: Fields,
+  field: DraftField,
+  names: readonly string[],
+  costs?: readonly number[],
+): Fields {
+  const { where } = field
   const { ties = 'open', tieOrder } = fields
   if (tieOrder !== undefined) {
     if ('ties' in fields) fault(where, 'it has both "ties" and "tieOrder"; keep one of them')
-    if (!Array.isArray(tieOrder) || tieOrder.length !== names.length)
-      fault(`${where}, tieOrder`, 'must name each answer once')
-    return { tieOrder: tieOrder.map((name) => answerOf(name, `${where}, tieOrder`, names)) }
+    return { tieOrder: tieOrderOf(tieOrder, field, names) }
   }
   const rule = oneOf(ties, `${where}, ties`, ['open', 'answer-order', ...(costs ? ['cheaper-first'] : [])])
   if (rule === 'open') return {}
@@ -207,15 +250,13 @@ function answerOf(name: unknown, where: string, names: readonly string[]): numbe
   return fault(where, `the question has no answer ${JSON.stringify(name)}; write it exactly as there`)
 }
 
-function wholeOf(written: unknown, where: string): number {
-  return wholeIn(written) ?? fault(where, 'must be a whole number of digits only, such as 25000')
-}
-
-function eligibleOf(written: unknown, quorum: unknown): NonNullable<Rules['eligible']> {
-  if (!isFields(written) && phraseOf(quorum).ending === QUORUM_WORDS.share.weights)
-    fault('eligible', 'the quorum counts weights, so state their sum too: {people: 240, weight: 900}')
-  const { people, weight } = isFields(written)
-    ? object(written, 'eligible', ['people', 'weight'])
-    : { people: written, weight: written }
-  return { people: wholeOf(people, 'eligible'), weight: wholeOf(weight, 'eligible, weight') }
+function eligibleOf(written: unknown, quorum: unknown, field: DraftField): Fields {
+  const stated = isFields(written) ? object(written, 'eligible', ['people', 'weight']) : { people: written }
+  const people = field.read(whole(stated.people, 1), 'number-invalid')
+  const weightOf = (where: string): number | undefined => {
+    if ('weight' in stated) return whole(stated.weight, people ?? 1)(where)
+    if (phraseOf(quorum).ending !== QUORUM_WORDS.share.weights) return people
+    return fault(where, 'the quorum counts weights, so state their sum too: {people: 240, weight: 900}')
+  }
+  return { people, weight: field.at('weight').read(weightOf, 'weight-invalid') }
 }

@@ -60,8 +60,16 @@ export function wholeIn(written: unknown): number | undefined {
   return /^(?:0|[1-9]\d{0,14})$/.test(digits) ? Number(digits) : undefined
 }
 
+/** Returns a reader of a whole number within these limits. */
+export function whole(written: unknown, min: number, max = Infinity): (where: string) => number {
+  const number = wholeIn(written) ?? -1
+  const range = max === Infinity ? `from ${min} on` : `from ${min} to ${max}`
+  return (where) =>
+    number >= min && number <= max ? number : fault(where, `must be a whole number ${range}, in digits only`)
+}
+
 /** Replaces the digits and signs of Japanese and Arabic keyboards. NFKC would also turn 10² into 102. */
-function plainDigits(text: string): string {
+export function plainDigits(text: string): string {
   return text
     .replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC'))
     .replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) => String(digit.charCodeAt(0) % 16))

@@ -7,7 +7,13 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { certifyTranslations, TRANSLATIONS_BYTES_MAX, type Translations } from '../../../client/index.ts'
+import {
+  certifyTranslations,
+  splitTelephone,
+  TRANSLATIONS_BYTES_MAX,
+  type Translations,
+  withTelephone,
+} from '../../../client/index.ts'
 import { ok, present, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import {
@@ -24,11 +30,45 @@ import {
   lacksCompanion,
 } from '../../../core/ledger/index.ts'
 import { replaceFile } from '../../../node/file-system.ts'
+import type { DraftField } from './problems.ts'
+import { plainDigits } from './shares.ts'
 
 /** The schema of the field `translations`. */
 export const TRANSLATIONS_FIELD: z.ZodType<Translations | undefined> = z
   .record(z.string(), z.record(z.string(), z.string()))
   .optional()
+
+/** The fields of a draft file from which its description and its translations are published. */
+export const DESCRIBED = z.object({
+  description: z.string().default(''),
+  telephone: z.string().optional(),
+  translations: TRANSLATIONS_FIELD,
+})
+type Described = z.infer<typeof DESCRIBED>
+
+/** Returns a telephone number as it is published; undefined if the text is none. */
+function telephoneIn(text: string): string | undefined {
+  const plain = plainDigits(text)
+    .replace(/[\p{Pd}ー−]/gu, '-')
+    .replace(/[\s\p{Cf}]+/gu, ' ')
+  return splitTelephone(withTelephone('', plain.trim())).telephone
+}
+
+export function checkTelephone(text: string | undefined, draft: DraftField): void {
+  if (text && !telephoneIn(text)) draft.at('telephone').note('telephone-invalid')
+}
+
+/** Adds the telephone number to the description and to its translations. */
+export function publishedTexts({ description, telephone = '', translations }: Described): Described {
+  const number = telephoneIn(telephone)
+  if (number === undefined) return { description, translations }
+  const whole = withTelephone(description, number)
+  const languages = Object.entries(translations ?? {}).map(([language, pairs]) => {
+    const { [description]: own, ...others } = pairs
+    return [language, { ...others, ...(own && { [whole]: withTelephone(own, number) }) }]
+  })
+  return { description: whole, translations: translations && Object.fromEntries(languages) }
+}
 
 /** The texts of an election that voters read. */
 interface Texts {
@@ -180,8 +220,8 @@ function isLanguage(tag: string): boolean {
  * Returns the path; undefined if the draft has no translations.
  */
 export async function saveTranslations(json: unknown, home: string): Promise<string | undefined> {
-  const parsed = z.looseObject({ translations: TRANSLATIONS_FIELD }).safeParse(json)
-  const translations = parsed.success ? parsed.data.translations : undefined
+  const parsed = DESCRIBED.safeParse(json)
+  const translations = parsed.success ? publishedTexts(parsed.data).translations : undefined
   if (translations === undefined) return undefined
   const { file, name } = certifyTranslations('', translations)
   const directory = join(home, 'translations')

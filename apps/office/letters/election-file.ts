@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { isUuid } from '../../../core/election/index.ts'
 import { type AnyQuestion, exchangeIn } from '../../../core/election/internal.ts'
 import { readTime } from '../drafts/draft-file.ts'
-import { isYes } from '../drafts/provisions.ts'
+import { isYes, paperPlaceOf } from '../drafts/provisions.ts'
 import { wholeIn } from '../drafts/shares.ts'
 import { OfficeError } from '../error.ts'
 import * as limits from '../limits.ts'
@@ -21,6 +21,7 @@ const ELECTION = z.looseObject({
   closesAt: z.string(),
   organiser: ORGANISER.optional(),
   timeZone: z.string().optional(),
+  paperPlace: z.string().optional(),
   questions: z.array(z.looseObject({})).optional().catch(undefined),
   provisions: z.looseObject({}).optional(),
   sheets: SHEETS.optional(),
@@ -44,6 +45,7 @@ export async function loadElection(path: string): Promise<
     readonly isExchange: boolean
     readonly isOneBallot: boolean
     readonly canMove: boolean
+    readonly paperPlace: string | undefined
     readonly hasReturnCodes: boolean
     readonly sheets: Sheets | undefined
     /** The number of spare codes that the draft allows. */
@@ -83,6 +85,7 @@ export async function loadElection(path: string): Promise<
     hasReturnCodes: isYes(
       file.series ? file.returnCodes : (file.provisions?.returnCodes ?? file.returnCodes),
     ),
+    paperPlace: paperPlaceOf(file),
     sheets: file.sheets,
     spares: wholeIn(file.provisions?.spares ?? file.spares ?? 0) ?? 0,
     isExchange: exchangeIn((file.questions ?? []) as unknown as readonly AnyQuestion[]) !== undefined,

@@ -36,7 +36,7 @@ import type { Letterhead } from './letterhead.ts'
 import { loadOrganiser, type WrittenOrganiser } from './organiser.ts'
 import { LETTERS_END, type LetterContent, letter, lettersHead } from './page.ts'
 import { loadBack, type ReadyBack } from './sheets.ts'
-import { type Block, columnsIn, hasField, readTemplate, withoutLinesOf } from './template.ts'
+import { type Block, columnsIn, hasField, readTemplate, withoutLinesOf, withPaper } from './template.ts'
 import { phrasesIn } from './texts.ts'
 import { readPages } from './voters-page.ts'
 
@@ -200,7 +200,7 @@ async function readContent(
   const pages = options.page && readPages(options.page)
   const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
     await loadElection(options.draft)
-  const { hasReturnCodes, sheets, spares: _, ...election } = more
+  const { hasReturnCodes, sheets, paperPlace, spares: _, ...election } = more
   const back = await loadBack(directory, sheets, hasReturnCodes)
   const language = readLanguage(options.language, { oneBallot: isOneBallot, returnCodes: back !== undefined })
   const template = await templateFor(options, language, columns, isExchange)
@@ -219,7 +219,8 @@ async function readContent(
   const time = writeTime(announcedEnd(options.closesAt ?? closesAt, zone))
   return {
     language,
-    template,
+    // A template from a file is printed as it is.
+    template: options.template === undefined ? withPaper(template, language.tag, paperPlace) : template,
     isOneBallot,
     ...election,
     ...back,

@@ -9,6 +9,7 @@
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { headingKey } from '../reading/headings.ts'
 import { FIELDS, type Field, LATER_FIELDS } from './fields.ts'
+import { phrasesIn } from './texts.ts'
 
 /** A part of a line: literal text, a field, or the heading of a column in the list of voters. */
 export type Part = { readonly text: string } | { readonly field: Field } | { readonly column: string }
@@ -56,6 +57,19 @@ export function columnsIn(blocks: readonly Block[]): readonly string[] {
   return blocks
     .flatMap(({ lines }) => lines.flat())
     .flatMap((part) => ('column' in part ? [part.column] : []))
+}
+
+/** Adds the line about voting on paper, if there is any: to the paragraph with the closing, or at the end. */
+export function withPaper(
+  blocks: readonly Block[],
+  language: string,
+  place: string | undefined,
+): readonly Block[] {
+  if (place === undefined) return blocks
+  const line = [{ text: phrasesIn(language).paper({ place }).trim() }]
+  const at = blocks.findIndex((block) => block.kind === 'paragraph' && hasField([block], 'closes'))
+  if (at < 0) return [...blocks, { kind: 'paragraph', lines: [line] }]
+  return blocks.with(at, { kind: 'paragraph', lines: [...blocks[at]!.lines, line] })
 }
 
 /** Removes every line that contains this field. */

@@ -1,7 +1,12 @@
 /**
  * Loads the translations of an election's texts from its companion, or from the server that serves the pages.
  */
-import { readDescription, readTranslations, type Translations } from '../../../client/index.ts'
+import {
+  readDescription,
+  readTranslations,
+  type Translations,
+  withoutTelephone,
+} from '../../../client/index.ts'
 import { setTranslations } from './original.ts'
 
 /**
@@ -13,13 +18,17 @@ let reads = 0
 /**
  * Makes the page use an election's translations, and returns the text of its description. `carried` are the
  * translations in the election's companion. Without them, the description may name a file. If that file is
- * missing or invalid, the page shows only the original texts.
+ * missing or invalid, the page shows only the original texts. `telephone` was taken from the description.
  */
-export async function loadTranslations(description: string, carried?: Translations): Promise<string> {
+export async function loadTranslations(
+  description: string,
+  carried?: Translations,
+  telephone?: string,
+): Promise<string> {
   const { text, file } = readDescription(description)
   const read = ++reads
   const translations = carried ?? (file === undefined ? undefined : await fetchTranslations(file))
-  if (read === reads) setTranslations(translations ?? {})
+  if (read === reads) setTranslations(withoutTelephone(translations ?? {}, text, telephone))
   return text
 }
 

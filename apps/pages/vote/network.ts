@@ -70,7 +70,11 @@ export async function openVoter(
       // Skip an exchange's translations. Its texts are never shown, and they would replace the main
       // election's translations.
       if (election.exchangeFor !== undefined) return election
-      const description = await loadTranslations(election.description, election.translations)
+      const description = await loadTranslations(
+        election.description,
+        election.translations,
+        election.telephone,
+      )
       // For a copy of the election, the client would read the record again before it fetches a file.
       return Object.assign(election, { description })
     },

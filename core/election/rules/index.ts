@@ -8,7 +8,7 @@ export {
 } from './appearance.ts'
 export * from './companion.ts'
 export * from './limits.ts'
-export { parseRules } from './parse.ts'
+export { currencyOf, parseRules } from './parse.ts'
 export {
   type Audience,
   type ClosingRange,

@@ -138,7 +138,8 @@ function budgetOf(json: unknown, where: string, question: Question): BudgetRule 
 const CURRENCY =
   /^[A-Za-z$.\u00a2-\u00a5\u00c0-\u02af\u0370-\u05ff\u0620-\u064a\u0900-\u0e4f\u20a0-\u20cf\u3041-\ud7a3\uffe0-\uffe6]+$/
 
-function currencyOf(json: unknown, where: string): string {
+/** Reads the currency of a budget. Call it only inside `checkedJson`. */
+export function currencyOf(json: unknown, where: string): string {
   const currency = text(json, where)
   if (currency.length > MAX_CURRENCY_LENGTH || !CURRENCY.test(currency))
     fault(where, `must be a sign or a word of at most ${MAX_CURRENCY_LENGTH} letters, such as EUR`)

@@ -58,8 +58,26 @@ export async function beginDraft(
 ): Promise<Record<string, string>> {
   const { election = '' } = formFields((await browser.open('new')).text)
   await browser.send('new', { election, template })
-  const page = await browser.send('new', { election, template: 'one' })
-  return formFields(page.text)
+  const { text } = await browser.send('new', { election, template: 'one' })
+  return formFields(withoutStep(text) + (await wholeForm(browser, election, ['ballot'])))
+}
+
+export const FORM_STEPS = ['details', 'ballot', 'voters', 'letters'] as const
+
+/** Removes the name of a form's step. The desk then takes the form for the whole draft. */
+export const withoutStep = (page: string): string =>
+  page.replace(/<input type="hidden" name="step"[^>]*>/g, '')
+
+/** Returns the pages of a draft's steps as one form. */
+export async function wholeForm(
+  browser: Browser,
+  election = '',
+  steps: readonly string[] = FORM_STEPS,
+): Promise<string> {
+  const pages = await Promise.all(
+    steps.map((step) => browser.open(`draft?election=${election}&step=${step}`)),
+  )
+  return withoutStep(pages.map(({ text }) => text).join(''))
 }
 
 /** Writes a complete draft, and returns its id. */

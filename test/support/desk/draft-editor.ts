@@ -1,18 +1,35 @@
 /** Edits a draft at the desk as a browser does: each button sends all fields that the page has. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { draftProblems } from '../../../apps/desk/model/draft.ts'
+import { draftForm } from '../../../apps/desk/pages/draft/form.ts'
+import { fieldErrors } from '../../../apps/desk/pages/draft/problems.ts'
+import { type Form, formOf, withFields } from '../../../apps/desk/pages/forms.ts'
 import type { DraftContent, Presentation, Template } from '../../../apps/desk/store/draft.ts'
+import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { type DeskScene, PASSPHRASE, type Reply } from './desk.ts'
-import { beginDraft, formFields, WRITTEN } from './desk-drafts.ts'
+import { beginDraft, FORM_STEPS, formFields, WRITTEN, wholeForm, withoutStep } from './desk-drafts.ts'
 
 /** Returns the fields of a form, with the options and ticks that a browser would send. */
 export function allFields(page: string): Readonly<Record<string, string>> {
   const lists = [...page.matchAll(/<select id="([^"]+)"(.*?)<\/select>/gs)].map(([, name, options = '']) => {
-    const [, value] = /value="([^"]*)" selected/.exec(options) ?? /value="([^"]*)"/.exec(options) ?? []
+    const [, value = ''] = /value="([^"]*)" selected/.exec(options) ?? /value="([^"]*)"/.exec(options) ?? []
     return [name, value]
   })
   const ticks = [...page.matchAll(/name="([^"]+)" value="([^"]*)" checked/g)].map((match) => match.slice(1))
   return { ...formFields(page), ...Object.fromEntries([...lists, ...ticks]) }
+}
+
+/** Draws all steps of a draft without a desk, and returns their form with these changes. */
+export function formFor(draft: DraftContent, typed: Readonly<Record<string, string>>): Form {
+  const view = { draft, version: '', errors: {}, hasRules: true, printers: { chosen: '', options: [] } }
+  const pages = FORM_STEPS.map((step) => draftForm(TEXTS, { ...view, step }).text)
+  return withFields(formOf(new FormData()), { ...allFields(withoutStep(pages.join(''))), ...typed })
+}
+
+/** Returns the names of the form fields that show a problem. */
+export function wrongFields(draft: DraftContent, now = 0): readonly string[] {
+  return Object.keys(fieldErrors(TEXTS, draftProblems(draft, now), draft))
 }
 
 export interface Editor {
@@ -33,7 +50,7 @@ export function editorOf({ browser, folder }: DeskScene, election: string): Edit
     path,
     stored,
     press: async (does, typed) => {
-      const { text } = await browser.open(`draft?election=${election}`)
+      const text = await wholeForm(browser, election)
       return browser.send('draft', { ...allFields(text), ...typed, does })
     },
     publish: () => browser.send('publish', { election, name: stored().name, passphrase: PASSPHRASE }),

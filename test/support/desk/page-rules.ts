@@ -1,7 +1,7 @@
 /** Checks the rules that hold on every page of the desk. The tests' browser applies them to each page. */
 
 /** Maximum number of visible words on a signing page or a step of the draft. */
-const WORDS_MAX = 150
+export const WORDS_MAX = 150
 
 /** Returns the broken rules of an English page. */
 export function ruleFaults(page: string, html: string): readonly string[] {
@@ -9,7 +9,9 @@ export function ruleFaults(page: string, html: string): readonly string[] {
   const times = html.match(/(?:\d{4}|status|work) at \d\d?:\d\d(?! \(| [A-Z]{2})/g) ?? []
   const faults = times.map((time) => `"${time}" names no zone`)
   // The lists of errors grow with the clerk's input.
-  const hasBudget = html.includes('name="plan"') && !html.includes('class="mistakes"')
+  // So do a ballot, which has tests of its own, and a step whose rare options are in use.
+  const isStep = /name="step" value="(?!ballot)/.test(html) && !html.includes('<details open')
+  const hasBudget = (isStep || html.includes('name="plan"')) && !html.includes('class="mistakes"')
   const words = hasBudget ? visibleWords(html) : []
   if (words.length > WORDS_MAX) faults.push(`${page} has ${words.length} words: ${words.join(' ')}`)
   return faults
@@ -18,7 +20,7 @@ export function ruleFaults(page: string, html: string): readonly string[] {
 /** Returns the page's `main` without folded and hidden parts. */
 export function visibleHtml(html: string): string {
   const innermost = /<details([^>]*)>\s*(<summary[\s\S]*?<\/summary>)((?:(?!<details)[\s\S])*?)<\/details>/
-  let main = /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
+  let main = withoutUnchosen(/<main[\s\S]*<\/main>/.exec(html)?.[0] ?? '')
   const fold = (_: string, attributes: string, summary: string, rest: string): string =>
     / open\b/.test(attributes) ? summary + rest : summary
   for (let at = main.lastIndexOf('<details'); at >= 0; at = main.lastIndexOf('<details', at - 1))
@@ -35,4 +37,28 @@ export function visibleWords(html: string): readonly string[] {
     .replace(/<[^>]*>|&\w+;/g, ' ')
     .split(/\s+/)
     .filter((word) => /\p{L}/u.test(word))
+}
+
+/** Removes the fields that the style sheet hides because their option is not chosen. */
+function withoutUnchosen(html: string): string {
+  let [shown, at, depth] = ['', 0, 0]
+  for (const piece of html.split(/(<\/?div\b[^>]*>)/)) {
+    if (piece.startsWith('<div') && (depth > 0 || isUnchosen(piece, html, at))) depth++
+    else if (depth === 0) shown += piece
+    else if (piece === '</div>') depth--
+    at += piece.length
+  }
+  return shown
+}
+
+function isUnchosen(tag: string, html: string, at: number): boolean {
+  const since = (start: string): string => html.slice(html.lastIndexOf(start, at), at)
+  const kinds = /data-for="([^"]*)"/.exec(tag)?.[1]?.split(' ')
+  if (kinds) {
+    const part = since('<fieldset class="part"') + html.slice(at, html.indexOf('</fieldset>', at))
+    return !kinds.some((kind) => new RegExp(`value="${kind}" (?:selected|checked)`).test(part))
+  }
+  if (tag.includes('"if-ticked"')) return !since('class="option"').includes(' checked')
+  if (tag.includes('"if-typed"')) return !/"typed\w*" selected/.test(since('class="optional"'))
+  return tag.includes('"paper-head"') && !html.includes('value="papers" checked')
 }

@@ -5,7 +5,7 @@ import { compressed, convert } from '../../../apps/office/appearance/convert.ts'
 import type { DraftFiles } from '../../../apps/office/appearance/load.ts'
 import { painted } from '../../../apps/office/appearance/scale.ts'
 import { splitAppearance } from '../../../apps/office/appearance/written.ts'
-import { readQuestions } from '../../../apps/office/drafts/questions.ts'
+import { readRuled } from '../../../apps/office/drafts/rules.ts'
 import { present, unwrap, utf8 } from '../../../core/base/index.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import type { AccompaniedDraft, ElectionDraft } from '../../../core/ledger/index.ts'
@@ -84,7 +84,7 @@ export function aCouncilDraft(
   companion: Companion = {},
 ): AccompaniedDraft {
   const { questions, appearance, files } = unwrap(splitAppearance(council.fields, council.files))
-  const asked = unwrap(readQuestions(questions))
+  const asked = unwrap(readRuled({ questions })).questions
   return {
     ...aDraftWith({ ...companion, ...present({ appearance }) }, { questions: asked, ...changes }),
     files,

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { askAnswers } from '../../../apps/cli/voting/ask.ts'
 import { readCandidates, readChoice, readGrade, readRanking } from '../../../apps/cli/voting/typed-answers.ts'
-import { readQuestions } from '../../../apps/office/drafts/questions.ts'
+import { readRuled } from '../../../apps/office/drafts/rules.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import { aPerson } from './command-line.ts'
@@ -25,8 +25,8 @@ describe('a vote in words', () => {
   it("keeps the draft's order, whatever order the voter sees", async () => {
     const lines: string[] = []
     const questions = unwrap(
-      readQuestions([POOL, { question: 'Who?', answers: ['Ada', 'Bo'], method: 'score' }]),
-    )
+      readRuled({ questions: [POOL, { question: 'Who?', answers: ['Ada', 'Bo'], method: 'score' }] }),
+    ).questions
     const layout = { notes: [], rows: [{ answer: 1, statement: 'Mine\n  1  Yes' }, { answer: 0 }] }
     const context = { progress: (line: string) => void lines.push(line) }
     const answers = await askAnswers(questions, aPerson('2', '9', '3', 'yes'), context, [], [layout, layout])

@@ -1,7 +1,5 @@
 /** Changes of plans at the desk: the options of a draft, requests, and corrected copies. */
 import { strict as assert } from 'node:assert'
-import { mistakesOf } from '../../../apps/desk/pages/draft/mistakes.ts'
-import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { scopeOf } from '../../../apps/office/changes/scope.ts'
 import { requestId } from '../../../apps/office/changes/standing.ts'
 import { OfficeError } from '../../../apps/office/error.ts'
@@ -17,7 +15,7 @@ import {
 import { WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
-import { aCopyOf } from '../../support/desk/draft-editor.ts'
+import { aCopyOf, wrongFields } from '../../support/desk/draft-editor.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
 import { extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
@@ -84,7 +82,7 @@ describe('changes of plans at the desk', () => {
     }))
 
   it('mark the wrong options of a draft', () => {
-    const wrong = (more: object): string => Object.keys(mistakesOf({ ...DRAFT, ...more }, 0, TEXTS)).join()
+    const wrong = (more: object): string => wrongFields({ ...DRAFT, ...more }).join()
     assert.equal(wrong({ spares: 2000, leastVoters: 3, earliestClosing: '2027-05-04 08:00' }), '')
     assert.equal(wrong({ spares: 2001, leastVoters: 2 }), 'leastVoters,spares')
     assert.equal(wrong({ spares: 1, exchange: false }), 'spares')

@@ -69,6 +69,7 @@ async function examplesPage(language: string, text: string): Promise<string> {
     select: f.select({ id: 'zone', name: 'zone', chosen: 'b', options }),
     selectField: f.selectField({ name: 'rule', label: text, chosen: 'b', options }, { rule: text }),
     fieldGroup: f.fieldGroup(html`${text}`, f.field({ name: 'votes', label: text, type: 'number' })),
+    foldedFields: f.foldedFields(text, paragraph(text)),
     readyText: f.readyText(texts, 'notice', text, text),
   }
   return documentOf(

@@ -2,9 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { mistakesOf } from '../../../apps/desk/pages/draft/mistakes.ts'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
-import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { saveOfficeKey } from '../../../apps/office/keys.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import {
@@ -18,6 +16,7 @@ import { provisionsOf } from '../../../core/ledger/index.ts'
 import { succeeded, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { wrongFields } from '../../support/desk/draft-editor.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
 import {
@@ -80,7 +79,7 @@ function timeIn(name: string, minutes: number): Record<string, string> {
 describe('a draft with return codes', () => {
   const [question] = DRAFT.questions
   const wrongIn = (changes: Partial<DraftContent>): readonly string[] =>
-    Object.keys(mistakesOf({ ...DRAFT, returnCodes: true, spares: 2, ...changes }, 0, TEXTS))
+    wrongFields({ ...DRAFT, returnCodes: true, spares: 2, ...changes })
   const withAnswers = (count: number): DraftContent['questions'][number] => ({
     ...question!,
     question: `${count} names`,
@@ -113,7 +112,7 @@ describe('a draft with return codes', () => {
     atADesk(async ({ browser }) => {
       const fields = await beginDraft(browser)
       assert.match(
-        words(await browser.open(`draft?election=${fields.election}`)),
+        words(await browser.open(`draft?election=${fields.election}&step=letters`)),
         /The price is.*optional, and no cryptographer outside.*who prints.*do not compare.*under pressure/,
       )
       await browser.send('language', { language: 'de', place: 'network' })

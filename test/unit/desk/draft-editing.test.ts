@@ -2,21 +2,20 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { draftProblems } from '../../../apps/desk/model/draft.ts'
 import { keepGroups } from '../../../apps/desk/model/groups.ts'
-import { draftForm, draftFrom } from '../../../apps/desk/pages/draft/form.ts'
-import { mistakesOf } from '../../../apps/desk/pages/draft/mistakes.ts'
+import { draftFrom } from '../../../apps/desk/pages/draft/form.ts'
 import { withPasted } from '../../../apps/desk/pages/draft/paste.ts'
-import { type Form, formOf, withFields } from '../../../apps/desk/pages/forms.ts'
-import { NO_HEAD } from '../../../apps/desk/pages/series/draft.ts'
-import { type DraftContent, draftContent } from '../../../apps/desk/store/draft.ts'
+import { fieldErrors } from '../../../apps/desk/pages/draft/problems.ts'
+import { type DraftContent, draftContent, NO_HEAD } from '../../../apps/desk/store/draft.ts'
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { planPublication } from '../../../apps/office/drafts/plan.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { atADesk } from '../../support/desk/desk.ts'
-import { DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
-import { aCopyOf, allFields, anEditor } from '../../support/desk/draft-editor.ts'
+import { DRAFT, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
+import { aCopyOf, anEditor, formFor, wrongFields } from '../../support/desk/draft-editor.ts'
 import { keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { aPlanContext } from '../../support/office/publication.ts'
 
@@ -35,20 +34,11 @@ const RANKED = {
 const draftWith = (questions: readonly object[], more: Partial<DraftContent> = {}): DraftContent =>
   draftContent.parse({ ...DRAFT, questions, ...more })
 
-function formFor(draft: DraftContent, typed: Typed): Form {
-  const { text } = draftForm(TEXTS, {
-    draft,
-    version: '',
-    errors: {},
-    warnings: [],
-    hasRules: true,
-    printers: { chosen: '', options: [] },
-  })
-  return withFields(formOf(new FormData()), { ...allFields(text), ...typed })
-}
-
 const pressed = (draft: DraftContent, does: string, typed: Typed = {}): DraftContent =>
-  draftFrom(withPasted(formFor(draft, { ...typed, does }), TEXTS).form, draft, TEXTS, true)
+  draftFrom(withPasted(formFor(draft, { ...typed, does }), TEXTS).form, draft, {
+    texts: TEXTS,
+    hasRules: true,
+  })
 
 describe('pasted answers', () => {
   const draft = draftWith([{ ...PLAIN, answers: ['Ada', ''] }])
@@ -111,16 +101,15 @@ describe('party lists', () => {
   it('get no rule that the clerk has not chosen', () => {
     const draft = listsWith(['Ada'])
     assert.deepEqual(pressed(draft, 'save').questions, draft.questions)
-    assert.deepEqual(mistakesOf(draft, 0, TEXTS), {})
+    assert.deepEqual(draftProblems(draft, 0), [])
   })
 
   it('show in the form what would keep them from being published', () => {
-    const wrongFields = (names: readonly string[]): readonly string[] =>
-      Object.keys(mistakesOf(listsWith(names), 0, TEXTS))
+    const wrongIn = (names: readonly string[]): readonly string[] => wrongFields(listsWith(names))
     const many = Array.from({ length: 254 }, (_, k) => `Ada ${k}`)
-    assert.deepEqual(wrongFields(['Red']), ['answer-1-1-1'])
-    assert.deepEqual(wrongFields(many), ['question-1'])
-    assert.deepEqual(wrongFields(many.slice(1)), [])
+    assert.deepEqual(wrongIn(['Red']), ['answer-1-1-1'])
+    assert.deepEqual(wrongIn(many), ['question-1'])
+    assert.deepEqual(wrongIn(many.slice(1)), [])
   })
 })
 
@@ -156,9 +145,9 @@ describe('editing a draft', () => {
   it('moves a question with the settings of its file, even if the form is sent twice', () => {
     const draft = draftWith([PLAIN, RANKED])
     const form = formFor(draft, { does: 'up-question-2' })
-    const once = draftFrom(form, draft, TEXTS, true)
+    const once = draftFrom(form, draft, { texts: TEXTS, hasRules: true })
     assert.deepEqual(once.questions, [RANKED, PLAIN])
-    assert.deepEqual(draftFrom(form, once, TEXTS, true), once)
+    assert.deepEqual(draftFrom(form, once, { texts: TEXTS, hasRules: true }), once)
   })
 
   it('never moves a question to the voters of another ballot paper', () => {
@@ -183,15 +172,15 @@ describe('editing a draft', () => {
 
   it('keeps translations with their texts, and asks before it drops one', () => {
     const draft = draftWith([PLAIN], { translations: { de: { A: 'a', C: 'c' } } })
-    assert.deepEqual(mistakesOf(pressed(draft, 'sort-1'), 0, TEXTS), {})
+    assert.deepEqual(draftProblems(pressed(draft, 'sort-1'), 0), [])
     const changed = pressed(draft, 'save', { 'answer-1-1': 'D' })
-    assert.deepEqual(Object.keys(mistakesOf(changed, 0, TEXTS)), ['drop-translations'])
+    assert.deepEqual(wrongFields(changed), ['drop-translations'])
     assert.deepEqual(pressed(changed, 'drop-translations').translations, { de: { A: 'a' } })
   })
 
   it('says at its field by how many characters an answer is too long', () => {
     const answers = ['ж'.repeat(512), 'ж'.repeat(513)]
-    assert.deepEqual(mistakesOf(draftWith([{ ...PLAIN, answers }]), 0, TEXTS), {
+    assert.deepEqual(fieldErrors(TEXTS, draftProblems(draftWith([{ ...PLAIN, answers }]), 0)), {
       'answer-1-2': 'Answer 2: This text is too long. Shorten it by one character.',
     })
   })
@@ -263,7 +252,7 @@ describe('drafts at the desk', () => {
     atADesk(async (scene) => {
       const { browser } = scene
       const { election, path } = await anEditor(scene)
-      const stale = formFields((await browser.open(`draft?election=${election}`)).text)
+      const stale = formFields(await wholeForm(browser, election))
       await browser.send('voters', { election, does: 'bring', list: utf8('Name\nAda\nBo\n') })
       assert.match(
         (await browser.open(`delete-draft?election=${election}`)).text,

@@ -1,9 +1,7 @@
 /** Choosing the rules of a draft at the desk. */
 
 import { strict as assert } from 'node:assert'
-import { draftForm, draftFrom } from '../../../apps/desk/pages/draft/form.ts'
-import { mistakesInRules } from '../../../apps/desk/pages/draft/rule-mistakes.ts'
-import type { Form } from '../../../apps/desk/pages/forms.ts'
+import { draftFrom } from '../../../apps/desk/pages/draft/form.ts'
 import { trialElection } from '../../../apps/desk/pages/trial/draft.ts'
 import {
   type DraftContent,
@@ -14,8 +12,8 @@ import {
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { companionOf } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
-import { beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
-import { allFields } from '../../support/desk/draft-editor.ts'
+import { beginDraft, DRAFT, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
+import { allFields, formFor, wrongFields } from '../../support/desk/draft-editor.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 type Typed = Readonly<Record<string, string>>
@@ -32,27 +30,15 @@ const draftWith = (rule: RuleFields, more: Partial<DraftContent> = {}): DraftCon
 
 /** Draws a draft's form, and submits it with these changes. */
 function edited(draft: DraftContent, changes: Typed = {}): DraftContent {
-  const page = draftForm(TEXTS, {
-    draft,
-    version: '',
-    errors: {},
-    warnings: [],
-    hasRules: true,
-    printers: { chosen: '', options: [] },
-  }).text
-  const fields = { ...allFields(page), ...changes }
-  const form: Partial<Form> = { names: Object.keys(fields), text: (name) => fields[name] ?? '' }
-  return draftFrom(form as Form, draft, TEXTS, true)
+  return draftFrom(formFor(draft, changes), draft, { texts: TEXTS, hasRules: true })
 }
-
-const wrongFields = (draft: DraftContent): readonly string[] => Object.keys(mistakesInRules(draft, TEXTS))
 
 /** Publishes a yes/no question with the form's defaults and these changes. Returns the draft's page. */
 async function published(browser: Browser, changes: Typed = {}): Promise<string> {
   const { election = '' } = await beginDraft(browser)
   const address = `draft?election=${election}`
   await browser.send('draft', {
-    ...allFields((await browser.open(address)).text),
+    ...allFields(await wholeForm(browser, election)),
     ...WRITTEN,
     ...changes,
     does: 'check',
@@ -140,7 +126,7 @@ describe("the rules in a draft's form", () => {
       const { seen = '' } = formFields((await browser.send('voters', { election, does: 'bring', list })).text)
       await browser.send('voters', { election, does: 'take', seen })
       const checked = async (weight: string): Promise<string> => {
-        const fields = allFields((await browser.open(`draft?election=${election}`)).text)
+        const fields = allFields(await wholeForm(browser, election))
         const rule = { 'majority-1-1-base': 'of eligible voters', eligible: '2', 'eligible-weight': weight }
         return (
           await browser.send('draft', { ...fields, ...WRITTEN, ...rule, access: 'log-in', does: 'check' })
@@ -153,8 +139,7 @@ describe("the rules in a draft's form", () => {
   it('get the eligible voters from the list if voters log in, and wait without either', () =>
     atADesk(async ({ browser, chain }) => {
       const { election = '' } = await beginDraft(browser)
-      const address = `draft?election=${election}`
-      const fields = { ...allFields((await browser.open(address)).text), ...WRITTEN, access: 'log-in' }
+      const fields = { ...allFields(await wholeForm(browser, election)), ...WRITTEN, access: 'log-in' }
       const { text } = await browser.send('draft', { ...fields, does: 'check' })
       assert.match(text, /Enter how many people may vote/)
       assert.doesNotMatch(text, /name="passphrase"/)
@@ -176,7 +161,8 @@ describe("the rules in a draft's form", () => {
       })
       const [, from = ''] = /election\?election=(\w{30})"/.exec(poll) ?? []
       assert.match((await browser.open(`draft?election=${from}`)).text, /is published.*motion needs.*Quorum/s)
-      const copy = allFields((await browser.send('new', { election: 'a'.repeat(14), from })).text)
+      await browser.send('new', { election: 'a'.repeat(14), from })
+      const copy = allFields(await wholeForm(browser, 'a'.repeat(14)))
       assert.deepEqual([copy['decides-1'], copy.quorum, copy.eligible], ['motion', 'half', ''])
     }))
 
@@ -184,7 +170,7 @@ describe("the rules in a draft's form", () => {
     atADesk(
       async ({ browser }) => {
         const { election } = await beginDraft(browser)
-        const { text } = await browser.open(`draft?election=${election}`)
+        const text = await wholeForm(browser, election)
         assert.match(text, /cannot certify majorities/)
         assert.doesNotMatch(text, /decides-1/)
         assert.match(await published(browser), /is published/)

@@ -2,21 +2,21 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { mistakesOf } from '../../../apps/desk/pages/draft/mistakes.ts'
+import { draftProblems } from '../../../apps/desk/model/draft.ts'
 import { warningsOf } from '../../../apps/desk/pages/draft/warnings.ts'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
-import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
-import { beginDraft, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { beginDraft, DRAFT, dayIn, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
+import { wrongFields } from '../../support/desk/draft-editor.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const NOW = Date.parse('2027-03-01T12:00Z')
 
 describe('a draft', () => {
   it('can be published if nothing is missing', () => {
-    assert.deepEqual(mistakesOf(DRAFT, NOW, TEXTS), {})
+    assert.deepEqual(draftProblems(DRAFT, NOW), [])
     const fieldsOf = (changes: Partial<DraftContent>): readonly string[] =>
-      Object.keys(mistakesOf({ ...DRAFT, ...changes }, NOW, TEXTS))
+      wrongFields({ ...DRAFT, ...changes }, NOW)
     const [question] = DRAFT.questions
     assert.deepEqual(fieldsOf({ name: '' }), ['name'])
     assert.deepEqual(fieldsOf({ questions: [{ ...question!, answers: ['Yes', ' yes', ''] }] }), [
@@ -99,7 +99,7 @@ describe('writing a draft at the desk', () => {
       const { browser } = scene
       const fields = await beginDraft(browser)
       const name = 'Donau\u00adbrücke \u200f(2027)\u200e "\u200d"'
-      const saved = await browser.send('draft', { ...fields, name, does: 'save' })
+      const saved = await browser.send('draft', { ...fields, step: 'details', name, does: 'save' })
       assert.equal(formFields(saved.text).name, name)
       assert.equal(draftIn(scene, fields.election).name, name)
     }))
@@ -109,7 +109,12 @@ describe('writing a draft at the desk', () => {
       const { browser } = scene
       const fields = await beginDraft(browser)
       await browser.send('draft', { ...fields, name: 'First window', does: 'save' })
-      const late = await browser.send('draft', { ...fields, name: 'Second window', does: 'save' })
+      const late = await browser.send('draft', {
+        ...fields,
+        step: 'details',
+        name: 'Second window',
+        does: 'save',
+      })
       assert.match(late.text, /changed in another window/)
       assert.equal(draftIn(scene, fields.election).name, 'First window')
       const quiet = await browser.send('draft', { ...fields, name: 'Second window', does: 'quietly' })
@@ -136,7 +141,11 @@ describe('writing a draft at the desk', () => {
       const { election = '' } = fields
       const empty = await browser.send('draft', { ...fields, does: 'check' })
       assert.equal(empty.status, 422)
-      const check = await browser.send('draft', { ...formFields(empty.text), ...WRITTEN, does: 'check' })
+      const check = await browser.send('draft', {
+        ...formFields(await wholeForm(browser, election)),
+        ...WRITTEN,
+        does: 'check',
+      })
       assert.match(check.page, /^publish/)
       assert.ok(check.text.includes('The &quot;old&quot; &lt;bridge&gt;'))
       const wrong = await browser.send('publish', { election, passphrase: 'wrong' })

@@ -1,12 +1,18 @@
 /** Several groups of voters with the same questions, from the form to the tasks of each group. */
 import { strict as assert } from 'node:assert'
-import { mistakesOf } from '../../../apps/desk/pages/draft/mistakes.ts'
+import { draftProblems } from '../../../apps/desk/model/draft.ts'
 import { entriesOf } from '../../../apps/desk/pages/elections/poll.ts'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
-import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import type { ElectionSummary } from '../../../core/ledger/index.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
-import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import {
+  aDraftAtTheDesk,
+  beginDraft,
+  DRAFT,
+  formFields,
+  WRITTEN,
+  wholeForm,
+} from '../../support/desk/desk-drafts.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const NOW = Date.parse('2027-03-01T12:00Z')
@@ -15,16 +21,15 @@ const GROUPS = { lists: 'several', groups: ' Athens \n\nPiraeus\r\nMarathon' }
 describe('several groups of voters', () => {
   it('need two different names or more', () => {
     const mistakeIn = (electorates: DraftContent['electorates']): string | undefined =>
-      mistakesOf({ ...DRAFT, ...(electorates && { electorates }) }, NOW, TEXTS).groups
-    const t = TEXTS.draft.mistakes
+      draftProblems({ ...DRAFT, electorates }, NOW)[0]?.code
     assert.equal(mistakeIn(undefined), undefined)
     assert.equal(mistakeIn(['Athens', { name: 'Piraeus' }]), undefined)
-    assert.equal(mistakeIn(['Athens']), t.groups)
-    assert.equal(mistakeIn(['Athens', 'athens']), t.sameGroup({ name: 'athens' }))
-    assert.equal(mistakeIn(['Athens', 'Piraeus: east']), t.colonInGroup({ name: 'Piraeus: east' }))
+    assert.equal(mistakeIn(['Athens']), 'groups-invalid')
+    assert.equal(mistakeIn(['Athens', 'athens']), 'groups-same')
+    assert.equal(mistakeIn(['Athens', 'Piraeus: east']), 'groups-invalid')
     const names = (count: number): string[] => Array.from({ length: count }, (_, i) => `Group ${i}`)
     assert.equal(mistakeIn(names(256)), undefined)
-    assert.equal(mistakeIn(names(257)), t.manyGroups({ count: 257, max: 256 }))
+    assert.equal(mistakeIn(names(257)), 'groups-invalid')
   })
 
   it('are written in the form, which keeps their order and the version of the draft @long', () =>
@@ -33,7 +38,7 @@ describe('several groups of voters', () => {
       const saved = await browser.send('draft', { ...fields, ...WRITTEN, ...GROUPS, does: 'save' })
       assert.equal(formFields(saved.text).groups, 'Athens\nPiraeus\nMarathon')
       assert.match(saved.text, /value="several" checked/)
-      const quiet = { ...formFields(saved.text), ...GROUPS, does: 'quietly' }
+      const quiet = { ...formFields(await wholeForm(browser, fields.election)), ...GROUPS, does: 'quietly' }
       const { version } = JSON.parse((await browser.send('draft', quiet)).text) as { version: string }
       assert.equal(version, formFields(saved.text).version)
       assert.equal(

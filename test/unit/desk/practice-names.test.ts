@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import type { PageRequest } from '../../../apps/desk/pages/page.ts'
 import { markedDraft, markedName } from '../../../apps/desk/pages/practice/mark.ts'
-import { NO_HEAD } from '../../../apps/desk/pages/series/draft.ts'
+import { NO_HEAD } from '../../../apps/desk/store/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { DRAFT } from '../../support/desk/desk-drafts.ts'
 

@@ -4,7 +4,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { elections } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
-import { aDraftAtTheDesk, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { aDraftAtTheDesk, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
 import { aPreparation, aRoll, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -32,7 +32,7 @@ describe('a preview that another window has made stale', () => {
       const questions = (): unknown => elections(chain.state).map(({ draft }) => draft.questions[0]!.question)
       const election = await aDraftAtTheDesk(browser)
       const stale = await browser.open(`publish?election=${election}`)
-      const editor = formFields((await browser.open(`draft?election=${election}`)).text)
+      const editor = formFields(await wholeForm(browser, election))
       const fresh = await assertStaleSignsNothing({ browser, chain }, stale, () =>
         browser.send('draft', { ...editor, ...WRITTEN, 'question-1': 'Pull it down?', does: 'save' }),
       )

@@ -8,7 +8,7 @@ import type { TrialFile } from '../../../apps/pages/index.ts'
 import { createTrialVoter } from '../../../apps/pages/trial/voter.ts'
 import { openOwnBallots } from '../../../apps/pages/vote/receipts.ts'
 import { atADesk, type Browser } from '../../support/desk/desk.ts'
-import { aDraftAtTheDesk, DRAFT, formFields } from '../../support/desk/desk-drafts.ts'
+import { aDraftAtTheDesk, DRAFT, formFields, wholeForm } from '../../support/desk/desk-drafts.ts'
 
 const NOW = Date.parse('2027-03-01T12:00Z')
 const MARK = 'Trial. Nothing here counts.'
@@ -87,10 +87,10 @@ describe('the trial run', () => {
       assert.match((await browser.send('trial', { election })).page, /^election/)
       const again = await restart()
       assert.equal(await stateOf(again), 'Done')
-      const fields = formFields((await again.open(`draft?election=${election}`)).text)
+      const fields = formFields(await wholeForm(again, election))
       await again.send('draft', { ...fields, 'closes-time': '19:00', does: 'save' })
       assert.equal(await stateOf(again), 'Done')
-      const changed = formFields((await again.open(`draft?election=${election}`)).text)
+      const changed = formFields(await wholeForm(again, election))
       await again.send('draft', { ...changed, 'answer-1-1': 'Of course', does: 'save' })
       assert.equal(await stateOf(again), 'Optional')
     }))

@@ -17,10 +17,8 @@ import { openSession, type Session } from '../../../office/offices.ts'
 import { approve, hashOfPlan } from '../../../office/plan.ts'
 import type { Reporter } from '../../../office/prompter.ts'
 import { electionJson } from '../../../office/records/election-text.ts'
-import { toJson } from '../../../office/text.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
-import { fileIn } from '../../store/files.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
 import { loadElection } from '../situation.ts'
@@ -99,7 +97,7 @@ async function prepareLetters(
   const read = await client.election(folder.uuid)
   const organiser = await organiserField(client, read.record, { warn: () => {} })
   const election = { ...electionJson(read, await client.genesis()), ...organiser }
-  await replaceFile(fileIn(folder.path, 'election.json'), toJson(election))
+  await folder.keepShown(election)
   const [page = ''] = (await desk.settings.read()).page
   await folder.journal.change((journal) => ({
     ...journal,

@@ -5,18 +5,22 @@
 
 import { parse } from 'node:path'
 import { plainProse } from '../../../../client/drawing/index.ts'
+import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
 import { MAX_DOCUMENT_BYTES } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { DraftFiles } from '../../../office/appearance/load.ts'
+import { type FileRole, prepareFile } from '../../../office/appearance/prepare.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { type DraftAnswer, type DraftContent, type Presentation, profileOf } from '../../store/draft.ts'
-import { type Place, shownNumber } from '../draft/mistakes.ts'
+import { keepFile } from '../../store/draft-files.ts'
 import type { Amended } from '../draft/paste.ts'
-import { type Form, withFields } from '../forms.ts'
-import { actions, details, link, quiet, stack } from '../frame/components.ts'
-import { button, checkbox, field, hidden, rowButton } from '../frame/fields.ts'
+import type { Place } from '../draft/problems.ts'
+import { shownNumber } from '../draft/problems.ts'
+import { type Form, type Upload, withFields } from '../forms.ts'
+import { actions, link, quiet, stack } from '../frame/components.ts'
+import { button, checkbox, field, foldedFields, hidden, rowButton } from '../frame/fields.ts'
+import { problemText } from '../frame/problem.ts'
 import type { FieldErrors } from '../page.ts'
-import { keepUpload } from './files.ts'
 import { PICTURE_TYPES, pictureHtml, pictureIn } from './parts.ts'
 import { draftDocumentLink } from './shown.ts'
 
@@ -56,7 +60,7 @@ export function profileFields(
     ),
     picture !== '' && button(`${label}: ${texts.draft.remove}`, `drop-${stored}`, 'plain'),
   ]
-  return details(summary, content, text in errors || `${stored}-file` in errors)
+  return foldedFields(summary, content)
 }
 
 /** Draws the fields for all pictures of question `i`, for its document and for its order. */
@@ -67,7 +71,7 @@ export function presentationFields(texts: Texts, i: number, view: FilesView): Ht
   const more = { accept: PICTURE_TYPES, multiple: true }
   const pictures = field({ name, label: t.picturesLabel, hint: t.picturesHint, type: 'file', more }, errors)
   return stack([
-    details(t.pictures, pictures, name in errors),
+    foldedFields(t.pictures, pictures),
     documentFields(texts, i, view),
     checkbox(`random-${i + 1}`, t.randomOrder, draft.questions[i]!.randomOrder === true),
   ])
@@ -94,7 +98,7 @@ function documentFields(texts: Texts, i: number, { draft, errors }: FilesView): 
     ],
   ]
   const summary = [t.addDocument, document && html` ${quiet(userText(document.name))}`]
-  return details(summary, content, `${stored}-file` in errors || `${stored}-name` in errors)
+  return foldedFields(summary, content)
 }
 
 /** Reads these fields and the answers. `rows` has the numbers that the answers have in the form. */
@@ -139,4 +143,24 @@ export async function withUploads(form: Form, texts: Texts, directory: string): 
     fields.does = form.text('does') || `upload-${stored}`
   }
   return { form: withFields(form, fields), errors }
+}
+
+/** Prepares and stores an upload. Returns its path from `directory`, or a message that names the file. */
+export async function keepUpload(
+  texts: Texts,
+  directory: string,
+  role: FileRole,
+  { name, bytes }: Upload,
+): Promise<Result<string, Refusal>> {
+  const refused = (reason: string): Result<never, Refusal> => refuse('file-refused', `${name}: ${reason}`)
+  try {
+    const file = await prepareFile(role, bytes)
+    if (file.ok) return ok(await keepFile(directory, file.value.bytes, `.${file.value.extension}`))
+    const { code } = file.error
+    return refused(
+      texts.look.refusals[code === 'picture-heic' || code === 'picture-svg' ? 'not-a-picture' : code],
+    )
+  } catch (error) {
+    return refused(problemText(texts, error))
+  }
 }

@@ -18,7 +18,7 @@ import type { ElectionFolder } from '../../store/election.ts'
 import { numbersIn } from '../draft/order.ts'
 import type { Form, Upload } from '../forms.ts'
 import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
-import { keepUpload } from './files.ts'
+import { keepUpload } from './fields.ts'
 
 /** A file for one of the answers of a question, which counts from 0. */
 export type LoosePicture = Upload & { readonly question: number }

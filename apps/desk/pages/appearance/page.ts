@@ -1,13 +1,20 @@
-/** The pages for the organiser's name, logo and colour: those of the desk, and those of one draft. */
+/** The pages for the town's profile, and for the organiser's name, logo and colour in one draft. */
 import { accentsOf } from '../../../../client/drawing/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { DraftField } from '../../../office/drafts/problems.ts'
+import { checkTelephone } from '../../../office/drafts/translations.ts'
 import { html } from '../../../office/html.ts'
+import { canShowTimesIn } from '../../../office/local-time.ts'
+import { checkLabel } from '../../model/draft.ts'
+import { isSent } from '../../model/draft-editing.ts'
 import { takesRules } from '../../model/surroundings.ts'
 import type { DraftOrganiser } from '../../store/draft.ts'
+import { carryOrganiser, filesForForm } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
+import type { DeskSettings } from '../../store/folder.ts'
 import { organiserFile } from '../../store/profile.ts'
-import { labelMistake } from '../draft/mistakes.ts'
-import { isSent } from '../draft/page.ts'
+import { townFields } from '../draft/more-fields.ts'
+import { fieldErrors } from '../draft/problems.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import { actions, panel, paragraph, sheet } from '../frame/components.ts'
@@ -20,20 +27,26 @@ import {
   type PageResponse,
   type Screen,
 } from '../page.ts'
-import { carryOrganiser, filesForForm, keepUpload } from './files.ts'
+import { keepUpload } from './fields.ts'
 import { organiserHtml, PICTURE_TYPES, pictureIn, swatch, uploading } from './parts.ts'
 
 interface LookView {
   readonly organiser?: DraftOrganiser | undefined
   /** The draft whose organiser it is; undefined for the desk's own. */
   readonly draft?: ElectionFolder | undefined
+  /** The rest of the town's profile. A draft has it among its details. */
+  readonly town?: Pick<DeskSettings, 'telephone' | 'timeZone'> | undefined
   readonly isForAll?: boolean
   readonly errors?: FieldErrors
 }
 
 export const lookPage: Page = {
   path: 'look',
-  show: async (request) => screenOf(request, await organiserFile(request.folder).read()),
+  show: async (request) =>
+    screenOf(request, {
+      ...(await organiserFile(request.folder).read()),
+      town: await request.folder.settings.read(),
+    }),
   submit: (request, form) => submit(request, form),
 }
 
@@ -53,14 +66,15 @@ export const draftLookPage: Page = electionPage({
 
 async function screenOf(
   request: PageRequest,
-  { organiser, draft, isForAll = false, errors = {} }: LookView,
+  { organiser, draft, town, isForAll = false, errors = {} }: LookView,
 ): Promise<Screen> {
   const { texts } = request
   const t = texts.look
   const back: Screen['back'] = draft
     ? [linkTo('draft', { election: draft.uuid }), texts.draft.title]
     : ['elections', texts.elections.title]
-  if (!(await takesRules(request))) return { title: t.title, back, body: panel(t.needsUpgrade) }
+  const hasRules = await takesRules(request)
+  if (draft && !hasRules) return { title: t.title, back, body: panel(t.needsUpgrade) }
   const { name = '', colour = '', logo = '' } = organiser ?? {}
   const files = await filesForForm({ organiser }, (draft ?? request.folder).path)
   const darker = darkerShade(colour)
@@ -77,6 +91,7 @@ async function screenOf(
       { name: 'newLogo', label: t.logo, hint: t.pictureHint, type: 'file', more: { accept: PICTURE_TYPES } },
       errors,
     ),
+    town && townFields(texts, town, errors),
     draft && checkbox('forAll', t.forAll, isForAll),
     actions(
       button(texts.save, 'save'),
@@ -86,10 +101,11 @@ async function screenOf(
   ]
   const body = [
     paragraph(draft ? t.story : `${t.story} ${t.forNew}`),
+    !hasRules && paragraph(t.needsUpgrade),
     organiser && sheet(organiserHtml(organiser, pictureIn(files.get(`logo ${logo}`)))),
     postForm(draft ? 'draft-look' : 'look', fields, uploading(texts)),
   ]
-  return { title: t.title, back, errors, body }
+  return { title: draft ? t.title : t.town, back, errors, body }
 }
 
 async function submit(request: PageRequest, form: Form, draft?: ElectionFolder): Promise<PageResponse> {
@@ -98,12 +114,28 @@ async function submit(request: PageRequest, form: Form, draft?: ElectionFolder):
   const [upload] = await form.files('newLogo')
   const logo = upload && (await keepUpload(texts, path, 'logo', upload))
   const organiser = organiserFrom(form, logo?.ok ? logo.value : form.text('logo'))
+  const [telephone, timeZone] = ['telephone', 'zone'].map((name) => form.text(name) || undefined)
+  const town = draft
+    ? undefined
+    : { telephone, timeZone: canShowTimesIn(timeZone ?? '') ? timeZone : undefined }
+  const root = new DraftField()
+  if (organiser?.name) checkLabel(organiser.name, root.at('organiser', 'name'))
+  checkTelephone(telephone, root)
   const errors = {
+    ...fieldErrors(texts, root.problems),
     ...(organiser && mistakesIn(organiser, texts)),
     ...(logo?.ok === false && { newLogo: logo.error.detail }),
   }
-  const view = { organiser, draft, errors, isForAll: draft === undefined || form.text('forAll') === 'yes' }
-  if (Object.keys(errors).length > 0 || !(await takesRules(request))) return screenOf(request, view)
+  const view = {
+    organiser,
+    draft,
+    town,
+    errors,
+    isForAll: draft === undefined || form.text('forAll') === 'yes',
+  }
+  if (Object.keys(errors).length > 0 || (draft && !(await takesRules(request))))
+    return screenOf(request, view)
+  if (town) await desk.settings.change((settings) => ({ ...settings, ...town }))
   await draft?.draft.change((content) => ({ ...content, organiser }))
   if (view.isForAll) {
     const own = await carryOrganiser(organiser, { from: path, to: desk.path })
@@ -138,10 +170,9 @@ function darkerShade(colour: string): string | undefined {
 
 function mistakesIn({ name, colour = '' }: DraftOrganiser, texts: Texts): FieldErrors {
   const t = texts.look
-  const ofName = name === '' ? t.noName : labelMistake(texts, name)
   const darker = darkerShade(colour)
   return {
-    ...(ofName !== undefined && { name: ofName }),
+    ...(name === '' && { name: t.noName }),
     ...(colour !== '' && !COLOUR.test(colour) && { colour: `${t.colour}: ${t.colourHint}` }),
     ...(darker !== undefined && { colour: t.pale({ colour: darker }) }),
   }

@@ -7,6 +7,7 @@ import { faultOfReason } from '../../../office/changes/requests.ts'
 import type { Candidate, Intent } from '../../../office/changes/scope.ts'
 import { isFailure } from '../../../office/error.ts'
 import { userText } from '../../../office/html.ts'
+import { fieldTime } from '../../../office/local-time.ts'
 import { readTime } from '../../../office/reading/times.ts'
 import {
   ACTS,
@@ -23,7 +24,7 @@ import type { Form } from '../forms.ts'
 import { actions, type Content, link, list, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm, field, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { fieldTime, timeFields, timeFrom } from '../frame/time-fields.ts'
+import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import {
   type FieldErrors,
   linkTo,

@@ -1,20 +1,16 @@
 /** The page that deletes an unpublished draft with all its files. It first shows what will be lost. */
 
-import { readdir } from 'node:fs/promises'
-import { join } from 'node:path'
 import { isSeriesId, memberUuid, pollIdIn } from '../../../../core/ledger/index.ts'
 import { userText } from '../../../office/html.ts'
-import { deletePrivate } from '../../../office/voters/forget.ts'
+import { deleteDraft, isSent } from '../../model/draft-editing.ts'
 import { sentGroups } from '../../model/groups.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { PLACES } from '../../store/places.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { actions, countedLines, facts, linkButton, panel } from '../frame/components.ts'
+import { actions, countedLines, facts, linkButton, panel, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
-import { finalNote } from '../frame/final.ts'
 import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
-import { isSent } from './page.ts'
 
 const QUESTIONS_SHOWN = 10
 
@@ -24,13 +20,7 @@ export const deleteDraftPage: Page = electionPage({
   show,
   submit: async (request, election) => {
     if (!(await isDeletable(request, election))) return undefined
-    const { path, draft } = election.folder
-    const others = (await readdir(path)).map((name) => join(path, name)).filter((one) => one !== draft.path)
-    const groups = (await sentGroups(election.folder)).map(
-      (id) => new ElectionFolder(request.folder, id).path,
-    )
-    // The draft goes last, so that the clerk still finds it if a list of voters cannot be deleted.
-    await deletePrivate([...groups, ...others, path])
+    await deleteDraft(request.folder, election.folder, await sentGroups(election.folder))
     return { goTo: 'elections' }
   },
 })
@@ -68,7 +58,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
         [t.lists, (await PLACES.lists.find(folder.path)).length],
         journal.voters !== undefined && [texts.voters.count, journal.voters.voters],
       ]),
-      finalNote(texts, 'now', t.story),
+      paragraph(t.story),
       electionForm('delete-draft', uuid, [
         actions(button(t.confirm), linkButton(linkTo('election', { election: uuid }), t.keep, 'secondary')),
       ]),

@@ -1,75 +1,71 @@
-/** Draws the form for editing a draft, and parses the submitted form. */
-
+/** Draws the form of each step of a draft, and reads the submitted form. */
 import { randomUUID } from 'node:crypto'
+import { present } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { LANGUAGES, type Language } from '../../../locales/index.ts'
+import { translationsAmong } from '../../../office/drafts/translations.ts'
 import type { Html } from '../../../office/html.ts'
+import { translatableTexts } from '../../model/draft.ts'
+import { suggestedFor, withSuggested } from '../../model/draft-editing.ts'
 import { type DraftContent, draftContent, questionOf, TEMPLATES, templatesFor } from '../../store/draft.ts'
 import { organiserHtml, pictureIn, uploading } from '../appearance/parts.ts'
 import type { Form } from '../forms.ts'
-import { actions, heading, paragraph, remark } from '../frame/components.ts'
+import { actions, type Content, facts, paragraph, remark } from '../frame/components.ts'
 import { button, electionForm, field, hidden, selectField } from '../frame/fields.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
-import { type DigitsView, digitFields, digitsFrom } from '../return-codes/draft.ts'
 import { paperHeadsFrom } from '../series/draft.ts'
-import { accessField, exchangeFrom } from './access.ts'
-import { groupsFrom, votersFields, zoneField } from './more-fields.ts'
+import { accessField, exchangeFrom, groupsFrom, townFields, votersFields } from './more-fields.ts'
 import { questionOrder } from './order.ts'
-import { warningsHtml } from './preview.ts'
-import { provisionFields, provisionsFrom } from './provision-fields.ts'
-import { type QuestionsView, questionFrom, questionPart } from './question.ts'
+import { type ProvisionsView, provisionFields, provisionsFrom } from './provision-fields.ts'
+import { questionFrom, questionPart } from './question.ts'
 import { quorumFields, quorumFrom } from './share-fields.ts'
-import { DROP_TRANSLATIONS, outdatedHtml, withoutOutdated } from './translations.ts'
-import type { DraftWarning } from './warnings.ts'
+import type { FormStep } from './steps.ts'
+import { DROP_TRANSLATIONS, translationFields, translationsFrom, translationsHtml } from './translations.ts'
 
-const TIMES = ['opens', 'closes'] as const
+/** A step, or the translation of the ballot `into` a language. */
+export interface FormPlace {
+  readonly step?: FormStep | undefined
+  readonly into?: Language | undefined
+}
 
-export interface DraftView extends QuestionsView, DigitsView {
+export interface DraftView extends ProvisionsView, FormPlace {
   /** The version (`versionOf`) of the stored draft when the form was drawn. */
   readonly version: string
-  readonly warnings: readonly DraftWarning[]
+}
+
+type Context = Pick<DraftView, 'hasRules' | 'voters'> & { readonly texts: Texts }
+
+interface StepForm {
+  readonly draw: (texts: Texts, view: DraftView) => Content
+  readonly read: (form: Form, draft: DraftContent, context: Context) => Partial<DraftContent>
+}
+
+const FORMS: Readonly<Record<FormStep, StepForm>> = {
+  details: { draw: detailFields, read: detailsFrom },
+  ballot: { draw: ballotFields, read: ballotFrom },
+  voters: {
+    draw: listFields,
+    read: (form, draft) => ({ ...quorumFrom(form), exchange: exchangeFrom(form, draft) }),
+  },
+  letters: { draw: provisionFields, read: (form, draft, { voters }) => provisionsFrom(form, draft, voters) },
+}
+
+/** Reads the place that an address or a form names. */
+export function placeOf(step = '', into = ''): FormPlace {
+  if (Object.hasOwn(LANGUAGES, into)) return { step: 'ballot', into: into as Language }
+  return Object.hasOwn(FORMS, step) ? { step: step as FormStep } : {}
 }
 
 export function draftForm(texts: Texts, view: DraftView): Html {
-  const { draft, version, errors, warnings, hasRules } = view
+  const { draft, version, step = 'details', into } = view
   const t = texts.draft
-  const kinds = templatesFor(hasRules).map((value) => ({
-    value,
-    text: texts.elections.templates[value].name,
-  }))
   const content = [
     hidden('version', version),
     hidden('window', randomUUID()),
+    hidden('step', step),
     defaultButton(texts),
-    hasRules && [
-      organiserHtml(draft.organiser, pictureIn(view.files?.get(`logo ${draft.organiser?.logo}`))),
-      button(texts.look.title, 'look', 'plain'),
-    ],
-    field({ name: 'name', label: t.name, hint: t.nameHint, value: draft.name }, errors),
-    field(
-      {
-        name: 'description',
-        label: t.description,
-        hint: `${t.descriptionHint} ${texts.look.markdownHint}`,
-        value: draft.description,
-        lines: 4,
-      },
-      errors,
-    ),
-    draft.questions.map((_, i) => questionPart(texts, i, view)),
-    selectField({ name: 'template', label: texts.editor.kind, chosen: 'one', options: kinds }),
-    actions(button(t.addQuestion, 'add-question', 'secondary')),
-    outdatedHtml(texts, draft),
-    !hasRules && remark(texts.decision.noRules),
-    votersFields(texts, draft, errors, hasRules),
-    accessField(texts, draft, errors),
-    hasRules && quorumFields(texts, draft, errors),
-    heading(t.dates),
-    zoneField(texts, draft.timeZone),
-    TIMES.map((name) => timeFields(texts, { name, label: t[name], value: draft[`${name}At`] }, errors)),
-    warningsHtml(texts, warnings),
-    hasRules && [provisionFields(texts, draft, errors), digitFields(texts, view)],
+    into ? translationFields(texts, draft, into) : FORMS[step].draw(texts, view),
     actions(button(t.check, 'check'), button(texts.save, 'save', 'secondary')),
-    remark(t.savedByItself),
     paragraph('', { role: 'status', id: 'saving', 'data-saved': t.saved, 'data-unsaved': t.unsaved }),
   ]
   return electionForm('draft', draft.uuid, content, { 'data-saves': 'saving', ...uploading(texts) })
@@ -83,51 +79,94 @@ function defaultButton(texts: Texts): Html {
   return button(texts.save, 'save', undefined, { class: 'heard', tabindex: -1 })
 }
 
-/**
- * Reads the draft from the form. Adds, removes or moves a question or an answer at the press of a button.
- * Fields of the draft that the form does not show stay unchanged.
- */
-export function draftFrom(form: Form, before: DraftContent, texts: Texts, hasRules: boolean): DraftContent {
-  const does = form.text('does')
+/** Reads the form of one step into the draft. A form that names no step has the fields of all steps. */
+export function draftFrom(form: Form, before: DraftContent, context: Context): DraftContent {
+  const { step, into } = placeOf(form.text('step'), form.text('into'))
+  let draft = before
+  if (into) draft = { ...draft, translations: translationsFrom(form, draft, into) }
+  else
+    for (const { read } of step ? [FORMS[step]] : Object.values(FORMS))
+      draft = { ...draft, ...read(form, draft, context) }
+  if (context.hasRules) draft = withSuggested(draft, suggestedFor(before, context.voters), context.voters)
+  if (form.text('does') === DROP_TRANSLATIONS)
+    draft = {
+      ...draft,
+      translations: translationsAmong(new Set(translatableTexts(draft)), draft.translations),
+    }
+  // Parsing puts the fields into the same order as reading the file does. The order matters, because the
+  // draft's version is a hash of its JSON.
+  return draftContent.parse(present(draft))
+}
+
+function detailFields(texts: Texts, { draft, errors, hasRules, files }: DraftView): Content {
+  const t = texts.draft
+  const hint = `${t.descriptionHint} ${texts.look.markdownHint}`
+  return [
+    field({ name: 'name', label: t.name, hint: t.nameHint, value: draft.name }, errors),
+    field({ name: 'description', label: t.description, hint, value: draft.description, lines: 4 }, errors),
+    (['opens', 'closes'] as const).map((name) =>
+      timeFields(texts, { name, label: t[name], value: draft[`${name}At`] }, errors),
+    ),
+    townFields(texts, draft, errors),
+    hasRules && [
+      organiserHtml(draft.organiser, pictureIn(files?.get(`logo ${draft.organiser?.logo}`))),
+      paragraph(button(texts.look.title, 'look', 'plain')),
+    ],
+  ]
+}
+
+function detailsFrom(form: Form, draft: DraftContent, { hasRules }: Context): Partial<DraftContent> {
+  return {
+    name: form.text('name').replace(/\s+/g, ' '),
+    description: form.text('description'),
+    opensAt: timeFrom(form, 'opens'),
+    closesAt: timeFrom(form, 'closes'),
+    timeZone: form.text('zone') || draft.timeZone,
+    telephone: form.text('telephone') || undefined,
+    ...(!hasRules && { organiser: undefined }),
+  }
+}
+
+function ballotFields(texts: Texts, view: DraftView): Content {
+  const { draft, errors, hasRules } = view
+  const options = templatesFor(hasRules).map((value) => ({
+    value,
+    text: texts.elections.templates[value].name,
+  }))
+  return [
+    draft.questions.map((_, i) => questionPart(texts, i, view)),
+    selectField({ name: 'template', label: texts.editor.kind, chosen: 'one', options }),
+    actions(button(texts.draft.addQuestion, 'add-question', 'secondary')),
+    !hasRules && remark(texts.decision.noRules),
+    votersFields(texts, draft, errors, hasRules),
+    translationsHtml(texts, draft),
+  ]
+}
+
+/** Reads the ballot. Adds, removes or moves a question or an answer at the press of a button. */
+function ballotFrom(form: Form, draft: DraftContent, { texts, hasRules }: Context): Partial<DraftContent> {
   const papers = questionOrder(form)
   const questions = papers
     .flatMap((paper) => paper.questions)
     .map((one) => questionFrom(form, one, texts.tag))
   const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'one'
-  if (does === 'add-question') questions.push(questionOf(template, texts.draft, hasRules))
+  if (form.text('does') === 'add-question') questions.push(questionOf(template, texts.draft, hasRules))
   const heads = papers.flatMap((paper) => paper.questions.map((_, i) => (i === 0 ? paper.head : undefined)))
-  const times = {
-    opensAt: timeFrom(form, 'opens'),
-    closesAt: timeFrom(form, 'closes'),
-    timeZone: form.text('zone') || before.timeZone,
-  }
-  const {
-    electorates: _groups,
-    exchange: _exchange,
-    quorum: _quorum,
-    eligible: _eligible,
-    ...others
-  } = before
-  const groups = groupsFrom(form, before)
-  const exchange = exchangeFrom(form, before)
-  // Parsing puts the fields into the same order as reading the file does. The order matters, because the
-  // draft's version is a hash of its JSON.
-  const draft = draftContent.parse({
-    ...others,
-    ...(!hasRules && { organiser: undefined }),
-    name: form.text('name').replace(/\s+/g, ' '),
-    description: form.text('description'),
-    questions,
-    paperHeads: paperHeadsFrom(
-      form,
-      questions.map((_, i) => heads[i]),
-    ),
-    ...quorumFrom(form),
-    ...times,
-    ...provisionsFrom(form, times),
-    ...digitsFrom(form),
-    ...(groups && { electorates: groups }),
-    ...(exchange !== undefined && { exchange }),
-  })
-  return does === DROP_TRANSLATIONS ? withoutOutdated(draft) : draft
+  const numbers = questions.map((_, i) => heads[i])
+  return { questions, paperHeads: paperHeadsFrom(form, numbers), electorates: groupsFrom(form, draft) }
+}
+
+function listFields(texts: Texts, { draft, errors, hasRules, voters }: DraftView): Content {
+  const t = texts.draft
+  const importing = [
+    voters === undefined ? paragraph(t.importNow) : facts([[texts.voters.count, voters]]),
+    actions(button(texts.elections.tasks.voters, 'voters', 'secondary')),
+  ]
+  return [
+    (draft.electorates ?? draft.paperHeads)
+      ? facts([[texts.elections.tasks.voters, texts.elections.obstacles['not-published']]])
+      : importing,
+    accessField(texts, draft, errors),
+    hasRules && quorumFields(texts, draft, errors),
+  ]
 }

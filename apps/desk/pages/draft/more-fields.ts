@@ -1,13 +1,14 @@
-/** The fields of a draft that most clerks leave unchanged: the groups of voters and the time zone. */
+/** The fields of a draft that most clerks leave unchanged: groups of voters, log-ins and the time zone. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import { machineTimeZone } from '../../../office/local-time.ts'
-import { groupNames } from '../../model/groups.ts'
 import type { DraftContent } from '../../store/draft.ts'
+import { ACCESSES, accessOf, groupNames, linesOf } from '../../store/draft.ts'
+import type { DeskSettings } from '../../store/folder.ts'
 import type { Form } from '../forms.ts'
 import { block, details, paragraph, stack } from '../frame/components.ts'
-import { choices, field, labelFor, select } from '../frame/fields.ts'
+import { choices, field, foldedFields, labelFor, select } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import type { FieldErrors } from '../page.ts'
 
@@ -30,28 +31,30 @@ export function votersFields(
   const ofOneList = draft.paperHeads === undefined ? 'one' : 'papers'
   const value = draft.electorates === undefined ? ofOneList : 'several'
   const names = groupNames(draft).join('\n')
-  return stack([
+  const fields = [
     choices({ name: 'lists', legend: t.whoVotes, value, options }),
     block(
       { class: 'groups' },
       field({ name: 'groups', label: t.groupNames, hint: t.groupNamesHint, value: names, lines: 5 }, errors),
     ),
-  ])
+  ]
+  return foldedFields(t.divide, fields, value !== 'one')
 }
 
 /** Reads the names of the groups. If the draft's file has further settings for a group, they are kept. */
 export function groupsFrom(form: Form, { electorates = [] }: DraftContent): DraftContent['electorates'] {
   if (form.text('lists') !== 'several') return undefined
-  return form
-    .text('groups')
-    .split('\n')
-    .map((line) => line.trim().replace(/\s+/g, ' '))
-    .filter((name) => name !== '')
+  return linesOf(form.text('groups'))
+    .map((line) => line.replace(/\s+/g, ' '))
     .map((name) => electorates.find((one) => typeof one !== 'string' && one.name === name) ?? name)
 }
 
-/** Shows the current time zone, and lets the clerk pick another one by city. */
-export function zoneField(texts: Texts, chosen: string): Html {
+/** Draws the time zone, which the clerk picks by city, and the telephone number. */
+export function townFields(
+  texts: Texts,
+  { timeZone: chosen = machineTimeZone(), telephone = '' }: Pick<DeskSettings, 'timeZone' | 'telephone'>,
+  errors: FieldErrors,
+): Html {
   const t = texts.draft
   const zones = [...new Set([...Intl.supportedValuesOf('timeZone'), 'UTC', chosen])]
   const options = zones
@@ -66,6 +69,7 @@ export function zoneField(texts: Texts, chosen: string): Html {
       { id: 'clocks' },
     ),
     details(t.changeZone, [labelFor('zone', t.zone), select({ id: 'zone', name: 'zone', chosen, options })]),
+    field({ name: 'telephone', label: t.telephone, value: telephone, more: { inputmode: 'tel' } }, errors),
   ])
 }
 
@@ -78,4 +82,23 @@ function townOf(zone: string): string {
 function placeText(zone: string): string {
   const region = zone.split('/').slice(0, -1).join(', ')
   return region === '' ? zone : `${townOf(zone)} (${region.replaceAll('_', ' ')})`
+}
+
+export function accessField(texts: Texts, draft: DraftContent, errors: FieldErrors): Html {
+  const t = texts.enrolment
+  const options = ACCESSES.map((value) => ({ value, ...t.access[value] }))
+  const value = accessOf(draft)
+  const fields = choices({ name: 'access', legend: t.howToEnter, value, options }, errors)
+  return foldedFields(t.howToEnter, fields, value !== 'letters')
+}
+
+/**
+ * Reads the form field that says how voters get onto the roll. If the draft already has times for its
+ * exchange, they are kept, because they can only be set in the draft's file.
+ */
+export function exchangeFrom(form: Form, { exchange }: DraftContent): DraftContent['exchange'] {
+  const access = form.text('access')
+  if (access === 'log-in') return false
+  if (access !== 'hidden') return undefined
+  return typeof exchange === 'object' ? exchange : true
 }

@@ -5,7 +5,6 @@
 
 import { answersOf, type DraftContent, profileOf } from '../../store/draft.ts'
 import type { Form } from '../forms.ts'
-import { questionField } from './mistakes.ts'
 
 /** Returns the numbers of the form's fields that are named `prefix-1`, `prefix-2` and so on. */
 export function numbersIn({ names }: Form, prefix: string): readonly number[] {
@@ -88,10 +87,10 @@ function papersIn(form: Form): readonly PaperOrder[] {
  */
 export function focusAfter(form: Form, { questions }: DraftContent): string | undefined {
   const does = form.text('does')
-  if (does === 'add-question') return questionField(questions.length - 1)
+  if (does === 'add-question') return `question-${questions.length}`
   if (/^(upload|drop)-(picture|document)/.test(does)) return `${does.replace(/^\w+-/, '')}-file`
   const number = Number(/\d+/.exec(does)?.[0])
-  if (does.startsWith('remove-question')) return questionField(Math.min(number, questions.length) - 1)
+  if (does.startsWith('remove-question')) return `question-${Math.min(number, questions.length)}`
   if (/^(up|down)-question/.test(does)) {
     const order = questionOrder(form).flatMap((paper) => paper.questions)
     return does.replace(/\d+/, `${order.indexOf(number) + 1}`)

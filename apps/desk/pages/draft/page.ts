@@ -1,19 +1,21 @@
 /**
- * The page on which the clerk writes a draft. Every button saves the draft, and a script also saves it after
- * each change.
+ * The page on which the clerk writes a draft, step by step. Every button saves the draft, and a script also
+ * saves it after each change.
  */
 
+import { LANGUAGES } from '../../../locales/index.ts'
 import { isChangeable } from '../../../office/changes/scope.ts'
 import { html, userText } from '../../../office/html.ts'
-import { readTime } from '../../../office/reading/times.ts'
+import { draftProblems } from '../../model/draft.ts'
+import { isSent, saveDraft } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { takesRules } from '../../model/surroundings.ts'
+import { surroundingsOf, takesRules } from '../../model/surroundings.ts'
 import { proofreaderOf } from '../../store/checks.ts'
 import type { DraftContent } from '../../store/draft.ts'
-import { ElectionFolder } from '../../store/election.ts'
-import { type JsonFile, versionOf } from '../../store/json-file.ts'
+import { filesForForm } from '../../store/draft-files.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { versionOf } from '../../store/json-file.ts'
 import { withUploads } from '../appearance/fields.ts'
-import { filesForForm } from '../appearance/files.ts'
 import { addPictures, loosePictures, refusedPictures } from '../appearance/many-pictures.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { electionSummary } from '../elections/summary.ts'
@@ -21,15 +23,22 @@ import { type Form, withFields } from '../forms.ts'
 import { block, linkButton, panel, paragraph } from '../frame/components.ts'
 import { problemText } from '../frame/problem.ts'
 import { workReport } from '../frame/working.ts'
-import { linkTo, type Page, type PageRequest, type PageResponse, type Screen } from '../page.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
 import { markedDraft } from '../practice/mark.ts'
-import { mistakeInTrustees, printersOf } from '../return-codes/draft.ts'
 import { previewFrame } from '../trial/voters-page.ts'
-import { draftForm, draftFrom } from './form.ts'
-import { mistakesOf } from './mistakes.ts'
+import { type DraftView, draftForm, draftFrom, placeOf } from './form.ts'
 import { focusAfter } from './order.ts'
 import { type Amended, withPasted } from './paste.ts'
-import { warningsOf } from './warnings.ts'
+import { fieldErrors, stepOf } from './problems.ts'
+import { printersOf } from './provision-fields.ts'
+import { STEPS, type Step, stepLink, stepsHtml } from './steps.ts'
 
 export const draftPage: Page = electionPage({
   path: 'draft',
@@ -37,24 +46,13 @@ export const draftPage: Page = electionPage({
     if (election.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
     const draft = await election.folder.draft.read()
     if (isSent(election, draft, request.now)) return fixed(request, election)
-    return writing(request, draft, { errors: refusedPictures.get(election.folder.path) ?? {} })
+    const { step, into, check } = request.query
+    const faulty = check === undefined ? undefined : await firstFaulty(request, draft)
+    const errors = (step === 'ballot' && refusedPictures.get(election.folder.path)) || {}
+    return writing(request, election, { draft, ...(faulty ?? { ...placeOf(step, into), errors }) })
   },
   submit,
 })
-
-/**
- * Whether the draft might already have been sent to the network, in which case it must not change. If it is
- * still unpublished when voting is due to open, the clerk can edit it again, because the network would reject
- * the old draft by then.
- */
-export function isSent({ journal, reading, poll }: DeskElection, draft: DraftContent, now: number): boolean {
-  const opens = readTime(draft.opensAt, now, draft.timeZone)
-  return (
-    reading.value !== undefined ||
-    poll !== undefined ||
-    (journal.isPublishing && opens.ok && opens.value > now)
-  )
-}
 
 async function fixed(request: PageRequest, election: DeskElection): Promise<Screen> {
   const { texts, now } = request
@@ -81,41 +79,50 @@ async function fixed(request: PageRequest, election: DeskElection): Promise<Scre
 
 async function writing(
   request: PageRequest,
-  draft: DraftContent,
-  { errors = {}, ...sent }: Partial<Amended>,
-  version = versionOf(draft),
+  { uuid, folder, journal }: DeskElection,
+  shown: Pick<DraftView, 'draft' | 'errors'> & Partial<DraftView>,
 ): Promise<Screen> {
-  const { texts, now } = request
-  const files = await filesForForm(draft, new ElectionFolder(request.folder, draft.uuid).path)
-  const hasRules = await takesRules(request)
-  const t = texts.draft
+  const { texts } = request
+  const { draft, errors, step = 'details', into } = shown
+  const form = draftForm(texts, {
+    version: versionOf(draft),
+    ...shown,
+    files: await filesForForm(draft, folder.path),
+    hasRules: await takesRules(request),
+    printers: await printersOf(request, draft),
+    voters: journal.voters?.voters,
+  })
+  const hasPreview = step === 'details' || step === 'ballot'
   return {
-    title: t.title,
+    title: into ? `${texts.draft.translate}: ${LANGUAGES[into].name}` : texts.draft.steps[step],
     errors,
     body: [
-      workReport(request, linkTo('draft', { election: draft.uuid })),
-      block({ class: 'beside' }, [
-        draftForm(texts, {
-          ...sent,
-          files,
-          draft,
-          version,
-          errors,
-          hasRules,
-          printers: await printersOf(request, draft),
-          warnings: warningsOf(draft, now),
-        }),
-        previewFrame(texts, draft.uuid),
-      ]),
+      stepsHtml(texts, uuid, step),
+      workReport(request, linkTo('draft', { election: uuid })),
+      hasPreview && !into ? block({ class: 'beside' }, [form, previewFrame(texts, uuid)]) : form,
     ],
   }
+}
+
+/** Finds the first of these steps that has problems. */
+async function firstFaulty(
+  request: PageRequest,
+  draft: DraftContent,
+  steps: readonly Step[] = STEPS,
+): Promise<Pick<DraftView, 'step' | 'errors'> | undefined> {
+  const all = draftProblems(draft, request.now, (await surroundingsOf(request)).genesis)
+  const problems = steps
+    .map((step) => all.filter((one) => stepOf(one) === step))
+    .find((own) => own.length > 0)
+  return problems && { step: stepOf(problems[0]!), errors: fieldErrors(request.texts, problems, draft) }
 }
 
 async function submit(request: PageRequest, election: DeskElection, posted: Form): Promise<PageResponse> {
   const { texts, now } = request
   const { draft: file } = election.folder
   const isQuiet = posted.text('does') === 'quietly'
-  const address = linkTo('draft', { election: election.uuid })
+  const { step = 'ballot', into } = placeOf(posted.text('step'), posted.text('into'))
+  const address = linkTo('draft', { election: election.uuid, step, ...(into && { into }) })
   const before = await file.read()
   if (isSent(election, before, now)) return isQuiet ? quietAnswer() : { goTo: address }
   const { form: filled, errors } = isQuiet
@@ -125,38 +132,51 @@ async function submit(request: PageRequest, election: DeskElection, posted: Form
   // Mistakes and pictures refer to the numbers in the form, so with them a button only saves.
   const form =
     Object.keys(errors).length + pictures.length > 0 ? withFields(filled, { does: 'save' }) : filled
-  const hasRules = await takesRules(request)
-  const edit = (draft: DraftContent): DraftContent =>
-    markedDraft(request, draftFrom(form, draft, texts, hasRules))
+  const context = { texts, hasRules: await takesRules(request), voters: election.journal.voters?.voters }
+  const edit = (draft: DraftContent): DraftContent => markedDraft(request, draftFrom(form, draft, context))
+  const again = (draft: DraftContent, found: FieldErrors, version = versionOf(draft)): Promise<Screen> =>
+    writing(request, election, { step, into, form, draft, errors: found, version })
+  const seen = form.text('version')
   let saved: DraftContent | undefined
   try {
-    saved = await save(file, form, edit)
+    saved = await saveDraft(file, { window: form.text('window'), seen, isQuiet }, edit)
   } catch (error) {
     // Saving failed, perhaps because the disk is full. The form keeps the text that the clerk typed.
-    if (isQuiet) return quietAnswer()
-    const failure = { form, errors: { '': problemText(texts, error) } }
-    return writing(request, edit(before), failure, form.text('version'))
+    return isQuiet ? quietAnswer() : again(edit(before), { '': problemText(texts, error) }, seen)
   }
   if (isQuiet) return quietAnswer(saved && versionOf(saved))
   if (saved === undefined) {
     const current = await file.read()
-    return writing(
-      request,
-      edit(current),
-      { form, errors: { '': texts.changedElsewhere } },
-      versionOf(current),
-    )
+    return again(edit(current), { '': texts.changedElsewhere }, versionOf(current))
   }
-  const isChecked = form.text('does') === 'check'
-  const found = isChecked
-    ? { ...mistakesOf(saved, now, texts), ...(await mistakeInTrustees(request, saved)) }
-    : errors
-  if (Object.keys(found).length > 0) return writing(request, saved, { form, errors: found })
-  if (isChecked) return { goTo: linkTo('publish', { election: election.uuid }) }
-  if (form.text('does') === 'look') return { goTo: linkTo('draft-look', { election: election.uuid }) }
+  if (Object.keys(errors).length > 0) return again(saved, errors)
   if (pictures.length > 0) await addPictures(request, election.folder, pictures)
   const focus = focusAfter(form, saved)
-  return { goTo: focus === undefined ? address : `${address}#${focus}` }
+  return (await onward(request, election, form, saved)) ?? { goTo: focus ? `${address}#${focus}` : address }
+}
+
+/** Answers a button that leaves the form; undefined for all other buttons. */
+async function onward(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+  draft: DraftContent,
+): Promise<PageResponse | undefined> {
+  const { uuid } = election
+  const [does, language = ''] = form.text('does').split('-')
+  if (does === 'look') return { goTo: linkTo('draft-look', { election: uuid }) }
+  if (does === 'voters') return { goTo: linkTo('voters', { election: uuid }) }
+  if (does === 'translate') return { goTo: linkTo('draft', { election: uuid, into: language }) }
+  if (does !== 'check') return undefined
+  const { step = 'letters', into } = placeOf(form.text('step'), form.text('into'))
+  if (into) return { goTo: stepLink(uuid, step) }
+  const next = STEPS[STEPS.indexOf(step) + 1]!
+  const faulty = await firstFaulty(request, draft, next === 'review' ? STEPS : [step])
+  if (faulty) return writing(request, election, { draft, ...faulty })
+  // The first draft fills the gaps in the town's profile.
+  const { telephone, timeZone } = draft
+  if (step === 'details') await request.folder.settings.change((own) => ({ telephone, timeZone, ...own }))
+  return { goTo: stepLink(uuid, next) }
 }
 
 /** Takes in pasted answers and chosen files. */
@@ -165,40 +185,6 @@ async function amended({ texts }: PageRequest, { path }: ElectionFolder, posted:
   const uploaded = await withUploads(posted, texts, path)
   const { form, errors } = withPasted(uploaded.form, texts)
   return { form, errors: { ...uploaded.errors, ...errors } }
-}
-
-/**
- * Maps each draft's path to the browser window that saved it last. That window is allowed to send an outdated
- * version, because the clerk may submit the form before the response to an autosave has arrived.
- */
-const lastSaved = new Map<string, { readonly window: string; readonly version: string }>()
-
-/**
- * Saves a form. Returns undefined if another window has saved different content since this form was drawn.
- */
-async function save(
-  file: JsonFile<DraftContent>,
-  form: Form,
-  edit: (draft: DraftContent) => DraftContent,
-): Promise<DraftContent | undefined> {
-  const isQuiet = form.text('does') === 'quietly'
-  let isLate = false
-  // Compare the versions and save in one step, because an autosave and a button can send the form at the same
-  // time.
-  const saved = await file.change((current) => {
-    const version = versionOf(current)
-    const window = form.text('window')
-    const last = lastSaved.get(file.path)
-    const wanted = edit(current)
-    const isOwn = form.text('version') === version || (last?.window === window && last.version === version)
-    isLate = !isOwn && versionOf(wanted) !== version
-    if (isLate) return current
-    // If a button submitted the form, forget the window, so that a delayed autosave from that window cannot
-    // overwrite the draft.
-    lastSaved.set(file.path, { window: isQuiet ? window : '', version: versionOf(wanted) })
-    return wanted
-  })
-  return isLate ? undefined : saved
 }
 
 /**

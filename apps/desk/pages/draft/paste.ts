@@ -5,6 +5,7 @@
 import { MAX_ANSWERS } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
 import { readDelimited } from '../../../office/reading/delimited.ts'
 import { type Form, withFields } from '../forms.ts'
 import { actions, details } from '../frame/components.ts'
@@ -45,7 +46,7 @@ export function pasteFields(
 }
 
 /** Moves the pasted answers into the fields after each question's last answer. */
-export function withPasted(form: Form, { editor: { paste: t } }: Texts): Amended {
+export function withPasted(form: Form, { tag, editor: { paste: t } }: Texts): Amended {
   const fields: Record<string, string> = {}
   const errors: Record<string, string> = {}
   for (const box of form.names.filter((name) => /^paste(-\d+)+$/.test(name))) {
@@ -58,7 +59,8 @@ export function withPasted(form: Form, { editor: { paste: t } }: Texts): Amended
     const answers = answersIn(form.exact(box), second, t)
     if (typeof answers === 'string') errors[box] = answers
     else if (second === 'cost' && form.text(`decides-${number}`) !== 'budget') errors[box] = t.noBudget
-    else if (last + answers.length > MAX_ANSWERS) errors[box] = t.many({ max: MAX_ANSWERS })
+    else if (last + answers.length > MAX_ANSWERS)
+      errors[box] = textOf(({ draft }) => draft['answers-many']({ max: MAX_ANSWERS }), tag)
     else {
       fields[box] = ''
       for (const [k, answer] of answers.entries())

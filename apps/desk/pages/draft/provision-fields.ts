@@ -1,51 +1,87 @@
-/** The section "If plans change" of a draft's form. Each option is off until the clerk ticks it. */
-import { MAX_REOPEN_MS, MAX_SPARES, MIN_EARLY_VOTERS } from '../../../../core/election/rules/index.ts'
+/** The step "How people vote" of a draft: paper, changes of plans and check numbers. */
+
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { MAX_REOPEN_MS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { partyCalled } from '../../../office/drafts/draft-trustees.ts'
+import { isYes, LEAST_VOTERS } from '../../../office/drafts/provisions.ts'
+import { isVacancy } from '../../../office/founding/vacancy.ts'
 import type { Html } from '../../../office/html.ts'
-import { readTime } from '../../../office/reading/times.ts'
-import { accessOf, type DraftContent, type ProvisionFields, storedNumber, textIn } from '../../store/draft.ts'
+import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
+import { suggestedFor } from '../../model/draft-editing.ts'
+import { surroundingsOf } from '../../model/surroundings.ts'
+import { type DraftContent, storedNumber, textIn } from '../../store/draft.ts'
+import { heldOffices } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
-import { block, type Content, heading, paragraph, remark, stack } from '../frame/components.ts'
-import { checkbox, field, selectField } from '../frame/fields.ts'
+import { block, type Content, heading, list, paragraph, remark } from '../frame/components.ts'
+import { checkbox, errorAt, field, foldedFields, type Select, selectField } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { fieldTime, timeFields, timeFrom } from '../frame/time-fields.ts'
-import type { FieldErrors } from '../page.ts'
+import { timeFields, timeFrom } from '../frame/time-fields.ts'
+import type { PageRequest } from '../page.ts'
+import type { QuestionsView } from './question.ts'
 
 const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
 const REOPEN_HOURS = [1, 2, 6, 12, 24, 72, MAX_REOPEN_MS / HOUR_MS]
-const SUGGESTED = { reopenWithin: '2h', leastVoters: 10, spares: 50 }
 
-export function provisionFields(texts: Texts, draft: DraftContent, errors: FieldErrors): Html {
-  const t = texts.provisions
-  const option = (name: keyof typeof t.options, value: unknown, more?: Content): Html =>
-    block({ class: 'option' }, [
-      checkbox(`has-${name}`, t.options[name], value !== undefined && value !== false),
-      more !== undefined && block({ class: 'if-ticked' }, more),
-    ])
-  const time = (name: 'latest' | 'earliest', value: unknown): Html =>
-    timeFields(texts, { name, ...t[name], value: textIn(value) }, errors)
-  const count = (name: 'leastVoters' | 'spares'): Html => {
-    const value = textIn(draft[name] ?? SUGGESTED[name])
-    return field({ name, ...t[name], value, type: 'number', more: { class: 'short' } }, errors)
-  }
-  return stack([
-    heading(t.title),
-    paragraph(t.story),
-    option('latest', draft.latestClosing, [time('latest', draft.latestClosing), reopenField(texts, draft)]),
-    option('earliest', draft.earliestClosing, [
-      time('earliest', draft.earliestClosing),
-      count('leastVoters'),
-    ]),
-    option('spares', draft.spares, count('spares')),
-    option('withdrawals', draft.withdrawals),
-    option('oneBallot', draft.oneBallot, remark(t.oneBallotHint)),
-  ])
+export interface ProvisionsView extends QuestionsView {
+  /** The number of voters on the imported list, if there is one. */
+  readonly voters?: number | undefined
+  /** The registrars who could make the codes and print the letters. */
+  readonly printers: Pick<Select, 'chosen' | 'options'>
 }
 
-function reopenField(texts: Texts, { latestClosing, reopenWithin }: DraftContent): Html {
+export function provisionFields(texts: Texts, view: ProvisionsView): Content {
+  const { draft, errors, hasRules, voters, printers } = view
+  const [t, digits] = [texts.provisions, texts.digits.draft]
+  const tick = (name: string, label: string, isOn: boolean, more?: Content): Html =>
+    block({ class: 'option', id: name }, [
+      errorAt(name, errors),
+      checkbox(name, label, isOn),
+      more !== undefined && block({ class: 'if-ticked' }, more),
+    ])
+  const option = (name: keyof typeof t.options, value: unknown, more?: Content): Html =>
+    tick(`has-${name}`, t.options[name], value !== undefined && value !== false, more)
+  const time = (name: 'latest' | 'earliest'): Html =>
+    timeFields(texts, { name, ...t[name], value: textIn(draft[`${name}Closing`]) }, errors)
+  const count = (name: 'leastVoters' | 'spares', suggested: unknown): Html => {
+    const value = textIn(draft[name] ?? suggested)
+    return field({ name, ...t[name], value, type: 'number', more: { class: 'short' } }, errors)
+  }
+  const place = paperPlaceField(texts, draft.paperPlace ?? '')
+  const paper = tick('votingOnPaper', digits.onPaper, isYes(draft.votingOnPaper), place)
+  const printer = selectField({ name: 'printer', label: digits.printer, ...printers })
+  if (!hasRules) return [paper, printer]
+  const rare = [
+    reopenField(texts, draft),
+    option('earliest', draft.earliestClosing, [time('earliest'), count('leastVoters', LEAST_VOTERS)]),
+    option('withdrawals', draft.withdrawals),
+    option('oneBallot', draft.oneBallot, remark(t.oneBallotHint)),
+    printer,
+  ]
+  const hasRare = [draft.reopenWithin, draft.earliestClosing, draft.withdrawals, draft.oneBallot].some(
+    Boolean,
+  )
+  const hasDigits = isYes(draft.returnCodes)
+  const story = [paragraph(digits.story), paragraph(digits.limits), list(digits.remains)]
+  return [
+    paper,
+    heading(t.title),
+    paragraph(t.story),
+    option('spares', draft.spares, count('spares', suggestedFor(draft, voters).spares)),
+    option('latest', draft.latestClosing, time('latest')),
+    foldedFields(texts.draft.more, rare, hasRare),
+    foldedFields(digits.title, [story, tick('returnCodes', digits.tick, hasDigits)], hasDigits),
+  ]
+}
+
+export function paperPlaceField({ draft: t }: Texts, value: string): Html {
+  const more = { maxlength: CONTACT_LENGTH_MAX }
+  return field({ name: 'paperPlace', label: t.paperPlace, hint: t.paperHint, value, more })
+}
+
+function reopenField(texts: Texts, { reopenWithin }: DraftContent): Html {
   const t = texts.provisions
-  const chosen = latestClosing === undefined ? SUGGESTED.reopenWithin : textIn(reopenWithin)
+  const chosen = textIn(reopenWithin)
   const options = [
     { value: '', text: t.noReopening },
     ...REOPEN_HOURS.map((hours) => ({ value: `${hours}h`, text: formatOf(texts).duration(hours * HOUR_MS) })),
@@ -55,48 +91,40 @@ function reopenField(texts: Texts, { latestClosing, reopenWithin }: DraftContent
   return selectField({ name: 'reopenWithin', label: t.reopenWithin, chosen, options })
 }
 
-type Times = Pick<DraftContent, 'opensAt' | 'closesAt' | 'timeZone'>
-
-/** Returns a local time of the draft in milliseconds; NaN if it is unfinished. */
-function momentOf(value: unknown, { timeZone }: Times): number {
-  const read = readTime(textIn(value), 0, timeZone)
-  return read.ok ? read.value : Number.NaN
-}
-
-/** Reads the section. An option that is off is undefined, and an empty time gets its suggested value. */
-export function provisionsFrom(form: Form, times: Times): ProvisionFields {
-  const ifTicked = (name: string, value: unknown): unknown =>
-    form.text(`has-${name}`) === 'yes' ? value : undefined
-  const time = (name: string, suggested: number): string =>
-    timeFrom(form, name) || (Number.isNaN(suggested) ? '' : fieldTime(suggested, times.timeZone))
-  const [opens, closes] = [momentOf(times.opensAt, times), momentOf(times.closesAt, times)]
+/** Lists the draft's registrars. Unless the draft names another printer, this desk's registrar is chosen. */
+export async function printersOf(
+  request: PageRequest,
+  draft: DraftContent,
+): Promise<ProvisionsView['printers']> {
+  const all = (await surroundingsOf(request)).genesis.registrars.filter((one) => !isVacancy(one))
+  const registrars = draft.registrars?.flatMap((name) => partyCalled(name, all) ?? []) ?? all
+  const own = (await heldOffices(request.folder)).find(({ office }) => office === 'registrar')
+  const chosen =
+    partyCalled(textIn(draft.printer), registrars) ??
+    (draft.registrars && registrars[0]) ??
+    registrars.find(({ publicKey }) => own && equalBytes(publicKey, own.publicKey))
   return {
-    latestClosing: ifTicked('latest', time('latest', closes + DAY_MS)),
-    reopenWithin: ifTicked('latest', form.text('reopenWithin') || undefined),
-    earliestClosing: ifTicked('earliest', time('earliest', (opens + closes) / 2)),
-    leastVoters: ifTicked('earliest', storedNumber(form.text('leastVoters'))),
-    spares: ifTicked('spares', storedNumber(form.text('spares'))),
-    withdrawals: ifTicked('withdrawals', true),
-    oneBallot: ifTicked('oneBallot', true),
+    chosen: chosen ? toHex(chosen.publicKey) : '',
+    options: registrars.map(({ name, publicKey }) => ({ value: toHex(publicKey), text: name })),
   }
 }
 
-export function mistakesInProvisions(draft: DraftContent, texts: Texts): FieldErrors {
-  const t = texts.provisions.mistakes
-  const { opensAt, closesAt, earliestClosing, latestClosing, leastVoters, spares } = draft
-  const isBefore = (one: unknown, other: unknown): boolean => momentOf(one, draft) < momentOf(other, draft)
-  const isOutside = (value: unknown, least: number, most = Infinity): boolean =>
-    value !== undefined && !(typeof value === 'number' && value >= least && value <= most)
-  const errors: Record<string, string> = {}
-  if (latestClosing !== undefined && !isBefore(closesAt, latestClosing)) errors['latest-date'] = t.latest
-  if (
-    earliestClosing !== undefined &&
-    !(isBefore(opensAt, earliestClosing) && isBefore(earliestClosing, closesAt))
-  )
-    errors['earliest-date'] = t.earliest
-  if (isOutside(leastVoters, MIN_EARLY_VOTERS))
-    errors.leastVoters = t.leastVoters({ least: MIN_EARLY_VOTERS })
-  if (isOutside(spares, 1, MAX_SPARES)) errors.spares = t.spares({ most: MAX_SPARES })
-  if (spares !== undefined && accessOf(draft) !== 'letters') errors.spares = t.sparesNeedLetters
-  return errors
+/** Reads the step. An option that is off is undefined, and an empty field gets its suggested value. */
+export function provisionsFrom(form: Form, draft: DraftContent, voters?: number): Partial<DraftContent> {
+  const ifTicked = <T>(name: string, value: T): T | undefined =>
+    form.text(name) === 'yes' ? value : undefined
+  const { latestClosing, earliestClosing, spares } = suggestedFor(draft, voters)
+  return {
+    latestClosing: ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing),
+    reopenWithin: ifTicked('has-latest', form.text('reopenWithin') || undefined),
+    earliestClosing: ifTicked('has-earliest', timeFrom(form, 'earliest') || earliestClosing),
+    leastVoters: ifTicked('has-earliest', storedNumber(form.text('leastVoters') || `${LEAST_VOTERS}`)),
+    spares: ifTicked('has-spares', storedNumber(form.text('spares') || textIn(spares))),
+    withdrawals: ifTicked('has-withdrawals', true),
+    oneBallot: ifTicked('has-oneBallot', true),
+    returnCodes: ifTicked('returnCodes', true),
+    votingOnPaper: ifTicked('votingOnPaper', true),
+    paperPlace: ifTicked('votingOnPaper', form.text('paperPlace') || undefined),
+    printer: form.text('printer') || draft.printer,
+  }
 }

@@ -4,16 +4,17 @@ import { isBeforeCount, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { PublicationPlan } from '../../../office/drafts/plan.ts'
 import { listed, userText } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
 import { nameKey } from '../../../office/voters/names.ts'
-import { draftProblems } from '../../model/draft.ts'
-import { groupNames } from '../../model/groups.ts'
+import { draftProblems, lacksEligible } from '../../model/draft.ts'
 import { planDraft, sendDraft } from '../../model/publication.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { surroundingsOf } from '../../model/surroundings.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { keepProofreader, proofreaderOf } from '../../store/checks.ts'
 import type { DraftContent } from '../../store/draft.ts'
-import { accessOf, profilesOf } from '../../store/draft.ts'
+import { accessOf, groupNames, profilesOf } from '../../store/draft.ts'
 import { draftDocumentLink, plannedLook } from '../appearance/shown.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { ballotHtml, differencesHtml, rulesLink, termsHtml } from '../elections/terms.ts'
@@ -31,7 +32,6 @@ import type { DeskNotice, Page, PageRequest, PageResponse, Redirect } from '../p
 import { linkTo } from '../page.ts'
 import { eachPaperHtml } from '../series/parts.ts'
 import { draftWords, warningsHtml } from './preview.ts'
-import { lacksEligible } from './rule-mistakes.ts'
 import { stepLink, stepsHtml } from './steps.ts'
 import { warningsOf } from './warnings.ts'
 
@@ -44,11 +44,12 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
   if (election.members.length > 0 || election.poll !== undefined) return onward(election)
   if (form?.names.includes('proofreader')) await keepProofreader(folder, form.text('proofreader'))
   const { draft, plan } = await planDraft(request, election)
-  if (draftProblems(draft, now).length > 0) return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
+  if (draftProblems(draft, now, (await surroundingsOf(request)).genesis).length > 0)
+    return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
   const title = texts.draft.steps.review
   const steps = stepsHtml(texts, uuid, 'review')
   if (lacksEligible(draft) && !journal.isPublishing)
-    return { title, body: [steps, paragraph(texts.decision.mistakes.eligible)] }
+    return { title, body: [steps, paragraph(textOf((all) => all.draft['eligible-missing'], texts.tag))] }
   if (!plan.ok) {
     const reason = paragraph(texts.reasons.draft[plan.error.obstacle ?? 'other'])
     const exact = paragraph(plan.error.detail, { lang: 'en', dir: 'ltr', class: 'exact' })

@@ -24,18 +24,20 @@ import {
 } from '../appearance/fields.ts'
 import type { Form } from '../forms.ts'
 import { actions, block, heading, remark, stack } from '../frame/components.ts'
-import { button, checkbox, field, fieldGroup, hidden, rowButton } from '../frame/fields.ts'
+import { button, checkbox, field, fieldGroup, foldedFields, hidden, rowButton } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 import { paperFields } from '../series/draft.ts'
-import { gradesField, type Place, questionField, shownNumber } from './mistakes.ts'
 import { answerOrder } from './order.ts'
 import { pasteFields } from './paste.ts'
+import type { Place } from './problems.ts'
+import { shownNumber } from './problems.ts'
 import {
   costField,
   decisionFields,
   decisionFrom,
   mistakesField,
   mistakesFrom,
+  rareDecisionFields,
   tieOrderField,
   tieOrderFrom,
 } from './rule-fields.ts'
@@ -61,6 +63,8 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
   const count = draft.questions.length
   const hasLists = 'lists' in draft.questions[i]!
   const ruled = hasRules && !isCounted(asked) && { texts, question: asked, number, errors, hasLists }
+  const isMotion = 'motion' in asked
+  const rule = !hasLists && ruleField(texts, asked, number, errors)
   const answers = answersOf(draft.questions[i]!).map((answer, k) =>
     block({ class: 'answer' }, [
       answerRow(texts, [number, k + 1], answer, asked.answers.length, errors),
@@ -71,7 +75,7 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
   )
   return fieldGroup(heading(count === 1 ? t.question : t.questionOf({ number })), [
     hasRules && paperFields(texts, draft, number, errors),
-    field({ name: questionField(i), label: t.questionText, value: asked.question, lines: 2 }, errors),
+    field({ name: `question-${number}`, label: t.questionText, value: asked.question, lines: 2 }, errors),
     hidden(`unshown-${number}`, JSON.stringify(asked, UNSHOWN[isCounted(asked) ? 'counted' : 'plain'])),
     answers,
     actions(
@@ -80,16 +84,24 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
     ),
     !hasLists &&
       pasteFields(texts, `${number}`, hasRules ? ['answer', 'statement', 'cost'] : ['answer'], view),
-    hasRules && presentationFields(texts, i, view),
-    hasLists ? hidden(`parties-${number}`, 'yes') : rulePart(texts, asked, i, errors),
+    hasLists && hidden(`parties-${number}`, 'yes'),
+    !isMotion && rule,
     ruled && decisionFields(ruled),
-    isCounted(asked) && [
-      asked.tieOrder !== undefined && tieOrderField(texts, `ties-${number}`, asked.tieOrder, errors),
-      hasRules && mistakesField(texts, asked, number),
-    ],
+    isCounted(asked) &&
+      asked.tieOrder !== undefined &&
+      tieOrderField(texts, `ties-${number}`, asked.tieOrder, errors),
+    foldedFields(t.more, [
+      isMotion && rule,
+      !hasLists && !isCounted(asked) && checkbox(`blank-${number}`, t.blank, asked.blank),
+      ruled && rareDecisionFields(ruled),
+      hasRules && [
+        isCounted(asked) && mistakesField(texts, asked, number),
+        presentationFields(texts, i, view),
+      ],
+    ]),
     count > 1 &&
       block({ class: 'moves' }, [
-        arrows(questionField(i), i, count, (way) => texts.editor.moveQuestion[way]({ number })),
+        arrows(`question-${number}`, i, count, (way) => texts.editor.moveQuestion[way]({ number })),
         button(t.removeQuestion({ number }), `remove-question-${number}`, 'plain'),
       ]),
   ])
@@ -151,54 +163,16 @@ function arrows(item: string, at: number, count: number, labelOf: (way: 'up' | '
   return stack([arrow('up', '↑', at === 0), arrow('down', '↓', at === count - 1)])
 }
 
-/**
- * Draws the fields for a question's rules: how many answers voters may choose, the number of seats, or the
- * grades.
- */
-function rulePart(texts: Texts, question: BareQuestion, i: number, errors: FieldErrors): Html {
-  const t = texts.draft
-  const number = i + 1
-  const most = { min: 1, max: question.answers.length, class: 'short' }
-  if (!isCounted(question)) {
-    const { max, blank } = question
-    return stack([
-      field(
-        {
-          name: `max-${number}`,
-          label: t.max,
-          hint: t.maxHint,
-          value: String(max),
-          type: 'number',
-          more: most,
-        },
-        errors,
-      ),
-      checkbox(`blank-${number}`, t.blank, blank),
-    ])
-  }
+/** Draws the field for how many answers voters may choose, for the seats of a ranking, or for the grades. */
+function ruleField({ draft: t }: Texts, question: BareQuestion, number: number, errors: FieldErrors): Html {
+  const count = { type: 'number', more: { min: 1, max: question.answers.length, class: 'short' } } as const
+  if (!isCounted(question))
+    return field({ name: `max-${number}`, label: t.max, value: `${question.max}`, ...count }, errors)
   const { grades, seats = 1 } = question
-  const { counted } = t
-  const rule =
-    grades === undefined
-      ? field({
-          name: `seats-${number}`,
-          label: counted.seats,
-          hint: counted.seatsHint,
-          value: String(seats),
-          type: 'number',
-          more: most,
-        })
-      : field(
-          {
-            name: gradesField(i),
-            label: counted.grades,
-            hint: counted.gradesHint,
-            value: grades.join('\n'),
-            lines: 5,
-          },
-          errors,
-        )
-  return stack([rule, remark(counted.published)])
+  const key = grades ? 'grades' : 'seats'
+  const input = grades ? { value: grades.join('\n'), lines: 5 } : { value: `${seats}`, ...count }
+  const rule = { name: `${key}-${number}`, label: t.counted[key], hint: t.counted[`${key}Hint`], ...input }
+  return stack([field(rule, errors), remark(t.counted.published)])
 }
 
 /** Reads one question. `language` says how its answers are sorted, if the clerk has asked for that. */

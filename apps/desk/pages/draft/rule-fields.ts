@@ -16,7 +16,7 @@ import {
   textIn,
 } from '../../store/draft.ts'
 import type { Form } from '../forms.ts'
-import { block, type Content, remark, stack } from '../frame/components.ts'
+import { block, type Content, remark } from '../frame/components.ts'
 import { field, selectField } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 import { type ShareField, shareFields, shareFrom } from './share-fields.ts'
@@ -36,18 +36,18 @@ export interface QuestionView {
 }
 
 /** Returns the kind of a question's rule. */
-export function decisionOf(question: PlainQuestion): Decision {
+function decisionOf(question: PlainQuestion): Decision {
   if ('method' in question) return 'lists'
   return DECISIONS.find((kind) => kind in question) ?? 'none'
 }
 
 /** Returns the cost of each answer as the form shows it. */
-export function costsIn({ answers, costs }: PlainQuestion): readonly string[] {
+function costsIn({ answers, costs }: PlainQuestion): readonly string[] {
   return answers.map((answer, k) => textIn(Array.isArray(costs) ? costs[k] : fieldsIn(costs)[answer]))
 }
 
 /** Returns the indices of the answers for and against a motion; -1 for an answer that the question lacks. */
-export function sidesIn({ answers, motion }: PlainQuestion): readonly [number, number] {
+function sidesIn({ answers, motion }: PlainQuestion): readonly [number, number] {
   if (motion === undefined) return [0, 1]
   const sides = fieldsIn(motion)
   const indexOf = (side: unknown): number => answers.findIndex((answer, k) => side === answer || side === k)
@@ -65,33 +65,44 @@ export function costField({ texts, question, number, errors }: QuestionView, k: 
   return onlyFor(['budget'], field({ name: `cost-${number}-${k + 1}`, label, value, more: AMOUNT }, errors))
 }
 
-/** Draws the choice of a rule, and the fields of each rule. */
-export function decisionFields(view: QuestionView): Html {
+/** Draws the fields that each rule needs. */
+export function decisionFields(view: QuestionView): Content {
+  const { texts, question, number, errors } = view
+  const t = texts.decision
+  const seats = { name: `places-${number}`, label: texts.draft.counted.seats, more: AMOUNT }
+  return [
+    onlyFor(['motion'], majorityFields(view)[0]),
+    onlyFor(['seats', 'lists'], field({ ...seats, value: textIn(question.seats ?? question.max) }, errors)),
+    onlyFor(['lists'], choiceOf(`method-${number}`, t.method, APPORTIONMENTS, t.methods, question.method)),
+    onlyFor(['budget'], [budgetField(view, 'budget'), budgetField(view, 'currency')]),
+  ]
+}
+
+/** Draws the choice of another rule, and the fields that most clerks leave unchanged. */
+export function rareDecisionFields(view: QuestionView): Content {
   const { texts, question, number, errors, hasLists } = view
   const t = texts.decision
   const decision = decisionOf(question)
-  const share = (kind: ShareField['kind'], name: string, label: string, written: unknown): Html =>
-    shareFields(texts, { kind, name: `${name}-${number}`, label, written }, errors)
-  const seats = { name: `places-${number}`, label: texts.draft.counted.seats, more: AMOUNT }
-  return stack([
+  const share = (kind: ShareField['kind'], name: 'needs' | 'threshold', written: unknown): Html =>
+    shareFields(texts, { kind, name: `${name}-${number}`, label: t[name], written }, errors)
+  const needs = decision === 'seats' ? question.majority : undefined
+  const ofBudget = [
+    remark(t.unlimited),
+    choiceOf(`tooCostly-${number}`, t.tooCostly, ['skip', 'stop'], t.fundings, question.tooCostly),
+    budgetField(view, 'minimumVotes'),
+    tieFields(view, `budgetTies-${number}`, ['cheaper-first']),
+  ]
+  return [
     choiceOf(`decides-${number}`, t.decides, hasLists ? ['none', 'lists'] : DECISIONS, t.decisions, decision),
-    onlyFor(['motion'], motionFields(view)),
-    onlyFor(['seats', 'lists'], field({ ...seats, value: textIn(question.seats ?? question.max) }, errors)),
-    onlyFor(
-      ['seats'],
-      share('optionalMajority', 'needs', t.needs, decision === 'seats' ? question.majority : undefined),
-    ),
+    onlyFor(['motion'], [sideFields(view), remark(t.abstentions), majorityFields(view).slice(1)]),
+    onlyFor(['seats'], share('optionalMajority', 'needs', needs)),
     onlyFor(
       ['lists'],
-      [
-        choiceOf(`method-${number}`, t.method, APPORTIONMENTS, t.methods, question.method),
-        share('threshold', 'threshold', t.threshold, question.threshold),
-        hasLists && candidateFields(view),
-      ],
+      [share('threshold', 'threshold', question.threshold), hasLists && candidateFields(view)],
     ),
     onlyFor(['seats', 'lists'], tieFields(view, `ties-${number}`, [])),
-    onlyFor(['budget'], budgetFields(view)),
-  ])
+    onlyFor(['budget'], ofBudget),
+  ]
 }
 
 function choiceOf<V extends string>(
@@ -119,7 +130,7 @@ function candidateFields({ texts, question, number }: QuestionView): Content {
   ]
 }
 
-function motionFields({ texts, question, number, errors }: QuestionView): Content {
+function sideFields({ texts, question, number, errors }: QuestionView): Content {
   const t = texts.decision
   const answers = question.answers.map((_, k) => ({
     value: `${k + 1}`,
@@ -133,35 +144,25 @@ function motionFields({ texts, question, number, errors }: QuestionView): Conten
     )
   }
   const [yes, no] = sidesIn(question)
+  return block({ class: 'sides' }, [block({}, side('for', yes)), block({}, side('against', no))])
+}
+
+function majorityFields({ texts, question, number, errors }: QuestionView): readonly Html[] {
+  const t = texts.decision
   const [first, second, ...more] = 'motion' in question ? [question.majority].flat() : []
-  const majorities = [first, second, ...more].map((written, k) => {
+  return [first, second, ...more].map((written, k) => {
     const kind = k === 0 ? 'majority' : 'optionalMajority'
     const label = k === 0 ? t.majority : t.furtherMajority
     return shareFields(texts, { kind, name: `majority-${number}-${k + 1}`, label, written }, errors)
   })
-  return [
-    block({ class: 'sides' }, [block({}, side('for', yes)), block({}, side('against', no))]),
-    remark(t.abstentions),
-    majorities,
-  ]
 }
 
-function budgetFields(view: QuestionView): Content {
+function budgetField(view: QuestionView, key: 'budget' | 'currency' | 'minimumVotes'): Html {
   const { texts, question, number, errors } = view
   const t = texts.decision
-  const typed = (key: 'budget' | 'currency' | 'minimumVotes'): Html => {
-    const more = key === 'currency' ? { class: 'amount' } : AMOUNT
-    const value = textIn(question[key])
-    return field({ name: `${key}-${number}`, label: t[key], hint: t[`${key}Hint`], value, more }, errors)
-  }
-  return [
-    remark(t.unlimited),
-    typed('budget'),
-    typed('currency'),
-    choiceOf(`tooCostly-${number}`, t.tooCostly, ['skip', 'stop'], t.fundings, question.tooCostly),
-    typed('minimumVotes'),
-    tieFields(view, `budgetTies-${number}`, ['cheaper-first']),
-  ]
+  const more = key === 'currency' ? { class: 'amount' } : AMOUNT
+  const value = textIn(question[key])
+  return field({ name: `${key}-${number}`, label: t[key], hint: t[`${key}Hint`], value, more }, errors)
 }
 
 function tieFields(

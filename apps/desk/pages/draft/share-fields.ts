@@ -5,8 +5,8 @@ import { BASE_WORDS, phraseOf, QUORUM_WORDS, wholeIn } from '../../../office/dra
 import type { Html } from '../../../office/html.ts'
 import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/draft.ts'
 import type { Form } from '../forms.ts'
-import { block, details, heading, stack } from '../frame/components.ts'
-import { field, selectField } from '../frame/fields.ts'
+import { block } from '../frame/components.ts'
+import { field, foldedFields, selectField } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 
 /** The options of a share's list, each with the words that it puts into the draft. */
@@ -91,27 +91,23 @@ export function shareFrom(form: Form, name: string): string | undefined {
 }
 
 /** Draws the fields for the election's quorum, and for the number of people who may vote. */
-export function quorumFields(texts: Texts, draft: DraftContent, errors: FieldErrors): Html {
+export function quorumFields(
+  texts: Texts,
+  { quorum, eligible, exchange }: DraftContent,
+  errors: FieldErrors,
+): Html {
   const t = texts.decision
-  const { people, weight } = eligibleIn(draft)
-  const more = { class: 'amount', inputmode: 'numeric' }
-  const eligible = [
-    field({ name: 'eligible', label: t.eligible, hint: t.eligibleHint, value: people, more }, errors),
-    field({ name: 'eligible-weight', label: t.weight, hint: t.weightHint, value: weight, more }, errors),
-  ]
-  const isNeeded =
-    draft.eligible !== undefined || errors.eligible !== undefined || draft.exchange !== undefined
-  return stack([
-    heading(t.turnout),
-    shareFields(texts, { kind: 'quorum', name: 'quorum', label: t.quorum, written: draft.quorum }, errors),
-    details(t.stateEligible, eligible, isNeeded),
-  ])
-}
-
-/** Returns the number of eligible people and their weight as the form shows them; empty if not stated. */
-export function eligibleIn({ eligible }: DraftContent): { readonly people: string; readonly weight: string } {
   const { people = eligible, weight } = fieldsIn(eligible)
-  return { people: textIn(people), weight: textIn(weight) }
+  const more = { class: 'amount', inputmode: 'numeric' }
+  const fields = [
+    shareFields(texts, { kind: 'quorum', name: 'quorum', label: t.quorum, written: quorum }, errors),
+    field({ name: 'eligible', label: t.eligible, hint: t.eligibleHint, value: textIn(people), more }, errors),
+    field(
+      { name: 'eligible-weight', label: t.weight, hint: t.weightHint, value: textIn(weight), more },
+      errors,
+    ),
+  ]
+  return foldedFields(t.turnout, fields, (quorum ?? eligible ?? exchange) !== undefined)
 }
 
 /** Reads the fields that `quorumFields` draws. */
@@ -119,5 +115,5 @@ export function quorumFrom(form: Form): Pick<DraftContent, 'quorum' | 'eligible'
   const quorum = shareFrom(form, 'quorum')
   const [people, weight] = ['eligible', 'eligible-weight'].map((name) => storedNumber(form.text(name)))
   const eligible = weight === '' ? people : { people, weight }
-  return { ...(quorum !== undefined && { quorum }), ...(eligible !== '' && { eligible }) }
+  return { quorum, eligible: eligible === '' ? undefined : eligible }
 }

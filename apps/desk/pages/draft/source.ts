@@ -3,19 +3,18 @@
 import { type ElectionRecord, isPollId, isRoster } from '../../../../core/ledger/index.ts'
 import { copyWithFiles } from '../../../office/appearance/copy.ts'
 import { contentFields } from '../../../office/drafts/copy.ts'
+import { fieldTime } from '../../../office/local-time.ts'
 import { audienceOf } from '../../../office/series/allot.ts'
 import type { CertifiedPapers } from '../../../office/series/papers.ts'
 import { papersAt } from '../../model/combined.ts'
 import { sentGroups } from '../../model/groups.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { membersOf } from '../../model/polls.ts'
-import { type DraftContent, draftContent, fieldsIn } from '../../store/draft.ts'
+import { type DraftContent, draftContent, NO_HEAD } from '../../store/draft.ts'
+import { carryFiles, FILES } from '../../store/draft-files.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
-import { carryFiles, FILES } from '../appearance/files.ts'
 import { zoneOf } from '../changes/parts.ts'
-import { fieldTime } from '../frame/time-fields.ts'
 import type { PageRequest } from '../page.ts'
-import { NO_HEAD } from '../series/draft.ts'
 
 export interface Source {
   readonly name: string
@@ -79,9 +78,9 @@ function joinedPapers({ series }: CertifiedPapers, drafts: readonly DraftContent
   const paperHeads = drafts.flatMap(({ name, questions }, paper) =>
     questions.map((_, i) => (i === 0 ? { ...NO_HEAD, name, ...audienceOf(series, paper) } : NO_HEAD)),
   )
-  let translations: Readonly<Record<string, object>> | undefined
-  for (const [tag, pairs] of drafts.flatMap((one) => Object.entries(fieldsIn(one.translations))))
-    translations = { ...translations, [tag]: { ...translations?.[tag], ...fieldsIn(pairs) } }
+  let translations: DraftContent['translations']
+  for (const [tag, pairs] of drafts.flatMap((one) => Object.entries(one.translations ?? {})))
+    translations = { ...translations, [tag]: { ...translations?.[tag], ...pairs } }
   return {
     ...drafts[0]!,
     translations,

@@ -6,6 +6,8 @@ import { linkTo } from '../page.ts'
 
 export const STEPS = ['details', 'ballot', 'voters', 'letters', 'review'] as const
 export type Step = (typeof STEPS)[number]
+/** The steps with a form. The review is the page that publishes the draft. */
+export type FormStep = Exclude<Step, 'review'>
 
 export function stepLink(election: string, step: Step): string {
   return step === 'review' ? linkTo('publish', { election }) : linkTo('draft', { election, step })

@@ -1,43 +1,64 @@
 /**
- * The translations of a draft, which come from its file or from a copied election. They are keyed by the
- * original text, so they move with it. If the clerk changes that text, its translations no longer fit.
+ * The form for the translations of a draft. They are keyed by the original text, so they move with it. If the
+ * clerk changes that text, its translations no longer fit.
  */
+
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, userText } from '../../../office/html.ts'
-import { type DraftContent, fieldsIn } from '../../store/draft.ts'
-import { largePanel, list, paragraph } from '../frame/components.ts'
-import { button } from '../frame/fields.ts'
+import { LANGUAGES, type Language } from '../../../locales/index.ts'
+import { userText } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
+import { outdatedTexts, translatableTexts } from '../../model/draft.ts'
+import type { DraftContent } from '../../store/draft.ts'
+import type { Form } from '../forms.ts'
+import { actions, type Content, details, list, paragraph } from '../frame/components.ts'
+import { button, field, hidden } from '../frame/fields.ts'
+import { numbersIn } from './order.ts'
 
 /** The id and the value of the button that removes outdated translations. */
 export const DROP_TRANSLATIONS = 'drop-translations'
 
-/** Returns the translated texts that the draft no longer has. */
-export function outdatedTexts({ translations, ...draft }: DraftContent): readonly string[] {
-  const present = new Set(textsIn(draft))
-  const originals = Object.values(fieldsIn(translations)).flatMap((pairs) => Object.keys(fieldsIn(pairs)))
-  return [...new Set(originals)].filter((text) => !present.has(text))
-}
-
-function textsIn(value: unknown): readonly string[] {
-  return typeof value === 'string' ? [value] : Object.values(fieldsIn(value)).flatMap(textsIn)
-}
-
-export function withoutOutdated(draft: DraftContent): DraftContent {
+/** Draws a button for each language, and lists the outdated translations. */
+export function translationsHtml({ draft: t, editor, tag }: Texts, draft: DraftContent): Content {
   const outdated = outdatedTexts(draft)
-  const languages = Object.entries(fieldsIn(draft.translations)).flatMap(([language, pairs]) => {
-    const kept = Object.entries(fieldsIn(pairs)).filter(([text]) => !outdated.includes(text))
-    return kept.length === 0 ? [] : [[language, Object.fromEntries(kept)]]
+  const buttons = Object.entries(LANGUAGES).map(([lang, { name }]) =>
+    button(draft.translations?.[lang] ? `${name} ✓` : name, `translate-${lang}`, 'secondary', { lang }),
+  )
+  const drop = button(editor.dropTranslations, DROP_TRANSLATIONS, 'secondary', { id: DROP_TRANSLATIONS })
+  return [
+    details(t.translate, actions(buttons)),
+    outdated.length > 0 && [
+      paragraph(textOf((all) => all.draft['translation-outdated'], tag)),
+      list(outdated.map(userText)),
+      drop,
+    ],
+  ]
+}
+
+/** Draws a field for each text. The form carries the originals, because another window can change them. */
+export function translationFields(texts: Texts, draft: DraftContent, lang: Language): Content {
+  const known = new Map(Object.entries(draft.translations?.[lang] ?? {}))
+  const fields = translatableTexts(draft).map((text, i) => {
+    const value = known.get(text) ?? ''
+    const lines = text.length > 60 || `${text}${value}`.includes('\n') ? 4 : 1
+    return [
+      hidden(`original-${i}`, text),
+      field({ name: `translation${i}`, label: text, value, lines, more: { lang } }),
+    ]
   })
-  return { ...draft, translations: languages.length === 0 ? undefined : Object.fromEntries(languages) }
+  return [hidden('into', lang), paragraph(texts.draft.translateHint), fields]
 }
 
-/** Lists the outdated translations, with the button that removes them. */
-export function outdatedHtml({ editor: t }: Texts, draft: DraftContent): Html | undefined {
-  const outdated = outdatedTexts(draft)
-  if (outdated.length === 0) return undefined
-  return largePanel([
-    paragraph(t.outdated),
-    list(outdated.map(userText)),
-    button(t.dropTranslations, DROP_TRANSLATIONS, 'secondary', { id: DROP_TRANSLATIONS }),
-  ])
+/** Reads these fields. An empty one removes its translation. */
+export function translationsFrom(
+  form: Form,
+  draft: DraftContent,
+  lang: Language,
+): DraftContent['translations'] {
+  const { [lang]: before, ...others } = draft.translations ?? {}
+  const typed = numbersIn(form, 'original').map(
+    (i) => [form.exact(`original-${i}`), form.text(`translation${i}`)] as const,
+  )
+  const pairs = [...new Map([...Object.entries(before ?? {}), ...typed])].filter(([, text]) => text !== '')
+  const all = pairs.length === 0 ? others : { ...draft.translations, [lang]: Object.fromEntries(pairs) }
+  return Object.keys(all).length === 0 ? undefined : all
 }

@@ -5,12 +5,15 @@ import { createUuid } from '../../../../core/election/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { systemRandom } from '../../../../node/random.ts'
 import { userText } from '../../../office/html.ts'
+import { machineTimeZone } from '../../../office/local-time.ts'
+import { suggestedFor } from '../../model/draft-editing.ts'
 import { takesRules } from '../../model/surroundings.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
-import { type DraftContent, questionOf, TEMPLATES, templatesFor } from '../../store/draft.ts'
+import { type DraftContent, NO_DRAFT, questionOf, TEMPLATES, templatesFor } from '../../store/draft.ts'
+import { carryOrganiser } from '../../store/draft-files.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { organiserFile } from '../../store/profile.ts'
-import { carryOrganiser } from '../appearance/files.ts'
+import { printersOf } from '../draft/provision-fields.ts'
 import { sourceOf } from '../draft/source.ts'
 import type { Form } from '../forms.ts'
 import { actions, lead, panel, paragraph } from '../frame/components.ts'
@@ -97,7 +100,8 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
     const content = from === '' ? await begun(request, form) : await copied(request, form, election)
     if (content === undefined) return { goTo: linkTo('new', { from }) }
     const organiser = content.organiser ?? (await ownOrganiser(request, election))
-    await election.draft.change((empty) => ({ ...empty, ...content, organiser, uuid: election.uuid }))
+    const printer = (await printersOf(request, content)).chosen || undefined
+    await election.draft.change(() => ({ ...content, organiser, printer, uuid: election.uuid }))
   }
   return { goTo: linkTo('draft', { election: election.uuid }) }
 }
@@ -112,9 +116,14 @@ async function ownOrganiser(
   return carryOrganiser(organiser, { from: request.folder.path, to: path })
 }
 
-async function begun(request: PageRequest, form: Form): Promise<Partial<DraftContent>> {
+async function begun(request: PageRequest, form: Form): Promise<DraftContent> {
   const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'yes-no'
-  return { questions: [questionOf(template, request.texts.draft, await takesRules(request))] }
+  const hasRules = await takesRules(request)
+  const { telephone, timeZone = machineTimeZone() } = await request.folder.settings.read()
+  const questions = [questionOf(template, request.texts.draft, hasRules)]
+  const draft = { ...NO_DRAFT, uuid: '', questions, telephone, timeZone }
+  const { spares, latestClosing } = hasRules ? suggestedFor(draft) : {}
+  return { ...draft, spares, latestClosing }
 }
 
 async function copied(
@@ -144,6 +153,7 @@ function withoutTimes({ earliestClosing, latestClosing }: DraftContent): Partial
   return {
     opensAt: '',
     closesAt: '',
+    paperPlace: undefined,
     earliestClosing: earliestClosing && '',
     latestClosing: latestClosing && '',
   }

@@ -104,7 +104,7 @@ export const electionsPage: Page = {
         actions(
           linkButton('new', t.new),
           linkButton('new-meeting', texts.meeting.new, 'secondary'),
-          link('look', texts.look.title),
+          link('look', texts.look.town),
         ),
         shown.length === 0 && reading.problem === undefined && paragraph(t.none),
         shown.map(([title, rows]) => stack([heading(title), list(rows, 'tasks')])),

@@ -7,6 +7,7 @@ import {
   type Attributes,
   attributesOf,
   type Content,
+  details,
   heading,
   link,
   list,
@@ -131,6 +132,12 @@ export function errorAt(name: string, errors: FieldErrors): Html | undefined {
   const mistake = errors[name]
   if (mistake === undefined) return undefined
   return html`<span class="mistake" id="${name}-mistake">${mistake}</span>`
+}
+
+/** Folds fields away, unless one of them has an error. */
+export function foldedFields(summary: Part, content: Content, isOpen = false): Html {
+  const fields = stack(content)
+  return details(summary, fields, isOpen || fields.text.includes('<span class="mistake"'))
 }
 
 /** Lists all error messages at the top of a page. Each message links to its field. */

@@ -44,8 +44,3 @@ export function partsOf(text: string): { readonly date: string; readonly time: s
     time: /(?<!\d)\d\d:\d\d/.exec(text)?.[0] ?? '',
   }
 }
-
-/** Writes a moment as a value of the fields. Swedish dates have just that format. */
-export function fieldTime(ms: number, timeZone: string): string {
-  return new Date(ms).toLocaleString('sv', { timeZone, dateStyle: 'short', timeStyle: 'short' })
-}

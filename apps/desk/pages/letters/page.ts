@@ -4,6 +4,7 @@
  */
 
 import { join } from 'node:path'
+import { splitTelephone } from '../../../../client/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { OWN_COLUMNS } from '../../../office/letters/address-doubts.ts'
@@ -17,6 +18,7 @@ import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import type { LetterSettings } from '../../store/election.ts'
 import { PLACES } from '../../store/places.ts'
+import { contactOf } from '../../store/profile.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
@@ -99,10 +101,13 @@ async function screenOf(
   if ((await PLACES.codes.find(folder.path)).length === 0)
     return { ...common, body: [panel(t.deleted), await sharedCodesHtml(request, folder)] }
   const settings = await desk.settings.read()
+  const draft = await folder.draft.read()
+  const published = splitTelephone(election.reading.value?.record.draft.description ?? '')
   const preset: LetterSettings = journal.letters ?? {
     language: texts.tag,
     page: settings.page[0] ?? '',
-    contact: settings.contact,
+    contact: await contactOf(desk, { ...draft, ...published }),
+    paperPlace: draft.paperPlace,
   }
   const isReady = journal.letters !== undefined && (await exists(join(folder.path, ELECTION_FILE)))
   const editing = settingsForm(request, uuid, { stored: journal.letters, preset }, errors, more.sent)

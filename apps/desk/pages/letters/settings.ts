@@ -1,9 +1,7 @@
 /** The form for the details that all letters share. */
 
-import { join } from 'node:path'
 import { parsePageAddress } from '../../../../client/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
-import { replaceFile } from '../../../office/files.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { hasTelephone } from '../../../office/letters/back.ts'
 import { isDay } from '../../../office/letters/language.ts'
@@ -12,17 +10,16 @@ import { sheetsField } from '../../../office/letters/sheets.ts'
 import { CONTACT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../office/limits.ts'
 import { electionJson } from '../../../office/records/election-text.ts'
 import { oneBallotField } from '../../../office/series/papers.ts'
-import { toJson } from '../../../office/text.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { recordsOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import type { LetterSettings } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
+import { paperPlaceField } from '../draft/provision-fields.ts'
 import { type Form, isOutdated } from '../forms.ts'
 import { actions } from '../frame/components.ts'
 import { button, checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
 import type { FieldErrors, PageRequest } from '../page.ts'
-import { ELECTION_FILE } from './ready.ts'
 
 export function settingsForm(
   { texts }: PageRequest,
@@ -57,6 +54,7 @@ export function settingsForm(
       },
       errors,
     ),
+    paperPlaceField(texts, textOf('paperPlace')),
     field({ name: 'sender', label: t.sender, hint: t.senderHint, value: textOf('sender') }, errors),
     checkbox(
       'preprinted',
@@ -92,6 +90,7 @@ export async function takeSettings(
     page: form.text('page'),
     contact: form.text('contact'),
     sender: form.text('sender'),
+    paperPlace: form.text('paperPlace') || undefined,
     date: form.text('date'),
     isPreprinted: form.text('preprinted') === 'yes',
   }
@@ -111,15 +110,14 @@ export async function takeSettings(
   const warnings: unknown[] = []
   const organiser = await organiserField(client, record, { warn: (text) => warnings.push(text) })
   if (warnings.length > 0 && !letters.isPreprinted) return { '': t.noLogo }
-  await replaceFile(
-    join(folder.path, ELECTION_FILE),
-    toJson({
-      ...electionJson(reading.value, genesis),
-      ...(papers && oneBallotField(papers)),
-      ...sheetsField(network!.trust.networkId, recordsOf(election)),
-      ...organiser,
-    }),
-  )
+  await folder.keepShown({
+    ...electionJson(reading.value, genesis),
+    ...(papers && oneBallotField(papers)),
+    ...sheetsField(network!.trust.networkId, recordsOf(election)),
+    ...organiser,
+    votingOnPaper: (await folder.draft.read()).votingOnPaper,
+    paperPlace: letters.paperPlace,
+  })
   await folder.journal.change((now) => ({ ...now, letters }))
   return undefined
 }

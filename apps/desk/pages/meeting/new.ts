@@ -9,15 +9,16 @@ import { wholeIn } from '../../../office/drafts/shares.ts'
 import { machineTimeZone } from '../../../office/local-time.ts'
 import { planMeeting } from '../../../office/meeting/drafts.ts'
 import { USUAL_MOTIONS } from '../../../office/meeting/limits.ts'
+import { draftProblems } from '../../model/draft.ts'
 import { planContext, takesRules } from '../../model/surroundings.ts'
 import { NO_DRAFT } from '../../store/draft.ts'
+import { filesForForm } from '../../store/draft-files.ts'
 import { heldOffices } from '../../store/keys.ts'
 import { organiserFile } from '../../store/profile.ts'
-import { filesForForm } from '../appearance/files.ts'
 import { organiserHtml, pictureIn } from '../appearance/parts.ts'
 import { plannedLook } from '../appearance/shown.ts'
-import { mistakesOf } from '../draft/mistakes.ts'
 import { draftWords } from '../draft/preview.ts'
+import { fieldErrors } from '../draft/problems.ts'
 import { newId } from '../elections/new.ts'
 import { rulesHtml } from '../elections/rules.ts'
 import { ballotHtml, termsHtml } from '../elections/terms.ts'
@@ -125,7 +126,9 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
     closesAt: timeFrom(form, 'closes'),
     timeZone: machineTimeZone(),
   }
-  const ofDraft = Object.entries(mistakesOf({ ...NO_DRAFT, uuid: '', ...basics }, now, texts))
+  const ofDraft = Object.entries(
+    fieldErrors(texts, draftProblems({ ...NO_DRAFT, uuid: '', ...basics }, now), basics),
+  )
   const errors = Object.fromEntries(ofDraft.filter(([name]) => form.names.includes(name)))
   const look = await organiserFile(request.folder).read()
   const file: Record<string, unknown> = { ...basics, ...look, oneBallot: form.text('oneBallot') === 'yes' }

@@ -2,17 +2,19 @@
 
 import { isOnFloor, type Proceedings } from '../../../../client/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { readRuled } from '../../../office/drafts/rules.ts'
 import { wholeIn } from '../../../office/drafts/shares.ts'
 import type { WordingPlan } from '../../../office/meeting/acts.ts'
 import { planMotion, planWording, signMotion, signWording } from '../../../office/meeting/acts.ts'
 import { motionDraft, type Wording, writtenQuestion } from '../../../office/meeting/drafts.ts'
+import { textOf } from '../../../office/message.ts'
 import type { Session } from '../../../office/offices.ts'
 import type { Approved } from '../../../office/plan.ts'
 import { approve, hashOfPlan } from '../../../office/plan.ts'
 import { nameKey } from '../../../office/voters/names.ts'
 import { meetingKeys, rollOfMotion, seatIn } from '../../model/meeting.ts'
-import { linesOf, NO_DRAFT } from '../../store/draft.ts'
-import { mistakesInRules } from '../draft/rule-mistakes.ts'
+import { linesOf } from '../../store/draft.ts'
+import { fieldErrors } from '../draft/problems.ts'
 import { shareFields, shareFrom } from '../draft/share-fields.ts'
 import type { Form } from '../forms.ts'
 import { actions, largePanel, panel } from '../frame/components.ts'
@@ -24,7 +26,7 @@ import { acting, linkIn, meetingPage } from './meeting-page.ts'
 
 export const motionPage: Page = meetingPage('motion', show, submit)
 
-/** The names under which `mistakesInRules` reports the fields of the first question. */
+/** The names under which `fieldErrors` reports the fields of the first question. */
 const [MAJORITY, NEEDS, SEATS] = ['majority-1-1', 'needs-1', 'places-1'] as const
 
 async function show(request: PageRequest, meeting: Proceedings): Promise<PageResponse> {
@@ -122,13 +124,15 @@ function wordingFrom(form: Form, request: PageRequest): Wording {
 function mistakesIn(wording: Wording, texts: Texts): FieldErrors {
   const { question, answers, seats = 1, quorum } = wording
   const isShort = answers.length < seats || new Set(answers.map(nameKey)).size < answers.length
+  // With placeholders, the rules are checked even if the wording is wrong.
+  const ruled = readRuled({
+    questions: [{ ...writtenQuestion({ ...wording, question: '?', answers: ['1', '2'] }), max: 1 }],
+    quorum,
+  })
   return {
-    ...(question === '' && { question: texts.draft.mistakes.questions }),
+    ...(question === '' && { question: textOf((t) => t.draft['questions-none'], texts.tag) }),
     ...(isShort && { candidates: texts.meeting.fewCandidates }),
-    ...mistakesInRules(
-      { ...NO_DRAFT, uuid: '', timeZone: '', questions: [writtenQuestion(wording)], quorum },
-      texts,
-    ),
+    ...fieldErrors(texts, ruled.ok ? [] : (ruled.error.problems ?? [])),
   }
 }
 

@@ -10,7 +10,6 @@ import { isYes } from '../../../office/drafts/provisions.ts'
 import { type RuledQuestions, splitRule } from '../../../office/drafts/rules.ts'
 import { readTime } from '../../../office/reading/times.ts'
 import type { TrialElection, TrialQuestion } from '../../../pages/index.ts'
-import { groupNames } from '../../model/groups.ts'
 import {
   accessOf,
   answersOf,
@@ -18,6 +17,7 @@ import {
   type DraftContent,
   type DraftQuestion,
   finishedQuestions,
+  groupNames,
   namesOf,
   profileOf,
   withAnswers,

@@ -4,16 +4,19 @@
  */
 
 import type { Question } from '../../../../core/election/index.ts'
+import { paperPlaceOf } from '../../../office/drafts/provisions.ts'
 import { orFail } from '../../../office/error.ts'
 import { letterDate, readLanguage, timeWriter } from '../../../office/letters/language.ts'
 import { templateIn } from '../../../office/letters/letters.ts'
 import { loadOrganiser, ORGANISER } from '../../../office/letters/organiser.ts'
 import { LETTERS_END, type LetterContent, letter, lettersHead } from '../../../office/letters/page.ts'
-import { readTemplate, withoutLinesOf } from '../../../office/letters/template.ts'
+import { readTemplate, withoutLinesOf, withPaper } from '../../../office/letters/template.ts'
 import { readPages } from '../../../office/letters/voters-page.ts'
 import { announcedEnd } from '../../../office/local-time.ts'
 import { votersTexts } from '../../languages.ts'
+import type { DraftContent } from '../../store/draft.ts'
 import type { Journal } from '../../store/election.ts'
+import { contactOf } from '../../store/profile.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { lettersFile } from '../letters/ready.ts'
 import type { Page, PageRequest } from '../page.ts'
@@ -30,7 +33,7 @@ export const trialLetterPage: Page = electionPage({
       { ...request, texts },
       journal,
       trialElection(draft, request.now, texts),
-      draft.timeZone,
+      draft,
     )
     const voter = { name: texts.trial.voter, credential: TRIAL_CODE }
     const organiser = await loadOrganiser(ORGANISER.safeParse(draft.organiser).data, folder.path)
@@ -43,11 +46,16 @@ async function contentOf(
   { texts, folder, address }: PageRequest,
   { letters }: Journal,
   { uuid, name, questions, opensAt, closesAt, provisions }: ReturnType<typeof trialElection>,
-  timeZone: string,
+  draft: DraftContent,
 ): Promise<LetterContent> {
+  const { timeZone } = draft
   const language = readLanguage(texts.tag, provisions)
-  const contact = letters?.contact || (await folder.settings.read()).contact
-  const template = orFail(readTemplate(templateIn(language, 'page')))
+  const contact = letters?.contact || (await contactOf(folder, draft))
+  const template = withPaper(
+    orFail(readTemplate(templateIn(language, 'page'))),
+    texts.tag,
+    paperPlaceOf(draft),
+  )
   const writeTime = timeWriter(language, timeZone)
   return {
     language,

@@ -6,9 +6,9 @@
 import { letterLink } from '../../../../client/index.ts'
 import { html } from '../../../office/html.ts'
 import { votersTexts } from '../../languages.ts'
+import { draftProblems } from '../../model/draft.ts'
 import { markTried } from '../../store/checks.ts'
 import { accessOf } from '../../store/draft.ts'
-import { mistakesOf } from '../draft/mistakes.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, heading, lead, linkButton, NEW_TAB, paragraph, remark, stack } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
@@ -27,7 +27,7 @@ export const trialPage: Page = electionPage({
     if (reading.value !== undefined || poll !== undefined) return { goTo: tasks }
     const change = linkTo('draft', { election: uuid })
     const draft = await folder.draft.read()
-    if (Object.keys(mistakesOf(draft, now, texts)).length > 0) return { goTo: change }
+    if (draftProblems(draft, now).length > 0) return { goTo: `${change}&check=yes` }
     const own = await votersTexts(request, election.journal.letters)
     const letter = linkTo('trial-letter', { election: uuid, language: own.tag })
     const voting = letterLink(`${address}${VOTERS_PAGE}`, uuid, TRIAL_CODE)

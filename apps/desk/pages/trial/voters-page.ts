@@ -11,7 +11,7 @@ import type { TrialFile } from '../../../pages/index.ts'
 import { languageOf } from '../../languages.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { documentDownload, draftLook } from '../appearance/shown.ts'
-import { heading, linkButton, paragraph, remark, section } from '../frame/components.ts'
+import { heading, linkButton, paragraph, section } from '../frame/components.ts'
 import { linkTo, type Page, type PageRequest } from '../page.ts'
 import { TRIAL_CODE, trialElection } from './draft.ts'
 
@@ -132,7 +132,6 @@ export function previewFrame(texts: Texts, uuid: string): Html {
   const address = linkTo(VOTERS_PAGE, { election: uuid })
   return section({ class: 'preview', 'aria-labelledby': 'preview' }, [
     heading(t.preview, { id: 'preview' }),
-    remark(t.previewStory),
     html`<iframe title="${t.preview}" src="${address}" data-previews></iframe>`,
   ])
 }

@@ -16,6 +16,7 @@ import { doubtsOf, postalDoubtsOf } from '../../../office/voters/doubts.ts'
 import { mayFixRegister } from '../../../office/voters/fixed-registers.ts'
 import type { VoterList } from '../../../office/voters/voter-list.ts'
 import { weightReport, weightWarning } from '../../../office/voters/weight-report.ts'
+import { followVoters } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { isCosigned, mayReplaceRoll, type Situation } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
@@ -335,6 +336,7 @@ async function accept(request: PageRequest, election: DeskElection, form: Form):
   if (replacesRoll(situation)) return codesSigning(request, election, form, voters)
   await adoptIfFitting(election, voters, list.value.voters)
   await useList(folder, voters)
+  await followVoters(election, voters.voters, request.now)
   return { goTo: draftStep(election) ?? goTo }
 }
 

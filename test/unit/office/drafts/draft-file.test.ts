@@ -146,7 +146,7 @@ describe('the file of a draft', () => {
     ...FILE,
     questions: [{ question: 'Who?', answers: ['Ada', 'Bo'], ...more }],
   })
-  const refused: readonly (readonly [string, unknown, RegExp])[] = [
+  const refused: readonly (readonly [string, unknown, RegExp | string])[] = [
     [
       'an unknown method',
       counted({ method: 'luck' }),
@@ -159,7 +159,7 @@ describe('the file of a draft', () => {
     [
       'an order of ties that lacks an answer',
       counted({ method: 'borda', tieOrder: ['Ada'] }),
-      /"tieOrder" must have/,
+      'tie-order-invalid',
     ],
     [
       'a list without candidates',
@@ -170,9 +170,9 @@ describe('the file of a draft', () => {
     ['no questions', { ...FILE, questions: undefined }, /"questions"/],
     ['an empty list of questions', { ...FILE, questions: [] }, /question/],
     ['a question of another type', { ...FILE, questions: [{ type: 'Other', value: {} }] }, /questions\[0\]/],
-    ['a closing before the opening', { ...FILE, closesAt: '+5m' }, /closesAt must be after opensAt/],
-    ['a closing at the opening', { ...FILE, closesAt: '+10m' }, /closesAt must be after opensAt/],
-    ['an opening in the past', { ...FILE, opensAt: '2020-01-01T00:00:00Z' }, /opensAt is in the past/],
+    ['a closing before the opening', { ...FILE, closesAt: '+5m' }, 'closes-before-opening'],
+    ['a closing at the opening', { ...FILE, closesAt: '+10m' }, 'closes-before-opening'],
+    ['an opening in the past', { ...FILE, opensAt: '2020-01-01T00:00:00Z' }, 'opens-in-past'],
     [
       'a time without a zone',
       { ...FILE, opensAt: '2027-05-01T18:00:00' },
@@ -247,7 +247,8 @@ describe('the file of a draft', () => {
       const draft = read(json)
       assert.ok(!draft.ok)
       assert.equal(draft.error.code, 'draft-invalid')
-      assert.match(draft.error.detail, message)
+      if (typeof message === 'string') assert.equal(draft.error.problems?.[0]?.code, message)
+      else assert.match(draft.error.detail, message)
     })
   }
 
@@ -259,12 +260,13 @@ describe('the file of a draft', () => {
   })
 
   it('is refused if voters could not tell two answers apart, or would find one empty', () => {
-    for (const [answers, message] of [
-      [['Ada', 'Ada '], /answers "Ada" and "Ada " are the same/],
-      [['Ada', ' '], /answer 2 has no text/],
+    for (const [answers, code] of [
+      [['Ada', 'Ada '], 'answers-same'],
+      [['Ada', ' '], 'answer-empty'],
     ] as const) {
       const refused = read({ ...FILE, questions: [{ ...FILE.questions[0], answers }] })
-      assert.match(refused.ok ? '' : refused.error.detail, message)
+      const problems = refused.ok ? [] : refused.error.problems?.map((one) => [one.code, one.field])
+      assert.deepEqual(problems, [[code, ['questions', 0, 'answers', 1]]])
     }
   })
 

@@ -1,7 +1,7 @@
 /** Everyday spellings in drafts, lists and returned e-mails that are easy to misread. */
 import { strict as assert } from 'node:assert'
 import { readRankings } from '../../../../apps/office/counting/read.ts'
-import { readQuestions } from '../../../../apps/office/drafts/questions.ts'
+import { readRuled } from '../../../../apps/office/drafts/rules.ts'
 import { orFail } from '../../../../apps/office/error.ts'
 import { addressColumns, addressLines } from '../../../../apps/office/letters/address.ts'
 import { addressesIn } from '../../../../apps/office/mail/addresses.ts'
@@ -135,7 +135,7 @@ describe('everyday spellings', () => {
 
   it('points are refused if the method would ignore them', () => {
     const question = { question: 'Who?', answers: ['Ada', 'Bo'], method: 'borda', points: 12 }
-    assert.throws(() => orFail(readQuestions([question])), /has no "points"/)
+    assert.throws(() => orFail(readRuled({ questions: [question] })), /has no "points"/)
   })
 
   it('an apostrophe in a returned e-mail names no other voter', () => {

@@ -3,12 +3,10 @@
  * hash, and only the prepared copy of a picture is stored.
  */
 import { extname, join, resolve } from 'node:path'
-import { ok, present, type Refusal, type Result, refuse, sha256Hex } from '../../../../core/base/index.ts'
-import type { Texts } from '../../../locales/compiled/desk.ts'
-import { PICTURE_FILE_BYTES_MAX } from '../../../office/appearance/limits.ts'
-import { type DraftFiles, loadDraftFiles } from '../../../office/appearance/load.ts'
-import { type FileRole, prepareFile } from '../../../office/appearance/prepare.ts'
-import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files.ts'
+import { present, sha256Hex } from '../../../core/base/index.ts'
+import { PICTURE_FILE_BYTES_MAX } from '../../office/appearance/limits.ts'
+import { type DraftFiles, loadDraftFiles } from '../../office/appearance/load.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../office/files.ts'
 import {
   answersOf,
   type DraftAnswer,
@@ -16,33 +14,12 @@ import {
   type DraftOrganiser,
   type DraftQuestion,
   withAnswers,
-} from '../../store/draft.ts'
-import type { Upload } from '../forms.ts'
-import { problemText } from '../frame/problem.ts'
+} from './draft.ts'
 
 export const FILES = 'files'
 
-/** Prepares and stores an upload. Returns its path from `directory`, or a message that names the file. */
-export async function keepUpload(
-  texts: Texts,
-  directory: string,
-  role: FileRole,
-  { name, bytes }: Upload,
-): Promise<Result<string, Refusal>> {
-  const refused = (reason: string): Result<never, Refusal> => refuse('file-refused', `${name}: ${reason}`)
-  try {
-    const file = await prepareFile(role, bytes)
-    if (file.ok) return ok(await keep(directory, file.value.bytes, `.${file.value.extension}`))
-    const { code } = file.error
-    return refused(
-      texts.look.refusals[code === 'picture-heic' || code === 'picture-svg' ? 'not-a-picture' : code],
-    )
-  } catch (error) {
-    return refused(problemText(texts, error))
-  }
-}
-
-async function keep(directory: string, bytes: Uint8Array, ending: string): Promise<string> {
+/** Stores a file, and returns its path from `directory`. */
+export async function keepFile(directory: string, bytes: Uint8Array, ending: string): Promise<string> {
   const path = `${FILES}/${sha256Hex(bytes).slice(0, 24)}${ending}`
   await makePrivateDirectory(join(directory, FILES))
   await replaceFile(join(directory, path), bytes, 0o600)
@@ -61,7 +38,7 @@ interface Route {
 }
 
 async function carried(path: string, { from, to }: Route): Promise<string> {
-  return keep(to, await readInput(resolve(from, path), PICTURE_FILE_BYTES_MAX), extname(path))
+  return keepFile(to, await readInput(resolve(from, path), PICTURE_FILE_BYTES_MAX), extname(path))
 }
 
 /** Copies the logo, and returns the organiser with its new path. */

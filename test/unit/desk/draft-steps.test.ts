@@ -1,0 +1,129 @@
+/** The steps of a draft, their suggestions, the town's profile and translations. */
+import { strict as assert } from 'node:assert'
+import { suggestedFor, withSuggested } from '../../../apps/desk/model/draft-editing.ts'
+import { splitTelephone } from '../../../client/index.ts'
+import { MAX_SPARES } from '../../../core/election/rules/index.ts'
+import { companionOf, MAX_VOTERS, provisionsOf } from '../../../core/ledger/index.ts'
+import { atADesk, type Browser, type Reply } from '../../support/desk/desk.ts'
+import { DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { allFields, anEditor, editorOf } from '../../support/desk/draft-editor.ts'
+import { visibleWords, WORDS_MAX } from '../../support/desk/page-rules.ts'
+import { keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
+
+type Typed = Readonly<Record<string, string>>
+
+const TELEPHONE = '01632 960123'
+
+/** Presses a button on a step. */
+const press = (browser: Browser, { text }: Reply, does: string, typed: Typed = {}): Promise<Reply> =>
+  browser.send('draft', { ...allFields(text), ...typed, does })
+
+const begin = (browser: Browser, letter: string, template = 'yes-no'): Promise<Reply> =>
+  browser.send('new', { election: letter.repeat(14), template })
+
+const wordsOn = ({ text }: Reply): number => visibleWords(text).length
+
+describe('the steps of a draft', () => {
+  it('lead to a published election whose options follow from its voters and dates', () =>
+    atADesk(
+      async (scene) => {
+        const { browser, chain } = scene
+        const { election, stored, publish } = editorOf(scene, 'a'.repeat(14))
+        const wrong = await press(browser, await begin(browser, 'a'), 'check', {
+          ...WRITTEN,
+          telephone: 'Ada',
+        })
+        assert.deepEqual(wrong.text.match(/[\w-]+(?=-mistake">[A-Z])/g), ['telephone'])
+        await press(browser, wrong, 'check', { telephone: TELEPHONE })
+        const ballot = await browser.open(`publish?election=${election}`)
+        assert.match(ballot.text, /href="#question-1"/)
+        const voters = await press(browser, ballot, 'check', { 'question-1': 'Rebuild it?' })
+        assert.match((await press(browser, voters, 'voters')).page, /^voters/)
+        const pasted = ['Name', ...Array.from({ length: 130 }, (_, i) => `Ada ${i}`)].join('\n')
+        const list = await browser.send('voters', { election, does: 'bring', pasted })
+        const back = await browser.send('voters', { ...formFields(list.text), election, does: 'take' })
+        assert.match(back.page, /step=voters$/)
+        const paper = { votingOnPaper: 'yes', paperPlace: 'Town hall, until 17:30' }
+        assert.match(
+          (await press(browser, await press(browser, back, 'check'), 'check', paper)).page,
+          /^publish/,
+        )
+        await press(browser, await browser.open(`draft?election=${election}`), 'save', {
+          'closes-date': dayIn(31),
+        })
+        assert.equal(String(stored().latestClosing).slice(0, 10), dayIn(32))
+        const letter = await browser.open(`trial-letter?election=${election}`)
+        assert.match(letter.text, /vote on paper\. Town hall, until 17:30.*01632 960123/s)
+        await publish()
+        const record = recordOf(chain, election)
+        const { spares, closing } = provisionsOf(record)
+        assert.deepEqual([spares, closing?.reopenMs], [7, 0])
+        assert.deepEqual(record.draft.registrars[0], keyOf('registrar 2'))
+        assert.equal(splitTelephone(record.draft.description).telephone, TELEPHONE)
+        const { telephone, zone } = allFields((await begin(browser, 'b')).text)
+        assert.deepEqual([telephone, zone], [TELEPHONE, WRITTEN.zone])
+      },
+      { registrar: 'registrar 2' },
+    ))
+
+  it('suggest spares within the limits, and keep what the clerk has chosen', () => {
+    const sizes = [0, 100, 101, 40_001, MAX_VOTERS - 1, MAX_VOTERS]
+    assert.deepEqual(
+      sizes.map((voters) => suggestedFor(DRAFT, voters).spares),
+      [5, 5, 6, MAX_SPARES, 1, undefined],
+    )
+    const changes = [{}, { spares: 9 }, { spares: undefined }, { corrects: 'a' }, { exchange: false }]
+    assert.deepEqual(
+      changes.map((one) => withSuggested({ ...DRAFT, spares: 5, ...one }, suggestedFor(DRAFT), 400).spares),
+      [20, 9, undefined, 5, undefined],
+    )
+  })
+
+  it('show few words for a council of five candidates and a motion', () =>
+    atADesk(async ({ browser }) => {
+      const ballot = await press(browser, await begin(browser, 'a', 'several'), 'check', WRITTEN)
+      const two = await press(browser, ballot, 'add-question', {
+        'paste-1': 'A\nB\nC\nD\nE',
+        template: 'yes-no',
+      })
+      assert.ok(wordsOn(two) <= WORDS_MAX, visibleWords(two.text).join(' '))
+      const three = await press(browser, two, 'add-question', { template: 'yes-no' })
+      assert.ok(wordsOn(three) - wordsOn(two) <= 50)
+    }))
+
+  it('translate the ballot in a form, and change nothing else', () =>
+    atADesk(async (scene) => {
+      const editor = await anEditor(scene)
+      const before = editor.stored()
+      const form = await editor.press('translate-de')
+      const saved = await press(scene.browser, form, 'save', { translation0: 'Brücke', translation2: 'Ja' })
+      assert.deepEqual(editor.stored(), {
+        ...before,
+        translations: { de: { [WRITTEN.name]: 'Brücke', Yes: 'Ja' } },
+      })
+      assert.match((await press(scene.browser, saved, 'check', { translation0: '' })).page, /step=ballot$/)
+      await editor.publish()
+      assert.deepEqual(companionOf(recordOf(scene.chain, editor.election)).translations, {
+        de: { Yes: 'Ja' },
+      })
+    }))
+
+  it("begin with the town's profile, and without options that an older network lacks", () =>
+    atADesk(
+      async (scene) => {
+        const town = { name: 'Ashby', telephone: TELEPHONE, zone: 'Asia/Tokyo', does: 'save' }
+        assert.equal((await scene.browser.send('look', { ...town, telephone: '12' })).status, 422)
+        await scene.browser.send('look', town)
+        await begin(scene.browser, 'a')
+        const { telephone, timeZone, organiser, spares, latestClosing } = editorOf(
+          scene,
+          'a'.repeat(14),
+        ).stored()
+        assert.deepEqual(
+          [telephone, timeZone, organiser ?? spares ?? latestClosing],
+          [TELEPHONE, town.zone, undefined],
+        )
+      },
+      { protocolVersion: 3 },
+    ))
+})

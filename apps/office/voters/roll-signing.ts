@@ -16,7 +16,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { checkReserve, noteShortExchanges, requireExchanged, requireOwnTickets } from '../exchange/compare.ts'
-import type { ExchangeOptions } from '../exchange/credentials.ts'
+import type { ListedExchangeOptions } from '../exchange/credentials.ts'
 import { noteHolders, warnOfUncomparedGroups } from '../exchange/groups.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
@@ -35,7 +35,7 @@ import { type Comparison, compareWithList, type ListInput } from './roll-list.ts
 import { despiteCopies, publishRoll, signRoll, standingOf } from './roll-transactions.ts'
 import type { WeightReport } from './weight-report.ts'
 
-export interface RollInput extends ListInput, ExchangeOptions {
+export interface RollInput extends ListInput, ListedExchangeOptions {
   /** The registrar who will sign. Without one, the rolls are only checked. */
   readonly registrar?: Uint8Array | undefined
   /** Whether to publish the rolls, too. Otherwise, another registrar must have published them. */
@@ -202,7 +202,7 @@ async function checkExchanges(
     reporter.warn('this roll is not compared with the exchanges of the election, as you asked')
     return false
   }
-  if (!(await requireExchanged(client, uuid, roll, { ...input, listed: input.list?.voters }, reporter)))
+  if (!(await requireExchanged(client, uuid, roll, { listed: input.list?.voters, ...input }, reporter)))
     return false
   reporter.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
   if (input.signer)

@@ -88,7 +88,13 @@ export function withEnrolmentClerk(
         }))
         const situation = { election: { record: record(election) }, exchanges, files: {} }
         const own: unknown = Object.create(ElectionFolder.prototype, { path: { value: path } })
-        const visit = { uuid: election, folder: own, situation, journal: {} } as unknown as DeskElection
+        const visit = {
+          uuid: election,
+          folder: own,
+          situation,
+          reading: { value: situation.election },
+          journal: {},
+        } as unknown as DeskElection
         return (await paperPeopleOf(visit))?.map(({ name }) => name).sort()
       },
     })

@@ -142,6 +142,7 @@ describe('an election whose voters log in, at the desk', () => {
       assert.doesNotMatch(missing.text, /Ada/)
       const over = await bring(['ada', 'ben'], Date.now() - 3_600_000)
       assert.match(over.text, /2 of 3 voters have enrolled.*Review and sign/s)
+      await browser.send('lock', {})
       const wrong = await browser.send('enrolment', {
         election,
         does: 'sign',

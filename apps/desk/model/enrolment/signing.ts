@@ -5,6 +5,7 @@ import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
+import type { Listed } from '../../../office/exchange/lost.ts'
 import { writeExchangedRoll } from '../../../office/exchange/roll.ts'
 import { warn } from '../../../office/message.ts'
 import type { Session } from '../../../office/offices.ts'
@@ -106,16 +107,27 @@ export async function signExchanged(
     withoutAbandoned: true,
   }
   const { file } = await writeExchangedRoll(session.client, uuid, options, session.reporter)
-  await signIfOpen(desk, session, uuid, file)
+  await signIfOpen(desk, session, uuid, file, options.list?.voters)
 }
 
 /** Signs a roll that every registrar makes alike, unless a roll is accepted or the exchange was abandoned. */
-async function signIfOpen(desk: Desk, session: Session, uuid: string, file: string): Promise<void> {
+async function signIfOpen(
+  desk: Desk,
+  session: Session,
+  uuid: string,
+  file: string,
+  listed?: Listed,
+): Promise<void> {
   const { record } = await session.client.election(uuid)
   const publishes = standingOf(record, await readRoll(file)) === undefined
   if (record.roll !== undefined && publishes)
     warn(session.reporter, (t) => t.otherListAccepted({ election: uuid }))
   if (record.roll !== undefined || isVoid(record)) return
   // Signing a reserve's roll is safe here, because `signAll` has left out the reserves that are not needed.
-  await signOwnRolls(desk, session, uuid, file, { publishes, withoutAbandoned: true, earlyReserve: 'sign' })
+  await signOwnRolls(desk, session, uuid, file, {
+    publishes,
+    listed,
+    withoutAbandoned: true,
+    earlyReserve: 'sign',
+  })
 }

@@ -64,7 +64,7 @@ export interface Compared {
   readonly plan: RollPlan
   /** Whether their registers replace those of an earlier comparison. */
   readonly replaces: boolean
-  readonly isOnPaper: boolean
+  readonly parts: Parts
 }
 
 /** A desk remembers only its last comparison, because signing one exchange's roll can spoil another's. */
@@ -111,7 +111,7 @@ export async function compareParts(
     )
     const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)
     const replaces = unproven === 'refuse' && !isAccepted && !isNoted
-    const compared = { uuid, list: journal.voters!, plan, replaces, isOnPaper: ON_PAPER in parts }
+    const compared = { uuid, list: journal.voters!, plan, replaces, parts }
     if (!isAccepted) return void last.set(desk.work, compared)
     for (const { message } of plan.problems) warn(reporter, message)
     await keep(election, compared)
@@ -140,7 +140,7 @@ export async function signCompared(
 
 async function keep(
   { folder, papers }: DeskElection,
-  { plan: { all, rolls }, list, replaces, isOnPaper }: Compared,
+  { plan: { all, rolls }, list, replaces, parts }: Compared,
 ): Promise<void> {
   if (papers)
     await noteRolls(
@@ -151,5 +151,6 @@ async function keep(
   for (const { roll, people, spares = [] } of new Set([...rolls, all]))
     await keepRegister(folder, roll.hash, [...people, ...spares], replaces)
   await noteComparedList(folder, all.roll.hash, list, replaces)
-  if (isOnPaper) await folder.journal.change((journal) => ({ ...journal, votingOnPaper: true }))
+  if (!papers) await replaceFile(join(folder.path, 'roll-of-others.json'), parts['roll.json']!)
+  if (ON_PAPER in parts) await folder.journal.change((journal) => ({ ...journal, votingOnPaper: true }))
 }

@@ -74,13 +74,10 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
     request,
     election,
     {
-      title: t.title,
+      title: texts.enrolment.signTitle,
       plan: await planFrom(request, election, source, [...doubts, ...problems]),
       summary: lead(t.matches({ count: all.people.length })),
-      more: [
-        details(t.limits, [paragraph(t.limitsStory), list(t.limitsList)]),
-        takeoverHtml(request, election),
-      ],
+      more: details(t.limits, [paragraph(t.limitsStory), list(t.limitsList)]),
       signers: standing.signers,
       button: texts.enrolment.signTitle,
       path: 'compare',

@@ -295,7 +295,7 @@ describe('two different files of one enrolment desk', () => {
       assert.deepEqual(saved.sort(), [...honest, own].map(toHex).sort())
       assert.match(
         await bring(other),
-        /1 of 3 voters.*after enrolment ended: registrar 3.*Their files do not count/s,
+        /after enrolment ended: registrar 3.*Their files do not count.*1 of 3 voters/s,
       )
       await sign()
       assert.equal(accepted(), 1)
@@ -348,14 +348,15 @@ async function signingPage(browser: Browser, chain: TestChain): Promise<string> 
     .map(({ uuid }) => preparedElection(recordOf(chain, uuid), electionCeremony(chain.state, uuid)!)!.json)
   const place = { network: toHex(chain.networkId), election }
   const evidence = await someEvidence(place, ['ada', 'ben'], inHours(-1), 'registrar 1', json)
-  return (await browser.send('enrolment', { election, does: 'bring', evidence })).text
+  await browser.send('enrolment', { election, does: 'bring', evidence })
+  return (await browser.send('enrolment', { election, does: 'sign', complete: 'yes' })).text
 }
 
 describe('gaps in the exchanges: a clerk at the desk', () => {
   it('is told of small groups, and of voters without an exchange, before signing @long', () =>
     atADesk(async ({ browser, chain }) => {
       const text = await signingPage(browser, chain)
-      assert.match(text, /no exchange for some voters.*Votes per voter: 7, 5\..*Review and sign/s)
-      assert.match(text, /Sizes of the small groups: 2\..*Review and sign/s)
+      assert.match(text, /no exchange for some voters.*Votes per voter: 7, 5\..*Sign and publish/s)
+      assert.match(text, /Sizes of the small groups: 2\..*Sign and publish/s)
     }, NETWORK))
 })

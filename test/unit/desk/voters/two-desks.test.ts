@@ -1,5 +1,7 @@
 /** Two registrars agree who makes the codes, and pass one file. */
 import { strict as assert } from 'node:assert'
+import { join } from 'node:path'
+import { readRoll } from '../../../../apps/office/voters/roll.ts'
 import type { Transaction } from '../../../../core/ledger/index.ts'
 import { atADesk, type DeskScene, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { aDeskDraft, bringList, SECOND, seenIn } from '../../../support/desk/registrar.ts'
@@ -43,6 +45,8 @@ describe('the desks of two registrars', () => {
       assert.equal(recordOf(chain, election).roll?.voters, undefined)
       await browser.sign(preview, '')
       assert.equal(recordOf(chain, election).roll?.signers.length, 2)
+      const archived = await readRoll(join(second.folder, 'elections', election, 'roll-of-others.json'))
+      assert.deepEqual(archived.hash, recordOf(chain, election).roll?.hash)
     }, SECOND)
   })
 

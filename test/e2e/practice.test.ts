@@ -13,7 +13,7 @@ import { loadKey } from '../../node/keys/keys.ts'
 import { close, openDesk } from '../browser/desk/clerk.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aBrowser, type Browser } from '../support/desk/desk.ts'
-import { aDraftAtTheDesk, formFields, WRITTEN } from '../support/desk/desk-drafts.ts'
+import { aDraftAtTheDesk, formFields } from '../support/desk/desk-drafts.ts'
 import { settingsOf } from '../support/desk/mail-desk.ts'
 import { aMailServer } from '../support/office/mail-server.ts'
 import { requireBuild } from './processes.ts'
@@ -51,9 +51,9 @@ async function assertSeparate(real: Browser, path: string): Promise<void> {
 async function prepareOwnElection(desk: Browser): Promise<void> {
   const election = await aDraftAtTheDesk(desk)
   const checking = await desk.open(`publish?election=${election}`)
-  assert.match(checking.text, /Leave this empty in the practice/)
+  assert.doesNotMatch(checking.text, /type="password"/)
   assert.match(checking.text, /bridge&gt; \(Practice\)/)
-  await desk.send('publish', { ...formFields(checking.text), name: WRITTEN.name })
+  await desk.sign(checking, '')
   const list = (await desk.open('sample-voters')).bytes
   const offered = await desk.send('voters', { election, does: 'bring', list })
   await desk.send('voters', { ...formFields(offered.text), does: 'take' })

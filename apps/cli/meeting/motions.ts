@@ -100,7 +100,9 @@ function commandOf(
       const motion = motionOnFloor(meeting, Number(number))
       const { motions: path, reason = reasonIn(motion, act, session) } = options
       const rolls =
-        path === undefined ? undefined : motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), meeting, path)
+        path === undefined
+          ? undefined
+          : motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), meeting.roster.record, path)
       const planIn = (read: Proceedings): MotionPlan => {
         const roll = rolls && motionRoll(rolls, read.roster.record, motion.number)
         return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)

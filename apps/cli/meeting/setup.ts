@@ -6,7 +6,7 @@ import { provisionsOf, seriesIdIn } from '../../../core/ledger/index.ts'
 import { orFail } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import { planMeeting } from '../../office/meeting/drafts.ts'
-import { MOTIONS_FILE, motionsText } from '../../office/meeting/rolls.ts'
+import { acceptedRoll, MOTIONS_FILE, motionsText } from '../../office/meeting/rolls.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import type { OfficeOptions } from '../../office/offices.ts'
 import type { Context } from '../context.ts'
@@ -38,8 +38,10 @@ export async function runPrepare(
   context: Context,
 ): Promise<void> {
   const meeting = orFail(await withNetwork(options, context, ({ client }) => followMeeting(client, id)))
+  const { record } = meeting.roster
+  acceptedRoll(record)
   const file = join(directory, MOTIONS_FILE)
-  await replaceFile(file, await motionsText(meeting, directory), 0o600)
+  await replaceFile(file, await motionsText(record, directory), 0o600)
   context.say(`${file} is ready for ${meeting.uuids.length} motions. Give it to the other registrars.`)
   context.end({ ok: true, meeting: id, file })
 }

@@ -6,7 +6,9 @@
 import type { Motion, Proceedings } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
+import { readText } from '../../office/files.ts'
 import type { Wording } from '../../office/meeting/drafts.ts'
+import { MOTIONS_BYTES_MAX } from '../../office/meeting/limits.ts'
 import type { MotionRolls } from '../../office/meeting/rolls.ts'
 import { acceptedRoll, motionRoll, motionRollsIn, motionsText } from '../../office/meeting/rolls.ts'
 import type { SigningKey } from '../../office/offices.ts'
@@ -17,7 +19,7 @@ import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import type { DeskOffice } from '../store/keys.ts'
 import { heldOffices } from '../store/keys.ts'
-import { hasMotions, loadMotions } from '../store/motions.ts'
+import { findMotions } from '../store/motions.ts'
 import type { Desk } from './desk.ts'
 import type { Keyring } from './keyring.ts'
 import { loadElection } from './situation.ts'
@@ -73,13 +75,13 @@ export function rosterFolder({ folder }: Desk, { roster }: Proceedings): Electio
  */
 export async function motionsOf(desk: Desk, meeting: Proceedings): Promise<Seat['motions']> {
   const seat = seatIn(desk, meeting)
-  const folder = rosterFolder(desk, meeting)
-  const isStored = await hasMotions(folder)
-  const codes = isStored ? undefined : await acceptedCodes(desk, meeting)
-  if (!isStored && codes === undefined) return undefined
+  const { record } = meeting.roster
+  const path = await findMotions(rosterFolder(desk, meeting), acceptedRoll(record).hash)
+  const codes = path ? undefined : await acceptedCodes(desk, meeting)
+  if (path === undefined && codes === undefined) return undefined
   if (seat.motions !== undefined) return seat.motions
-  const text = await (codes === undefined ? loadMotions(folder) : motionsText(meeting, codes))
-  seat.motions = { text, rolls: motionRollsIn(text, meeting) }
+  const text = await (path ? readText(path, MOTIONS_BYTES_MAX) : motionsText(record, codes!))
+  seat.motions = { text, rolls: motionRollsIn(text, record) }
   return seat.motions
 }
 

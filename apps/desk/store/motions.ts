@@ -1,26 +1,24 @@
 /** Stores a meeting's `motions.json`. Because of its name, the file is deleted with the registers. */
 
 import { join } from 'node:path'
+import { toHex } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
-import { makePrivateDirectory, readText, replaceFile } from '../../office/files.ts'
-import { MOTIONS_BYTES_MAX } from '../../office/meeting/limits.ts'
+import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 import type { ElectionFolder } from './election.ts'
 
-function pathIn({ path }: ElectionFolder): string {
-  return join(path, 'register-motions.json')
+function pathIn({ path }: ElectionFolder, roll?: Uint8Array): string {
+  return join(path, roll ? `register-motions-${toHex(roll)}.json` : 'register-motions.json')
 }
 
-export function hasMotions(folder: ElectionFolder): Promise<boolean> {
-  return exists(pathIn(folder))
+/** Returns the path of the stored file for the accepted roll with this hash. */
+export async function findMotions(folder: ElectionFolder, roll: Uint8Array): Promise<string | undefined> {
+  for (const path of [pathIn(folder), pathIn(folder, roll)]) if (await exists(path)) return path
+  return undefined
 }
 
-export function loadMotions(folder: ElectionFolder): Promise<string> {
-  return readText(pathIn(folder), MOTIONS_BYTES_MAX)
-}
-
-/** Saves the file. The first one stays, so that its author cannot swap codes later. */
-export async function saveMotions(folder: ElectionFolder, text: string): Promise<void> {
-  if (await hasMotions(folder)) return
+/** Saves the file, for the accepted roll by default. The first one stays, so that its author cannot swap codes later. */
+export async function saveMotions(folder: ElectionFolder, text: string, roll?: Uint8Array): Promise<void> {
+  if (await exists(pathIn(folder, roll))) return
   await makePrivateDirectory(folder.path)
-  await replaceFile(pathIn(folder), text, 0o600)
+  await replaceFile(pathIn(folder, roll), text, 0o600)
 }

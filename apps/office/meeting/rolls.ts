@@ -9,7 +9,6 @@
 import { join } from 'node:path'
 import { setImmediate as pause } from 'node:timers/promises'
 import * as z from 'zod'
-import type { Proceedings } from '../../../client/index.ts'
 import { concatAll, equalBytes, fromBase64, fromHex, toBase64, toHex } from '../../../core/base/index.ts'
 import {
   compareCredentials,
@@ -19,7 +18,13 @@ import {
   rollEntries,
   type SealedLine,
 } from '../../../core/election/index.ts'
-import { type ElectionRecord, isUnusedSpare, revocationOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  isUnusedSpare,
+  membershipOf,
+  memberUuid,
+  revocationOf,
+} from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { allCodesIn } from '../voters/credentials-file.ts'
 import { POINT_BYTES, pointsFor } from '../voters/issue.ts'
@@ -38,13 +43,13 @@ const FILE = z.strictObject({
 })
 
 /** Returns the text of `motions.json`. `directory` has the roster's roll and voting codes. */
-export async function motionsText(meeting: Proceedings, directory: string): Promise<string> {
-  const roll = asAccepted(await readRoll(join(directory, 'roll.json')), meeting.roster.record)
+export async function motionsText(record: ElectionRecord, directory: string): Promise<string> {
+  const roll = asAccepted(await readRoll(join(directory, 'roll.json')), record)
   const codes = await allCodesIn(directory)
-  const { record } = meeting.roster
+  const uuids = motionUuids(record)
   const { uuid } = record.draft
-  const { hash, isWeighted } = acceptedRoll(record)
-  requireRoom(codes.length, meeting.uuids.length)
+  const { hash, isWeighted } = record.roll ?? roll
+  requireRoom(codes.length, uuids.length)
   const inRoster = pointsFor(uuid, codes).points
   const codeOf = new Map(codes.map((code, i) => [toHex(pointAt(inRoster, i)), code]))
   const entries = rollEntries(roll)
@@ -55,7 +60,7 @@ export async function motionsText(meeting: Proceedings, directory: string): Prom
       "these are not all the voting codes of the meeting's accepted roll",
     )
   const columns: Uint8Array[] = []
-  for (const motion of meeting.uuids) {
+  for (const motion of uuids) {
     columns.push(pointsFor(motion, sorted).points)
     await pause()
   }
@@ -76,9 +81,15 @@ export function requireRoom(codes: number, motions: number): void {
   throw new OfficeError('motions-unfit', `${codes} codes allow ${most} motions; draft the meeting with fewer`)
 }
 
-/** Checks `motions.json`. Fails unless it has the accepted roll, and is sealed with that roll's codes. */
-export function motionRollsIn(text: string, meeting: Proceedings, path: string = MOTIONS_FILE): MotionRolls {
-  const { hash, isWeighted } = acceptedRoll(meeting.roster.record)
+/** Checks `motions.json`. Fails unless it has `roll` (default: the accepted one), sealed with its codes. */
+export function motionRollsIn(
+  text: string,
+  record: ElectionRecord,
+  path: string = MOTIONS_FILE,
+  roll?: RollFile,
+): MotionRolls {
+  const { hash, isWeighted } = roll ?? acceptedRoll(record)
+  const uuids = motionUuids(record)
   const unfit = (why: string): OfficeError =>
     new OfficeError(
       'motions-unfit',
@@ -95,8 +106,8 @@ export function motionRollsIn(text: string, meeting: Proceedings, path: string =
     }))
     .sort((a, b) => compareCredentials(a.credential, b.credential))
   if (!equalBytes(rollOf(rolls, isWeighted).hash, hash)) throw unfit('is for another roll')
-  const isWhole = rolls.every(({ inMotions }) => inMotions.length === meeting.uuids.length * POINT_BYTES)
-  if (!isWhole || openSeal(sealedLines(rolls), file.seal)?.uuid !== meeting.roster.record.draft.uuid)
+  const isWhole = rolls.every(({ inMotions }) => inMotions.length === uuids.length * POINT_BYTES)
+  if (!isWhole || openSeal(sealedLines(rolls), file.seal)?.uuid !== record.draft.uuid)
     throw unfit('was changed after it was sealed')
   return rolls
 }
@@ -113,6 +124,13 @@ export function motionRoll(rolls: MotionRolls, roster: ElectionRecord, number: n
 export function acceptedRoll({ roll, draft }: ElectionRecord): NonNullable<ElectionRecord['roll']> {
   if (roll !== undefined) return roll
   throw new OfficeError('roll-unknown', `the meeting has no roll yet; publish and sign one for ${draft.uuid}`)
+}
+
+function motionUuids(roster: ElectionRecord): readonly string[] {
+  const { id, series } = membershipOf(roster)!
+  return Array.from({ length: series.kind === 'meeting' ? series.motions : 0 }, (_, i) =>
+    memberUuid(id, i + 1),
+  )
 }
 
 function contentOf(text: string): z.infer<typeof FILE> | undefined {

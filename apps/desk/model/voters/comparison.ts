@@ -1,12 +1,15 @@
 /** Passes a roll and its registers to the other registrars, who compare them with their own lists, and sign. */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { utf8 } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
+import { isRoster } from '../../../../core/ledger/index.ts'
 import { isYes } from '../../../office/drafts/provisions.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { readInput, replaceFile } from '../../../office/files.ts'
 import type { Parts } from '../../../office/handover.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
+import { MOTIONS_FILE, motionRollsIn, motionsText } from '../../../office/meeting/rolls.ts'
 import { warn } from '../../../office/message.ts'
 import type { Session, SigningKey } from '../../../office/offices.ts'
 import { approve } from '../../../office/plan.ts'
@@ -18,6 +21,7 @@ import type { StoredList } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { keyPath } from '../../store/keys.ts'
+import { saveMotions } from '../../store/motions.ts'
 import { noteRolls } from '../combined.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../situation.ts'
@@ -44,6 +48,8 @@ export async function partsOf(election: DeskElection): Promise<Parts> {
   const parts: Record<string, Uint8Array> = {}
   for (const name of partNames(election)) parts[name] = await readPart(election, name)
   if (isYes((await election.folder.draft.read()).votingOnPaper)) parts[ON_PAPER] = new Uint8Array()
+  const { record } = election.members[0]!
+  if (isRoster(record)) parts[MOTIONS_FILE] = utf8(await motionsText(record, election.folder.credentials))
   return parts
 }
 
@@ -152,5 +158,11 @@ async function keep(
     await keepRegister(folder, roll.hash, [...people, ...spares], replaces)
   await noteComparedList(folder, all.roll.hash, list, replaces)
   if (!papers) await replaceFile(join(folder.path, 'roll-of-others.json'), parts['roll.json']!)
+  const { record, roll } = rolls[0]!
+  if (isRoster(record) && MOTIONS_FILE in parts) {
+    const motions = new TextDecoder().decode(parts[MOTIONS_FILE])
+    motionRollsIn(motions, record, MOTIONS_FILE, roll)
+    await saveMotions(folder, motions, roll.hash)
+  }
   if (ON_PAPER in parts) await folder.journal.change((journal) => ({ ...journal, votingOnPaper: true }))
 }

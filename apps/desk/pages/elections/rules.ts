@@ -1,16 +1,20 @@
 /** The page "Rules and security of this vote", with the background that the signing pages leave out. */
 
+import { originLines, provisionLines } from '../../../../client/changes/index.ts'
 import type { Drafted } from '../../../../client/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
-import { companionOf } from '../../../../core/ledger/index.ts'
+import type { WithCompanion } from '../../../../core/ledger/index.ts'
+import { companionOf, provisionsOf } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
+import { lineHtml } from '../../../office/report/custody.ts'
 import { planDraft } from '../../model/publication.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { takesRules } from '../../model/surroundings.ts'
-import { provisionsHtml } from '../changes/parts.ts'
+import { changeWords } from '../changes/parts.ts'
 import { stepLink } from '../draft/steps.ts'
 import type { Content } from '../frame/components.ts'
-import { paragraph, stack } from '../frame/components.ts'
+import { heading, list, paragraph, stack } from '../frame/components.ts'
 import { risksHtml } from '../network/risks.ts'
 import type { Page, PageRequest, PageResponse } from '../page.ts'
 import { custodySection } from './custody.ts'
@@ -51,4 +55,24 @@ export async function rulesHtml(request: PageRequest, elections: readonly Drafte
     for (const one of own.map(stack)) sections.set(one.text, one)
   }
   return [...sections.values(), await risksHtml(texts, network!)]
+}
+
+/** Says what will and will not be possible in an election of protocol version 4. */
+async function provisionsHtml(texts: Texts, election: WithCompanion): Promise<Html> {
+  const t = texts.provisions
+  const words = await changeWords(texts, election)
+  const { closing, spares, withdrawals } = provisionsOf(election)
+  // The first ballot paper stands for all of them here, so its number would mislead.
+  const origin = companionOf(election).series?.kind === 'papers' ? [] : originLines(election, words)
+  return stack([
+    origin.map((line) => paragraph(lineHtml(line))),
+    heading(t.title),
+    list([
+      t.cancel,
+      ...provisionLines(election, words),
+      (closing?.latest ?? 0) <= election.draft.closesAt && t.not.latest,
+      spares === undefined && t.not.spares,
+      withdrawals === undefined && t.not.withdrawals,
+    ]),
+  ])
 }

@@ -192,7 +192,7 @@ async function moreLinks(request: PageRequest, meeting: Proceedings): Promise<Co
   ]
 }
 
-/** Offers the file of the motions for the other registrars. It is folded once the meeting has begun. */
+/** Offers the file of the motions for a registrar who has not got it with the roll. */
 async function fileHtml(request: PageRequest, meeting: Proceedings): Promise<Content> {
   const t = request.texts.meeting
   const { uuid, registrars } = meeting.roster.record.draft
@@ -204,7 +204,7 @@ async function fileHtml(request: PageRequest, meeting: Proceedings): Promise<Con
     roster && (await handoverForm({ ...request, keyring }, roster, 'meeting')),
     paragraph(link(linkIn(meeting, 'meeting', { file: 'yes' }), t.saveFile)),
   ]
-  return details(t.file.label, content, registrars.length > 1 && meeting.motions.length === 0)
+  return details(t.file.label, content)
 }
 
 async function submit(request: PageRequest, meeting: Proceedings, form: Form): Promise<PageResponse> {
@@ -239,7 +239,7 @@ async function submit(request: PageRequest, meeting: Proceedings, form: Form): P
     })
     return 'content' in file ? file : screenOf(request, meeting, file.errors)
   }
-  const errors = does === 'bring' && (await bring({ ...request, keyring }, meeting, form))
+  const errors = does === 'bring' && !motions && (await bring({ ...request, keyring }, meeting, form))
   return errors ? screenOf(request, meeting, errors) : { goTo: linkIn(meeting, 'meeting') }
 }
 
@@ -258,7 +258,7 @@ async function bring(
   }
   const text = new TextDecoder().decode(bytes)
   try {
-    motionRollsIn(text, meeting)
+    motionRollsIn(text, meeting.roster.record)
   } catch {
     return { motions: request.texts.errors['motions-unfit'] }
   }

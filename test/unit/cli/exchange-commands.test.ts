@@ -66,7 +66,7 @@ describe('psephos election draft with an exchange', () => {
     await withChainCommands(chain, async (commands) => {
       const drafted = await draft(commands, aFile({ weights: { 1: 240, 5: 3 } }), '--json')
       assert.equal(drafted.exitCode, 0, drafted.stderr)
-      assert.match(drafted.stderr, /only 3 voters have weight 5/)
+      assert.match(drafted.stderr, /\(3\) that others can guess.*weights \(5\)/)
       assert.match(drafted.stderr, /240 voters of weight 1: shuffled together/)
       const { election, exchanges } = JSON.parse(drafted.stdout) as {
         election: string
@@ -212,13 +212,13 @@ describe('psephos election draft with an exchange', () => {
       const shown = await draft(commands, aFile(true), '--voters', list, '--dry-run')
       assert.equal(shown.exitCode, 0, shown.stderr)
       assert.match(shown.stderr, /2 voters of weight 1: shuffled together\n +1 voter of weight 4/)
-      assert.match(shown.stderr, /only 1 voter has weight 4: everybody sees whether this voter votes/)
+      assert.match(shown.stderr, /\b1\) that others can guess.*weights \(.*4\)/)
       assert.equal(elections(chain.state).length, 0)
     })
   })
 
   for (const [what, file, version, error] of [
-    ['in a network without mixnets', aFile(true), 1, /wrong-version: this network has protocol version 1/],
+    ['in a network without mixnets', aFile(true), 1, /wrong-version: .*this network has protocol version 1/],
     ['without time', aFile({ closesAt: hours(241) }), 2, /draft-invalid: .*json: the exchange closes when/],
     [
       'for a poll that names other times for an electorate',

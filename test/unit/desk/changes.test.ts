@@ -102,7 +102,7 @@ describe('changes of plans at the desk', () => {
       await browser.send('copy', { election, copy })
       assert.equal(formFields((await browser.open(`changes?election=${election}`)).text).copy, copy)
       assert.match(
-        (await browser.open(`publish?election=${copy}`)).text,
+        (await browser.open(`rules?election=${copy}`)).text,
         /corrected copy of.*cannot be extended/s,
       )
       await publish(browser, copy)

@@ -139,7 +139,7 @@ describe('return codes at the desk', () => {
         const open = async (page: string): Promise<string> =>
           words(await browser.open(`${page}election=${election}`))
         assert.deepEqual(digitsIn(await browser.open(`trial-letter?election=${election}`)), ['0000', '0000'])
-        assert.match(await open('publish?'), /No cryptographer outside.*do not help against \W*registrar 2/)
+        assert.match(await open('rules?'), /No cryptographer outside.*do not help against \W*registrar 2/)
         await browser.send('publish', { election, name: WRITTEN.name, passphrase })
         const { draft } = recordOf(chain, election)
         assert.equal(toHex(draft.registrars[0]!), printer)

@@ -12,6 +12,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { problemCodes } from '../../support/desk/signing.ts'
 import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/ledger/exchange-builders.ts'
 import {
@@ -42,10 +43,10 @@ describe('an election whose voters log in, at the desk', () => {
       const schedule = await browser.open(`publish?election=${hidden}`)
       assert.match(schedule.text, /voters log in and the registrars sign.*The codes are exchanged from/s)
       assert.match(schedule.text, /If the exchange fails, it is repeated/)
-      assert.doesNotMatch(schedule.text, /people could guess/)
+      assert.ok(!problemCodes(schedule).includes('few-alike'))
       await bringVoters(browser, hidden)
       const few = await browser.open(`publish?election=${hidden}`)
-      assert.match(few.text, /people could guess who has voted\. Voters in each small group: 3\./)
+      assert.ok(problemCodes(few).includes('few-alike'))
     }))
 
   it('says in German why its draft would be refused @long', () =>

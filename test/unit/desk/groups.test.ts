@@ -54,7 +54,7 @@ describe('several groups of voters', () => {
         (await browser.open(`election?election=${election}`)).text,
         /Import the list of voters<\/span> <span[^>]*>Cannot start yet/,
       )
-      assert.match((await browser.open(`publish?election=${election}`)).text, /This publishes 3 elections/)
+      assert.match((await browser.open(`publish?election=${election}`)).text, /Publish these 3 elections/)
       const { name } = WRITTEN
       const poll = await browser.send('publish', {
         election,

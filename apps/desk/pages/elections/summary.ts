@@ -38,15 +38,24 @@ export async function electionSummary(
     papers ? eachPaperHtml(texts, papers.series, ballots) : ballots,
     terms.filter((one, i) => terms.findIndex(({ text }) => text === one.text) === i),
   ]
-  const { corrects } = companionOf(first)
-  const original = corrects && !papers ? (await network!.election(corrects)).value?.record : undefined
-  const differences = original && differencesHtml(texts, original, first)
   const { registrar } = situation
-  const knowsOriginal = registrar && original?.roll?.signers.some((key) => equalBytes(key, registrar))
-  const isFolded = hasSeenBallot || (knowsOriginal && differences?.isPlain)
+  const copies = await Promise.all(
+    records.map(async (record) => {
+      const { corrects } = companionOf(record)
+      const original = corrects && (await network!.election(corrects)).value?.record
+      if (!original) return undefined
+      const isKnown = registrar && original.roll?.signers.some((key) => equalBytes(key, registrar))
+      return { ...differencesHtml(texts, original, record), isKnown }
+    }),
+  )
+  const isFolded = hasSeenBallot || copies.every((one) => one?.isKnown && one.isPlain)
   const isShownWhole = !looks.some((look) => look.isIncomplete)
   return {
-    summary: [!isShownWhole && paragraph(texts.look.unseen), differences?.content, !isFolded && whole],
+    summary: [
+      !isShownWhole && paragraph(texts.look.unseen),
+      copies.map((one) => one?.content),
+      !isFolded && whole,
+    ],
     more: [isFolded && details(texts.draft.title, whole), rulesLink(texts, uuid)],
     isShownWhole,
   }

@@ -22,7 +22,8 @@ export async function withoutMotions(
     const roster = id === undefined ? undefined : (await network.election(memberUuid(id, 0))).value?.record
     if (roster === undefined || !isRoster(roster)) return [entry]
     if (entry.id !== roster.draft.uuid) return []
-    const wasHeld = isPastMeeting(roster) && statusOf(roster) !== 'cancelled'
+    // The list can be newer than the cached record.
+    const wasHeld = isVoid(entry.first) && roster.roll !== undefined && statusOf(roster) !== 'cancelled'
     return [wasHeld ? { ...entry, first: { ...entry.first, phase: 'tallied' } } : entry]
   })
   return (await Promise.all(kept)).flat()

@@ -15,7 +15,7 @@ const chain = aChain(
   aGenesis({ trustees: [1, 2, 3].map((i) => aTrustee(`trustee ${i}`)), validators: 4, registrars: 2 }),
 )
 const NOW = Date.parse('2027-03-01T12:00Z')
-const QUESTION = { question: 'Who?', answers: ['Ann', 'Kathrine', 'Cy'], seats: 1 }
+const QUESTION = { question: 'Who?', answers: ['Ann', 'Kathrine', 'Cy'], min: 1, max: 1, seats: 1 }
 const FILE = {
   name: 'Council',
   questions: [QUESTION],

@@ -264,3 +264,24 @@ describe('the limit on paper totals: a registrar that states paper totals withou
     assert.deepEqual([64, 65].map(isTaken), [true, false])
   })
 })
+
+describe('a report after the registrars have agreed on paper totals', () => {
+  it('says that the result includes them @long', async () => {
+    const chain = aChain()
+    const uuid = anOpenElection(chain, { voters: 4 })
+    const registrars = ['registrar 1', 'registrar 2']
+    extend(chain, [cast(aBallot(beleniosOf(chain, uuid), 0, [[1, 0]]))])
+    for (const name of registrars) extend(chain, [aStrike(chain, uuid, name, [1, 2])])
+    closeElection(chain, uuid)
+    while (recordOf(chain, uuid).phase === 'sorting') extend(chain, [])
+    for (const name of ['validator 1', 'validator 2']) extend(chain, [aDecryption(chain, uuid, name)])
+    for (const name of registrars)
+      extend(chain, [aPaperCount(chain, uuid, name, { ballots: 2, counts: [[1n, 1n]] })])
+    await withChainCommands(chain, async ({ run, path }) => {
+      await run('records', uuid, '--html', path('report.html'))
+      const report = readFileSync(path('report.html'), 'utf8')
+      assert.match(report, /The result includes the paper totals/)
+      assert.doesNotMatch(report, /can still add/)
+    })
+  })
+})

@@ -190,7 +190,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
         anOpenElection(chain, { draft: { registrars, questions, closesAt: Date.now() + 300_000 } })
         const warning = /includes electronic rankings and grades, but not those on paper/
         assert.match(await takeOver(browser, election, `Ada,11,${ADA}`), warning)
-        assert.match((await browser.open(`strike?election=${election}`)).text, warning)
+        assert.match((await browser.send('strike', { election, trust: 'yes' })).text, warning)
       },
       { ...SECOND, protocolVersion: 3 },
     ))

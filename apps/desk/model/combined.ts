@@ -37,6 +37,11 @@ export interface ResolvedElection {
   readonly papers?: CertifiedPapers | undefined
 }
 
+/** An election on the network, with its folder at this desk. */
+export type Published = Pick<ResolvedElection, 'members' | 'papers' | 'reading'> & {
+  readonly folder: ElectionFolder
+}
+
 export async function resolveElection(
   network: NetworkCache,
   folder: ElectionFolder,

@@ -1,15 +1,15 @@
 /** Keeps track of what clerks must do after an act: hand out a spare letter, or tell the voters. */
 import { requestsOf } from '../../office/requests/requests.ts'
 import { followUpsFile } from '../store/follow-ups.ts'
-import type { ResolvedElection } from './combined.ts'
+import type { Published } from './combined.ts'
 import type { Desk } from './desk.ts'
-import { type Published, spareLettersOf } from './spares.ts'
+import { spareLettersOf } from './spares.ts'
 import { groupOf } from './tasks/requests.ts'
 import { type DeskFiles, requestsIn, type Situation } from './tasks/task.ts'
 
 export async function readFollowUps(
   { folder, now }: Desk,
-  election: Published & Pick<ResolvedElection, 'members'>,
+  election: Published,
 ): Promise<Pick<DeskFiles, 'followedUp' | 'spareLetters'>> {
   const followedUp: Record<string, readonly string[]> = {}
   let needsNames = false

@@ -2,6 +2,7 @@
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { seriesIdIn } from '../../../core/ledger/index.ts'
+import type { Texts } from '../../locales/compiled/desk.ts'
 import { auditFailure } from '../../office/audit/verify.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 import type { Connection } from '../../office/network.ts'
@@ -15,7 +16,7 @@ import { recordFiles } from './kept.ts'
 
 interface Recount {
   readonly folder: ElectionFolder
-  readonly language: string
+  readonly language: Texts['tag']
   /** The number of calls about check numbers. */
   readonly calls: number | undefined
 }

@@ -29,10 +29,8 @@ import type { ElectionFolder } from '../store/election.ts'
 import { keptPath } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { rollHash } from '../store/roll-hash.ts'
-import type { ResolvedElection } from './combined.ts'
+import type { Published } from './combined.ts'
 import type { Desk } from './desk.ts'
-
-export type Published = Pick<ResolvedElection, 'papers' | 'reading'> & { readonly folder: ElectionFolder }
 
 /** Returns the path of the register of a record's accepted roll, if this desk has it. */
 function registerFor({ folder }: Published, record: ElectionRecord): Promise<string | undefined> {
@@ -61,8 +59,8 @@ async function registerIn(
 }
 
 /** Returns the records of an election's ballot papers, or its only record. */
-export function recordsOf({ papers, reading: { value } }: Published): readonly ElectionRecord[] {
-  return (papers?.papers ?? (value ? [value] : [])).map(({ record }) => record)
+export function recordsOf({ members }: Published): readonly ElectionRecord[] {
+  return members.map(({ record }) => record)
 }
 
 /** Pairs each of these records with its register. `all` is the register of all voters. */

@@ -1,8 +1,8 @@
 /** Stores in `groups.json` which ids were sent for the draft of a poll, or of several ballot papers. */
 
-import { join } from 'node:path'
 import * as z from 'zod'
 import type { ElectionFolder } from './election.ts'
+import { fileIn } from './files.ts'
 import { JsonFile } from './json-file.ts'
 
 const GROUPS = z.looseObject({
@@ -13,5 +13,5 @@ const GROUPS = z.looseObject({
 })
 
 export function groupsFile({ path }: ElectionFolder): JsonFile<z.infer<typeof GROUPS>> {
-  return new JsonFile(join(path, 'groups.json'), GROUPS, { version: 1 })
+  return new JsonFile(fileIn(path, 'groups.json'), GROUPS, { version: 1 })
 }

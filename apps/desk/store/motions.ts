@@ -1,13 +1,13 @@
 /** Stores a meeting's `motions.json`. Because of its name, the file is deleted with the registers. */
 
-import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 import type { ElectionFolder } from './election.ts'
+import { fileIn } from './files.ts'
 
 function pathIn({ path }: ElectionFolder, roll?: Uint8Array): string {
-  return join(path, roll ? `register-motions-${toHex(roll)}.json` : 'register-motions.json')
+  return fileIn(path, roll ? `register-motions-${toHex(roll)}.json` : 'register-motions.json')
 }
 
 /** Returns the path of the stored file for the accepted roll with this hash. */

@@ -71,7 +71,7 @@ export function awaits({ missing, awaited }: Signatures, registrar: Uint8Array |
   return missing > 0 && registrar !== undefined && awaited.some((key) => equalBytes(key, registrar))
 }
 
-function isMotion(record: ElectionRecord): boolean {
+export function isMotion(record: ElectionRecord): boolean {
   const member = membershipOf(record)
   return member?.series.kind === 'meeting' && member.number > 0
 }

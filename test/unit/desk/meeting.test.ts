@@ -104,6 +104,10 @@ describe('a meeting at the desk', () => {
       await until('the meeting is cancelled', async () => record(0).course?.cancelledAt)
       assert.match(preview.text, /Raise the dues\?: 1/)
       await until('the motion is cancelled', async () => record(1).course?.cancelledAt)
+      await until(
+        'the members are to be told',
+        async () => /Tell the voters/.exec((await browser.open(`election?election=${roster}`)).text)?.[0],
+      )
     }),
   )
 

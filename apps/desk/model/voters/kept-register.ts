@@ -17,7 +17,7 @@ import type { Voter } from '../../../office/voters/voter-list.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import { keptPath } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
-import type { DeskElection } from '../situation.ts'
+import type { Published } from '../combined.ts'
 
 /**
  * Stores the register of a roll. If one is already stored, it is overwritten only if `replaces` is set.
@@ -55,8 +55,8 @@ async function requireSame(path: string, voters: readonly ComparedVoter[]): Prom
 }
 
 /** Returns the path of the accepted roll's stored register, or undefined if there is none. */
-export async function keptRegister({ folder, situation }: DeskElection): Promise<string | undefined> {
-  const accepted = situation.election?.record.roll
+export async function keptRegister({ folder, reading }: Published): Promise<string | undefined> {
+  const accepted = reading.value?.record.roll
   const path = accepted && keptPath(folder, accepted.hash)
   return path !== undefined && (await exists(path)) ? path : undefined
 }
@@ -68,15 +68,15 @@ export async function keptRegister({ folder, situation }: DeskElection): Promise
  * pass off a false list as a correction.
  */
 export async function adoptIfFitting(
-  election: DeskElection,
+  election: Published,
   list: StoredList,
   voters: readonly Voter[],
 ): Promise<void> {
   const register = await keptRegister(election)
-  const accepted = election.situation.election?.record.roll
+  const accepted = election.reading.value?.record.roll
   if (register === undefined || accepted === undefined) return
   const find = finderOf(voters)
-  const people = await readRegister(election.uuid, register)
+  const people = await readRegister(election.folder.uuid, register)
   const isOnList = (person: Registered): boolean => {
     const voter = find(person)
     return voter !== undefined && readingsOf(voter).some((one) => marksOf(one) === marksOf(person))

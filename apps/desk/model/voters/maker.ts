@@ -1,6 +1,6 @@
 /** Says which registrar makes an election's voting codes, so that all desks agree. */
 import { provisionsOf } from '../../../../core/ledger/index.ts'
-import type { Situation } from '../tasks/index.ts'
+import type { Situation } from '../tasks/task.ts'
 
 /**
  * Returns the key of the registrar who makes the codes; undefined until the election is published. That is the

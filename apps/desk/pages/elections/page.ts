@@ -14,7 +14,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { foundersOf, nameOf } from '../../../office/names.ts'
-import { requestsOf } from '../../../office/requests/requests.ts'
+import { isMotion, requestsOf } from '../../../office/requests/requests.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
 import { publishedPoll } from '../../model/groups.ts'
 import type { Listed, NetworkCache } from '../../model/network-cache.ts'
@@ -39,7 +39,7 @@ import {
   withLink,
 } from '../frame/components.ts'
 import { inZone, zonesOf } from '../frame/subject.ts'
-import { toMeeting, withoutMotions } from '../meeting/entries.ts'
+import { withoutMotions } from '../meeting/entries.ts'
 import { linkTo, type Page, type PageRequest } from '../page.ts'
 import { withPapersJoined } from '../series/entries.ts'
 import { seriesOfPaper } from '../series/parts.ts'
@@ -138,7 +138,7 @@ async function busyElections(desk: PageRequest, all: readonly Listed[]): Promise
   const readings = await Promise.all(newest.map(({ uuid }) => desk.network!.election(uuid)))
   const ids = readings
     .flatMap(({ value }) => value?.record ?? [])
-    .filter((one) => !toMeeting(one) && (isBeforeCount(one) || requestsOf([one], desk.now).length > 0))
+    .filter((one) => !isMotion(one) && (isBeforeCount(one) || requestsOf([one], desk.now).length > 0))
     .map((one) => seriesOfPaper(one) ?? one.draft.uuid)
   // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
   const loaded = await Promise.all(

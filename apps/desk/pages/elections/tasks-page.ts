@@ -54,7 +54,9 @@ export const tasksPage: Page = {
     if (election?.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
     if (election === undefined) return unknownElection(request)
     const meeting = toMeeting(election.reading.value?.record)
-    if (meeting !== undefined) return meeting
+    // The members of a cancelled meeting must still be told.
+    const isOwed = election.kind === 'meeting' && dueTasks(election.situation).length > 0
+    if (meeting !== undefined && !isOwed) return meeting
     const screen = await about(request, election, (local) => screenOf(local, election))
     const taken = await takenId(request, election)
     return taken

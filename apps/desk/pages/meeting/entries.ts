@@ -23,7 +23,7 @@ export async function withoutMotions(
     if (roster === undefined || !isRoster(roster)) return [entry]
     if (entry.id !== roster.draft.uuid) return []
     // The list can be newer than the cached record.
-    const wasHeld = isVoid(entry.first) && roster.roll !== undefined && statusOf(roster) !== 'cancelled'
+    const wasHeld = statusOf(entry.first) === 'abandoned' && roster.roll !== undefined
     return [wasHeld ? { ...entry, first: { ...entry.first, phase: 'tallied' } } : entry]
   })
   return (await Promise.all(kept)).flat()

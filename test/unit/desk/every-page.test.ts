@@ -45,10 +45,7 @@ describe('every page of the desk', () => {
         assert.ok((await browser.open('elections')).text.includes(at(opensAt)))
         const preview = await browser.send('voters', { election, does: 'bring', list: utf8(LIST) })
         await browser.send('voters', { election, does: 'take', seen: formFields(preview.text).seen! })
-        assert.match(
-          (await browser.open(`codes?election=${election}`)).text,
-          /is final.*cannot replace the list/,
-        )
+        assert.match((await browser.open(`codes?election=${election}`)).text, /is then final/)
         await browser.send('codes', { election, passphrase })
         await save('register.csv', (await browser.open(`roll?election=${election}&register=1`)).bytes)
         succeeded(

@@ -64,7 +64,7 @@ export function pageDeadline(texts: Texts, situation: Situation, path: string): 
 export function awaitedHtml(
   { texts }: PageRequest,
   { uuid, name }: DeskElection,
-  { id, awaited }: Task,
+  { id, awaited, request }: Task,
 ): Html | undefined {
   if (awaited === undefined) return undefined
   const t = texts.elections
@@ -72,19 +72,13 @@ export function awaitedHtml(
   const time = until === 0 ? '' : formatOf(texts).time(until)
   if (names.length === 0)
     return id === 'exchange' ? remark(texts.enrolment.exchangeUntil({ time })) : undefined
-  const messages: Partial<Record<TaskId, string>> = {
-    codes: t.codesText({ election: name, until: time }),
-    signatures: t.signText({ election: name, until: time }),
-    enrolment: t.signText({ election: name, until: time }),
-    exchanged: t.signText({ election: name, until: time }),
-    exchange: t.keyText({ election: name, until: time }),
-    key: t.keyText({ election: name, until: time }),
-    'return-key': texts.digits.key.message({ election: name, until: time }),
-    totals: texts.paperTotals.message({ election: name }),
-    result: t.resultText({ election: name }),
-  }
-  // Include the id, because another administrator can draft an election with the same name.
-  const text = messages[id] && `${messages[id]}\n\n${t.id}: ${uuid}`
+  const body = [
+    (request ? t.toRegistrar : t.toTrustee)({ election: name }),
+    time && texts.deadlines.plain({ time }),
+    // Include the id, because another administrator can draft an election with the same name.
+    `${t.id}: ${uuid}`,
+  ]
+  const text = t.message({ body: body.filter(Boolean).join('\n') })
   const sentence = (some: readonly string[], count: number): Html | undefined => {
     if (some.length === 0) return undefined
     const who = { names: formatOf(texts).names(some), needed: count, isSome: count < some.length }
@@ -94,7 +88,7 @@ export function awaitedHtml(
   return stack([
     sentence(names.slice(0, apart), apart),
     sentence(names.slice(apart), needed - apart),
-    text && details(t.askThem, readyText(texts, `text-${id}`, t.askThem, text)),
+    details(t.askThem, readyText(texts, `text-${id}-${request?.id ?? ''}`, t.askThem, text)),
   ])
 }
 

@@ -19,7 +19,7 @@ import {
 } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
 import { actions, heading, linkButton, paragraph, remark, section, stack } from '../frame/components.ts'
-import { button, field, fileForm, hidden, postForm, readyText } from '../frame/fields.ts'
+import { button, field, fileForm, hidden, postForm } from '../frame/fields.ts'
 import { codeOf } from '../frame/problem.ts'
 import {
   type FieldErrors,
@@ -82,13 +82,11 @@ async function standingOf(
   if (reading.value === undefined) return paragraph(t.unknownOffice({ name }))
   const known = nameInNetwork(reading.value, office, publicKey)
   if (known !== undefined) return paragraph(t.inOffice({ name: known }))
-  const message = t.messageText({ network: network!.trust.genesis.network, office: t.offices[office], name })
   return stack([
     paragraph(linkButton('reply', texts.invitation.reply)),
     paragraph(t.notInOffice({ name })),
     paragraph(linkButton(linkTo('card', { office }), t.card, 'secondary')),
     remark(t.cardStory),
-    readyText(texts, `message-${office}`, t.message, message),
   ])
 }
 

@@ -338,7 +338,7 @@ describe('the list of who has voted', () => {
       await writeFile(join(place, 'attendance.json'), JSON.stringify({ ...about, until: '2026-01-01' }))
       assert.match(
         (await browser.open(`election?election=${election}`)).text,
-        /Destroy the list of who has voted<\/span> <span[^>]*>To do/,
+        /Next: Destroy the list of who has voted/,
       )
       assert.match(
         (await browser.open('elections')).text,

@@ -3,9 +3,11 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { READING_FRESH_MS } from '../../apps/desk/limits.ts'
-import type { Clerk } from '../browser/desk/clerk.ts'
-import { PASSPHRASE } from '../browser/desk/clerk.ts'
+import { atTasks, beginDraft, type Clerk, type FieldTime, finishDraft } from '../browser/desk/clerk.ts'
+import { until } from '../e2e/processes.ts'
 import type { MailOffice } from './mail-office.ts'
+
+export { bringVoters as bringList } from '../browser/desk/clerk.ts'
 
 /** For one page. Work that takes longer shows a page meanwhile. */
 export const PAGE_MS = 120_000
@@ -32,6 +34,34 @@ export async function saved(clerk: Clerk, link: string): Promise<string> {
   return (await saving).path()
 }
 
+/** Saves the encrypted file for the other registrar, and returns its path. */
+export async function saveHandover(clerk: Clerk): Promise<string> {
+  const [file] = await Promise.all([
+    clerk.page.waitForEvent('download'),
+    clerk.clickWithKey(/^Save the file for/),
+  ])
+  return file.path()
+}
+
+/** Chooses the other registrar's file, and presses the button that opens it. */
+export async function openHandover(clerk: Clerk, file: string, button: string | RegExp): Promise<void> {
+  await clerk.page.getByLabel('The file from the other registrar').setInputFiles(file)
+  clerk.effort.fields++
+  clerk.counts.files++
+  await clerk.clickWithKey(button)
+}
+
+/** Waits for the effect of another desk's act. A desk reuses the network's answers for a moment. */
+export async function reloadUntil({ page }: Clerk, text: string | RegExp): Promise<void> {
+  await page.waitForLoadState()
+  await until(`the desk shows ${text}`, async () => {
+    if ((await page.getByText(text).filter({ visible: true }).count()) > 0) return true
+    await wait(READING_FRESH_MS)
+    await page.reload()
+    return undefined
+  })
+}
+
 /** Opens the tasks of an election, or of a group of a poll. */
 export async function toTasks(clerk: Clerk, name: string, group?: string): Promise<void> {
   // The desk reuses the network's answers for this long, and would miss what others have just done.
@@ -39,11 +69,11 @@ export async function toTasks(clerk: Clerk, name: string, group?: string): Promi
   await clerk.click('Elections')
   await clerk.click(name)
   if (group !== undefined) await clerk.click(group)
-  await clerk.sees('Before the vote')
+  await atTasks(clerk)
 }
 
 /** Date and time in so many minutes, by the clock of this machine, as fields take them. */
-function clockIn(minutes: number): readonly [date: string, time: string] {
+function clockIn(minutes: number): FieldTime {
   const time = new Date(Math.ceil(Date.now() / 60_000 + minutes) * 60_000)
   const local = new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString()
   return [local.slice(0, 10), local.slice(11, 16)]
@@ -52,39 +82,25 @@ function clockIn(minutes: number): readonly [date: string, time: string] {
 /** Writes an election whose voting begins and ends in so many minutes, and publishes it. */
 export async function publish(
   clerk: Clerk,
-  { name: election, begins, ends }: { readonly name: string; readonly begins: number; readonly ends: number },
+  { name, begins, ends }: { readonly name: string; readonly begins: number; readonly ends: number },
 ): Promise<void> {
-  const { page } = clerk
-  await clerk.click('Elections')
-  await clerk.click('New election')
-  await clerk.click('Begin')
-  await clerk.type('Name of the election', election)
-  await clerk.type(/^Question$/, 'Shall it be rebuilt?')
-  for (const [name, minutes] of [
-    ['Voting begins', begins],
-    ['Voting ends', ends],
-  ] as const) {
-    const [date, time] = clockIn(minutes)
-    await page.getByRole('group', { name }).getByLabel('Date').fill(date)
-    await page.getByRole('group', { name }).getByLabel('Time').fill(time)
-    clerk.effort.fields += 2
-  }
-  await clerk.click('Continue')
-  await clerk.type('Type the name of the election', election)
-  await clerk.type('Passphrase of your key', PASSPHRASE)
-  await clerk.click('Publish this election')
-  await clerk.sees('Before the vote')
+  await beginDraft(clerk, name, clockIn(begins), clockIn(ends))
+  await finishDraft(clerk)
 }
 
-/** Brings a list of voters. */
-export async function bringList(clerk: Clerk, list: string, voters: number): Promise<void> {
-  await clerk.click('Next: Import the list of voters')
-  await clerk.page.getByLabel('The file with the list').setInputFiles(list)
-  clerk.effort.fields++
-  await clerk.click('Continue')
-  await clerk.click(`Import ${voters} voters`)
-  await clerk.sees(`${voters} voters are on the list`)
-  await clerk.click('Continue')
+/** Goes from the tasks to the codes, makes them, and signs the roll. */
+export async function makeCodes(clerk: Clerk): Promise<void> {
+  await clerk.click('Next: Give each voter a voting code')
+  await clerk.sign(/publish the list$/)
+  await clerk.sees('The codes are made')
+}
+
+/** Goes from the second registrar's tasks to the comparison with the first one's file, and signs the roll. */
+export async function compareAndSign(clerk: Clerk, file: string): Promise<void> {
+  await clerk.click('Next: Compare the list of voters')
+  await openHandover(clerk, file, 'Open and compare')
+  await clerk.sign(/^Sign the list$/)
+  await clerk.sees('You have signed the list')
 }
 
 /** Sets up a mail server that sends so many e-mails in a minute. */
@@ -132,10 +148,19 @@ export function codesIn(letters: Page): Promise<readonly string[]> {
 
 /** Strikes off all voters who are ticked, who are so many. */
 export async function strikeTicked(clerk: Clerk, paper: number): Promise<void> {
-  await clerk.click(`Review ${paper} voters`)
-  await clerk.type('Passphrase of your key', PASSPHRASE)
-  await clerk.click(`Strike off ${paper} voters`)
-  await clerk.sees(`You have struck off ${paper} voters`)
+  await clerk.click(`Review ${paper} voter`)
+  await signStrikes(clerk, paper)
+}
+
+/** Opens the first registrar's file on the page "Voters on paper", and strikes off its voters. */
+export async function strikeFromFile(clerk: Clerk, file: string, paper: number): Promise<void> {
+  await openHandover(clerk, file, /^Import$/)
+  await signStrikes(clerk, paper)
+}
+
+async function signStrikes(clerk: Clerk, paper: number): Promise<void> {
+  await clerk.sign(`Strike off ${paper} voter`)
+  await clerk.sees(`You have signed for ${paper} voter`)
 }
 
 /**
@@ -154,7 +179,6 @@ export async function countPaper(
     for (const field of await clerk.page.getByLabel(/invalid ballots$/i).all()) await field.fill('0')
     await clerk.click(`The ${person} person is done`)
   }
-  await clerk.type('Passphrase of your key', PASSPHRASE)
-  await clerk.click(`Sign the totals of ${ballots} paper ballots`)
+  await clerk.sign(`Sign the totals of ${ballots} paper ballot`)
   await clerk.sees(/^You have signed these totals|^The registrars agree/)
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
-import type { Browser, BrowserContext, Page } from 'playwright-core'
+import type { Browser, BrowserContext, Locator, Page } from 'playwright-core'
 import { idText } from '../../../apps/office/text.ts'
 import { MAIN } from '../../e2e/processes.ts'
 import type { Browser as DeskBrowser } from '../../support/desk/desk.ts'
@@ -20,6 +20,8 @@ export interface Clerk {
   readonly complaints: string[]
   /** How much there was to do so far. */
   readonly effort: { clicks: number; fields: number }
+  /** The passphrases typed, the signatures given, and the files opened from other registrars. */
+  readonly counts: { passphrases: number; signatures: number; files: number }
   /**
    * Presses a button or follows a link. Before that, axe finds no fault in the page, unless the clerk is in a
    * hurry.
@@ -27,6 +29,12 @@ export interface Clerk {
   click(name: string | RegExp): Promise<void>
   type(label: string | RegExp, text: string): Promise<void>
   sees(text: string | RegExp): Promise<void>
+  /** Opens a fold, unless it is open. */
+  unfold(title: string | RegExp): Promise<void>
+  /** Presses a button that needs the key. Types the passphrase first if the button's form asks for it. */
+  clickWithKey(name: string | RegExp): Promise<void>
+  /** Like `clickWithKey` on a signing page. Waits until the desk has sent the signature. */
+  sign(name: string | RegExp): Promise<void>
 }
 
 export async function openDesk(
@@ -47,7 +55,13 @@ export async function close(desk: ChildProcess, signal: 'SIGINT' | 'SIGKILL' = '
   await ended
 }
 
-export async function aClerk(browser: Browser, url: string, isInHurry = false): Promise<Clerk> {
+/** Opens a window. `inspect` gets each page before the clerk presses something on it. */
+export async function aClerk(
+  browser: Browser,
+  url: string,
+  isInHurry = false,
+  inspect?: (page: Page) => Promise<void>,
+): Promise<Clerk> {
   const page = await (await aContext(browser)).newPage()
   page.setDefaultTimeout(60_000)
   const complaints: string[] = []
@@ -58,25 +72,50 @@ export async function aClerk(browser: Browser, url: string, isInHurry = false): 
   page.on('pageerror', (error) => complaints.push(error.message))
   await page.goto(url)
   const effort = { clicks: 0, fields: 0 }
-  return {
+  const counts = { passphrases: 0, signatures: 0, files: 0 }
+  const shown = (all: Locator): Locator => all.filter({ visible: true }).first()
+  const reach = async (name: string | RegExp): Promise<Locator> => {
+    effort.clicks++
+    const target = page.getByRole('button', { name }).or(page.getByRole('link', { name })).first()
+    await target.waitFor()
+    await inspect?.(page)
+    if (!isInHurry) assert.deepEqual(await newFaultsOf(page), [], `${page.url()}: faults that axe finds`)
+    return target
+  }
+  const clerk: Clerk = {
     page,
     complaints,
     effort,
-    click: async (name) => {
-      effort.clicks++
-      const target = page.getByRole('button', { name }).or(page.getByRole('link', { name })).first()
-      if (!isInHurry) {
-        await target.waitFor()
-        assert.deepEqual(await newFaultsOf(page), [], `${page.url()}: faults that axe finds`)
-      }
-      await target.click()
-    },
+    counts,
+    click: async (name) => (await reach(name)).click(),
     type: async (label, text) => {
       effort.fields++
-      await page.getByLabel(label).first().fill(text)
+      await shown(page.getByLabel(label)).fill(text)
     },
-    sees: (text) => page.getByText(text).first().waitFor(),
+    sees: (text) => shown(page.getByText(text)).waitFor(),
+    unfold: async (title) => {
+      const summary = shown(page.locator('summary', { hasText: title }))
+      if ((await summary.locator('..').getAttribute('open')) !== null) return
+      effort.clicks++
+      await summary.click()
+    },
+    clickWithKey: async (name) => {
+      const button = await reach(name)
+      const passphrase = button.locator('xpath=ancestor::form').locator('[name=passphrase]')
+      if (await passphrase.isVisible()) {
+        counts.passphrases++
+        effort.fields++
+        await passphrase.fill(PASSPHRASE)
+      }
+      await button.click()
+    },
+    sign: async (name) => {
+      await clerk.clickWithKey(name)
+      counts.signatures++
+      await page.locator('body:not([data-waits]) footer').waitFor()
+    },
   }
+  return clerk
 }
 
 /** Opens a page of the desk in a new tab, with the cookie of a browser without scripts. */
@@ -128,35 +167,77 @@ async function importKey(clerk: Clerk, office: string, file: string, attempts = 
 export const dayIn = (days: number): string =>
   new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)
 
-/** Writes an election and publishes it. */
-export async function publish(clerk: Clerk): Promise<void> {
-  await clerk.click('Elections')
-  await clerk.click('New election')
-  await clerk.click('Begin')
-  await clerk.type('Name of the election', NAME)
-  await clerk.type(/^Question$/, 'Shall it be rebuilt?')
-  await clerk.click('Add an answer')
-  await clerk.type('Answer 3', 'Later')
-  const { page } = clerk
-  for (const [part, days] of [
-    ['Voting begins', 2],
-    ['Voting ends', 9],
-  ] as const) {
-    await page.getByRole('group', { name: part }).getByLabel('Date').fill(dayIn(days))
-    await page.getByRole('group', { name: part }).getByLabel('Time').fill('09:00')
-  }
-  await clerk.click('Continue')
-  await clerk.type('Type the name of the election', NAME)
-  await clerk.type('Passphrase of your key', PASSPHRASE)
-  await clerk.click('Publish this election')
-  await clerk.sees('Before the vote')
+/** A date and a time, as fields take them. */
+export type FieldTime = readonly [date: string, time: string]
+
+export async function typeTime(
+  { page, effort }: Clerk,
+  name: string,
+  [date, time]: FieldTime,
+): Promise<void> {
+  await page.getByRole('group', { name }).getByLabel('Date').fill(date)
+  await page.getByRole('group', { name }).getByLabel('Time').fill(time)
+  effort.fields += 2
 }
 
-export async function bringVoters(clerk: Clerk, list: string): Promise<void> {
-  await clerk.click('Next: Import the list of voters')
+/** Presses "Continue" once for each of these steps of a draft, and waits for the step. */
+export async function continueTo(
+  clerk: Clerk,
+  ...steps: readonly ('Ballot' | 'Voters' | 'How people vote' | 'Review')[]
+): Promise<void> {
+  for (const name of steps) {
+    await clerk.click('Continue')
+    await clerk.page.getByRole('heading', { level: 1, name, exact: true }).waitFor()
+  }
+}
+
+/** Begins a draft with one yes-or-no question, and stays at the step "Ballot". */
+export async function beginDraft(
+  clerk: Clerk,
+  name: string,
+  begins: FieldTime,
+  ends: FieldTime,
+): Promise<void> {
+  for (const button of ['Elections', 'New election', 'Begin']) await clerk.click(button)
+  await clerk.type('Name of the election', name)
+  await typeTime(clerk, 'Voting begins', begins)
+  await typeTime(clerk, 'Voting ends', ends)
+  await continueTo(clerk, 'Ballot')
+  await clerk.type(/^Question$/, 'Shall it be rebuilt?')
+}
+
+/** Goes on from the step "Ballot" without a list of voters, and publishes the draft. Ends at its tasks. */
+export async function finishDraft(clerk: Clerk): Promise<void> {
+  await continueTo(clerk, 'Voters', 'How people vote', 'Review')
+  await clerk.sign('Publish this election')
+  await atTasks(clerk)
+}
+
+/** Waits until the window shows the tasks of an election. */
+export function atTasks({ page }: Clerk): Promise<void> {
+  return page.waitForURL(/\/election\?/)
+}
+
+/** Writes an election and publishes it. */
+export async function publish(clerk: Clerk): Promise<void> {
+  await beginDraft(clerk, NAME, [dayIn(2), '09:00'], [dayIn(9), '09:00'])
+  await clerk.click('Add an answer')
+  await clerk.type('Answer 3', 'Later')
+  await finishDraft(clerk)
+}
+
+/** Imports a list from the tasks or from a draft's step "Voters". */
+export async function importList(clerk: Clerk, list: string, voters: number): Promise<void> {
+  await clerk.click('Import the list of voters')
   await clerk.page.getByLabel('The file with the list').setInputFiles(list)
+  clerk.effort.fields++
   await clerk.click('Continue')
-  await clerk.click('Import 4 voters')
-  await clerk.sees('4 voters are on the list')
+  await clerk.click(`Import ${voters} voters`)
+}
+
+/** Imports the list of a published election, and returns to its tasks. */
+export async function bringVoters(clerk: Clerk, list: string, voters = 4): Promise<void> {
+  await importList(clerk, list, voters)
+  await clerk.sees(`${voters} voters are on the list`)
   await clerk.click('Continue')
 }

@@ -54,8 +54,8 @@ async function show({ texts }: PageRequest, election: DeskElection): Promise<Pag
   const canTest = tasksOf(situation).some(({ id, state }) => id === 'return-key' && state === 'done')
   return {
     title: t.title,
-    notices: [{ rank: 'know', content: paragraph(t.rule) }],
     body: [
+      lead(t.rule),
       paragraph(texts.voting.whatToSay),
       list([...t.say, ...(until ? [t.sayTryAgain, t.sayCome({ until })] : [t.sayOver])]),
       until &&

@@ -261,7 +261,7 @@ describe('return codes at the desk', () => {
           words(await browser.send('codes', { election, passphrase })),
           /registrar 2 makes the voting codes/,
         )
-        assert.match(await tasks(), /a voting code Waiting.*?Waiting for registrar 2 to act/)
+        assert.match(await tasks(), /a voting code Waiting for registrar 2 to act/)
         const shown = await save('show.json', succeeded(await as('', 'election', 'show', election, '--json')))
         const files = ['--voters', path('list.csv'), '--draft', shown, '--out', path('codes')]
         succeeded(await runCommand(['credentials', 'generate', '--election', election, ...files]))

@@ -11,7 +11,7 @@ import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../../../app
 import { BallotSubmitter } from '../../../../apps/enrolment/serving/ballot-submitter.ts'
 import { readVoters } from '../../../../apps/office/voters/voters-in.ts'
 import type { Entry } from '../../../../client/index.ts'
-import { ok, toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { payloadHash } from '../../../../core/election/index.ts'
 import { MAX_MIXED } from '../../../../core/ledger/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
@@ -229,10 +229,10 @@ describe('a ballot for an exchange that one desk alone holds', () => {
     await book.enter({ entry: max, at: 1, nonce: max.salt, place: 1, isTold: false })
     return new Promise((done) => {
       const client = {
-        turnout: async () => ok({ phase: 'open' }),
+        turnout: async () => ({ phase: 'open' }),
         submit: async (all: readonly { readonly ballot: { readonly credential: Uint8Array } }[]) => {
           void caster.stop().then(() => done(all.map(({ ballot }) => toHex(ballot.credential)).sort()))
-          return ok([])
+          return []
         },
       }
       const caster: BallotSubmitter = new BallotSubmitter(

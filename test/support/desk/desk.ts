@@ -130,7 +130,10 @@ export async function aBrowser(url: string, watched?: WatchedDesk): Promise<Brow
   const sign: Browser['sign'] = ({ page, text }, passphrase = PASSPHRASE) => {
     const form = signingForm(text)
     assert.ok(form, `${page} is no signing page`)
-    return post(form.action, { ...form.fields, passphrase })
+    return post(page.startsWith('practice/') ? `practice/${form.action}` : form.action, {
+      ...form.fields,
+      passphrase,
+    })
   }
   const send: Browser['send'] = async (page, fields) => {
     const reply = await post(page, fields)

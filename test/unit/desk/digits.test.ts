@@ -270,10 +270,7 @@ describe('return codes at the desk', () => {
         assert.doesNotMatch(compare.text, /href="codes\?/)
         await cosign({ folder, peer }, election, 'registrar 1', path('codes'))
         runCeremony(chain, election)
-        assert.match(
-          await tasks(),
-          /check numbers Waiting.*?Waiting for registrar 2 to act.*must be sent first/,
-        )
+        assert.match(await tasks(), /check numbers Waiting for registrar 2 to act.*must be sent first/)
         extend(chain, [], record().draft.opensAt)
         assert.match(await tasks(), /key for the check numbers was not sent in time/)
       },

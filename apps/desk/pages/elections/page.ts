@@ -123,7 +123,8 @@ async function requestReminders(request: PageRequest, all: readonly Listed[]): P
     )
     if (task === undefined) return []
     const subject = (await subjectOf(request, election, task)) ?? t.tasks[task.id]
-    return html`${userText(name)} (${t.states[task.state]}): ${link(linkTo('election', { election: uuid }), subject)}`
+    const label = html`${userText(name)} (${t.states[task.state]}):`
+    return withLink(label, linkTo('election', { election: uuid }), subject)
   })
   return (await Promise.all(lines)).flat()
 }

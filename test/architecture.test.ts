@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { EXTERNAL } from '../scripts/build/settings.ts'
 import {
   checkCircles,
+  checkDeskLayers,
   checkFolders,
   checkIndexes,
   checkLedgerLayers,
@@ -95,6 +96,16 @@ describe('the architecture', () => {
       'core/ledger/state/a.ts:2: imports ../roll/b.ts from a higher layer',
       'core/ledger/new/a.ts: its folder has no layer',
     ])
+  })
+
+  it('keeps the desk in layers: store, model, pages', () => {
+    const planted = [
+      aSourceFile('apps/desk/store/a.ts', "import type { B } from '../model/b.ts'"),
+      aSourceFile('apps/desk/model/a.ts', "import { b } from '../pages/b.ts'"),
+      aSourceFile('apps/desk/pages/a.ts', "import { rm } from 'node:fs/promises'"),
+    ]
+    assert.deepEqual(checkDeskLayers(PRODUCT), [])
+    assert.equal(checkDeskLayers(planted).length, planted.length)
   })
 
   it('asks only through `applies` which rules of the protocol apply', () => {

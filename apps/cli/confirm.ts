@@ -1,7 +1,7 @@
 /** Shows a plan at the terminal, and gets the user's approval. */
 import { type Approved, approve, hashOfPlan, type Plan } from '../office/plan.ts'
 import { problemLine } from '../office/problem.ts'
-import type { Prompter } from '../office/prompter.ts'
+import type { Prompter } from './prompter.ts'
 
 /**
  * Prints the plan's problems and `lines`, and asks. Returns undefined if the user declines. Without a terminal,

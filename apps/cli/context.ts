@@ -1,7 +1,8 @@
 /** Defines the types of the context that every command receives from the process. */
-import type { Prompter } from '../office/prompter.ts'
+
 import type { Screen } from './operating/screen.ts'
 import type { Output } from './output.ts'
+import type { Prompter } from './prompter.ts'
 
 export interface Terminal {
   /**

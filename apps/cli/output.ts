@@ -4,8 +4,8 @@
  * name or a peer cannot control the terminal.
  */
 import { assert } from '../../core/base/index.ts'
-import type { Prompter } from '../office/prompter.ts'
 import { printable, toJson } from '../office/text.ts'
+import type { Prompter } from './prompter.ts'
 
 /** A stream for text output: the process's stdout or stderr, or a test's buffer. */
 export interface Sink {

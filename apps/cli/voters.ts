@@ -3,7 +3,6 @@
 import type { PaperSeries } from '../../core/election/rules/index.ts'
 import { OfficeError } from '../office/error.ts'
 import { warn } from '../office/message.ts'
-import type { Prompter } from '../office/prompter.ts'
 import { allot, audienceOf, audienceText, requireAllotment } from '../office/series/allot.ts'
 import { table } from '../office/text.ts'
 import { accountOf } from '../office/voters/account.ts'
@@ -11,6 +10,7 @@ import { type CredentialsOptions, tableOf, type VoterTable } from '../office/vot
 import { doubtsOf, postalDoubtsOf } from '../office/voters/doubts.ts'
 import type { VoterOptions } from '../office/voters/voter-list.ts'
 import { readVoters, type VotersFile } from '../office/voters/voters-in.ts'
+import type { Prompter } from './prompter.ts'
 
 /** Returns the voters in a file. Throws if the file is ambiguous, or if the user says that it was misread. */
 export async function confirmVoters(

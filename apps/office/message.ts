@@ -13,9 +13,9 @@ export function textOf(message: Message, language: Language = 'en'): string {
   return message(ALL_TEXTS[language])
 }
 
-/** Passes a warning to a prompter, both as English text and as a translatable message. */
-export function warn(prompter: { warn(line: string, message: Message): void }, message: Message): void {
-  prompter.warn(textOf(message), message)
+/** Passes a warning to a reporter, both as English text and as a translatable message. */
+export function warn(reporter: { warn(line: string, message: Message): void }, message: Message): void {
+  reporter.warn(textOf(message), message)
 }
 
 /** Lists the first items for a warning, and says how many others there are. */

@@ -1,7 +1,4 @@
-/**
- * Loads the key of an administrator or registrar, connects to the network, and checks that the network knows
- * the key in this role.
- */
+/** Checks that the network knows the key of an administrator or registrar in this role. */
 
 import type { CertifiedGenesis } from '../../client/index.ts'
 import { toHex } from '../../core/base/index.ts'
@@ -10,14 +7,8 @@ import type { Party } from '../../core/ledger/index.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { refusePracticeKey } from '../../node/keys/practice.ts'
 import { OfficeError } from './error.ts'
-import { type Connection, type NetworkOptions, withNetwork } from './network.ts'
-import type { Prompter, Reporter } from './prompter.ts'
-
-export interface OfficeOptions extends NetworkOptions {
-  readonly key: string
-  /** How many seconds to wait until a transaction is final. */
-  readonly timeout: number
-}
+import type { Connection } from './network.ts'
+import type { Reporter } from './reporter.ts'
 
 export interface SigningKey {
   readonly publicKey: Uint8Array
@@ -55,22 +46,6 @@ export async function openSession(
   const parties = office === 'registrar' ? genesis.everyone(office) : genesis.next.administrators
   const { publicKey } = holderOf(privateKey, path, parties, office)
   return { ...connection, ...waiting, genesis, key: { publicKey, privateKey } }
-}
-
-/** Loads the key that the options specify, connects, and runs `use`. */
-export async function withOffice<T>(
-  office: SigningOffice,
-  options: OfficeOptions,
-  prompter: Prompter,
-  use: (session: Session, signingKey: SigningKey, genesis: CertifiedGenesis) => Promise<T>,
-): Promise<T> {
-  // Decrypt the key first, so that a wrong passphrase is reported before any peer is contacted.
-  const privateKey = await loadKey(options.key, office, prompter.passphrase(options.key))
-  return withNetwork(options, prompter, async (connection) => {
-    const key = { office, privateKey, path: options.key }
-    const session = await openSession(connection, key, { timeoutS: options.timeout, reporter: prompter })
-    return use(session, session.key, session.genesis)
-  })
 }
 
 /** Loads an unencrypted private key and finds the party that it belongs to. */

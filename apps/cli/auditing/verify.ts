@@ -19,9 +19,9 @@ import { auditFailure, type VerifyOptions, verifyElection } from '../../office/a
 import { changedLines, courseFields } from '../../office/changes/course.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { localTime } from '../../office/local-time.ts'
-import { withNetwork } from '../../office/network.ts'
 import { type WholeSeries, wholeSeries } from '../../office/records/series.ts'
 import { oneLine } from '../../office/text.ts'
+import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 
 /** The JSON of a verification, and the first problem that it found. */

@@ -6,10 +6,10 @@ import { candidatesOf, electionsOf, type Intent } from '../../office/changes/sco
 import { consequenceLines } from '../../office/changes/text.ts'
 import { usageError } from '../../office/error.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
-import { type OfficeOptions, withOffice } from '../../office/offices.ts'
 import { readTime } from '../../office/reading/times.ts'
 import { oneLine } from '../../office/text.ts'
 import { nameKey } from '../../office/voters/names.ts'
+import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { confirmAndSign } from './signing.ts'
 

@@ -13,9 +13,9 @@ import {
   waitingRequests,
 } from '../../office/changes/standing.ts'
 import { consequenceLines, outcomeJson, outcomeLines, requestLines } from '../../office/changes/text.ts'
-import { type NetworkOptions, withNetwork } from '../../office/network.ts'
-import { type OfficeOptions, withOffice } from '../../office/offices.ts'
+import type { NetworkOptions } from '../../office/network.ts'
 import { indent, oneLine } from '../../office/text.ts'
+import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { confirmAndSign, report, requireAgreement } from './signing.ts'
 

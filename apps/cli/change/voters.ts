@@ -3,8 +3,7 @@ import type { Client } from '../../../client/index.ts'
 import { isRoster, isSeriesId, seriesIdIn } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { textOf, warn } from '../../office/message.ts'
-import { type NetworkOptions, withNetwork } from '../../office/network.ts'
-import { type OfficeOptions, withOffice } from '../../office/offices.ts'
+import type { NetworkOptions } from '../../office/network.ts'
 import { type PapersRegisters, withPapersRegisters } from '../../office/series/people.ts'
 import { notePerson } from '../../office/spares/added.ts'
 import { type Decision, missedPapers, planVoterChange, unseenProblems } from '../../office/spares/plan.ts'
@@ -19,6 +18,7 @@ import {
   type VoterChangeRow,
   type VoterRegister,
 } from '../../office/voters/voter-register.ts'
+import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { confirmAndSign } from './signing.ts'
 

@@ -1,8 +1,8 @@
 /** Shows how files of ballots were read. If something was left out, asks the user to check that. */
 import { type CountedFile, sizeOf } from '../../office/counting/count-file.ts'
 import { OfficeError } from '../../office/error.ts'
-import type { Prompter } from '../../office/prompter.ts'
 import { count, oneLine } from '../../office/text.ts'
+import type { Prompter } from '../prompter.ts'
 
 export async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): Promise<void> {
   const isSingle = files.length === 1

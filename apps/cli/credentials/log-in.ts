@@ -26,11 +26,12 @@ import { reasonOf, toHex } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
-import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
+import type { Connection, NetworkOptions } from '../../office/network.ts'
 import { tellCustody } from '../../office/records/custody.ts'
 import { count, oneLine } from '../../office/text.ts'
 import { requireUuid } from '../../office/voters/credentials.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
+import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import {
   type EnrolmentFile,

@@ -20,11 +20,11 @@ import { electionsOf, electoratesWith } from '../../office/changes/scope.ts'
 import { copyOf, originalOf, pollCopyOf, whyUncorrectable } from '../../office/drafts/copy.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
-import { type NetworkOptions, withNetwork } from '../../office/network.ts'
-import { type OfficeOptions, withOffice } from '../../office/offices.ts'
+import type { NetworkOptions } from '../../office/network.ts'
 import { pollOf } from '../../office/records/poll-text.ts'
 import { oneLine } from '../../office/text.ts'
 import { requireAgreement } from '../change/signing.ts'
+import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
 export function runWithdraw(

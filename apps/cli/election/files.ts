@@ -2,8 +2,9 @@
 import { fetchPublished, savePublished } from '../../office/appearance/published.ts'
 import { profileLines } from '../../office/appearance/text.ts'
 import { requireFree } from '../../office/files.ts'
-import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import type { NetworkOptions } from '../../office/network.ts'
 import { oneLine } from '../../office/text.ts'
+import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 
 export async function runFiles(

@@ -6,7 +6,7 @@ import { OfficeError } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limits.ts'
 import { nameOf } from '../../office/names.ts'
-import { type OfficeOptions, type Session, withOffice } from '../../office/offices.ts'
+import type { Session } from '../../office/offices.ts'
 import { planTotals, signTotals, type TotalsPlan } from '../../office/records/paper-count.ts'
 import {
   type CountingSheet,
@@ -22,6 +22,7 @@ import { fateOf, lastTotals } from '../../office/records/paper-standing.ts'
 import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
 import { oneLine } from '../../office/text.ts'
 import { confirmPlan } from '../confirm.ts'
+import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
 export async function runPaper(

@@ -18,7 +18,7 @@ import { changedFields, changedLines, courseFields, statusText } from '../../off
 import { OfficeError, orFail } from '../../office/error.ts'
 import { organiserField } from '../../office/letters/organiser.ts'
 import { sheetsField } from '../../office/letters/sheets.ts'
-import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import type { NetworkOptions } from '../../office/network.ts'
 import { custodyText } from '../../office/records/custody.ts'
 import { ballotsText, electionJson, electionText, whyNoResult } from '../../office/records/election-text.ts'
 import { paperText, paperView } from '../../office/records/paper-text.ts'
@@ -34,6 +34,7 @@ import {
 import { resultFileOf, type SaveOptions, saveResult } from '../../office/records/result-file.ts'
 import { resultFields, resultText } from '../../office/records/result-text.ts'
 import { oneLine, table, toIntegers } from '../../office/text.ts'
+import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { runPapersResult, runShowPapers } from '../series/election.ts'
 

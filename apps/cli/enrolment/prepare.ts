@@ -9,8 +9,8 @@ import { type TrialLogIn, tryLogIn } from '../../enrolment/trial-log-in.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
-import { type OfficeOptions, withOffice } from '../../office/offices.ts'
 import { readTime } from '../../office/reading/times.ts'
+import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
 export async function runKey(

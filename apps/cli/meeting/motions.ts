@@ -34,14 +34,14 @@ import {
 import { motionDraft, type Wording } from '../../office/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/meeting/limits.ts'
 import { motionRoll, motionRollsIn } from '../../office/meeting/rolls.ts'
-import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import type { NetworkOptions } from '../../office/network.ts'
 import type { Session } from '../../office/offices.ts'
-import { type OfficeOptions, withOffice } from '../../office/offices.ts'
 import type { Approved } from '../../office/plan.ts'
 import { approve, hashOfPlan, type Plan } from '../../office/plan.ts'
 import { resultFields, resultText } from '../../office/records/result-text.ts'
 import { count, oneLine, table } from '../../office/text.ts'
 import { confirmPlan } from '../confirm.ts'
+import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
 const STAGES: Readonly<Record<MotionStage, string>> = {

@@ -6,7 +6,7 @@ import { megabytes } from '../../../core/base/index.ts'
 import { backupHome } from '../../../node/backup/backup.ts'
 import { restoreHome } from '../../../node/backup/restore.ts'
 import { systemClock } from '../../../node/clock.ts'
-import { slowProgress } from '../../office/prompter.ts'
+import { slowProgress } from '../../office/reporter.ts'
 import type { Context } from '../context.ts'
 import { ownerAdvice } from './owner.ts'
 

@@ -3,7 +3,7 @@
 import { OfficeError } from '../../office/error.ts'
 import { checkServer, contradictions, type ServerReport, serverAddress } from '../../office/pages/check.ts'
 import { ownRelease } from '../../office/pages/release.ts'
-import { slowProgress } from '../../office/prompter.ts'
+import { slowProgress } from '../../office/reporter.ts'
 import { count, indent } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 

@@ -5,8 +5,9 @@
 import { toHex } from '../../../core/base/index.ts'
 import { sizesText, sizesView } from '../../office/exchange/credentials.ts'
 import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/exchange/roll.ts'
-import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import type { NetworkOptions } from '../../office/network.ts'
 import { table } from '../../office/text.ts'
+import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { type ListOption, listInUse } from '../voters.ts'
 

@@ -1,10 +1,10 @@
 /** Implements `psephos roll return-key`, and words the advice of other commands to run it. */
 import { type AccompaniedDraft, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { type OfficeOptions, withOffice } from '../../office/offices.ts'
 import { approve, hashOfPlan } from '../../office/plan.ts'
 import { oneLine } from '../../office/text.ts'
 import { type KeyStanding, planReturnKeys, signReturnKeys } from '../../office/voters/return-key.ts'
+import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
 export const RETURN_KEY_ADVICE: readonly string[] = [

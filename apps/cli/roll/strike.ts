@@ -3,7 +3,7 @@
 import type { CertifiedElection } from '../../../client/index.ts'
 import { isSeriesId, MIN_BATCH_TICKETS, provisionsOf, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { warn } from '../../office/message.ts'
-import { type OfficeOptions, type Session, withOffice } from '../../office/offices.ts'
+import type { Session } from '../../office/offices.ts'
 import { rankingsText, votersAre } from '../../office/records/paper-text.ts'
 import { peopleOnPapers, withPapersRegisters } from '../../office/series/people.ts'
 import { type Added, addedVoters, singleRegister } from '../../office/spares/added.ts'
@@ -26,6 +26,7 @@ import {
 import { withoutUnusedRegisters } from '../../office/voters/unused-registers.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
 import { confirmPlan } from '../confirm.ts'
+import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { confirmVoters } from '../voters.ts'
 

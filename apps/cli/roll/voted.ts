@@ -1,10 +1,10 @@
 /** `psephos roll voted`: writes a list of who has voted, and whether they voted on paper. */
 
 import { warn } from '../../office/message.ts'
-import { type NetworkOptions, withNetwork } from '../../office/network.ts'
-import { withOffice } from '../../office/offices.ts'
+import type { NetworkOptions } from '../../office/network.ts'
 import { type AttendanceOptions, writeAttendance } from '../../office/voters/attendance.ts'
 import { checkRegisters } from '../../office/voters/strike.ts'
+import { withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
 type VotedOptions = AttendanceOptions & NetworkOptions & { readonly key?: string }

@@ -5,8 +5,9 @@ import { genesisPath, readSettings } from '../../../node/home/home.ts'
 import { readInput, writeNewFile } from '../../office/files.ts'
 import { encodeInvitation } from '../../office/founding/invitation.ts'
 import { GENESIS_BYTES_MAX, INVITATION_PEERS_MAX } from '../../office/limits.ts'
-import { genesisPeers, withNetwork } from '../../office/network.ts'
+import { genesisPeers } from '../../office/network.ts'
 import { idText, indent, shellWord } from '../../office/text.ts'
+import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 
 export async function runInvite(

@@ -11,8 +11,9 @@ import { type AnyElection, shareRandomness } from '../../../core/election/index.
 import { electionOf } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
-import { type Connection, type NetworkOptions, readTrust, withNetwork } from '../../office/network.ts'
+import { type Connection, type NetworkOptions, readTrust } from '../../office/network.ts'
 import { indent, oneLine } from '../../office/text.ts'
+import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { CHALLENGE_BYTES_MAX, CHALLENGES_MAX } from '../limits.ts'
 

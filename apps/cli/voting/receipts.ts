@@ -28,8 +28,9 @@ import {
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
-import { type NetworkOptions, readTrust, withNetwork } from '../../office/network.ts'
+import { type NetworkOptions, readTrust } from '../../office/network.ts'
 import { oneLine } from '../../office/text.ts'
+import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'
 

@@ -27,7 +27,7 @@ import {
   openClient,
   withClient,
 } from '../../office/network.ts'
-import type { Reporter } from '../../office/prompter.ts'
+import type { Reporter } from '../../office/reporter.ts'
 import { MEETING_FRESH_MS, READING_FRESH_MS, READING_WAIT_MS, SILENT_WAIT_MS } from '../limits.ts'
 
 /** An answer from the network, with the time at which it was read. */

@@ -3,9 +3,8 @@
  * on the chain, so it can be run again after an interruption.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import { normalisePassphrase } from '../../../node/keys/keystore.ts'
 import type { Message } from '../../office/message.ts'
-import type { Prompter } from '../../office/prompter.ts'
+import type { Reporter } from '../../office/reporter.ts'
 import { QUICK_WORK_MS } from '../limits.ts'
 
 /** A warning for the clerk: a translatable message, or a string that exists only in English. */
@@ -32,18 +31,18 @@ export class Work {
    * Starts the background work for the page whose address is `place`, unless that work is already running.
    * Then waits briefly for the work to finish.
    */
-  async begin(place: string, run: (prompter: Prompter) => Promise<unknown>, passphrase = ''): Promise<void> {
+  async begin(place: string, run: (reporter: Reporter) => Promise<unknown>): Promise<void> {
     if (this.at(place)?.state === 'running') return
     const warnings: Warning[] = []
     const set = (standing: Omit<WorkState, 'since' | 'warnings'>): void => {
       this.#standings.set(place, { ...standing, since: Date.now(), warnings })
     }
     set({ state: 'running' })
-    const prompter: Prompter = {
-      ...this.#prompterOf(passphrase, warnings),
+    const reporter: Reporter = {
+      ...this.#reporterOf(warnings),
       progress: (_, share) => set({ state: 'running', ...(share !== undefined && { share }) }),
     }
-    const running = run(prompter).then(
+    const running = run(reporter).then(
       () => set({ state: 'done' }),
       (error: unknown) => set({ state: 'failed', error }),
     )
@@ -70,19 +69,15 @@ export class Work {
     await Promise.all(this.#running)
   }
 
-  /** A prompter without a passphrase, for quick work. */
-  get prompter(): Prompter {
-    return this.#prompterOf('', [])
+  /** A reporter for quick work, which shows nothing. */
+  get reporter(): Reporter {
+    return this.#reporterOf([])
   }
 
-  /** Returns a prompter that agrees to all questions, because the page has already asked them. */
-  #prompterOf(passphrase: string, warnings: Warning[]): Prompter {
+  #reporterOf(warnings: Warning[]): Reporter {
     return {
       progress: () => {},
       warn: (line, message) => void warnings.push(message ?? line),
-      agrees: async () => true,
-      confirms: async () => true,
-      passphrase: () => async () => normalisePassphrase(passphrase),
       signal: () => this.#stop.signal,
     }
   }

@@ -16,9 +16,6 @@ import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
 import { ofFile } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
 import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/keys.ts'
-import type { NetworkOptions } from '../../office/network.ts'
-import { FINALITY_TIMEOUT_S } from '../limits.ts'
-import type { NetworkCache } from '../model/network-cache.ts'
 import type { DeskFolder } from './folder.ts'
 
 export const OFFICES = ['administrator', 'registrar'] as const
@@ -35,17 +32,6 @@ export interface HeldOffice {
 
 export function keyPath({ path }: DeskFolder, office: DeskOffice): string {
   return join(path, 'keys', office, `${office}.key`)
-}
-
-/**
- * Returns the options that the functions in `apps/office` need to sign a transaction and wait until it is
- * final.
- */
-export function signingOptions(
-  { folder, network }: { readonly folder: DeskFolder; readonly network: NetworkCache | undefined },
-  office: DeskOffice,
-): NetworkOptions & { readonly key: string; readonly timeout: number } {
-  return { ...network!.options, key: keyPath(folder, office), timeout: FINALITY_TIMEOUT_S }
 }
 
 /** Returns the offices whose keys are stored on this desk. */
@@ -112,14 +98,6 @@ export async function openKey(
     if (error instanceof Error && 'code' in error && error.code === 'passphrase-wrong') return undefined
     throw error
   }
-}
-
-export async function isPassphrase(
-  folder: DeskFolder,
-  office: DeskOffice,
-  passphrase: string,
-): Promise<boolean> {
-  return (await openKey(folder, office, passphrase)) !== undefined
 }
 
 /**

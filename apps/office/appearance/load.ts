@@ -2,7 +2,7 @@
 import { resolve } from 'node:path'
 import { ofFile } from '../error.ts'
 import { readInput } from '../files.ts'
-import { type Reporter, slowProgress } from '../prompter.ts'
+import { type Reporter, slowProgress } from '../reporter.ts'
 import { PICTURE_FILE_BYTES_MAX } from './limits.ts'
 import { type FileRole, fitsFrame, prepareFile } from './prepare.ts'
 

@@ -4,7 +4,7 @@ import type { Client } from '../../../client/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { fetchPublished, savePublished } from '../appearance/published.ts'
 import { isFailure } from '../error.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { oneLine } from '../text.ts'
 import { pathBeside } from './beside.ts'
 

@@ -11,7 +11,7 @@ import {
 } from '../../../core/election/audit/index.ts'
 import type { Draft } from '../../../node/file-system.ts'
 import { replaceFileBy } from '../files.ts'
-import { type Reporter, slowProgress } from '../prompter.ts'
+import { type Reporter, slowProgress } from '../reporter.ts'
 import { type MadeHints, nextBallots } from './audit-task.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { openShared, sourceOfShared } from './file-source.ts'

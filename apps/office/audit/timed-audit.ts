@@ -10,7 +10,7 @@ import {
 } from '../../../core/election/audit/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
-import { type Reporter, slowProgress } from '../prompter.ts'
+import { type Reporter, slowProgress } from '../reporter.ts'
 import { count, oneLine, table } from '../text.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
 import { companionNote } from './companion.ts'

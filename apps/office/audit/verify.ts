@@ -15,7 +15,7 @@ import {
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { NetworkOptions } from '../network.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { oneLine } from '../text.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { fetchArchive } from './export.ts'

@@ -18,7 +18,7 @@ import { auditFailure, type VerifyOptions, verifyElection } from '../audit/verif
 import { OfficeError } from '../error.ts'
 import { localTime } from '../local-time.ts'
 import { type Message, textOf, warn } from '../message.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { count, toInteger } from '../text.ts'
 import { abandonedMessages, type Listed, uncountedMessages } from './lost.ts'
 import { type ExchangeView, exchangeView } from './view.ts'

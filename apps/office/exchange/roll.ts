@@ -2,7 +2,7 @@
 
 import type { Client } from '../../../client/index.ts'
 import { OfficeError } from '../error.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { writeRoll } from '../voters/credentials.ts'
 import type { VotersFile } from '../voters/voters-in.ts'
 import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } from './credentials.ts'

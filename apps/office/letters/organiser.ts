@@ -8,7 +8,7 @@ import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { PICTURE_FILE_BYTES_MAX } from '../appearance/limits.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { readInput } from '../files.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import type { Letterhead } from './letterhead.ts'
 
 /** The field `organiser` of a draft file, or of `election show --json`. */

@@ -8,7 +8,7 @@ import { PAGES_SETTINGS, type PagesSettings, pagesFaults, type Site } from '../.
 import { OfficeError, usageError } from '../error.ts'
 import { readInput, replaceFile, unwritable } from '../files.ts'
 import { GENESIS_BYTES_MAX } from '../limits.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { MANIFEST_FILE, releasedFiles } from './release.ts'
 import { MARK, serverFiles } from './server-files.ts'
 

@@ -2,7 +2,7 @@
 import { custodyLines } from '../../../client/custody/index.ts'
 import { asResult, type Client, type Custody } from '../../../client/index.ts'
 import type { Problem } from '../problem.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { oneLine } from '../text.ts'
 
 /** Returns the sentences that say who can decrypt, with the warnings first. */

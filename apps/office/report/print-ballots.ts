@@ -11,7 +11,7 @@ import { readArchivedRankings } from '../counting/archive.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { readInput, requireFree, writeStacks } from '../files.ts'
 import { ARCHIVE_BYTES_MAX, BALLOTS_IN_FILE_MAX } from '../limits.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { archiveFacts } from './archive.ts'
 import { type BallotsContent, ballotsFile } from './ballots-page.ts'
 

@@ -8,7 +8,7 @@ import { memberUuids } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import {
   type CredentialsOptions,
   type IssuedFiles,

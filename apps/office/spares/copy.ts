@@ -7,7 +7,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { companionOf, type ElectionRecord, membershipOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../error.ts'
 import { warn } from '../message.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { finderOf, labelOf } from '../voters/compare.ts'
 import {
   type CredentialsOptions,

@@ -6,7 +6,7 @@
 
 import type { Client } from '../../../client/index.ts'
 import { requireFree } from '../files.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { writeTable } from '../spreadsheet.ts'
 import { tableFormatOf } from '../table-format.ts'
 import { type Participant, readParticipation } from './participation.ts'

@@ -11,7 +11,7 @@ import type { Enrolment, RollEntry } from '../../../core/election/index.ts'
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { ENROLMENTS_BYTES_MAX } from '../limits.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import {
   type CredentialsOptions,
   entriesOf,

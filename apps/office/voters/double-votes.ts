@@ -7,7 +7,7 @@ import type { Client } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { currentCredential, firstCredential } from '../../../core/ledger/index.ts'
 import { interrupted, OfficeError } from '../error.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import type { PaperVoter } from './paper-voters.ts'
 
 /** Maximum number of voters that are looked up at once, so that a single node is not overloaded. */

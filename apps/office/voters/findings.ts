@@ -1,7 +1,7 @@
 /** Collects the doubts that the checks of a roll raise, as the problems of its plan. */
 import { type Message, textOf, warn } from '../message.ts'
 import type { Problem } from '../problem.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 
 export interface Findings {
   add(code: string, message: Message): void

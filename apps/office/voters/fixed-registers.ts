@@ -25,7 +25,7 @@ import { readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import type { SigningKey } from '../offices.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
 

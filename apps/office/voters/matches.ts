@@ -6,7 +6,7 @@
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { writeTable } from '../spreadsheet.ts'
 import { TABLE_FORMATS, type TableFormat } from '../table-format.ts'
 import { printable } from '../text.ts'

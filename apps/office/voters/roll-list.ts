@@ -13,7 +13,7 @@ import {
   type Signer,
   splitRegisters,
 } from '../exchange/groups.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { correctedList, type OldFiles, originalRegister } from '../spares/copy.ts'
 import { compareSpares, requireSpares } from '../spares/signed.ts'
 import {

@@ -14,7 +14,7 @@ import { OfficeError, ofFile } from '../error.ts'
 import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { rollParts } from './roll-forms.ts'
 import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
 

@@ -19,7 +19,7 @@ import { interrupted, OfficeError, usageError } from '../error.ts'
 import { weightsWithoutExchange } from '../exchange/weights.ts'
 import { readText, writeNewFile } from '../files.ts'
 import { DRAFT_BYTES_MAX } from '../limits.ts'
-import { type Reporter, slowProgress } from '../prompter.ts'
+import { type Reporter, slowProgress } from '../reporter.ts'
 import {
   type CredentialsOptions,
   entriesOf,

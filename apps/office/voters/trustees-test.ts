@@ -10,7 +10,7 @@ import { interrupted, isFailure } from '../error.ts'
 import { PAGE_TEST_TIMEOUT_MS } from '../limits.ts'
 import { warn } from '../message.ts'
 import { type Connection, withClient } from '../network.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { readSite } from '../site.ts'
 import { oneLine } from '../text.ts'
 

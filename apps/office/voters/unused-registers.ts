@@ -3,7 +3,7 @@
 import type { Client } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { hashesOf, rollOfRegister } from '../exchange/groups.ts'
-import type { Reporter } from '../prompter.ts'
+import type { Reporter } from '../reporter.ts'
 import { heldExchanges } from './fixed-registers.ts'
 import { readRegister } from './register.ts'
 

@@ -1,5 +1,5 @@
 /** A prompter for tests, which agrees to everything. */
-import type { Prompter } from '../../../apps/office/prompter.ts'
+import type { Prompter } from '../../../apps/cli/prompter.ts'
 
 /** Creates a prompter that adds each warning to `warnings`. */
 export function aPrompter(warnings: string[] = []): Prompter {

@@ -193,6 +193,23 @@ export function checkLedgerLayers(files: readonly SourceFile[]): readonly string
   })
 }
 
+/** What each layer of the desk must not import. */
+const DESK_BANS: Readonly<Record<string, RegExp>> = {
+  store: /^apps\/desk\/(?:model|pages)\/|\/html\.ts$/,
+  model: /^apps\/desk\/pages\/|\/html\.ts$/,
+  pages: /^node:fs/,
+}
+
+/** Finds imports against the order of the desk's layers: only pages draw, and they touch no file themselves. */
+export function checkDeskLayers(files: readonly SourceFile[]): readonly string[] {
+  return files.flatMap((file) => {
+    const banned = DESK_BANS[/^apps\/desk\/(\w+)\//.exec(file.path)?.[1] ?? '']
+    return importsOf(file)
+      .filter(({ specifier }) => banned?.test(resolveImport(file.path, specifier) ?? specifier))
+      .map(({ specifier, line }) => `${file.path}:${line}: imports ${specifier}`)
+  })
+}
+
 /** Finds Node.js modules and impure names in folders that may not use them. */
 export function checkPurity(files: readonly SourceFile[]): readonly string[] {
   return files.flatMap((file) => {

@@ -59,7 +59,6 @@ async function examplesPage(language: string, text: string): Promise<string> {
     button: f.postForm('keys', c.actions(f.button(text, 'a', 'secondary'), f.button(text, 'b', 'plain'))),
     rowButton: f.postForm('keys', f.rowButton(text, `${text} 1`)),
     field: f.field({ name: 'name', label: text, hint: text, value: text, lines: 2 }, errors),
-    passphraseField: f.passphraseField(texts, 'registrar', {}),
     errorAt: f.errorAt('other', { other: text }),
     // The frame draws it from `errors`.
     errorSummary: undefined,

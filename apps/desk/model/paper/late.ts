@@ -1,7 +1,7 @@
 /** Finds the people who voted on paper but were not struck off in time. They might have voted twice. */
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import type { Reporter } from '../../../office/prompter.ts'
+import type { Reporter } from '../../../office/reporter.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../../office/voters/double-votes.ts'
 import { credentialIn } from '../../../office/voters/strike.ts'
 import { type DoubleVoter, type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'

@@ -13,7 +13,7 @@ import { MOTIONS_FILE, motionRollsIn, motionsText } from '../../../office/meetin
 import { warn } from '../../../office/message.ts'
 import type { Session, SigningKey } from '../../../office/offices.ts'
 import { approve } from '../../../office/plan.ts'
-import type { Reporter } from '../../../office/prompter.ts'
+import type { Reporter } from '../../../office/reporter.ts'
 import { REGISTERS_FILE } from '../../../office/series/registers.ts'
 import { mayFixRegister } from '../../../office/voters/fixed-registers.ts'
 import { planRolls, type RollPlan, signRolls } from '../../../office/voters/roll-signing.ts'

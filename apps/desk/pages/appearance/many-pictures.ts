@@ -52,7 +52,7 @@ export function addPictures(
   folder: ElectionFolder,
   pictures: readonly LoosePicture[],
 ): Promise<void> {
-  return work.begin(linkTo('draft', { election: folder.uuid }), async (prompter) => {
+  return work.begin(linkTo('draft', { election: folder.uuid }), async (reporter) => {
     const errors: Record<string, string> = {}
     refusedPictures.set(folder.path, errors)
     for (const [i, question] of (await folder.draft.read()).questions.entries()) {
@@ -64,8 +64,8 @@ export function addPictures(
       if (files !== '') errors[`pictures-${i + 1}`] = texts.look.unmatched({ files })
       for (const [n, picture] of own.entries()) {
         const answer = owners[n]
-        if (answer === undefined || prompter.signal().aborted) continue
-        prompter.progress(picture.name, pictures.indexOf(picture) / pictures.length)
+        if (answer === undefined || reporter.signal().aborted) continue
+        reporter.progress(picture.name, pictures.indexOf(picture) / pictures.length)
         const path = await keepUpload(texts, folder.path, 'picture', picture)
         if (path.ok) await folder.draft.change((draft) => withPicture(draft, i, answer, path.value))
         else errors[`picture-${i + 1}-${rowsOf(question)[answers.indexOf(answer)]}-file`] = path.error.detail

@@ -15,7 +15,6 @@ import {
   stack,
   withDetailBelow,
 } from './components.ts'
-import { type Finality, finalNote } from './final.ts'
 
 /** Draws a form that is posted to the desk page at the path `to`. */
 export function postForm(to: string, content: Content, more: Attributes = {}): Html {
@@ -104,27 +103,6 @@ export function labelFor(id: string, label: string): Html {
 /** Doubles a leading line break, because browsers drop the first line break in a `textarea`. */
 function newLineBefore(value = ''): string {
   return value.startsWith('\n') ? `\n${value}` : value
-}
-
-/**
- * Draws the field for the passphrase of an office's key. A hidden user name lets password managers tell the
- * keys apart. Most signatures are final, so the field says so unless `when` is `never`.
- */
-export function passphraseField(
-  texts: Texts,
-  office: string,
-  errors: FieldErrors,
-  when: Finality | 'never' = 'now',
-  story?: Part,
-): Html {
-  return stack([
-    when !== 'never' && finalNote(texts, when, story),
-    html`<input type="text" name="username" value="${office}" autocomplete="username" hidden>`,
-    field(
-      { name: 'passphrase', label: texts.passphrase, hint: texts.passphraseHint, type: 'password' },
-      errors,
-    ),
-  ])
 }
 
 /** Draws the error message of a field, if it has one. */

@@ -72,7 +72,7 @@ export const lettersFilePage: Page = electionPage({
     if (!(from >= 0 && upTo <= ready.voters.length && from < upTo)) return unknownElection(request)
     const register = query.batch === undefined ? undefined : await changedRegisterOf(election)
     const isVoid = (code: string): boolean => register?.statusOfLetter(code).revoked !== undefined
-    return lettersFile(lettersOf(ready, { from, upTo }, work.prompter, isVoid), 'none')
+    return lettersFile(lettersOf(ready, { from, upTo }, work.reporter, isVoid), 'none')
   },
 })
 

@@ -61,14 +61,14 @@ export async function startSending(request: PageRequest, mails: ElectionMail, or
   const controls: Controls = { pause: new AbortController() }
   running.set(work, (running.get(work) ?? new Map<string, Controls>()).set(place, controls))
   const text = await sentTextOf(request, mails, mailing)
-  await work.begin(place, async (prompter) => {
-    const ends = { pause: controls.pause.signal, stop: prompter.signal() }
+  await work.begin(place, async (reporter) => {
+    const ends = { pause: controls.pause.signal, stop: reporter.signal() }
     let current = mails
     for (;;) {
       const job = {
         mailing,
         book: bookOf(current.election.folder),
-        recipients: only === undefined ? await recipientsOf(request, current, mailing, prompter) : [only],
+        recipients: only === undefined ? await recipientsOf(request, current, mailing, reporter) : [only],
         isSingle: only !== undefined,
         mailTo: await writerOf(current, mailing, text),
         server: current.server,
@@ -115,7 +115,7 @@ async function recipientsOf(
   { network }: PageRequest,
   { election, recipients }: ElectionMail,
   mailing: Mailing,
-  prompter: Parameters<typeof readParticipation>[3],
+  reporter: Parameters<typeof readParticipation>[3],
 ): Promise<readonly Recipient[]> {
   if (mailing !== 'absent') return recipients
   const register = await registerIn(election.folder.credentials)
@@ -123,7 +123,7 @@ async function recipientsOf(
     (await network!.connection()).client,
     election.uuid,
     register,
-    prompter,
+    reporter,
   )
   const absent = new Set(people.filter(({ way }) => way === 'none').map(({ credential }) => credential))
   return recipients.filter(({ voter }) => absent.has(voter))

@@ -3,11 +3,11 @@
  * state the paper count.
  */
 
+import { withNetwork } from '../../../../apps/cli/connect.ts'
 import { checkLines } from '../../../../apps/desk/model/paper/checked.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { isFailure } from '../../../../apps/office/error.ts'
 import { writeExchangedRoll } from '../../../../apps/office/exchange/roll.ts'
-import { withNetwork } from '../../../../apps/office/network.ts'
 import { type RollFile, readRoll } from '../../../../apps/office/voters/roll.ts'
 import { checkRoll } from '../../../../apps/office/voters/roll-signing.ts'
 import { publishRoll, signRoll } from '../../../../apps/office/voters/roll-transactions.ts'

@@ -5,9 +5,9 @@
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { Prompter } from '../../../../apps/cli/prompter.ts'
 import { isFailure } from '../../../../apps/office/error.ts'
 import type { NetworkOptions } from '../../../../apps/office/network.ts'
-import type { Prompter } from '../../../../apps/office/prompter.ts'
 import { concatAll } from '../../../../core/base/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { answerBody, WEB_PROTOCOLS, webPath } from '../../../../network/index.ts'

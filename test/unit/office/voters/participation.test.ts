@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { withNetwork } from '../../../../apps/office/network.ts'
+import { withNetwork } from '../../../../apps/cli/connect.ts'
 import { type Participant, readParticipation } from '../../../../apps/office/voters/participation.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { publicCredential } from '../../../../core/election/index.ts'

@@ -1,0 +1,81 @@
+/** Connects a command to the network that its options name, and opens the key of its office. */
+
+import type { CertifiedGenesis, ClientDependencies, Trust } from '../../client/index.ts'
+import { isWebSocket, withoutWebSockets } from '../../network/multiaddrs.ts'
+import { openHome, type PublicHome, readHome } from '../../node/home/home.ts'
+import { loadKey } from '../../node/keys/keys.ts'
+import { type Connection, genesisPeers, type NetworkOptions, trustOf, withClient } from '../office/network.ts'
+import { openSession, type Session, type SigningKey, type SigningOffice } from '../office/offices.ts'
+import type { Prompter } from './prompter.ts'
+/**
+ * Reads the genesis file and the peers' addresses for the network that the options identify. If the options
+ * give a node's home, that node's addresses come first in `peers`, and are also returned as `ownPeers`.
+ */
+export async function networkOf(
+  options: NetworkOptions,
+  prompter: Pick<Prompter, 'passphrase'>,
+): Promise<{
+  readonly trust: Trust
+  readonly peers: readonly string[]
+  readonly ownPeers: readonly string[]
+}> {
+  if (options.home === undefined || options.genesis !== undefined) {
+    const trust = await trustOf(options)
+    return { trust, peers: options.peer ?? genesisPeers(trust.genesis), ownPeers: [] }
+  }
+  const home = await readHome(options.home)
+  const { genesis, networkId, settings } = home
+  const ownPeers = await ownAddresses(home, prompter)
+  const known = [...ownPeers, ...settings.peers, ...genesisPeers(genesis)]
+  return { trust: { genesis, networkId }, peers: options.peer ?? known, ownPeers }
+}
+
+export async function withNetwork<T>(
+  options: NetworkOptions,
+  prompter: Prompter,
+  use: (connection: Connection) => Promise<T>,
+  more: Pick<ClientDependencies, 'shelf'> = {},
+): Promise<T> {
+  const { trust, peers } = await networkOf(options, prompter)
+  // With `canDial`, the client may also ask validators that joined later. Leave it unset if the user names
+  // peers, so that the client asks only those peers.
+  const canDial = options.peer === undefined ? (address: string) => !isWebSocket(address) : undefined
+  return withClient(trust, peers, prompter, use, { ...more, ...(canDial && { canDial }) })
+}
+
+/**
+ * Returns the local addresses of the node that runs from this home. The addresses include the peer id. The
+ * node's keys are decrypted only if none of the home's public files contains that id.
+ */
+async function ownAddresses(
+  { directory, settings, peerId }: PublicHome,
+  prompter: Pick<Prompter, 'passphrase'>,
+): Promise<readonly string[]> {
+  const name = peerId ?? (await openHome(directory, prompter.passphrase(`the keys in ${directory}`))).peerId
+  return withoutWebSockets(settings.listen)
+    .filter((address) => !/\/tcp\/0(?:\/|$)/.test(address))
+    .map((address) => address.replace('/ip4/0.0.0.0/', '/ip4/127.0.0.1/').replace('/ip6/::/', '/ip6/::1/'))
+    .map((address) => (address.includes('/p2p/') ? address : `${address}/p2p/${name}`))
+}
+
+export interface OfficeOptions extends NetworkOptions {
+  readonly key: string
+  /** How many seconds to wait until a transaction is final. */
+  readonly timeout: number
+}
+
+/** Loads the key that the options specify, connects, and runs `use`. */
+export async function withOffice<T>(
+  office: SigningOffice,
+  options: OfficeOptions,
+  prompter: Prompter,
+  use: (session: Session, signingKey: SigningKey, genesis: CertifiedGenesis) => Promise<T>,
+): Promise<T> {
+  // Decrypt the key first, so that a wrong passphrase is reported before any peer is contacted.
+  const privateKey = await loadKey(options.key, office, prompter.passphrase(options.key))
+  return withNetwork(options, prompter, async (connection) => {
+    const key = { office, privateKey, path: options.key }
+    const session = await openSession(connection, key, { timeoutS: options.timeout, reporter: prompter })
+    return use(session, session.key, session.genesis)
+  })
+}

@@ -36,6 +36,7 @@ async function examplesPage(language: string, text: string): Promise<string> {
     withDetail: paragraph(c.withDetail(text, text)),
     withDetailBelow: paragraph(c.withDetailBelow(text, text)),
     panel: c.panel(text),
+    panelOf: c.panelOf([text]),
     largePanel: c.largePanel([paragraph(text), list([text])]),
     reminder: c.reminder(text),
     sheet: c.sheet(paragraph(text)),

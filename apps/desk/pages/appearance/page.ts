@@ -17,7 +17,7 @@ import { townFields } from '../draft/more-fields.ts'
 import { fieldErrors } from '../draft/problems.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, panel, paragraph, sheet } from '../frame/components.ts'
+import { actions, paragraph, sheet } from '../frame/components.ts'
 import { button, checkbox, field, hidden, postForm } from '../frame/fields.ts'
 import {
   type FieldErrors,
@@ -74,7 +74,7 @@ async function screenOf(
     ? [linkTo('draft', { election: draft.uuid }), texts.draft.title]
     : ['elections', texts.elections.title]
   const hasRules = await takesRules(request)
-  if (draft && !hasRules) return { title: t.title, back, body: panel(t.needsUpgrade) }
+  if (draft && !hasRules) return { title: t.title, back, body: paragraph(t.needsUpgrade) }
   const { name = '', colour = '', logo = '' } = organiser ?? {}
   const files = await filesForForm({ organiser }, (draft ?? request.folder).path)
   const darker = darkerShade(colour)

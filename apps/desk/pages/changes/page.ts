@@ -8,16 +8,7 @@ import { ACTS, type Act, endingOf, scopeAt, subjectsOf } from '../../model/chang
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
-import {
-  details,
-  heading,
-  link,
-  list,
-  panel,
-  paragraph,
-  stack,
-  withDetailBelow,
-} from '../frame/components.ts'
+import { details, heading, link, list, paragraph, stack, withDetailBelow } from '../frame/components.ts'
 import { workReport } from '../frame/working.ts'
 import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
 import { copyHtml } from './copy.ts'
@@ -31,7 +22,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
   const { uuid, situation } = election
   const t = texts.plans
   const { record } = election.reading.value ?? {}
-  if (record === undefined) return { title: t.title, body: panel(whyNoRecord(request, election)) }
+  if (record === undefined) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
   const scope = await scopeAt(request, election)
   const words = await changeWords(texts, record)
   const requests = [...requestsIn(scope, now).values()].map((one) =>

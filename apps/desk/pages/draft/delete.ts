@@ -8,7 +8,7 @@ import type { DeskElection } from '../../model/situation.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { PLACES } from '../../store/places.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { actions, countedLines, facts, linkButton, panel, paragraph } from '../frame/components.ts'
+import { actions, countedLines, facts, linkButton, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
 
@@ -46,7 +46,7 @@ async function isDeletable(
 async function show(request: PageRequest, election: DeskElection): Promise<Screen> {
   const { texts } = request
   const t = texts.editor.delete
-  if (!(await isDeletable(request, election))) return { title: t.title, body: panel(t.refused) }
+  if (!(await isDeletable(request, election))) return { title: t.title, body: paragraph(t.refused) }
   const { uuid, name, folder, journal } = election
   const questions = (await folder.draft.read()).questions.map(({ question }) => userText(question))
   return {

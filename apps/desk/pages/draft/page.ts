@@ -20,7 +20,7 @@ import { addPictures, loosePictures, refusedPictures } from '../appearance/many-
 import { electionPage } from '../elections/election-page.ts'
 import { electionSummary } from '../elections/summary.ts'
 import { type Form, withFields } from '../forms.ts'
-import { block, linkButton, panel, paragraph } from '../frame/components.ts'
+import { block, linkButton, paragraph } from '../frame/components.ts'
 import { problemText } from '../frame/problem.ts'
 import { workReport } from '../frame/working.ts'
 import {
@@ -65,7 +65,7 @@ async function fixed(request: PageRequest, election: DeskElection): Promise<Scre
   return {
     title: name,
     body: [
-      panel(isPublished ? t.isPublished : t.isSending),
+      paragraph(isPublished ? t.isPublished : t.isSending),
       isPublished &&
         isChangeable(record, now) &&
         paragraph(linkButton(linkTo('changes', { election: uuid }), texts.plans.title, 'secondary')),

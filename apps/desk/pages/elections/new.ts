@@ -16,7 +16,7 @@ import { organiserFile } from '../../store/profile.ts'
 import { printersOf } from '../draft/provision-fields.ts'
 import { sourceOf } from '../draft/source.ts'
 import type { Form } from '../forms.ts'
-import { actions, lead, panel, paragraph } from '../frame/components.ts'
+import { actions, lead, paragraph } from '../frame/components.ts'
 import { button, checkbox, choices, hidden, postForm } from '../frame/fields.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse, type Screen } from '../page.ts'
 
@@ -75,7 +75,7 @@ async function copying(request: PageRequest, from: string): Promise<Screen> {
     back: [linkTo('election', { election: from }), texts.draft.toTasks] as const,
   }
   const source = await sourceOf(request, from)
-  if (source === undefined) return { ...frame, body: panel(t.refused) }
+  if (source === undefined) return { ...frame, body: paragraph(t.refused) }
   const folder = new ElectionFolder(request.folder, from)
   const { voters } = await folder.journal.read()
   const hasList = voters !== undefined && (await exists(join(folder.path, voters.file)))

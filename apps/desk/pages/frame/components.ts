@@ -73,7 +73,7 @@ export function withDetailBelow(text: Part, detail: Part): Html {
   return html`${text}<br>${quiet(detail)}`
 }
 
-/** Draws a highlighted paragraph, for a warning or for the state of a task. */
+/** Draws a highlighted paragraph for a warning. A page has at most one above its main button. */
 export function panel(text: Part, attributes: Attributes = {}): Html {
   return paragraph(text, { class: 'panel', ...attributes })
 }
@@ -81,6 +81,11 @@ export function panel(text: Part, attributes: Attributes = {}): Html {
 /** Draws a panel around several paragraphs or lists. */
 export function largePanel(content: Content, attributes: Attributes = {}): Html {
   return block({ class: 'panel', ...attributes }, content)
+}
+
+/** Draws one panel for all these texts, if there are any. */
+export function panelOf(texts: readonly Part[]): Html | undefined {
+  return texts.length === 0 ? undefined : largePanel(texts.map((text) => paragraph(text)))
 }
 
 /** Draws a paragraph in red, for something that the clerk must do soon. */

@@ -11,7 +11,7 @@ import { html } from '../../../office/html.ts'
 import { cardFileOf } from '../../../office/keys.ts'
 import { type HeldOffice, heldOffices, keyPath, nameInNetwork, OFFICES } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
-import { actions, type Content, link, linkButton, panel, paragraph } from '../frame/components.ts'
+import { actions, type Content, link, linkButton, paragraph } from '../frame/components.ts'
 import { button, choices, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { newKeyFields, takeNew } from '../keys/page.ts'
@@ -78,7 +78,7 @@ async function standingOf(request: PageRequest, held: readonly HeldOffice[]): Pr
     if (isAdmittedAt(offices.height + 1)) {
       const next = held.every(({ isBackedUp }) => isBackedUp) ? 'elections' : 'backup'
       return [
-        panel(t.admitted),
+        paragraph(t.admitted),
         hasVacancy(offices.next) && [paragraph(t.otherRole), paragraph(link('keys', texts.keys.title))],
         paragraph(linkButton(next, texts.continue)),
       ]
@@ -87,7 +87,7 @@ async function standingOf(request: PageRequest, held: readonly HeldOffice[]): Pr
     const from = heights.find((height) => height > offices.height && isAdmittedAt(height))
     if (from !== undefined) {
       const time = offices.time + (from - offices.height) * offices.next.parameters.heartbeatMs
-      return [panel(t.decided({ time: formatOf(texts).recentTime(time, request.now) })), again]
+      return [paragraph(t.decided({ time: formatOf(texts).recentTime(time, request.now) })), again]
     }
   }
   return [

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { MAX_KEY_FILE_BYTES } from '../../../../node/keys/limits.ts'
 import { heldOffices, showBackup } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
-import { actions, link, linkButton, list, panel, paragraph, withDetail } from '../frame/components.ts'
+import { actions, link, linkButton, list, paragraph, withDetail } from '../frame/components.ts'
 import { button, field, fileForm } from '../frame/fields.ts'
 import {
   type FieldErrors,
@@ -40,7 +40,7 @@ async function screenOf({ texts, folder }: PageRequest, errors: FieldErrors = {}
     back: ['keys', t.title],
     errors,
     body: [
-      held.length > 0 && missing.length === 0 ? panel(t.allCopied) : paragraph(t.backupStory),
+      held.length > 0 && missing.length === 0 ? paragraph(t.allCopied) : paragraph(t.backupStory),
       list(
         held.map(({ office, isBackedUp }) =>
           withDetail(

@@ -28,7 +28,6 @@ import {
   linkButton,
   list,
   NEW_TAB,
-  panel,
   paragraph,
   quiet,
   stack,
@@ -96,10 +95,10 @@ async function screenOf(
   if (task === undefined || task.obstacle !== undefined)
     return {
       ...common,
-      body: panel(task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]),
+      body: paragraph(task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]),
     }
   if ((await PLACES.codes.find(folder.path)).length === 0)
-    return { ...common, body: [panel(t.deleted), await sharedCodesHtml(request, folder)] }
+    return { ...common, body: [paragraph(t.deleted), await sharedCodesHtml(request, folder)] }
   const settings = await desk.settings.read()
   const draft = await folder.draft.read()
   const published = splitTelephone(election.reading.value?.record.draft.description ?? '')

@@ -13,7 +13,16 @@ import type { DeskElection } from '../../model/situation.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { type Form, isOutdated } from '../forms.ts'
-import { actions, details, facts, heading, linkButton, NEW_TAB, panel, remark } from '../frame/components.ts'
+import {
+  actions,
+  details,
+  facts,
+  heading,
+  linkButton,
+  NEW_TAB,
+  panelOf,
+  remark,
+} from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import {
   type Download,
@@ -130,7 +139,7 @@ function screenOf(
       ),
       text === stored && [
         heading(t.sample, { id: 'sample' }),
-        ready.doubts.map((doubt) => panel(textOf(doubt, texts.tag))),
+        panelOf(ready.doubts.map((doubt) => textOf(doubt, texts.tag))),
         html`<iframe class="letter" title="${t.sample}" src="${sample}"></iframe>`,
         remark(ready.content.back ? texts.digits.letters.test : t.test),
         actions(

@@ -128,7 +128,7 @@ async function nextStep(
     obstacleText(request, mails) ??
     (isInTime(mails, mailing) ? undefined : isEarly(mails) ? t.notYet : t.isOver) ??
     (first === undefined ? t.nobodyWaits : undefined)
-  if (obstacle !== undefined || first === undefined) return panel(obstacle)
+  if (obstacle !== undefined || first === undefined) return paragraph(obstacle)
   if (!server.isTested) return serverFirst(request.texts, mails)
   const isWrong = form?.text('does') === 'text'
   return settings.texts[mailing] === undefined || isWrong

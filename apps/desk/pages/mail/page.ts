@@ -13,7 +13,6 @@ import {
   link,
   linkButton,
   list,
-  panel,
   paragraph,
   remark,
   rowLink,
@@ -42,9 +41,9 @@ function screenOf(request: PageRequest, mails: ElectionMail): Screen {
     title: t.title,
   }
   const obstacle = obstacleText(request, mails)
-  if (obstacle !== undefined) return { ...common, body: panel(obstacle) }
+  if (obstacle !== undefined) return { ...common, body: paragraph(obstacle) }
   const without = recipients.filter(({ address }) => address === undefined)
-  if (without.length === recipients.length) return { ...common, body: panel(t.noAddresses) }
+  if (without.length === recipients.length) return { ...common, body: paragraph(t.noAddresses) }
   const standing = (mailing: Mailing): string => {
     const { settled, voters } = record.progressOf(mailing)
     if (work.at(placeOf(mails, mailing))?.state === 'running' || (voters > 0 && !record.isDone(mailing)))
@@ -131,6 +130,6 @@ function unreachedScreen({ texts }: PageRequest, { election, recipients, record 
   })
   return {
     title: t.unreached,
-    body: rows.length === 0 ? panel(t.allReached) : [paragraph(t.unreachedStory), list(rows, 'batches')],
+    body: rows.length === 0 ? paragraph(t.allReached) : [paragraph(t.unreachedStory), list(rows, 'batches')],
   }
 }

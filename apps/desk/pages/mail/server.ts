@@ -13,7 +13,7 @@ import { exposesToken, MailConnection, type MailServer } from '../../../office/m
 import { versionOf } from '../../store/json-file.ts'
 import { type ServerSettings, serverFile } from '../../store/mail.ts'
 import { type Form, isOutdated } from '../forms.ts'
-import { actions, block, details, linkButton, panel, paragraph, stack } from '../frame/components.ts'
+import { actions, block, details, linkButton, paragraph, stack } from '../frame/components.ts'
 import { button, choices, electionFileForm, type Field, field, hidden } from '../frame/fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import {
@@ -88,7 +88,7 @@ function screenOf(
     errors,
     body: hasArrived
       ? [
-          panel(t.tested({ to }), { dir: 'auto' }),
+          paragraph(t.tested({ to }), { dir: 'auto' }),
           actions(linkButton(back, t.arrived)),
           details(t.change, editing),
         ]

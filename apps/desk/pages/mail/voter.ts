@@ -12,7 +12,7 @@ import type { DeskElection } from '../../model/situation.ts'
 import { bookOf } from '../../store/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, facts, panel, paragraph } from '../frame/components.ts'
+import { actions, facts, paragraph } from '../frame/components.ts'
 import { button, electionFileForm, field, hidden } from '../frame/fields.ts'
 import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
 import { serverFirst } from './parts.ts'
@@ -75,7 +75,7 @@ function screenOf(
       !server.isTested
         ? serverFirst(texts, mails)
         : !isReady(mails, mailing)
-          ? panel(t.notReady)
+          ? paragraph(t.notReady)
           : electionFileForm('mail-voter', mails.election.uuid, [
               hidden('mailing', mailing),
               hidden('voter', voter),

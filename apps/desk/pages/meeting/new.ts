@@ -23,7 +23,7 @@ import { newId } from '../elections/new.ts'
 import { rulesHtml } from '../elections/rules.ts'
 import { ballotHtml, termsHtml } from '../elections/terms.ts'
 import { type Form, formOf, withFields } from '../forms.ts'
-import { actions, details, largePanel, panel, paragraph, remark } from '../frame/components.ts'
+import { actions, details, largePanel, paragraph, remark } from '../frame/components.ts'
 import { button, checkbox, field, hidden, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { problemHtml } from '../frame/problem.ts'
@@ -50,7 +50,7 @@ export const newMeetingPage: Page = {
     const { title, refused } = request.texts.editor.copy
     return fields
       ? screenOf(request, withFields(formOf(new FormData()), fields))
-      : { title, body: panel(refused) }
+      : { title, body: paragraph(refused) }
   },
   submit,
 }
@@ -82,9 +82,9 @@ async function screenOf(request: PageRequest, form: Form, errors: FieldErrors = 
   const { texts } = request
   const t = texts.meeting
   const frame = { title: t.new, back: ['elections', texts.elections.title] as const, errors }
-  if (!(await takesRules(request))) return { ...frame, body: panel(t.needsUpgrade) }
+  if (!(await takesRules(request))) return { ...frame, body: paragraph(t.needsUpgrade) }
   if (!(await heldOffices(request.folder)).some(({ office }) => office === 'administrator'))
-    return { ...frame, body: panel(texts.elections.obstacles['not-administrator']) }
+    return { ...frame, body: paragraph(texts.elections.obstacles['not-administrator']) }
   const labels = {
     ...texts.provisions,
     motions: t.motions,

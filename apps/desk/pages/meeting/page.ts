@@ -72,7 +72,7 @@ async function screenOf(
   const above = [
     network!.silentSince !== undefined && panel(texts.errors['no-peer']),
     workReport(request, place),
-    isOver && panel(t.over),
+    isOver && paragraph(t.over),
     motion && [
       heading(`${t.motion({ number: motion.number })} · ${t.stages[motion.stage]}`),
       await motionHtml(texts, motion),

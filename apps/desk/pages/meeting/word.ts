@@ -17,7 +17,7 @@ import { linesOf } from '../../store/draft.ts'
 import { fieldErrors } from '../draft/problems.ts'
 import { shareFields, shareFrom } from '../draft/share-fields.ts'
 import type { Form } from '../forms.ts'
-import { actions, largePanel, panel } from '../frame/components.ts'
+import { actions, largePanel, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { problemHtml } from '../frame/problem.ts'
 import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
@@ -87,7 +87,7 @@ function screenOf(
     back: [linkIn(meeting, 'meeting'), texts.back],
     errors,
     body: electionForm('motion', meeting.roster.record.draft.uuid, [
-      meeting.motions.filter(isOnFloor).map((earlier) => panel(t.replaces({ number: earlier.number }))),
+      meeting.motions.filter(isOnFloor).map((earlier) => paragraph(t.replaces({ number: earlier.number }))),
       hidden('number', `${number}`),
       field({ name: 'question', label: draft.questionText, value: question, lines: 2 }, errors),
       field({

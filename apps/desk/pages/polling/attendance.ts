@@ -23,7 +23,7 @@ import {
 } from '../../store/attendance.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, facts, linkButton, NEW_TAB, panel, paragraph, stack, table } from '../frame/components.ts'
+import { actions, facts, linkButton, NEW_TAB, paragraph, stack, table } from '../frame/components.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
@@ -123,12 +123,12 @@ async function screenOf(
       body: [report, await madeHtml(request, election, until)],
     }
   const record = situation.election?.record
-  if (record === undefined || !hasCountBegun(record)) return { ...common, body: panel(t.notYet) }
+  if (record === undefined || !hasCountBegun(record)) return { ...common, body: paragraph(t.notYet) }
   const { deletedAt } = await attendanceFile(folder).read()
   const gone =
     deletedAt === undefined ? undefined : paragraph(t.deletedOn({ time: formatOf(texts).time(deletedAt) }))
   if (!isRegistrar(situation) || (await registerOf(election)) === undefined)
-    return { ...common, body: [gone, panel(t.noRegister)] }
+    return { ...common, body: [gone, paragraph(t.noRegister)] }
   return {
     ...common,
     notices: [{ rank: 'know', content: paragraph(t.danger) }],

@@ -60,7 +60,7 @@ export async function helpHtml(
 ): Promise<Html> {
   const t = request.texts.voting
   const { uuid } = election
-  if ((await peopleOf(election)) === undefined) return stack([heading(t.help), panel(t.noRegister)])
+  if ((await peopleOf(election)) === undefined) return stack([heading(t.help), paragraph(t.noRegister)])
   return section({ id: 'help', tabindex: '-1' }, [
     heading(t.help),
     paragraph(t.helpStory),
@@ -143,7 +143,7 @@ export function absentHtml(
     found.length > FOUND_MAX
       ? paragraph(texts.voting.foundMany({ count: found.length, shown: FOUND_MAX }))
       : undefined
-  return stack([panel(texts.paper.absentStory, { role: 'status' }), more, list(rows, 'rows')])
+  return stack([paragraph(texts.paper.absentStory, { role: 'status' }), more, list(rows, 'rows')])
 }
 
 /** Draws a voter's name as a button that chooses this voter. */

@@ -71,7 +71,7 @@ async function screenOf(
     errors,
     body: [
       last && panel(html`${t.taken} ${userText(last.name)}`, { role: 'status' }),
-      weight && panel(t.weight({ votes: weight }), { role: 'status' }),
+      weight && paragraph(t.weight({ votes: weight }), { role: 'status' }),
       paragraph(t.story),
       paragraph(t.oneDesk),
       electionForm('paper-codes', uuid, [

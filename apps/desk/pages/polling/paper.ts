@@ -48,7 +48,6 @@ import {
   link,
   linkButton,
   list,
-  panel,
   paragraph,
   quiet,
   remark,
@@ -106,10 +105,10 @@ async function screenOf(
   const t = texts.paper
   const common = { title: t.title, errors }
   const record = reading.value?.record
-  if (record === undefined) return { ...common, body: panel(texts.errors['no-peer']) }
+  if (record === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
   if (isDraft(record) || isVoid(record))
-    return { ...common, body: panel(texts.elections.obstacles['not-ready']) }
-  if (!isRegistrar(situation)) return { ...common, body: panel(t.notRegistrar) }
+    return { ...common, body: paragraph(texts.elections.obstacles['not-ready']) }
+  if (!isRegistrar(situation)) return { ...common, body: paragraph(t.notRegistrar) }
   const file = await paperFileOf(folder).read()
   const report = workReport(request, linkTo('paper', { election: uuid }))
   if (hasCountBegun(record))

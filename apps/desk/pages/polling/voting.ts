@@ -18,7 +18,7 @@ import type { DeskElection } from '../../model/situation.ts'
 import { isReturnKeyDue } from '../../model/tasks/digits.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { facts, link, panel, paragraph, stack } from '../frame/components.ts'
+import { facts, link, paragraph, stack } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
@@ -45,13 +45,13 @@ async function screenOf(
   const t = texts.voting
   const common = { title: t.title, errors: help.errors ?? {} }
   const { value } = reading
-  if (value === undefined) return { ...common, body: panel(texts.errors['no-peer']) }
+  if (value === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
   const status = statusOf(value.record)
   if (status === 'cancelled' || status === 'on-hold') return { goTo: linkTo('election', { election: uuid }) }
   if (isDraft(value.record) || isVoid(value.record))
     return {
       ...common,
-      body: panel(texts.elections.obstacles[isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready']),
+      body: paragraph(texts.elections.obstacles[isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready']),
     }
   const isOver = hasCountBegun(value.record)
   const mayList = isOver && isRegistrar(situation) && (await registerOf(election)) !== undefined
@@ -60,7 +60,7 @@ async function screenOf(
     ...(isOver && { title: texts.paper.lateTitle }),
     body: [
       reading.problem &&
-        panel(texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })),
+        paragraph(texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })),
       election.papers
         ? paperLinks(texts, election.papers, 'voting', (one) => turnoutText(texts, turnoutOf(one)))
         : await turnoutHtml(request, election, value),

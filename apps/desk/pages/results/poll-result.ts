@@ -9,7 +9,7 @@ import { checkedFigures } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { unknownElection } from '../elections/election-page.ts'
-import { heading, linkButton, panel, paragraph } from '../frame/components.ts'
+import { heading, linkButton, panelOf, paragraph } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
@@ -62,7 +62,7 @@ async function resultOf(request: PageRequest, id: string, poll: CertifiedPoll): 
     checkedFigures(new ElectionFolder(request.folder, record.draft.uuid), record),
   )
   const sum = addFigures(await Promise.all(parts))
-  if (sum === undefined) return { title: t.ofAll, body: panel(t.notYet) }
+  if (sum === undefined) return { title: t.ofAll, body: paragraph(t.notYet) }
   const figures = { ...sum, uuid: id, name: poll.name }
   if (query.file === 'table')
     return {
@@ -85,7 +85,7 @@ async function resultOf(request: PageRequest, id: string, poll: CertifiedPoll): 
   return {
     title: t.ofAll,
     body: [
-      gapsOf(texts, poll).map((text) => panel(text)),
+      panelOf(gapsOf(texts, poll)),
       await resultHtml(texts, figures),
       paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'table' }), t.saveTable, 'secondary')),
       recountFilesHtml(texts, figures, (file) => linkTo('poll-result', { poll: id, file })),

@@ -30,7 +30,6 @@ import {
   link,
   linkButton,
   list,
-  panel,
   paragraph,
   stack,
   subheading,
@@ -178,7 +177,7 @@ async function screenOf(
   const t = texts.afterwards.putAway
   const record = reading.value?.record
   const common = { title: t.title, errors }
-  if (!isOver(record)) return { ...common, body: panel(stillNeeded(request, election)) }
+  if (!isOver(record)) return { ...common, body: paragraph(stillNeeded(request, election)) }
   const after = await afterwardsFile(folder).read()
   return {
     ...common,
@@ -309,7 +308,10 @@ async function asking(request: PageRequest, election: DeskElection, id: PlaceId)
   const common = { title: place.name, ...(isOver(record) && { back }) }
   if (!mayDelete(election, id)) {
     const isKeyNeeded = id === 'codes' && withoutReturnKey(election.situation).length > 0
-    return { ...common, body: panel(isKeyNeeded ? texts.digits.key.first : stillNeeded(request, election)) }
+    return {
+      ...common,
+      body: paragraph(isKeyNeeded ? texts.digits.key.first : stillNeeded(request, election)),
+    }
   }
   const day = await dayOf(id, folder, record!)
   const warning = isOver(record) ? t.early({ day: formatOf(texts).day(day) }) : texts.letters.beforeDeleting

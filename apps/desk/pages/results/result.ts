@@ -49,7 +49,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
   const common = {
     title: t.title,
   }
-  if (record === undefined) return { ...common, body: panel(whyNoRecord(request, election)) }
+  if (record === undefined) return { ...common, body: paragraph(whyNoRecord(request, election)) }
   if (record.result === undefined) {
     const task = tasksOf(situation).find(({ id }) => id === 'result')
     const why = task?.obstacle === undefined ? t.notYet : texts.elections.obstacles[task.obstacle]

@@ -28,7 +28,7 @@ import { type BroughtFile, type Fields, type Typed, typedFile } from '../../stor
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { Form } from '../forms.ts'
-import { panel, paragraph } from '../frame/components.ts'
+import { paragraph } from '../frame/components.ts'
 import { workReport } from '../frame/working.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { fileKey, mistakesIn, typing } from './totals-form.ts'
@@ -74,7 +74,7 @@ async function screenOf(
     const why = election.reading.value === undefined ? whyNoRecord(request, election) : other
     return {
       title: t.title,
-      body: [panel(why), task && awaitedHtml(request, election, task)],
+      body: [paragraph(why), task && awaitedHtml(request, election, task)],
     }
   }
   const { step, typed, record } = counting

@@ -6,7 +6,16 @@ import { type Html, html, listed, type Part, userText } from '../../../office/ht
 import { textOf } from '../../../office/message.ts'
 import { type Allotment, audienceOf } from '../../../office/series/allot.ts'
 import type { CertifiedPapers } from '../../../office/series/papers.ts'
-import { type Content, heading, list, panel, paragraph, rowLink, stack, table } from '../frame/components.ts'
+import {
+  type Content,
+  heading,
+  list,
+  panelOf,
+  paragraph,
+  rowLink,
+  stack,
+  table,
+} from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 
 /** Returns the id of the series if an election is one of its ballot papers. */
@@ -47,7 +56,7 @@ export function allotmentHtml(
   ])
   return stack([
     rows.length > 0 && table({ caption: t.title, columns: [t.name, t.audience, texts.voters.count], rows }),
-    [...faults, ...doubts].map((message) => panel(textOf(message, texts.tag))),
+    panelOf([...faults, ...doubts].map((message) => textOf(message, texts.tag))),
   ])
 }
 

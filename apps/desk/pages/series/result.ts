@@ -56,7 +56,7 @@ async function resultOf(
   if (record.result === undefined) {
     const why = (words: Texts): string =>
       isVoid(record) ? statusText(words, { ...record, ...record.draft }) : words.afterwards.result.notYet
-    return { content: panel(link(to('election'), why(texts))), notice: oneLine(`${name}: ${why(own)}`) }
+    return { content: paragraph(link(to('election'), why(texts))), notice: oneLine(`${name}: ${why(own)}`) }
   }
   const figures = await checkedFigures(new ElectionFolder(folder, uuid), record)
   const [page] = (await folder.settings.read()).page

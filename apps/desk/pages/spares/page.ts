@@ -17,7 +17,7 @@ import { hasDigits } from '../../model/tasks/digits.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import { formOf, withFields } from '../forms.ts'
-import { actions, details, heading, lead, list, panel, paragraph, withLink } from '../frame/components.ts'
+import { actions, details, heading, lead, list, paragraph, withLink } from '../frame/components.ts'
 import { button, checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
 import { workReport } from '../frame/working.ts'
 import {
@@ -70,9 +70,9 @@ async function screenOf(
   const { uuid } = election
   const { title, ...t } = texts.spares
   if (!recordsOf(election).some((record) => record.roll && provisionsOf(record).spares))
-    return { title, body: panel(textOf((all) => all.spares.fixed, texts.tag)) }
+    return { title, body: paragraph(textOf((all) => all.spares.fixed, texts.tag)) }
   const register = await signersRegister(election)
-  if (register === undefined) return { title, body: panel(t.noRegister) }
+  if (register === undefined) return { title, body: paragraph(t.noRegister) }
   const rows = register.changes.toReversed().map((row) => {
     const text = textOf(entryText(row), texts.tag)
     const signing = linkTo('spares', { election: uuid, request: row.requests[0]! })

@@ -41,7 +41,7 @@ import {
   largePanel,
   lead,
   linkButton,
-  panel,
+  panelOf,
   paragraph,
   stack,
   table,
@@ -161,7 +161,7 @@ function bringing({ texts }: PageRequest, uuid: string, errors: FieldErrors): Ht
 export function refused({ texts }: PageRequest, { list }: ListView): Html {
   if (list.ok) return html``
   const option = optionOf(list.error)
-  if (option !== undefined) return panel(texts.voters.questions[option])
+  if (option !== undefined) return paragraph(texts.voters.questions[option])
   const { wrong, faults } = texts.voters
   const exact = paragraph(html`${list.error.detail}.`, { lang: 'en', dir: 'ltr' })
   const fault = 'fault' in list.error ? list.error.fault : undefined
@@ -244,7 +244,7 @@ async function understood(
     firstRows(request, list),
     tableLinks(texts, election.uuid, list, true),
     foreignNames.length > 0 && paragraph(t.spelling({ names: formatOf(texts).names(foreignNames) })),
-    doubts.length > 0 && largePanel(doubts.map((doubt) => paragraph(doubt))),
+    panelOf(doubts),
     allotment && allotmentHtml(texts, series, allotment),
     !allotment?.faults.length &&
       electionForm('voters', election.uuid, [

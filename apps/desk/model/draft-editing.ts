@@ -6,7 +6,7 @@ import { MAX_REVIEWED, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import { fieldTime } from '../../office/local-time.ts'
 import { readTime } from '../../office/reading/times.ts'
 import { deletePrivate } from '../../office/voters/forget.ts'
-import { accessOf, bareOf, type DraftContent, isCounted, type ProvisionFields } from '../store/draft.ts'
+import { accessOf, bareOf, type DraftContent, isCounted, type TypedFields } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type JsonFile, versionOf } from '../store/json-file.ts'
@@ -31,7 +31,7 @@ export function isSent({ journal, reading, poll }: DeskElection, draft: DraftCon
 }
 
 /** Returns the values that the desk suggests for the options of a draft with this number of voters. */
-export function suggestedFor(draft: DraftContent, voters = 0): ProvisionFields {
+export function suggestedFor(draft: DraftContent, voters = 0): TypedFields {
   const momentOf = (text: string): number => {
     const read = readTime(text, 0, draft.timeZone)
     return read.ok ? read.value : Number.NaN
@@ -50,7 +50,7 @@ export function suggestedFor(draft: DraftContent, voters = 0): ProvisionFields {
 }
 
 /** Lets each option that still has its `earlier` suggestion follow the draft's dates and voters. */
-export function withSuggested(draft: DraftContent, earlier: ProvisionFields, voters?: number): DraftContent {
+export function withSuggested(draft: DraftContent, earlier: TypedFields, voters?: number): DraftContent {
   const suggested = suggestedFor(draft, voters)
   // A corrected election keeps the spare letters of its original.
   const keys = ['latestClosing', 'earliestClosing', ...(draft.corrects ? [] : (['spares'] as const))] as const

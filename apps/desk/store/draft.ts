@@ -6,10 +6,11 @@
 import { parse } from 'node:path'
 import * as z from 'zod'
 import type { Question } from '../../../core/election/index.ts'
-import { APPORTIONMENTS, type Translations } from '../../../core/election/rules/index.ts'
+import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
+import type { PROVISION_FIELDS } from '../../office/drafts/provisions.ts'
 import { type RuledQuestions, readRuled } from '../../office/drafts/rules.ts'
 import { wholeIn } from '../../office/drafts/shares.ts'
-import { TRANSLATIONS_FIELD } from '../../office/drafts/translations.ts'
+import { DESCRIBED } from '../../office/drafts/translations.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
 
 /** A question in which voters rank or grade the answers. */
@@ -116,60 +117,9 @@ export interface DraftOrganiser {
   readonly logo?: string
 }
 
-type ClosingField = 'earliestClosing' | 'latestClosing' | 'reopenWithin' | 'leastVoters'
-/** The fields that provide for changes of plans. They hold what the clerk has typed, even if it is wrong. */
-export type ProvisionFields = Readonly<
-  Partial<Record<ClosingField | 'spares' | 'withdrawals' | 'oneBallot', unknown>>
->
-
-/** The fields for return codes. `printer` is the name or the key of a registrar. */
-export type DigitFields = Readonly<Partial<Record<'returnCodes' | 'votingOnPaper' | 'printer', unknown>>>
-
-/** The ballot paper that a question begins. Without a name, the question stays on the paper before. */
-export interface PaperHead {
-  readonly name: string
-  /** The column of the list of voters that must have one of the `values`; empty if all voters get it. */
-  readonly column: string
-  readonly values: readonly string[]
-}
-
-/** The content of `draft.json`. Other fields of the file, such as `trustees`, are kept. */
-export interface DraftContent extends ProvisionFields, DigitFields {
-  readonly uuid: string
-  /** The uuid of the election of which this is a corrected copy. */
-  readonly corrects?: string | undefined
-  readonly name: string
-  readonly description: string
-  readonly telephone?: string | undefined
-  /** Where and until when people vote on paper, in the clerk's words. */
-  readonly paperPlace?: string | undefined
-  readonly questions: readonly DraftQuestion[]
-  /** One for each question, if there are several ballot papers. */
-  readonly paperHeads?: readonly PaperHead[] | undefined
-  readonly organiser?: DraftOrganiser | undefined
-  /** The names or keys of the registrars; all of the network's if absent. */
-  readonly registrars?: readonly string[] | undefined
-  readonly translations?: Translations | undefined
-  readonly quorum?: unknown
-  readonly eligible?: unknown
-  /**
-   * A local time in `timeZone`, such as `2027-05-02 08:00`. The date or the time of day may still be missing.
-   */
-  readonly opensAt: string
-  readonly closesAt: string
-  readonly timeZone: string
-  /**
-   * The groups of voters that vote separately, each given as a name or as an object. Absent if there is only
-   * one list of voters.
-   */
-  readonly electorates?: readonly (string | { readonly name: string })[] | undefined
-  /**
-   * How voters get onto the roll:
-   * - absent: they receive voting codes.
-   * - `false`: they log in.
-   * - `true`, or an object with settings: they log in, and an exchange hides who votes.
-   */
-  readonly exchange?: boolean | object | undefined
+/** The fields that hold what the clerk has typed, even if it is wrong. */
+export type TypedFields = {
+  readonly [Key in keyof typeof PROVISION_FIELDS | 'quorum' | 'eligible' | 'printer']?: unknown
 }
 
 /**
@@ -226,27 +176,45 @@ const LISTS = z.looseObject({
   document: WORDING.document,
 })
 
-/** The schema of `draft.json`. */
-export const draftContent: z.ZodType<DraftContent> = z.looseObject({
+/** The ballot paper that a question begins. Without a name, the question stays on the paper before. */
+const PAPER_HEAD = z.object({
+  name: z.string(),
+  /** The column of the list of voters that must have one of the `values`; empty if all voters get it. */
+  column: z.string(),
+  values: z.array(z.string()).readonly(),
+})
+export type PaperHead = z.infer<typeof PAPER_HEAD>
+
+const DRAFT = z.object({
   uuid: z.string(),
+  /** The uuid of the election of which this is a corrected copy. */
   corrects: z.string().optional(),
   name: z.string().default(''),
-  description: z.string().default(''),
-  telephone: z.string().optional(),
+  ...DESCRIBED.shape,
+  /** Where and until when people vote on paper, in the clerk's words. */
   paperPlace: z.string().optional(),
-  questions: z.array(z.union([QUESTION, COUNTED, LISTS])).default([]),
+  questions: z
+    .array(z.union([QUESTION, COUNTED, LISTS]) as z.ZodType<DraftQuestion>)
+    .readonly()
+    .default([]),
   organiser: ORGANISER.optional(),
+  /** The names or keys of the registrars; all of the network's if absent. */
   registrars: z.array(z.string()).optional(),
-  translations: TRANSLATIONS_FIELD,
+  /** A local time in `timeZone`, such as `2027-05-02 08:00`. The day or the time may still be missing. */
   opensAt: z.string().default(''),
   closesAt: z.string().default(''),
   timeZone: z.string().default(machineTimeZone),
-  paperHeads: z
-    .array(z.object({ name: z.string(), column: z.string(), values: z.array(z.string()) }))
-    .optional(),
+  /** One for each question, if there are several ballot papers. */
+  paperHeads: z.array(PAPER_HEAD).optional(),
+  /** The groups of voters that vote separately. Absent if there is only one list of voters. */
   electorates: z.array(z.union([z.string(), z.looseObject({ name: z.string() })])).optional(),
+  /** Absent if voters get voting codes, `false` if they log in. Otherwise an exchange also hides who votes. */
   exchange: z.union([z.boolean(), z.looseObject({})]).optional(),
-}) as z.ZodType<DraftContent>
+})
+
+/** The content of `draft.json`. Other fields of the file, such as `trustees`, are kept. */
+export type DraftContent = Readonly<z.infer<typeof DRAFT>> & TypedFields
+export const draftContent: z.ZodType<DraftContent> = DRAFT.loose()
 
 export const NO_DRAFT: Omit<DraftContent, 'uuid' | 'timeZone'> = {
   name: '',

@@ -62,6 +62,11 @@ export class DraftField {
     this.add(problemOf(code, values))
   }
 
+  /** Adds a problem for which a command prints `reason`. */
+  refuse<C extends Code>(code: C, reason: string, ...values: Values<C>): undefined {
+    this.add(problemOf(code, values), `${this.where}: ${reason}`)
+  }
+
   /** Returns what `read` returns. If it throws a `fault`, adds the problem with this code. */
   read<T, C extends Code>(read: (where: string) => T, code: C, ...values: Values<C>): T | undefined {
     const result = checkedJson(code, () => read(this.where))

@@ -84,7 +84,7 @@ export function checkWithoutLetters({ spares, returnCodes }: Provisions, draft: 
   if (returnCodes)
     draft.at('exchange').add({ code: 'only-letters', message: (t) => t.returnCodes.onlyLetters })
   const advice = 'need codes that a registrar makes; leave out "spares" or "exchange"'
-  if (spares) draft.at('spares').read((where) => fault(where, advice), 'spares-need-letters')
+  if (spares) draft.at('spares').refuse('spares-need-letters', advice)
 }
 
 /** Whether a value in a draft file switches a provision on. */
@@ -116,9 +116,9 @@ function closingRange(file: WrittenProvisions, times: Times, draft: DraftField):
   if (latest < closesAt) draft.at('latestClosing').note('latest-invalid')
   const reopenMs = reopenTime(file.reopenWithin ?? '0s')
   if (reopenMs > 0 && latest === closesAt)
-    fault('"reopenWithin"', 'needs a latestClosing after closesAt, until which voting can reopen')
+    draft.at('latestClosing').refuse('latest-invalid', 'reopenWithin needs a latestClosing after closesAt')
   if (file.leastVoters !== undefined && earliest === closesAt)
-    fault('"leastVoters"', 'only limits an early closing; add an earliestClosing, or state a quorum instead')
+    draft.at('earliestClosing').refuse('earliest-invalid', 'leastVoters needs one before closesAt')
   const least = MIN_EARLY_VOTERS
   const readLeast = whole(file.leastVoters ?? LEAST_VOTERS, least)
   const leastVoters = draft.at('leastVoters').read(readLeast, 'least-voters-invalid', { least }) ?? least
@@ -135,7 +135,7 @@ export function timeIn(
   const time = readTime(text, now, zone)
   // A form's complete local time is unclear only if a change of the clocks skips or repeats it.
   const code = /\d \d/.test(text) ? 'time-unclear' : 'time-missing'
-  return time.ok ? time.value : field.read((where) => fault(where, time.error.detail), code)
+  return time.ok ? time.value : field.refuse(code, time.error.detail)
 }
 
 function reopenTime(written: unknown): number {

@@ -34,9 +34,7 @@ import type { DraftField } from './problems.ts'
 import { plainDigits } from './shares.ts'
 
 /** The schema of the field `translations`. */
-export const TRANSLATIONS_FIELD: z.ZodType<Translations | undefined> = z
-  .record(z.string(), z.record(z.string(), z.string()))
-  .optional()
+export const TRANSLATIONS_FIELD = z.record(z.string(), z.record(z.string(), z.string())).optional()
 
 /** The fields of a draft file from which its description and its translations are published. */
 export const DESCRIBED = z.object({

@@ -13,6 +13,7 @@ export type TrialQuestion = Question & { readonly method?: QuestionMethod | unde
 
 /** A draft as voters will see it. */
 export type TrialElection = Pick<ElectionDraft, 'uuid' | 'name' | 'description' | 'opensAt' | 'closesAt'> & {
+  readonly telephone?: string
   readonly questions: readonly TrialQuestion[]
   readonly appearance?: Appearance
   readonly rules?: Rules

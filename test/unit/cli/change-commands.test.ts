@@ -314,7 +314,7 @@ describe('correcting an election', () => {
         [{ reopenWithin: '604801s' }, /at most a week/],
         [{ latestClosing: undefined }, /needs a latestClosing/],
         [{ latestClosing: '+6d' }, /"latestClosing": .*after the planned end/],
-        [{ earliestClosing: undefined }, /add an earliestClosing/],
+        [{ earliestClosing: undefined }, /"earliestClosing": leastVoters needs one/],
         [{ earliestClosing: '+5d' }, /"earliestClosing": .*within/],
         [{ earliestClosing: '+8d' }, /"earliestClosing": .*within/],
         [{ oneBallot: 'perhaps' }, /true or false/],

@@ -84,9 +84,14 @@ describe('changes of plans at the desk', () => {
   it('mark the wrong options of a draft', () => {
     const wrong = (more: object): string => wrongFields({ ...DRAFT, ...more }).join()
     assert.equal(wrong({ spares: 2000, leastVoters: 3, earliestClosing: '2027-05-04 08:00' }), '')
-    assert.equal(wrong({ spares: 2001, leastVoters: 2 }), 'leastVoters,spares')
+    assert.equal(
+      wrong({ spares: 2001, leastVoters: 2, earliestClosing: '2027-05-04 08:00' }),
+      'leastVoters,spares',
+    )
+    assert.equal(wrong({ earliestClosing: DRAFT.closesAt, leastVoters: 3 }), 'earliest-date')
+    assert.equal(wrong({ latestClosing: DRAFT.closesAt, reopenWithin: '2h' }), 'latest-date')
     assert.equal(wrong({ spares: 1, exchange: false }), 'spares')
-    assert.equal(wrong({ latestClosing: DRAFT.closesAt, earliestClosing: '' }), 'latest-date,earliest-date')
+    assert.equal(wrong({ latestClosing: DRAFT.closesAt, earliestClosing: '' }), 'earliest-date,latest-date')
   })
 
   it('are off unless chosen, but a draft can be withdrawn and corrected as a copy', () =>

@@ -51,7 +51,8 @@ describe('the letters of a town', () => {
       succeeded(await write())
       assert.equal(lettersIn(readFileSync(out, 'utf8')), lettersIn(letters))
 
-      await browser.send('letters', { election, ...SETTINGS, preprinted: 'yes' })
+      await browser.send('letters', { election, ...SETTINGS, preprinted: 'yes', paperPlace: 'Hall <1>' })
+      assert.match(await file(), /also vote on paper\. Hall &lt;1&gt;/)
       assert.doesNotMatch(await file(), /Town of|Market|data:image/)
       succeeded(await runCommand(['credentials', 'forget', codes, '--yes']))
       assert.ok(!existsSync(out))

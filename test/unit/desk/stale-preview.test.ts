@@ -57,7 +57,7 @@ describe('a preview that another window has made stale', () => {
   it('compares a roll with a list only after showing it @long', () =>
     atADesk(
       async ({ browser: first, chain, restart }) => {
-        const election = await published(first)
+        const election = await published(first, { printer: 'registrar 1' })
         const { chunks, signatures } = aPreparation(
           chain.networkId,
           recordOf(chain, election).draft,

@@ -4,13 +4,13 @@ import { RecentMap } from '../../../../core/base/index.ts'
 import { type Booklet, fileAmong, type Picture } from '../../../../core/election/files/index.ts'
 import { type Appearance, filesOf } from '../../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
-import { loadDraftFiles } from '../../../office/appearance/load.ts'
 import { documentName, fetchPublished } from '../../../office/appearance/published.ts'
 import { bookletIn } from '../../../office/appearance/text.ts'
 import { splitAppearance } from '../../../office/appearance/written.ts'
 import { LOOKS_KEPT_MAX, READING_WAIT_MS, SILENT_WAIT_MS } from '../../limits.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import type { DraftContent } from '../../store/draft.ts'
+import { filesForForm } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { type Download, linkTo, type Page } from '../page.ts'
 import { pictureIn } from './parts.ts'
@@ -35,7 +35,7 @@ export async function draftLook(
   { organiser, questions }: DraftContent,
 ): Promise<Look & { readonly files: readonly Uint8Array[] }> {
   const written = { organiser, questions }
-  const split = splitAppearance(written, await loadDraftFiles(written, path).catch(() => undefined))
+  const split = splitAppearance(written, await filesForForm(written, path))
   if (!split.ok) return { files: [] }
   const { appearance, files } = split.value
   return { appearance, files, logo: pictureIn(fileAmong(files, appearance?.organiser?.logo)) }

@@ -47,6 +47,7 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
   return {
     uuid,
     description,
+    ...(draft.telephone && { telephone: draft.telephone }),
     name: group === undefined ? title : `${title}: ${group}`,
     questions: asked.map(trialQuestion),
     ...trialRules(draft, read),

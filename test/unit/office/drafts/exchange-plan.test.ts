@@ -116,11 +116,7 @@ describe('the exchange of a draft file', () => {
     ['a weight of zero', { weights: { 0: 3 } }, /a weight is a number from 1/],
     ['a time that is no time', { opensAt: 'soon' }, /"exchange.opensAt": "soon"/],
     ['a time that is over', { opensAt: '2027-04-30T08:00:00Z' }, /it would open in the past/],
-    [
-      'a closing before the opening',
-      { opensAt: '+2d', closesAt: '+1d' },
-      /"closesAt": Voting must end after/,
-    ],
+    ['a closing before the opening', { opensAt: '+2d', closesAt: '+1d' }, /closesAt must be after opensAt/],
     ['a closing after the opening of the election', { opensAt: '+9d', closesAt: '+11d' }, /already open/],
     ['no room for the reserve', { opensAt: '+9d', closesAt: '+239h' }, /in reserve opens before .*; choose/],
     [

@@ -3,6 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Prompter } from '../../../../apps/cli/prompter.ts'
 import { confirmPaperVoters } from '../../../../apps/cli/roll/strike.ts'
+import { confirmVoters } from '../../../../apps/cli/voters.ts'
 import { textsFor } from '../../../../apps/desk/languages.ts'
 import { viewList } from '../../../../apps/desk/model/voters/list.ts'
 import { previewScreen } from '../../../../apps/desk/pages/polling/paper-list.ts'
@@ -19,7 +20,6 @@ import { readHolders } from '../../../../apps/office/voters/credentials-file.ts'
 import { Directory } from '../../../../apps/office/voters/directory.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/voters/paper-list.ts'
 import { readVoterList, type VoterList } from '../../../../apps/office/voters/voter-list.ts'
-import { readVoters } from '../../../../apps/office/voters/voters-in.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { anEnrolment, DESKS } from '../../../support/enrolment/merged-desks.ts'
@@ -185,7 +185,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
       }
       const made = await makeRolls(
         files,
-        { list: await readVoters(voters, { isInUse: true }), out: join(directory, 'out') },
+        { list: await confirmVoters(voters, { isInUse: true }, prompter), out: join(directory, 'out') },
         prompter as unknown as Prompter,
       )
       assert.match(await readFile(made.rolls[0]!.register, 'utf8'), /Ada,\w+,M00042,\nBen,\w+,M00043/)

@@ -92,7 +92,7 @@ export function planMotion(
   reason: string,
   roll?: RollFile,
 ): MotionPlan {
-  const content = { reason, roll: needsRoll(act) ? roll?.hash : undefined }
+  const content = { reason, roll: act === 'sign' || act === 'open' ? roll?.hash : undefined }
   return {
     act,
     office: 'registrar',
@@ -103,10 +103,6 @@ export function planMotion(
     motion,
     roll,
   }
-}
-
-export function needsRoll(act: MotionAct): boolean {
-  return act === 'sign' || act === 'open'
 }
 
 /** Signs an act. Returns the status of a closing or a cancellation. */

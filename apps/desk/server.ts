@@ -27,6 +27,7 @@ import { link, linkButton, paragraph } from './pages/frame/components.ts'
 import { documentOf, type Layout } from './pages/frame/document.ts'
 import { problemHtml, problemText } from './pages/frame/problem.ts'
 import { PLAN_FIELD } from './pages/frame/signing.ts'
+import { workNotice } from './pages/frame/working.ts'
 import { PAGES } from './pages/index.ts'
 import { networkNotices } from './pages/invitation/notices.ts'
 import type { Page, PageRequest, PageResponse, Screen } from './pages/page.ts'
@@ -294,7 +295,7 @@ function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply
     const here = http.method === 'POST' ? (answer.back?.[0] ?? 'elections') : http.url.slice(base.length)
     const around = {
       ...(await layoutOf(request, path, here)),
-      notices: isReal ? await networkNotices(request, path) : undefined,
+      notices: [workNotice(request, here), ...(isReal ? await networkNotices(request, path) : [])],
     }
     await reply.code(status).type('text/html; charset=utf-8').send(documentOf(answer, around))
   }

@@ -14,7 +14,17 @@ export function ruleFaults(page: string, html: string): readonly string[] {
   const hasBudget = (isStep || html.includes('name="plan"')) && !html.includes('class="mistakes"')
   const words = hasBudget ? visibleWords(html) : []
   if (words.length > WORDS_MAX) faults.push(`${page} has ${words.length} words: ${words.join(' ')}`)
+  const notices = noticesAboveButton(html)
+  if (notices.length > 1) faults.push(`${page} has several notices above its button: ${notices.join(' | ')}`)
   return faults
+}
+
+/** Returns the first words of each panel and reminder above the page's main button. */
+function noticesAboveButton(html: string): readonly string[] {
+  const main = visibleHtml(html)
+  const button = main.search(/<button type="submit"(?![^>]* class=)|<a class="button"/)
+  const notices = main.slice(0, Math.max(0, button)).split(/class="[^"]*\b(?:panel|reminder)\b[^>]*>/)
+  return notices.slice(1).map((text) => text.replace(/<[^>]*>|\n/g, '').slice(0, 50))
 }
 
 /** Returns the page's `main` without folded and hidden parts. */

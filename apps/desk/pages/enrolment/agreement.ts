@@ -13,7 +13,7 @@ import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
 import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import { actions, details, heading, largePanel, link, list, paragraph, stack } from '../frame/components.ts'
+import { actions, details, heading, link, list, paragraph, stack } from '../frame/components.ts'
 import { button, choices, electionForm } from '../frame/fields.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest } from '../page.ts'
 
@@ -84,7 +84,7 @@ export async function otherListHtml(
   if (counted === undefined) return undefined
   if ((await matchingRolls(election.folder, counted, accepted)).length === accepted.size) return undefined
   const t = texts.enrolment
-  return largePanel([
+  return stack([
     paragraph(t.otherAccepted),
     paragraph(link(`${linkTo('enrolment', { election: election.uuid })}#bring`, t.bringTitle)),
   ])

@@ -99,17 +99,18 @@ async function screenOf(
     [t.leftOut, counted?.leftOut?.map((key) => election.situation.nameOf(fromHex(key)!))],
     [t.otherSigned, agreement?.differing],
   ] as const
+  const content = stack([
+    await otherListHtml(request, election),
+    warnings.map(
+      ([text, names = []]) => names.length > 0 && paragraph(text({ names: formatOf(texts).names(names) })),
+    ),
+  ])
   return {
     ...common,
-    notices: warnings.map(([text, names = []]) => ({
-      rank: 'act',
-      when: names.length > 0,
-      content: paragraph(text({ names: formatOf(texts).names(names) })),
-    })),
+    notices: [{ rank: 'act', when: content.text !== '', content }],
     body: [
       workReport(request, linkTo('enrolment', { election: uuid })),
       counted !== undefined && countedHtml(request, election, counted),
-      await otherListHtml(request, election),
       agreement?.isSigned && paragraph(t.signed),
       counted && filesHtml(request, election, counted),
       counted &&

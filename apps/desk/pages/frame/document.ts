@@ -18,7 +18,7 @@ export interface Layout {
   readonly network?: string | undefined
   readonly isPractice?: boolean
   readonly offices: readonly HeldOffice[]
-  /** Notices about the network's members. */
+  /** Notices about the page's last work, and about the network's members. */
   readonly notices?: readonly DeskNotice[] | undefined
   /** When the keys lock, in milliseconds since 1970. Undefined while they are locked. */
   readonly unlockedUntil?: number | undefined
@@ -49,6 +49,8 @@ export function documentOf(screen: Screen, around: Layout): string {
     notices,
     around.offices.map(({ office }) => office),
   )
+  // The notice of a silent network takes the first place.
+  const [above, below] = around.silentSince === undefined ? [first, others] : [undefined, [first, ...others]]
   const main = stack([
     around.isPractice && practiceNotice(texts),
     back && paragraph(link(...back), { class: 'back' }),
@@ -56,9 +58,9 @@ export function documentOf(screen: Screen, around: Layout): string {
     !isNamed && paragraph(userText(name), { class: 'subject' }),
     html`<h1>${title}</h1>`,
     errorSummary(texts, errors),
-    first && noticeHtml(first),
+    above && noticeHtml(above),
     body,
-    others.map(noticeHtml),
+    below.map((notice) => notice && noticeHtml(notice)),
   ])
   return html`<!DOCTYPE html>
 <html${languageOf(texts)}>

@@ -2,8 +2,8 @@
 
 import { type Html, html } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
-import type { PageRequest, Screen } from '../page.ts'
-import { attributesOf, heading, largePanel, linkButton, paragraph, section } from './components.ts'
+import type { DeskNotice, PageRequest, Screen } from '../page.ts'
+import { attributesOf, heading, linkButton, paragraph, section } from './components.ts'
 import { formatOf } from './format.ts'
 import { problemHtml } from './problem.ts'
 
@@ -26,20 +26,24 @@ export function workingScreen({ texts, work }: PageRequest, place: string): Scre
   }
 }
 
-/** Draws the error or the warnings from the last background work that the page at the URL `place` started. */
+/** Draws the error of the last background work that the page at the URL `place` started. */
 export function workReport({ texts, work, now }: PageRequest, place: string): Html | undefined {
-  const standing = work.at(place)
-  if (standing?.state === 'failed')
-    return section({ class: 'mistakes', tabindex: '-1' }, [
-      heading(texts.failedAt({ time: formatOf(texts).recentTime(standing.since, now) })),
-      problemHtml(texts, standing.error),
-    ])
-  if (standing === undefined || standing.warnings.length === 0) return undefined
+  const last = work.at(place)
+  if (last?.state !== 'failed') return undefined
+  return section({ class: 'mistakes', tabindex: '-1' }, [
+    heading(texts.failedAt({ time: formatOf(texts).recentTime(last.since, now) })),
+    problemHtml(texts, last.error),
+  ])
+}
+
+/** Returns the warnings of that work, once it is done. */
+export function workNotice({ texts, work }: PageRequest, place: string): DeskNotice {
+  const { state, warnings = [] } = work.at(place) ?? {}
   // Remove duplicates, because two steps of the work can give the same warning.
   const lines = new Map<string, Html>()
-  for (const warning of standing.warnings) {
+  for (const warning of warnings) {
     const line = typeof warning === 'string' ? warning : textOf(warning, texts.tag)
     lines.set(line, paragraph(line, typeof warning === 'string' ? { lang: 'en', dir: 'ltr' } : {}))
   }
-  return largePanel([...lines.values()])
+  return { rank: 'know', when: state === 'done' && lines.size > 0, content: [...lines.values()] }
 }

@@ -33,7 +33,6 @@ import {
   type Content,
   details,
   lead,
-  panel,
   paragraph,
   remark,
   reminder,
@@ -90,7 +89,7 @@ export async function requestsHtml(
     if (kind !== 'open' && kind !== 'close' && kind !== 'cancel') return undefined
     const keys = supportersOf(pending).map((signer) => record.draft.registrars[signer]!)
     const names = formatOf(texts).names(namesOf(offices, 'registrar', keys))
-    return panel(html`<strong>${texts.meeting.asks[kind]({ names })}</strong> (${userText(reason)})`)
+    return paragraph(html`<strong>${texts.meeting.asks[kind]({ names })}</strong> (${userText(reason)})`)
   })
 }
 

@@ -8,14 +8,12 @@ import * as z from 'zod'
 import { isUuid } from '../../core/election/index.ts'
 import { webAddress } from '../../network/index.ts'
 import { parseYaml } from '../../node/home/yaml-file.ts'
-import { LOG_FORMATS, type LogFormat } from '../../node/log.ts'
+import { LOG_FORMATS } from '../../node/log.ts'
 import { pagesFaults, parseHttpListen } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
 import { readText } from '../office/files.ts'
-import type { VoterOptions } from '../office/index.ts'
 import { isThisMachine } from '../office/mail/server.ts'
 import { readTime } from '../office/reading/times.ts'
-import type { PersonRule } from './entries/people.ts'
 import { SETTINGS_BYTES_MAX } from './limits.ts'
 import { AUTHENTICATIONS } from './log-in/authentication.ts'
 import {
@@ -23,7 +21,6 @@ import {
   KINDS,
   OMISSIONS,
   ONLY_SESSIONS,
-  type ProviderKind,
   type RequestSettings,
   SESSIONS_RISK,
 } from './log-in/kinds.ts'
@@ -44,62 +41,8 @@ const ISSUER = ADDRESS.refine(
  */
 export type Confirmation = 'post' | MailSettings
 
-interface NamedProvider {
-  readonly kind?: ProviderKind
-  readonly issuer: string
-  readonly name: string
-  readonly clientId: string
-  readonly secretFile?: string
-  /**
-   * Whether the identity provider assigns e-mail addresses itself. If so, an e-mail address is accepted even
-   * without the `email_verified` claim.
-   */
-  readonly assignsAddresses?: boolean
-  /** Whether tokens count without a new log-in. No `kind` sets this, because it weakens the proof. */
-  readonly acceptsSessions?: boolean
-}
-
-/** The settings of an enrolment server. Paths are absolute, and times are in milliseconds since 1970. */
-export interface EnrolmentSettings {
+const SETTINGS = z.strictObject({
   /** The id (UUID) of the election. */
-  readonly election: string
-  readonly genesis: string
-  readonly peers?: readonly string[]
-  readonly opensAt: number
-  readonly closesAt: number
-  /** Where to listen, as HOST:PORT. */
-  readonly listen: string
-  /** Where to serve the metrics, as HOST:PORT. Only programs on this machine can read them. */
-  readonly metrics?: string
-  /** The address that voters use. */
-  readonly address: string
-  readonly certificate?: string
-  readonly certificateKey?: string
-  /** The file with the key of the enrolment server. */
-  readonly key: string
-  /** The directory with the entries. */
-  readonly data: string
-  /** The contact details of the office that helps voters. */
-  readonly contact?: string
-  /** The voters' pages to which the browser may be sent back after a log-in. */
-  readonly pages: readonly string[]
-  readonly provider: NamedProvider & RequestSettings
-  /** The enrolment servers of the other registrars. */
-  readonly desks: readonly { readonly address: string; readonly clientId: string }[]
-  readonly voters: VoterOptions & { readonly file: string }
-  readonly person: PersonRule
-  readonly confirmation: Confirmation
-  readonly logFormat: LogFormat
-}
-
-type Written = Omit<EnrolmentSettings, 'opensAt' | 'closesAt' | 'provider'> & {
-  readonly provider: NamedProvider & Partial<RequestSettings>
-  readonly opens: string
-  readonly closes: string
-  readonly timeZone?: string
-}
-
-const SETTINGS: z.ZodType<Written> = z.strictObject({
   election: TEXT.refine(
     isUuid,
     "expected the id (UUID) of an election, as 'psephos election draft' prints it",
@@ -109,20 +52,27 @@ const SETTINGS: z.ZodType<Written> = z.strictObject({
   opens: TEXT,
   closes: TEXT,
   timeZone: TEXT.exactOptional(),
+  /** Where to listen, as HOST:PORT. */
   listen: TEXT.refine(
     (text) => parseHttpListen(text) !== undefined,
     'expected HOST:PORT, like 127.0.0.1:9800',
   ),
+  /** Where to serve the metrics, as HOST:PORT. Only programs on this machine can read them. */
   metrics: TEXT.refine(
     (text) => parseHttpListen(text)?.isLoopback === true,
     'expected a port of this machine, like 127.0.0.1:9810',
   ).exactOptional(),
+  /** The address that voters use. */
   address: ADDRESS,
   certificate: TEXT.exactOptional(),
   certificateKey: TEXT.exactOptional(),
+  /** The file with the key of the enrolment server. */
   key: TEXT,
+  /** The directory with the entries. */
   data: TEXT,
+  /** The contact details of the office that helps voters. */
   contact: TEXT.exactOptional(),
+  /** The voters' pages to which the browser may be sent back after a log-in. */
   pages: z.array(ADDRESS).max(64).default([]),
   provider: z.strictObject({
     kind: z.enum(KINDS).exactOptional(),
@@ -137,9 +87,15 @@ const SETTINGS: z.ZodType<Written> = z.strictObject({
     scopes: z.array(TEXT).max(32).exactOptional(),
     acr: z.array(TEXT).max(16).exactOptional(),
     signedUserinfo: z.boolean().exactOptional(),
+    /** Whether tokens count without a new log-in. No `kind` sets this, because it weakens the proof. */
     acceptsSessions: z.boolean().exactOptional(),
+    /**
+     * Whether the identity provider assigns e-mail addresses itself. If so, an e-mail address is accepted even
+     * without the `email_verified` claim.
+     */
     assignsAddresses: z.boolean().exactOptional(),
   }),
+  /** The enrolment servers of the other registrars. */
   desks: z
     .array(z.strictObject({ address: ADDRESS, clientId: TEXT }))
     .max(64)
@@ -161,6 +117,15 @@ const SETTINGS: z.ZodType<Written> = z.strictObject({
   confirmation: z.union([z.literal('post'), MAIL]),
   logFormat: z.enum(LOG_FORMATS).default('auto'),
 })
+
+type Written = Readonly<z.infer<typeof SETTINGS>>
+
+/** The settings of an enrolment server. Paths are absolute, and times are in milliseconds since 1970. */
+export interface EnrolmentSettings extends Omit<Written, 'opens' | 'closes' | 'timeZone' | 'provider'> {
+  readonly opensAt: number
+  readonly closesAt: number
+  readonly provider: Omit<Written['provider'], keyof RequestSettings> & RequestSettings
+}
 
 /** Reads a settings file. An error names the line or the setting that is wrong. */
 export async function readSettings(path: string): Promise<EnrolmentSettings> {

@@ -1,7 +1,15 @@
 /** Connects to a network through some of its peers. */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Client, ClientDependencies, ClientOptions, Trust } from '../../client/index.ts'
-import { clientOf, connect, createClientTransport, validatorAddresses } from '../../client/index.ts'
+import {
+  type Client,
+  type ClientDependencies,
+  type ClientOptions,
+  clientOf,
+  connect,
+  createClientTransport,
+  type Trust,
+  validatorAddresses,
+} from '../../client/index.ts'
 import type { Genesis } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import { withoutWebSockets } from '../../network/multiaddrs.ts'

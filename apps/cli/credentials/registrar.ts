@@ -18,8 +18,11 @@ import type { NetworkOptions } from '../../office/network.ts'
 import { requireAcceptedCodes } from '../../office/series/codes.ts'
 import { table } from '../../office/text.ts'
 import { type CollectOptions, collectRoll } from '../../office/voters/collect.ts'
-import type { CredentialsOptions, IssuedFiles } from '../../office/voters/credentials.ts'
-import { generateCredentials } from '../../office/voters/credentials.ts'
+import {
+  type CredentialsOptions,
+  generateCredentials,
+  type IssuedFiles,
+} from '../../office/voters/credentials.ts'
 import { forgetCredentials, planForgetting } from '../../office/voters/forget.ts'
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/voters/matches.ts'
 import { requireKeysSent } from '../../office/voters/return-key.ts'

@@ -4,8 +4,7 @@
  * validators share the machine's cores, and each validator verifies every ballot.
  */
 import { quorum } from '../../../consensus/index.ts'
-import type { Random } from '../../../core/crypto/index.ts'
-import { multiply, randomScalar } from '../../../core/crypto/index.ts'
+import { multiply, type Random, randomScalar } from '../../../core/crypto/index.ts'
 import {
   type AnyQuestion,
   createCredential,

@@ -8,8 +8,7 @@ import { oneLine, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 import { reportDraftedPapers } from '../series/election.ts'
-import type { DraftOptions } from './publish.ts'
-import { publishFile } from './publish.ts'
+import { type DraftOptions, publishFile } from './publish.ts'
 
 export async function runDraft(file: string, options: DraftOptions, context: Context): Promise<void> {
   const drafted = await publishFile(file, options, context)

@@ -1,8 +1,7 @@
 /** Reads a draft file, shows its plan at the terminal, and publishes it. */
 
 import { dirname } from 'node:path'
-import type { CertifiedElection } from '../../../client/index.ts'
-import { asResult } from '../../../client/index.ts'
+import { asResult, type CertifiedElection } from '../../../client/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { loadDraftFiles } from '../../office/appearance/load.ts'
@@ -10,8 +9,12 @@ import { differenceLines } from '../../office/drafts/differences.ts'
 import { timeZoneOf } from '../../office/drafts/draft-file.ts'
 import { exchangePreview, exchangeWarnings, sizesPreview } from '../../office/drafts/exchange-drafts.ts'
 import type { ExchangePlan } from '../../office/drafts/exchange-plan.ts'
-import type { PlanContext, PublicationPlan } from '../../office/drafts/plan.ts'
-import { byElectorate, planPublication } from '../../office/drafts/plan.ts'
+import {
+  byElectorate,
+  type PlanContext,
+  type PublicationPlan,
+  planPublication,
+} from '../../office/drafts/plan.ts'
 import { draftPreview } from '../../office/drafts/preview.ts'
 import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'

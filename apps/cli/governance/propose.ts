@@ -4,12 +4,15 @@
  */
 import type { CertifiedGovernance } from '../../../client/index.ts'
 import { ok, type Result, toHex } from '../../../core/base/index.ts'
-import type { Genesis, Measure, Office, OpenMotion } from '../../../core/ledger/index.ts'
 import {
   atStep,
+  type Genesis,
   isSame,
+  type Measure,
   motionStep,
   newestOf,
+  type Office,
+  type OpenMotion,
   PARAMETER_NAMES,
   RELEASE,
   signTransaction,

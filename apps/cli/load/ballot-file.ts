@@ -9,7 +9,6 @@
  * Numbers are little-endian. Anybody who has the file can cast the ballots in it. The decoder checks
  * everything except the ballots' proofs, which the network verifies.
  */
-import type { Refusal, Result } from '../../../core/base/index.ts'
 import {
   assert,
   concat,
@@ -17,6 +16,8 @@ import {
   equalBytes,
   fromUtf8,
   ok,
+  type Refusal,
+  type Result,
   refuse,
   utf8,
 } from '../../../core/base/index.ts'

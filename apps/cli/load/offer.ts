@@ -3,8 +3,13 @@
  * and the next batch goes to the next peer. Several requests run at once. If a peer is busy or does not
  * answer, its ballots go to another peer.
  */
-import type { OfferedTransaction, SubmitOutcome, Transport } from '../../../network/index.ts'
-import { decodeOutcomes, encodeTransactionBatch } from '../../../network/index.ts'
+import {
+  decodeOutcomes,
+  encodeTransactionBatch,
+  type OfferedTransaction,
+  type SubmitOutcome,
+  type Transport,
+} from '../../../network/index.ts'
 import { type Clock, sleep } from '../../../node/clock.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import type { Context } from '../context.ts'

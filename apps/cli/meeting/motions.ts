@@ -22,8 +22,9 @@ import {
 import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/drafts/preview.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
-import type { MotionAct, MotionPlan } from '../../office/meeting/acts.ts'
 import {
+  type MotionAct,
+  type MotionPlan,
   motionOnFloor,
   planMotion,
   planWording,
@@ -36,8 +37,7 @@ import { MOTIONS_BYTES_MAX } from '../../office/meeting/limits.ts'
 import { motionRoll, motionRollsIn } from '../../office/meeting/rolls.ts'
 import type { NetworkOptions } from '../../office/network.ts'
 import type { Session } from '../../office/offices.ts'
-import type { Approved } from '../../office/plan.ts'
-import { approve, hashOfPlan, type Plan } from '../../office/plan.ts'
+import { type Approved, approve, hashOfPlan, type Plan } from '../../office/plan.ts'
 import { resultFields, resultText } from '../../office/records/result-text.ts'
 import { count, oneLine, table } from '../../office/text.ts'
 import { confirmPlan } from '../confirm.ts'

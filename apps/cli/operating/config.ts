@@ -3,13 +3,14 @@ import { present } from '../../../core/base/index.ts'
 import { NodeError } from '../../../node/error.ts'
 import { settingsPath } from '../../../node/home/home.ts'
 import { MAX_SETTINGS_CHARACTERS } from '../../../node/home/limits.ts'
-import type { CheckedSettings, SettingFault } from '../../../node/home/settings.ts'
 import {
+  type CheckedSettings,
   checkSettings,
   describeSetting,
   faultText,
   inForce,
   SETTING_NAMES,
+  type SettingFault,
 } from '../../../node/home/settings.ts'
 import { readHttpToken } from '../../../node/keys/keys.ts'
 import { loadRoots, readCertificate } from '../../../node/web/index.ts'

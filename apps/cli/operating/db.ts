@@ -1,7 +1,12 @@
 /** `psephos db check`, `db stat` and `db compact` work on a node's database while the daemon is stopped. */
 import { megabytes } from '../../../core/base/index.ts'
-import type { DatabaseFigures } from '../../../node/backup/upkeep.ts'
-import { checkDatabase, compactDatabase, databaseFigures, mendText } from '../../../node/backup/upkeep.ts'
+import {
+  checkDatabase,
+  compactDatabase,
+  type DatabaseFigures,
+  databaseFigures,
+  mendText,
+} from '../../../node/backup/upkeep.ts'
 import { readHome } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
 import { slowProgress } from '../../office/reporter.ts'

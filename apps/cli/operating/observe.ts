@@ -5,8 +5,14 @@
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { NodeError } from '../../../node/error.ts'
-import type { Home } from '../../../node/home/home.ts'
-import { createObserverHome, exists, genesisPath, openHome, settingsPath } from '../../../node/home/home.ts'
+import {
+  createObserverHome,
+  exists,
+  genesisPath,
+  type Home,
+  openHome,
+  settingsPath,
+} from '../../../node/home/home.ts'
 import { MAX_PEER_ADDRESSES } from '../../../node/home/limits.ts'
 import type { AskPassphrase } from '../../../node/keys/keys.ts'
 import { systemRandom } from '../../../node/random.ts'

@@ -35,20 +35,15 @@ export interface SetupOptions extends Answers {
   readonly telephone?: string
 }
 
-/** The answers that are not settings of the node. */
-export interface Choices {
-  readonly service: Service
-  readonly way?: Way | undefined
-  readonly network?: string | undefined
-  readonly notice?: number | undefined
-}
-
-const CHOICES: z.ZodType<Choices> = z.strictObject({
+const CHOICES = z.strictObject({
   service: z.enum(['systemd', 'background', 'none']),
   way: z.enum(['found', 'join', 'alone']).optional(),
   network: z.string().optional(),
   notice: z.int().optional(),
 })
+
+/** The answers that are not settings of the node. */
+export type Choices = Readonly<z.infer<typeof CHOICES>>
 
 const choicesPath = (home: string): string => join(home, 'setup.json')
 

@@ -20,8 +20,13 @@ import {
   restoreTrustee,
 } from '../../office/trustee/trustee-home.ts'
 import type { Answers, Context } from '../context.ts'
-import type { ProtectionOptions } from '../passphrase.ts'
-import { chosenProtection, newPassphrase, presentPassphrase, requireOneStdin } from '../passphrase.ts'
+import {
+  chosenProtection,
+  newPassphrase,
+  type ProtectionOptions,
+  presentPassphrase,
+  requireOneStdin,
+} from '../passphrase.ts'
 
 const FILE_OPTION = '--backup-passphrase-file'
 

@@ -14,27 +14,20 @@ import { nameOf } from '../../office/names.ts'
 import { preparedExchanges } from '../entries/terms.ts'
 import { FACTS_BYTES_MAX } from '../limits.ts'
 
-export interface ElectionFacts {
-  readonly election: string
-  readonly electionName: string
-  /** When the election opens, in milliseconds since 1970. */
-  readonly opensAt: number
-  /** Public keys of the registrars in hexadecimal, with their names. */
-  readonly registrars: readonly (readonly [publicKey: string, name: string])[]
-  /** Each exchange as a Belenios election in JSON. */
-  readonly exchanges: readonly string[]
-  /** The server's own note of {@link refusesMisread}. Release 0.5 saved none. */
-  readonly refusesMisread?: boolean
-}
-
-const FACTS: z.ZodType<ElectionFacts> = z.object({
+const FACTS = z.object({
   election: z.string(),
   electionName: z.string(),
+  /** When the election opens, in milliseconds since 1970. */
   opensAt: z.number(),
-  registrars: z.array(z.tuple([z.string(), z.string()])),
-  exchanges: z.array(z.string()),
+  /** Public keys of the registrars in hexadecimal, with their names. */
+  registrars: z.array(z.tuple([z.string(), z.string()]).readonly()).readonly(),
+  /** Each exchange as a Belenios election in JSON. */
+  exchanges: z.array(z.string()).readonly(),
+  /** The server's own note of {@link refusesMisread}. Release 0.5 saved none. */
   refusesMisread: z.boolean().exactOptional(),
 })
+
+export type ElectionFacts = Readonly<z.infer<typeof FACTS>>
 
 /**
  * Reads the facts from the network. Undefined while the trustees are still making the keys of the exchanges.

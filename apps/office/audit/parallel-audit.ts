@@ -3,13 +3,16 @@
  * all threads examine ballots. Each thread takes the next small batch when it is free, so all threads end at
  * about the same time, even if one started late.
  */
-import type { Audit, AuditReport, BallotsSeen, Progress } from '../../../core/election/audit/index.ts'
 import {
+  type Audit,
+  type AuditReport,
   BALLOTS_AT_ONCE,
+  type BallotsSeen,
   ballotCount,
   findBadCredential,
   findRoll,
   openAudit,
+  type Progress,
   rollAt,
 } from '../../../core/election/audit/index.ts'
 import { nextBallots } from './audit-task.ts'

@@ -1,6 +1,5 @@
 /** Finds the elections that a change is about. */
-import type { Client } from '../../../client/index.ts'
-import { asResult } from '../../../client/index.ts'
+import { asResult, type Client } from '../../../client/index.ts'
 import {
   closingOf,
   type ElectionRecord,

@@ -7,8 +7,14 @@ import { isDeepStrictEqual } from 'node:util'
 import { withdrawnName } from '../../../client/changes/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { splitDescription } from '../../../core/election/rules/index.ts'
-import type { AccompaniedDraft, ElectionRecord, WithCompanion } from '../../../core/ledger/index.ts'
-import { closingOf, companionOf, withdrawalsOf } from '../../../core/ledger/index.ts'
+import {
+  type AccompaniedDraft,
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  type WithCompanion,
+  withdrawalsOf,
+} from '../../../core/ledger/index.ts'
 import { localTimeText } from '../local-time.ts'
 import { oneLine } from '../text.ts'
 import { isFields } from './rules.ts'

@@ -1,29 +1,28 @@
 /** Turns a draft file into the elections to publish. Commands and the desk show and sign the same plan. */
 
-import type { Custody } from '../../../client/index.ts'
-import { custodyOf } from '../../../client/index.ts'
-import type { Refusal, Result } from '../../../core/base/index.ts'
-import { equalBytes, ok, refuse } from '../../../core/base/index.ts'
+import { type Custody, custodyOf } from '../../../client/index.ts'
+import { equalBytes, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../core/election/internal.ts'
-import type { AccompaniedDraft, ElectionDraft, ElectionRecord } from '../../../core/ledger/index.ts'
-import { applies, companionOf, provisionsOf } from '../../../core/ledger/index.ts'
+import {
+  type AccompaniedDraft,
+  applies,
+  companionOf,
+  type ElectionDraft,
+  type ElectionRecord,
+  provisionsOf,
+} from '../../../core/ledger/index.ts'
 import { isMidnight, machineTimeZone } from '../local-time.ts'
 import type { Plan } from '../plan.ts'
-import type { Problem } from '../problem.ts'
-import { problemLine } from '../problem.ts'
+import { type Problem, problemLine } from '../problem.ts'
 import { custodyProblems } from '../records/custody.ts'
 import { risksText } from '../risks.ts'
-import type { PlannedPapers } from '../series/papers-file.ts'
-import { isPapersFile, type Origin, planPapers } from '../series/papers-file.ts'
+import { isPapersFile, type Origin, type PlannedPapers, planPapers } from '../series/papers-file.ts'
 import { correctionFault } from './copy.ts'
-import type { DraftSurroundings } from './draft-file.ts'
-import { readDraft, timeZoneOf } from './draft-file.ts'
+import { type DraftSurroundings, readDraft, timeZoneOf } from './draft-file.ts'
 import { checkEligible } from './eligible.ts'
 import { exchangeDrafts, exchangeProblems, uuidOfContents } from './exchange-drafts.ts'
-import type { DividedFile, ExchangeFields } from './exchange-field.ts'
-import { withoutExchange } from './exchange-field.ts'
-import type { ExchangePlan, PlanRefusal } from './exchange-plan.ts'
-import { planExchanges } from './exchange-plan.ts'
+import { type DividedFile, type ExchangeFields, withoutExchange } from './exchange-field.ts'
+import { type ExchangePlan, type PlanRefusal, planExchanges } from './exchange-plan.ts'
 import { identifiedDrafts, isPollFile, readPollDraft } from './poll-file.ts'
 import { rulesIn } from './preview.ts'
 import { checkSpares } from './provisions.ts'

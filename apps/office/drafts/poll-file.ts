@@ -5,8 +5,14 @@
  */
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import type { AccompaniedDraft, IdentifiedPoll, PollNames } from '../../../core/ledger/index.ts'
-import { checkDraft, pollDrafts, pollFault } from '../../../core/ledger/index.ts'
+import {
+  type AccompaniedDraft,
+  checkDraft,
+  type IdentifiedPoll,
+  type PollNames,
+  pollDrafts,
+  pollFault,
+} from '../../../core/ledger/index.ts'
 import { type DraftSurroundings, readDraft } from './draft-file.ts'
 
 /** The fields of a draft that an electorate may set for itself. */

@@ -1,11 +1,18 @@
 /** Publishes a plan. It skips what an interrupted run has published, so it can be repeated. */
 
-import type { CertifiedElection } from '../../../client/index.ts'
-import { asResult, readDescription } from '../../../client/index.ts'
+import { asResult, type CertifiedElection, readDescription } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { anyQuestionsJson } from '../../../core/election/index.ts'
-import type { AccompaniedDraft, ElectionDraft, ElectionRecord } from '../../../core/ledger/index.ts'
-import { exchangeFault, isDraft, isRoster, isVoid, missingPieces } from '../../../core/ledger/index.ts'
+import {
+  type AccompaniedDraft,
+  type ElectionDraft,
+  type ElectionRecord,
+  exchangeFault,
+  isDraft,
+  isRoster,
+  isVoid,
+  missingPieces,
+} from '../../../core/ledger/index.ts'
 import { sendFiles } from '../appearance/send.ts'
 import { OfficeError } from '../error.ts'
 import type { Session } from '../offices.ts'

@@ -7,25 +7,12 @@
 
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import * as z from 'zod'
 import { Turns } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
 import { makePrivateDirectory } from '../files.ts'
 import { BOOK_BYTES_MAX } from './limits.ts'
-import { type MailEntry, MailRecord } from './record.ts'
-import { MAILINGS, type Mailing } from './text.ts'
-
-const mailing = z.enum(MAILINGS)
-const mail = { at: z.number(), mailing, voter: z.string() }
-const ENTRY = z.discriminatedUnion('what', [
-  z.object({ what: z.literal('sending'), ...mail, run: z.string() }),
-  z.object({ what: z.enum(['handed', 'returned']), ...mail }),
-  z.object({ what: z.enum(['refused', 'waiting']), ...mail, reason: z.string().optional() }),
-  z.object({ what: z.literal('begun'), at: z.number(), mailing, voters: z.number() }),
-  z.object({ what: z.literal('anew'), at: z.number(), mailing, round: z.number() }),
-  z.object({ what: z.literal('address'), at: z.number(), voter: z.string(), address: z.string() }),
-  z.object({ what: z.literal('reached'), at: z.number(), voter: z.string() }),
-]) as z.ZodType<MailEntry>
+import { MAIL_ENTRY, type MailEntry, MailRecord } from './record.ts'
+import type { Mailing } from './text.ts'
 
 /** An entry without its time. */
 export type NewEntry = MailEntry extends infer Entry
@@ -125,7 +112,7 @@ export class MailBook {
       // not sent. If the line recorded the server's answer, the e-mail stays in the state `sending`.
       return
     }
-    const entry = ENTRY.safeParse(json)
+    const entry = MAIL_ENTRY.safeParse(json)
     if (!entry.success)
       throw new OfficeError(
         'desk-damaged',

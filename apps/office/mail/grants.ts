@@ -7,11 +7,6 @@ import * as z from 'zod'
 import { OfficeError } from '../error.ts'
 import { isThisMachine } from './this-machine.ts'
 
-/** The service that issues a mail server's tokens. Its secret takes the place of the password. */
-export type OAuth =
-  | { readonly kind: 'microsoft'; readonly tenant: string; readonly clientId: string }
-  | { readonly kind: 'google' }
-
 /** A request for a token. */
 export interface Grant {
   readonly url: string
@@ -32,7 +27,7 @@ function isSafeEndpoint(text: string): boolean {
 }
 
 /** The schema of {@link OAuth} in settings files. */
-export const OAUTH: z.ZodType<OAuth> = z.discriminatedUnion('kind', [
+export const OAUTH = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('microsoft'),
     tenant: z.string().refine(isTenant, "expected the tenant's id, or its token endpoint with https"),
@@ -40,6 +35,9 @@ export const OAUTH: z.ZodType<OAuth> = z.discriminatedUnion('kind', [
   }),
   z.strictObject({ kind: z.literal('google') }),
 ])
+
+/** The service that issues a mail server's tokens. Its secret takes the place of the password. */
+export type OAuth = Readonly<z.infer<typeof OAUTH>>
 
 const TOKEN_URI = z.string().refine(isSafeEndpoint).default('https://oauth2.googleapis.com/token')
 const GOOGLE_FILE = z.union([

@@ -3,47 +3,33 @@
  * desk cannot know whether an e-mail was delivered. It only knows that the e-mail was handed to the office's
  * mail server.
  */
-import type { Mailing } from './text.ts'
+import * as z from 'zod'
+import { MAILINGS, type Mailing } from './text.ts'
+
+const mailing = z.enum(MAILINGS)
+const mail = { at: z.number(), mailing, voter: z.string() }
 
 /**
  * A line of the book. `voter` is a public credential in hexadecimal, `run` identifies one desk's pass over
  * the waiting e-mails, and `at` is in milliseconds since 1970.
  */
-export type MailEntry = { readonly at: number } & (
-  | {
-      /** An e-mail is about to be sent. */
-      readonly what: 'sending'
-      readonly mailing: Mailing
-      readonly voter: string
-      readonly run: string
-    }
-  | { readonly what: 'handed' | 'returned'; readonly mailing: Mailing; readonly voter: string }
-  | {
-      /**
-       * `refused`: the mail server refused the e-mail permanently. `waiting`: the attempt failed temporarily,
-       * or the clerk wants to send the e-mail again.
-       */
-      readonly what: 'refused' | 'waiting'
-      readonly mailing: Mailing
-      readonly voter: string
-      readonly reason?: string | undefined
-    }
-  | {
-      /** A mailing to `voters` people starts or resumes. */
-      readonly what: 'begun'
-      readonly mailing: Mailing
-      readonly voters: number
-    }
-  | {
-      /** The mailing is sent once more. `round` counts the repetitions. */
-      readonly what: 'anew'
-      readonly mailing: Mailing
-      readonly round: number
-    }
-  | { readonly what: 'address'; readonly voter: string; readonly address: string }
-  /** The clerk has reached the voter by telephone or letter. */
-  | { readonly what: 'reached'; readonly voter: string }
-)
+export const MAIL_ENTRY = z.discriminatedUnion('what', [
+  // An e-mail is about to be sent.
+  z.object({ what: z.literal('sending'), ...mail, run: z.string() }),
+  z.object({ what: z.enum(['handed', 'returned']), ...mail }),
+  // `refused`: the mail server refused the e-mail permanently. `waiting`: the attempt failed temporarily, or
+  // the clerk wants to send the e-mail again.
+  z.object({ what: z.enum(['refused', 'waiting']), ...mail, reason: z.string().optional() }),
+  // A mailing to `voters` people starts or resumes.
+  z.object({ what: z.literal('begun'), at: z.number(), mailing, voters: z.number() }),
+  // The mailing is sent once more. `round` counts the repetitions.
+  z.object({ what: z.literal('anew'), at: z.number(), mailing, round: z.number() }),
+  z.object({ what: z.literal('address'), at: z.number(), voter: z.string(), address: z.string() }),
+  // The clerk has reached the voter by telephone or letter.
+  z.object({ what: z.literal('reached'), at: z.number(), voter: z.string() }),
+])
+
+export type MailEntry = Readonly<z.infer<typeof MAIL_ENTRY>>
 
 /**
  * The state of one e-mail to one voter. If the state is still `sending` after the desk has stopped, the

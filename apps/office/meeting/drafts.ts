@@ -22,8 +22,7 @@ import {
   seriesId,
 } from '../../../core/ledger/index.ts'
 import { readDraft } from '../drafts/draft-file.ts'
-import type { PlanContext, PublicationPlan } from '../drafts/plan.ts'
-import { publicationOf } from '../drafts/plan.ts'
+import { type PlanContext, type PublicationPlan, publicationOf } from '../drafts/plan.ts'
 import { readRuled } from '../drafts/rules.ts'
 import { accompanied } from '../drafts/translations.ts'
 import { OfficeError, orFail } from '../error.ts'

@@ -3,8 +3,10 @@
  */
 
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
-import type { CertifiedElection, CertifiedExchange, CertifiedGenesis } from '../../../client/index.ts'
 import {
+  type CertifiedElection,
+  type CertifiedExchange,
+  type CertifiedGenesis,
   ceremonyText,
   ceremonyView,
   custodyOf,

@@ -5,8 +5,14 @@
 import { createHash } from 'node:crypto'
 import { fromUtf8, toHex } from '../../../core/base/index.ts'
 import { fileAt, readFiles } from '../../../core/election/audit/index.ts'
-import type { ByteSource, TrusteeKind } from '../../../core/election/index.ts'
-import { parseEvent, parseSetup, parseTrustees, sourceOf } from '../../../core/election/index.ts'
+import {
+  type ByteSource,
+  parseEvent,
+  parseSetup,
+  parseTrustees,
+  sourceOf,
+  type TrusteeKind,
+} from '../../../core/election/index.ts'
 import { type AnyElection, parseAnyElection } from '../../../core/election/internal.ts'
 
 /**

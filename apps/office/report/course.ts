@@ -1,10 +1,11 @@
 /** Renders the report's sections about the trustees and about the election's history. */
 
 import { holderText } from '../../../client/custody/index.ts'
-import type { Act, ElectionRecords } from '../../../client/index.ts'
 import {
+  type Act,
   actsForPeople,
   custodyOf,
+  type ElectionRecords,
   keyHolder,
   partText,
   roleText,

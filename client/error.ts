@@ -136,3 +136,9 @@ export async function asResult<T>(answer: Promise<T>): Promise<Result<T, ClientE
     throw error
   }
 }
+
+/** Awaits `answer`. Returns undefined if the network certifies that it has no such election. */
+export async function unlessUnknown<T>(answer: Promise<T>): Promise<T | undefined> {
+  const read = await asResult(answer)
+  return !read.ok && read.error.code === 'unknown-election' ? undefined : orThrow(read)
+}

@@ -4,13 +4,13 @@
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { asResult, type Trust } from '../../client/index.ts'
+import type { Trust } from '../../client/index.ts'
 import { toHex, unicodeText } from '../../core/base/index.ts'
 import { statusOf } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/keys/keys.ts'
 import type { Logger } from '../../node/log.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
-import { interrupted, isFailure, OfficeError, orFail } from '../office/error.ts'
+import { interrupted, isFailure, OfficeError } from '../office/error.ts'
 import { makePrivateDirectory, readBytesAs } from '../office/files.ts'
 import { readVoterList, type VoterList } from '../office/index.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
@@ -137,10 +137,8 @@ export async function openEnrolmentServer(
   const withNetwork: SubmitterOptions['withNetwork'] = (use) =>
     askNetwork(settings, files, reporter, ({ client }) => use(client))
   const ask = async (): Promise<boolean> => {
-    const read = await askNetwork(settings, files, reporter, ({ client }) =>
-      asResult(client.election(settings.election)),
-    )
-    return statusOf(orFail(read).record) === 'cancelled'
+    const read = await withNetwork((client) => client.election(settings.election))
+    return statusOf(read.record) === 'cancelled'
   }
   return startEnrolmentServer(options, {
     cancellation: { ask },

@@ -24,7 +24,7 @@ import {
   type RequestSettings,
   SESSIONS_RISK,
 } from './log-in/kinds.ts'
-import { MAIL, type MailSettings } from './serving/mail-settings.ts'
+import { MAIL } from './serving/mail-settings.ts'
 
 const TEXT = z.string().trim().min(1).max(300)
 const ADDRESS = TEXT.refine(
@@ -35,11 +35,6 @@ const ISSUER = ADDRESS.refine(
   (text) => /^https:/i.test(text) || (URL.canParse(text) && isThisMachine(new URL(text).hostname)),
   'must begin with https, so that nobody can pretend to be the provider',
 )
-
-/**
- * How people are told that somebody has enrolled in their name: by e-mail, or by a letter from the registrar.
- */
-export type Confirmation = 'post' | MailSettings
 
 const SETTINGS = z.strictObject({
   /** The id (UUID) of the election. */
@@ -114,6 +109,7 @@ const SETTINGS = z.strictObject({
       (rule) => Object.keys(rule).length > 0,
       'name at least one claim and its column, like email: email',
     ),
+  /** How people learn that somebody has enrolled in their name: by the registrar's letter, or by e-mail. */
   confirmation: z.union([z.literal('post'), MAIL]),
   logFormat: z.enum(LOG_FORMATS).default('auto'),
 })

@@ -3,8 +3,5 @@
  * on the user interface, whether terminal or web pages.
  */
 
-export { draftPreview } from './drafts/preview.ts'
-export { OfficeError } from './error.ts'
-export { readStructured } from './reading/structured.ts'
 export { accountOf } from './voters/account.ts'
 export { readVoterList, type Voter, type VoterList, type VoterOptions } from './voters/voter-list.ts'

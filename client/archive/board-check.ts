@@ -9,6 +9,7 @@ import {
   equalBytes,
   fromHex,
   fromUtf8,
+  jsonOf,
   ok,
   type Refusal,
   type Result,
@@ -113,9 +114,5 @@ function namedBy(
 }
 
 function valuesOf(json: string): readonly unknown[] {
-  try {
-    return Object.values(Object(JSON.parse(json)))
-  } catch {
-    return []
-  }
+  return Object.values(Object(jsonOf(json)))
 }

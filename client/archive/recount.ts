@@ -8,15 +8,17 @@
  * valid board, the client goes back to the invalid archive and reads it to the end. This shows whether the
  * peer forged the archive or a quorum certified it.
  */
-import { ok, reasonOf, refuse } from '../../core/base/index.ts'
-import { encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
+import { ok, reasonOf, refuse, toHex } from '../../core/base/index.ts'
+import type { AnyBallot } from '../../core/election/index.ts'
+import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../core/ledger/index.ts'
+import { encodeIds, encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
 import type { Client } from '../client.ts'
 import { asResult } from '../error.ts'
-import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS } from '../limits.ts'
+import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
+import { collect } from '../request.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { type CheckShuffle, Count, type CountVerifier, type TallyCheck } from './count.ts'
 import { pacedParts } from './pace.ts'
-import { fetchReplaced } from './replaced.ts'
 import { ReviewedShuffles } from './reviewed.ts'
 
 export type { TallyCheck }
@@ -149,4 +151,56 @@ async function recountFrom(
   }
   const fault = count.fault()
   return fault === undefined ? ok(count.rows) : refuse('wrong-tally', fault)
+}
+
+interface Source {
+  readonly transport: Pick<Transport, 'request'>
+  readonly client: Pick<Client, 'transaction'>
+}
+
+/**
+ * Reads ballots that voters have replaced by voting again. One voter can replace thousands.
+ * Returns the ballots in the same order as `ids`, or undefined if one of them is not available from any peer.
+ * First asks `peer` for all ballots at once, then asks any peer for each missing ballot.
+ */
+async function fetchReplaced(
+  { transport, client }: Source,
+  peer: PeerName,
+  ids: readonly Uint8Array[],
+  signal: AbortSignal,
+): Promise<readonly AnyBallot[] | undefined> {
+  const chunks = await collect(transport, peer, {
+    protocol: 'transactions',
+    request: encodeIds(ids),
+    chunksMax: ids.length,
+    bytesMax: ids.length * MAX_TRANSACTION_BYTES,
+    timeoutMs: REPLACED_BATCH_MS,
+    signal,
+  }).catch(() => [])
+  const sent = new Map<string, AnyBallot>()
+  for (const chunk of chunks) {
+    const found = decodeTransaction(chunk)
+    if (found.ok && found.value.kind === 'ballot')
+      sent.set(toHex(transactionId(found.value)), found.value.ballot)
+  }
+  const ballots: AnyBallot[] = []
+  for (const id of ids) {
+    const ballot = sent.get(toHex(id)) ?? (await fetchOne(client, id, signal))
+    if (ballot === undefined) return undefined
+    ballots.push(ballot)
+  }
+  return ballots
+}
+
+async function fetchOne(
+  client: Source['client'],
+  id: Uint8Array,
+  signal: AbortSignal,
+): Promise<AnyBallot | undefined> {
+  for (let tries = 0; tries < REPLACED_TRIES; tries++) {
+    signal.throwIfAborted()
+    const found = await asResult(client.transaction(id))
+    if (found.ok && found.value?.kind === 'ballot') return found.value.ballot
+  }
+  return undefined
 }

@@ -2,7 +2,7 @@
  * Sends requests from a voter's device to enrolment servers. The requests use HTTPS and carry no cookies or
  * referrer.
  */
-import { reasonOf } from '../../core/base/index.ts'
+import { jsonOf, reasonOf } from '../../core/base/index.ts'
 import { webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { DESK_ANSWER_BYTES_MAX, DESK_TIMEOUT_MS } from '../limits.ts'
@@ -106,12 +106,7 @@ async function handInAtOne(
 
 /** Returns the JSON that is sent to enrolment servers: the entry with the log-in's token. */
 function entryText({ entry, token }: LoggedIn): string {
-  let parts: unknown
-  try {
-    parts = JSON.parse(entry)
-  } catch {
-    parts = undefined
-  }
+  const parts = jsonOf(entry)
   if (typeof parts === 'object' && parts !== null && Array.isArray((parts as Fields).tickets))
     return JSON.stringify({ ...parts, token })
   throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
@@ -131,13 +126,13 @@ async function ask(desk: string, path: string, body?: string): Promise<Answer> {
       redirect: 'error',
       signal: AbortSignal.timeout(DESK_TIMEOUT_MS),
     })
-    return { isOk: response.ok, status: response.status, json: await jsonOf(response) }
+    return { isOk: response.ok, status: response.status, json: await answerIn(response) }
   } catch (error) {
     throw failed(desk, `it does not answer (${reasonOf(error)})`, error)
   }
 }
 
-async function jsonOf(response: Response): Promise<unknown> {
+async function answerIn(response: Response): Promise<unknown> {
   const reader = response.body?.getReader()
   const decoder = new TextDecoder()
   let text = ''
@@ -150,11 +145,7 @@ async function jsonOf(response: Response): Promise<unknown> {
     }
     text += decoder.decode(part.value, { stream: true })
   }
-  try {
-    return JSON.parse(text + decoder.decode())
-  } catch {
-    return undefined
-  }
+  return jsonOf(text + decoder.decode())
 }
 
 function failed(desk: string, reason: string, cause?: unknown): PsephosError {

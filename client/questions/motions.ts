@@ -1,5 +1,5 @@
 /** Follows a meeting from motion to motion, with few enough questions to repeat them every second. */
-import { ok, type Result } from '../../core/base/index.ts'
+
 import { loadArithmetic } from '../../core/crypto/index.ts'
 import {
   CLOSING_NOTICE_MS,
@@ -15,7 +15,7 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import type { Client } from '../client.ts'
-import { asResult, type ClientError } from '../error.ts'
+import { PsephosError, unlessUnknown } from '../error.ts'
 import type { CertifiedElection } from '../types.ts'
 
 /** A meeting as far as it has come. */
@@ -50,36 +50,26 @@ export async function followMeeting(
   client: Pick<Client, 'election'>,
   id: string,
   before?: Proceedings,
-): Promise<Result<Proceedings, ClientError>> {
-  const roster = isSeriesId(id) ? await asResult(client.election(memberUuid(id, 0))) : undefined
-  if (roster?.ok === false) return roster
-  if (roster === undefined || !isRoster(roster.value.record))
-    return { ok: false, error: { code: 'unknown-election', detail: `"${id}" is not the id of a meeting` } }
-  const uuids = memberUuids(id, membershipOf(roster.value.record)!.series).slice(1)
+): Promise<Proceedings> {
+  const roster = isSeriesId(id) ? await client.election(memberUuid(id, 0)) : undefined
+  if (roster === undefined || !isRoster(roster.record))
+    throw new PsephosError('unknown-election', `"${id}" is not the id of a meeting`)
+  const uuids = memberUuids(id, membershipOf(roster.record)!.series).slice(1)
   // Load the arithmetic before the count, so that the first verdict does not wait for it.
   if (before === undefined) await loadArithmetic()
   const motions = [...(before?.motions ?? [])]
   for (const [i, uuid] of uuids.entries()) {
     const known = motions[i]
     if (known !== undefined && hasEnded(known.record)) continue
-    const read = await asResult(client.election(uuid))
-    if (!read.ok && read.error.code === 'unknown-election') break
-    if (!read.ok) return read
-    if (known !== undefined && read.value.height < known.height) continue
-    const wrong = hasResult(read.value.record) ? faultOfResult(read.value) : undefined
-    if (wrong !== undefined) return { ok: false, error: wrong }
-    motions[i] = { ...read.value, number: i + 1, stage: stageOf(read.value) }
+    const read = await unlessUnknown(client.election(uuid))
+    if (read === undefined) break
+    if (known !== undefined && read.height < known.height) continue
+    const counts = hasResult(read.record) ? recount(read.record, read.ceremony) : undefined
+    if (counts?.ok === false) throw new PsephosError('result-wrong', `${uuid}: ${counts.error.detail}`)
+    motions[i] = { ...read, number: i + 1, stage: stageOf(read) }
   }
-  const isOlder = before !== undefined && roster.value.height < before.roster.height
-  return ok({ id, roster: isOlder ? before.roster : roster.value, uuids, motions })
-}
-
-/** Recomputes the result from the trustees' decryptions. */
-function faultOfResult({ record, ceremony }: CertifiedElection): ClientError | undefined {
-  const counts = recount(record, ceremony)
-  return counts.ok
-    ? undefined
-    : { code: 'result-wrong', detail: `${record.draft.uuid}: ${counts.error.detail}` }
+  const isOlder = before !== undefined && roster.height < before.roster.height
+  return { id, roster: isOlder ? before.roster : roster, uuids, motions }
 }
 
 function stageOf({ record, time }: CertifiedElection): MotionStage {

@@ -4,7 +4,7 @@
  * `translations/HASH.json`. A line at the end of the election's certified description contains the file's
  * hash, so the pages can refuse any other file.
  */
-import { fromUtf8, sha256Hex, utf8 } from '../../core/base/index.ts'
+import { fromJson, sha256Hex, utf8 } from '../../core/base/index.ts'
 import { splitDescription, type Translations } from '../../core/election/rules/index.ts'
 
 export type { Translations }
@@ -47,12 +47,8 @@ export function readDescription(description: string): { readonly text: string; r
  */
 export function readTranslations(file: Uint8Array, name: string): Translations | undefined {
   if (file.length > TRANSLATIONS_BYTES_MAX || `${sha256Hex(file)}.json` !== name) return undefined
-  try {
-    const value: unknown = JSON.parse(fromUtf8(file) ?? '')
-    return isTranslations(value) ? value : undefined
-  } catch {
-    return undefined
-  }
+  const value = fromJson(file)
+  return isTranslations(value) ? value : undefined
 }
 
 function isTranslations(value: unknown): value is Translations {

@@ -118,8 +118,13 @@ export function fromUtf8(bytes: Uint8Array): string | undefined {
 }
 
 export function fromJson(bytes: Uint8Array): unknown {
+  return jsonOf(fromUtf8(bytes) ?? '')
+}
+
+/** Parses JSON; undefined if it is malformed. */
+export function jsonOf(text: string): unknown {
   try {
-    return JSON.parse(fromUtf8(bytes) ?? '')
+    return JSON.parse(text)
   } catch {
     return undefined
   }

@@ -12,6 +12,7 @@ export {
   fromUtf8,
   hexAt,
   hexDigit,
+  jsonOf,
   littleEndian,
   toBase64,
   toBigEndian,

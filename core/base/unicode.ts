@@ -2,6 +2,7 @@
  * Decodes text files as editors and Windows programs save them: UTF-8 or UTF-16, with or without a byte-order
  * mark.
  */
+import { jsonOf } from './bytes.ts'
 
 export interface UnicodeText {
   /** The text without its byte-order mark. Lines end in \n. */
@@ -25,11 +26,7 @@ export function unicodeText(bytes: Uint8Array): UnicodeText | undefined {
  * the bytes are not JSON.
  */
 export function unicodeJson(bytes: Uint8Array): unknown {
-  try {
-    return JSON.parse(unicodeText(bytes)?.text ?? '')
-  } catch {
-    return undefined
-  }
+  return jsonOf(unicodeText(bytes)?.text ?? '')
 }
 
 /**

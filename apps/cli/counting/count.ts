@@ -3,15 +3,15 @@ import { extname } from 'node:path'
 import { budgetText, budgetView } from '../../office/budgets/budget-text.ts'
 import { type BudgetOptions, countBudgetFile, isBudgetFile } from '../../office/budgets/count-budget.ts'
 import { countedPabulib } from '../../office/budgets/write.ts'
-import { countFiles, type FileCount } from '../../office/counting/count-file.ts'
+import { type CountedFile, countFiles, type FileCount, sizeOf } from '../../office/counting/count-file.ts'
 import { countText, fileCountView } from '../../office/counting/count-text.ts'
 import type { CountOptions } from '../../office/counting/settings.ts'
 import { ballotsBlt, ballotsCsv } from '../../office/counting/write.ts'
-import { usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
-import { count } from '../../office/text.ts'
+import { count, oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
-import { confirmFiles } from './confirm.ts'
+import type { Prompter } from '../prompter.ts'
 
 interface Options extends CountOptions, BudgetOptions {
   /** A new file for the ballots. Its ending chooses the format. */
@@ -73,4 +73,20 @@ async function writeBallots(out: string, counted: FileCount): Promise<string> {
       ? 'A recount needs the same method and rule for ties.'
       : 'A recount needs the same method, seats, withdrawals and rules for mistakes and ties.',
   ].join(' ')
+}
+
+/** Shows how files of ballots were read. If something was left out, asks the user to check that. */
+async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): Promise<void> {
+  const isSingle = files.length === 1
+  const linesOf = (lines: (file: CountedFile) => readonly string[]): readonly string[] =>
+    files.flatMap((one) => lines(one).map((line) => oneLine(isSingle ? line : `${one.file}: ${line}`)))
+  const account = linesOf((one) => (isSingle ? one.account : [count(sizeOf(one), 'ballot'), ...one.account]))
+  const warnings = linesOf((one) => one.warnings)
+  for (const line of warnings) prompter.warn(line)
+  const isDoubtful = warnings.length > 0 || files.some((one) => one.isDoubtful || one.leftOut.length > 0)
+  if (!isDoubtful) for (const line of account) prompter.progress(line)
+  else if (!(await prompter.confirms(account))) {
+    const names = files.map(({ file }) => file).join(' or ')
+    throw new OfficeError('not-confirmed', `nothing was counted; correct ${names}, then repeat the command`)
+  }
 }

@@ -6,7 +6,7 @@ import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import type { DeskReceipt, PreparedLogIn } from '../../../client/index.ts'
-import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { jsonOf, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { isFailure, ofFile } from '../../office/error.ts'
 import { readText, replaceFile } from '../../office/files.ts'
 
@@ -91,12 +91,8 @@ export async function readEnrolmentFile(credential: string): Promise<EnrolmentFi
 
 export function parseEnrolmentFile(text: string): Result<EnrolmentFile, Refusal<'enrolment-malformed'>> {
   const wrong = refuse('enrolment-malformed', 'it is damaged, or is not a file of psephos')
-  try {
-    const read = SHAPE.safeParse(JSON.parse(text))
-    return read.success ? ok(read.data) : wrong
-  } catch {
-    return wrong
-  }
+  const read = SHAPE.safeParse(jsonOf(text))
+  return read.success ? ok(read.data) : wrong
 }
 
 /**

@@ -1,8 +1,7 @@
 /** Checks the newest block and the protocol version, by a node's certified answers. */
-import { asResult, type Trust } from '../../../client/index.ts'
+import type { Trust } from '../../../client/index.ts'
 import { durationText, reasonOf } from '../../../core/base/index.ts'
 import { amendedAt, type Genesis, longestRestMs, NEWEST_VERSION } from '../../../core/ledger/index.ts'
-import { orFail } from '../../office/error.ts'
 import { withClient } from '../../office/network.ts'
 import { risksOf, versionIn } from '../../office/risks.ts'
 import type { Context } from '../context.ts'
@@ -22,9 +21,7 @@ export async function checkChain(
   try {
     // The client would warn that it asks a single node, which is the purpose here.
     const quiet = { signal, warn: () => undefined }
-    const answer = orFail(
-      await withClient(trust, addresses, quiet, ({ client }) => asResult(client.governance())),
-    )
+    const answer = await withClient(trust, addresses, quiet, ({ client }) => client.governance())
     const { validators, parameters } = amendedAt(trust.genesis, answer.amendments, answer.height + 1)
     const pace = { heartbeatMs: parameters.heartbeatMs, restMs: longestRestMs(versionIn(answer)) }
     const block = blockFinding(answer.height, Date.now() - answer.time, pace, basis)

@@ -1,7 +1,7 @@
 /** Reads a draft file, shows its plan at the terminal, and publishes it. */
 
 import { dirname } from 'node:path'
-import { asResult, type CertifiedElection } from '../../../client/index.ts'
+import { type CertifiedElection, unlessUnknown } from '../../../client/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { loadDraftFiles } from '../../office/appearance/load.ts'
@@ -17,7 +17,7 @@ import {
 } from '../../office/drafts/plan.ts'
 import { draftPreview } from '../../office/drafts/preview.ts'
 import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
-import { OfficeError, ofFile, orFail } from '../../office/error.ts'
+import { OfficeError, ofFile } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
@@ -95,8 +95,7 @@ async function planContextOf({ client, trust, key, genesis }: Session): Promise<
     now: Date.now(),
     newUuid: () => createUuid(systemRandom),
     findRecord: async (uuid) => {
-      const read = await asResult(client.election(uuid))
-      return !read.ok && read.error.code === 'unknown-election' ? undefined : orFail(read).record
+      return (await unlessUnknown(client.election(uuid)))?.record
     },
   }
 }

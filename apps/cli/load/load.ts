@@ -1,7 +1,10 @@
 /** `psephos load run UUID`: casts prepared ballots at a fixed rate and reports what happened to them. */
+
+import { setFlagsFromString } from 'node:v8'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, statusOf, takesBallots } from '../../../core/ledger/index.ts'
 import { type Clock, systemClock } from '../../../node/clock.ts'
+import { hashNatively } from '../../../node/native-hasher.ts'
 import { OfficeError, ofFile } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
@@ -15,7 +18,6 @@ import type { Percentiles } from './book.ts'
 import { reachTakers } from './offer.ts'
 import { purposeOf } from './prepare.ts'
 import { ballotsNeeded, type LoadOutcome, runLoad } from './run.ts'
-import { spareProcessors } from './sparing.ts'
 
 export interface LoadRunOptions extends NetworkOptions {
   readonly ballots: string
@@ -151,4 +153,13 @@ function report(uuid: string, options: LoadRunOptions, outcome: LoadOutcome, con
   if (fates.lost > 0)
     throw new OfficeError('ballots-lost', `${fates.lost} of ${fates.accepted} ballots taken were not final`)
   if (!isOk) throw new OfficeError('nothing-finalised', 'no ballot became final; the codes above say why')
+}
+
+/** Leaves as much processor time as possible to daemons on this machine. Call it once, before the load. */
+export async function spareProcessors(): Promise<void> {
+  // The client checks the roots of all blocks.
+  await hashNatively()
+  // V8 counts sent buffers as growth of the small heap, and would collect all of it twice a second. At 2,000
+  // ballots a second, that is about a third of the client's work.
+  setFlagsFromString('--heap-growing-percent=400')
 }

@@ -3,8 +3,10 @@
  * distort the measurement.
  */
 import { exchangeIn } from '../../../core/election/internal.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, encodeRecord } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
+import { startThread } from '../../../node/thread.ts'
+import { onThreads } from '../../../node/thread-pool.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readBytesAs, writeNewFileOf } from '../../office/files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../office/limits.ts'
@@ -12,9 +14,9 @@ import type { NetworkOptions } from '../../office/network.ts'
 import { readCredentials } from '../../office/voters/credentials-file.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
-import { LOAD_PROGRESS_MS, MAX_PREPARED_BALLOTS } from '../limits.ts'
+import { BALLOTS_PER_ORDER, LOAD_PROGRESS_MS, MAX_PREPARED_BALLOTS } from '../limits.ts'
 import { encodeBallotFile, type Purpose } from './ballot-file.ts'
-import { makeBallots } from './ballot-makers.ts'
+import type { Made, Order } from './ballot-worker.ts'
 
 export interface LoadPrepareOptions extends NetworkOptions {
   readonly credentials: string
@@ -99,4 +101,18 @@ async function* told(
     tell(done)
   }
   tell(done)
+}
+
+/**
+ * Makes a ballot with random answers for each private credential. Yields encoded transactions in batches, in
+ * any order. Uses one thread per core.
+ */
+export function makeBallots(record: ElectionRecord, credentials: readonly string[]): AsyncGenerator<Made> {
+  const encoded = encodeRecord(record)
+  return onThreads(() => startThread('ballot-worker', import.meta.url, encoded), ordersOf(credentials))
+}
+
+function* ordersOf(credentials: readonly string[]): Generator<Order> {
+  for (let from = 0; from < credentials.length; from += BALLOTS_PER_ORDER)
+    yield credentials.slice(from, from + BALLOTS_PER_ORDER)
 }

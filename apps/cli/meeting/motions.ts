@@ -20,7 +20,7 @@ import {
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
 import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/drafts/preview.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import {
   type MotionAct,
@@ -74,7 +74,7 @@ export async function runWord(
 }
 
 export async function runShow(id: string, options: NetworkOptions, context: Context): Promise<void> {
-  report(orFail(await withNetwork(options, context, ({ client }) => followMeeting(client, id))), context)
+  report(await withNetwork(options, context, ({ client }) => followMeeting(client, id)), context)
 }
 
 /** Returns the reason of a request that the registrar was shown, or else the usual one. */
@@ -110,7 +110,7 @@ function commandOf(
       const lines = [...wordingLines(motion.record), ...standingLines(motion), `You are about to ${act} it.`]
       const shown = hashOfPlan(await confirmed(context, planIn(meeting), lines))
       // The question may have stayed on the screen for a long time.
-      const plan = planIn(orFail(await followMeeting(client, id, meeting)))
+      const plan = planIn(await followMeeting(client, id, meeting))
       const status = await signMotion(approve(plan, shown), session)
       if (act !== 'close' || status?.state !== 'made') return
       context.progress('the closing is signed; waiting for the verdict')
@@ -138,9 +138,9 @@ function seated(
   act: (session: Session, meeting: Proceedings) => Promise<void>,
 ): Promise<void> {
   return withOffice(office, options, context, async (session) => {
-    const meeting = orFail(await followMeeting(session.client, id))
+    const meeting = await followMeeting(session.client, id)
     await act(session, meeting)
-    report(orFail(await followMeeting(session.client, id, meeting)), context)
+    report(await followMeeting(session.client, id, meeting), context)
   })
 }
 

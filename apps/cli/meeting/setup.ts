@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { followMeeting } from '../../../client/index.ts'
 import { ok } from '../../../core/base/index.ts'
 import { provisionsOf, seriesIdIn } from '../../../core/ledger/index.ts'
-import { orFail } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import { planMeeting } from '../../office/meeting/drafts.ts'
 import { acceptedRoll, MOTIONS_FILE, motionsText } from '../../office/meeting/rolls.ts'
@@ -37,7 +36,7 @@ export async function runPrepare(
   options: NetworkOptions,
   context: Context,
 ): Promise<void> {
-  const meeting = orFail(await withNetwork(options, context, ({ client }) => followMeeting(client, id)))
+  const meeting = await withNetwork(options, context, ({ client }) => followMeeting(client, id))
   const { record } = meeting.roster
   acceptedRoll(record)
   const file = join(directory, MOTIONS_FILE)

@@ -7,38 +7,46 @@
  */
 
 import { encodeQR } from 'qr'
+import { courseLines, ENGLISH_CHANGES, originLines, withdrawalLines } from '../../../client/changes/index.ts'
+import { plainProse, shownOrder } from '../../../client/drawing/index.ts'
 import {
   asResult,
   ballotName,
   type CastBallot,
   type CastProgress,
+  type CertifiedElection,
   type Client,
+  type ClientError,
   notOpenText,
   noVoteText,
   type PreparedBallot,
+  shownQuestion,
 } from '../../../client/index.ts'
-import { fromBase64 } from '../../../core/base/index.ts'
+import { fromBase64, jsonOf, type Result } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
   isSeriesId,
   provisionsOf,
   seriesIdIn,
+  takesBallots,
+  withdrawalsOf,
 } from '../../../core/ledger/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { questionNotes } from '../../office/appearance/text.ts'
 import { quorumPreview } from '../../office/drafts/preview.ts'
 import { isFailure, OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText, requireFree, writeNewFile } from '../../office/files.ts'
 import type { Connection, NetworkOptions } from '../../office/network.ts'
 import { tellCustody } from '../../office/records/custody.ts'
+import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { Answers, Context, Terminal } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
-import { askAnswers } from './ask.ts'
+import { askAnswers, type Layout } from './ask.ts'
 import { ballotFiles } from './ballot-files.ts'
 import { finishEarlier, type KeptOpenings, keptOpenings, tellDigits } from './digits.ts'
-import { layoutsOf } from './layouts.ts'
-import { tellChanges } from './notices.ts'
 import { voteInSeries } from './series.ts'
 
 export interface VoteOptions extends NetworkOptions, Answers {
@@ -368,16 +376,61 @@ export function parseAnswers(text: string): readonly (readonly number[])[] {
       '--answers must be a JSON list with a list of numbers for each question, ' +
         "such as '[[1,0],[0,0,1]]'; psephos vote --help says what they mean",
     )
-  let value: unknown
-  try {
-    value = JSON.parse(text)
-  } catch {
-    throw wrong()
-  }
+  const value = jsonOf(text)
   if (!Array.isArray(value) || !value.every(isAnswer)) throw wrong()
   return value
 }
 
 function isAnswer(value: unknown): value is readonly number[] {
   return Array.isArray(value) && value.every((item) => Number.isSafeInteger(item))
+}
+
+/**
+ * Arranges each question's answers and statements for one voter. Only warns if the statements do not load,
+ * because a voter must be able to vote without them.
+ */
+async function layoutsOf(
+  client: Client,
+  record: ElectionRecord,
+  context: Pick<Context, 'warn'>,
+): Promise<readonly Layout[]> {
+  const booklet = await asResult(client.booklet(record))
+  if (!booklet.ok) context.warn(`the statements are not shown: ${oneLine(booklet.error.detail)}`)
+  const profiles = booklet.ok ? booklet.value?.profiles : undefined
+  const advice = `   To see pictures and documents: psephos election files ${record.draft.uuid} --out DIRECTORY`
+  return record.draft.questions.map(shownQuestion).map((question, i) => {
+    const own = companionOf(record).appearance?.questions?.[i] ?? {}
+    const order = own.randomOrder ? shownOrder(question, systemRandom) : [...question.answers.keys()]
+    const rows = order.map((answer) => {
+      const statement = profiles?.[i]?.[answer]?.statement
+      return { answer, statement: statement && plainProse(statement) }
+    })
+    return { notes: [...questionNotes(own), ...(own.document || own.pictures ? [advice] : [])], rows }
+  })
+}
+
+/** Reads an election, prints its notices if it is open, and returns it. */
+async function tellChanges(
+  client: Client,
+  uuid: string,
+  context: Pick<Context, 'progress'>,
+): Promise<Result<CertifiedElection, ClientError>> {
+  const read = await asResult(client.election(uuid))
+  if (!read.ok || !takesBallots(read.value.record)) return read
+  const { record } = read.value
+  for (const linesOf of [originLines, courseLines, withdrawalLines])
+    for (const line of linesOf(record, ENGLISH_CHANGES)) context.progress(oneLine(line))
+  if (withdrawalsOf(record).length > 0)
+    context.progress(
+      'A ballot for a withdrawn candidate stays valid, but cannot elect that candidate. ' +
+        'In a ranking, your later choices move up.',
+    )
+  if (provisionsOf(record).oneBallot)
+    context.progress('You can cast only one ballot. You cannot change it afterwards.')
+  if (provisionsOf(record).returnCodes)
+    context.progress(
+      'Keep your letter at hand: after casting, you compare check numbers with it. ' +
+        'If you see none, or others, call the office before the vote ends.',
+    )
+  return read
 }

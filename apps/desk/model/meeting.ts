@@ -9,16 +9,20 @@ import { exists } from '../../../node/home/home.ts'
 import { readText } from '../../office/files.ts'
 import type { Wording } from '../../office/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/meeting/limits.ts'
-import type { MotionRolls } from '../../office/meeting/rolls.ts'
-import { acceptedRoll, motionRoll, motionRollsIn, motionsText } from '../../office/meeting/rolls.ts'
+import {
+  acceptedRoll,
+  type MotionRolls,
+  motionRoll,
+  motionRollsIn,
+  motionsText,
+} from '../../office/meeting/rolls.ts'
 import type { SigningKey } from '../../office/offices.ts'
 import { credentialsIn } from '../../office/voters/credentials-file.ts'
 import type { RollFile } from '../../office/voters/roll.ts'
 import { UNLOCKED_MS } from '../limits.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
-import type { DeskOffice } from '../store/keys.ts'
-import { heldOffices } from '../store/keys.ts'
+import { type DeskOffice, heldOffices } from '../store/keys.ts'
 import { findMotions } from '../store/motions.ts'
 import type { Desk } from './desk.ts'
 import type { Keyring } from './keyring.ts'

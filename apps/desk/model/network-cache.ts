@@ -4,7 +4,6 @@
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import {
-  asResult,
   type CertifiedElection,
   type CertifiedExchange,
   type CertifiedGenesis,
@@ -14,10 +13,11 @@ import {
   followMeeting,
   type Proceedings,
   type Trust,
+  unlessUnknown,
   type VoterStanding,
   validatorPages,
 } from '../../../client/index.ts'
-import { type Refusal, type Result, reasonOf, toHex } from '../../../core/base/index.ts'
+import { type Refusal, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
 import {
@@ -45,7 +45,7 @@ export interface Reading<T> {
  */
 export type Listed = ElectionSummary & { readonly administrator: string; readonly hasSafeguards: boolean }
 
-type Question<T> = (client: Client) => Promise<Result<T, Refusal>>
+type Question<T> = (client: Client) => Promise<T>
 type CachedReading = Reading<unknown> & {
   readonly running?: Promise<void> | undefined
   /** Whether the next read must ask the network, for example because the desk has sent a transaction. */
@@ -90,41 +90,30 @@ export class NetworkCache {
 
   elections(): Promise<Reading<readonly Listed[]>> {
     return this.#read('elections', async (client) => {
-      const all = await asResult(client.elections())
-      if (!all.ok) return all
-      const { elections, administrators, hasSafeguards } = all.value
-      const value = elections.map((one, i) => ({ ...one, administrator: administrators[i]!, hasSafeguards }))
-      return { ok: true, value }
+      const { elections, administrators, hasSafeguards } = await client.elections()
+      return elections.map((one, i) => ({ ...one, administrator: administrators[i]!, hasSafeguards }))
     })
   }
 
   election(uuid: string): Promise<Reading<CertifiedElection>> {
-    return this.#read(`election ${uuid}`, async (client) => {
-      const election = await asResult(client.election(uuid))
-      const isMissing = !election.ok && election.error.code === 'unknown-election'
-      return isMissing ? { ok: true, value: undefined } : election
-    })
+    return this.#read(`election ${uuid}`, (client) => unlessUnknown(client.election(uuid)))
   }
 
   /** Reads the exchanges in which voters get credentials for an election. */
   exchanges(election: CertifiedElection): Promise<Reading<readonly CertifiedExchange[]>> {
-    return this.#read(`exchanges ${election.record.draft.uuid}`, (client) =>
-      asResult(client.exchanges(election)),
-    )
+    return this.#read(`exchanges ${election.record.draft.uuid}`, (client) => client.exchanges(election))
   }
 
   /**
    * Reads whether a voter is on the roll, has voted, or is struck off. `credential` is the public credential.
    */
   voter(uuid: string, credential: Uint8Array): Promise<Reading<VoterStanding>> {
-    return this.#read(`voter ${uuid} ${toHex(credential)}`, (client) =>
-      asResult(client.voter(uuid, credential)),
-    )
+    return this.#read(`voter ${uuid} ${toHex(credential)}`, (client) => client.voter(uuid, credential))
   }
 
   /** Reads a poll, in which several electorates vote on the same questions. */
   poll(id: string): Promise<Reading<CertifiedPoll>> {
-    return this.#read(`poll ${id}`, (client) => asResult(client.poll(id)))
+    return this.#read(`poll ${id}`, (client) => client.poll(id))
   }
 
   /** Reads how far a meeting has come. */
@@ -137,8 +126,8 @@ export class NetworkCache {
   /** Reads the network's current validators, administrators and registrars. */
   offices(): Promise<Reading<CertifiedGenesis>> {
     return this.#read('offices', async (client) => {
-      const offices = await asResult(client.genesis())
-      if (offices.ok) this.#follow(offices.value.next)
+      const offices = await client.genesis()
+      this.#follow(offices.next)
       return offices
     })
   }
@@ -158,7 +147,7 @@ export class NetworkCache {
 
   /** Reads the validators' decisions, such as the protocol version. */
   governance(): Promise<Reading<CertifiedGovernance>> {
-    return this.#read('governance', (client) => asResult(client.governance()))
+    return this.#read('governance', (client) => client.governance())
   }
 
   /** Marks the cached answers about an election as outdated, so that the next read asks the network. */
@@ -214,7 +203,7 @@ export class NetworkCache {
     const ask = async (): Promise<void> => {
       const { running: _, ...before } = this.#entries.get(key) ?? {}
       const answer = await this.connection()
-        .then(({ client }) => question(client))
+        .then(async ({ client }) => ({ ok: true as const, value: await question(client) }))
         .catch((error: unknown) => ({ ok: false as const, error: refusalOf(error) }))
       this.#isSilent = !answer.ok && answer.error.code === 'no-peer'
       if (!this.#isSilent) this.#answeredAt = Date.now()

@@ -10,20 +10,12 @@
  * match the person's weight. If the weight is corrected later, only a server that kept all the ballots has
  * usable tickets, and such a server must not be able to decide the outcome alone.
  */
+
+import type { Identified } from '../entries/entry.ts'
 import type { Listed } from '../entries/people.ts'
 
 /** An entry in the evidence whose log-in is verified. */
-export interface Found {
-  readonly nonce: string
-  readonly person: Listed
-  /** Set if the log-in fits the person only as release 0.5 read the list. */
-  readonly isMisread?: true
-  /** When the person logged in, in seconds since 1970. */
-  readonly at: number
-  /** When the provider made the token, in seconds since 1970. */
-  readonly issuedAt: number
-  /** The client id of the enrolment server through which the person logged in. */
-  readonly client: string
+export interface Found extends Omit<Identified, 'entry'> {
   /** The tickets that match the person's weight, and so go on a roll. */
   readonly tickets: readonly { readonly election: string; readonly credential: string }[]
   /** Why the tickets of this copy cannot be used. If set, `tickets` is empty. */

@@ -27,9 +27,9 @@ import {
   mergeChoices,
 } from '../evidence/merge.ts'
 import type { Found } from '../evidence/standing.ts'
+import { KEY_NOTES_MAX } from '../limits.ts'
 import { withAcceptedRolls } from './accepted.ts'
 import { readLetters } from './letters.ts'
-import { withFewKeyNotes } from './notes.ts'
 
 export interface MakeRollOptions {
   readonly list: VoterList
@@ -241,4 +241,17 @@ async function writeMissing(
   ])
   const heading = ['name', ...(isWeighted ? ['weight'] : []), 'number', 'email', ...headings]
   await writeTable(path, heading, rows, 0o600)
+}
+
+/**
+ * Keeps the first `KEY_NOTES_MAX` notes that say that two people have the same key. Combines the remaining
+ * ones into a single note that lists each pair of people.
+ */
+export function withFewKeyNotes(faults: readonly MergeFault[]): readonly MergeFault[] {
+  const further = new Set(faults.filter(({ code }) => code === 'key-shared').slice(KEY_NOTES_MAX))
+  const [first] = further
+  if (first === undefined) return faults
+  const detail = `${first.detail}. This holds for each of these pairs`
+  const people = [...further].map((fault) => fault.people.join(' / '))
+  return [...faults.filter((fault) => !further.has(fault)), { ...first, detail, people }]
 }

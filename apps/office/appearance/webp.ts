@@ -3,11 +3,7 @@
  * before it compares them with the file's header, so that header alone does not limit its work.
  */
 import { PIXELS_MAX } from './limits.ts'
-
-interface Size {
-  readonly width: number
-  readonly height: number
-}
+import type { Size } from './scale.ts'
 
 const FILE_HEADER_BYTES = 12
 const CHUNK_HEADER_BYTES = 8

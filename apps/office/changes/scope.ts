@@ -1,5 +1,5 @@
 /** Finds the elections that a change is about. */
-import { asResult, type Client } from '../../../client/index.ts'
+import { type Client, unlessUnknown } from '../../../client/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -11,7 +11,6 @@ import {
   pollIdIn,
   type Withdrawal,
 } from '../../../core/ledger/index.ts'
-import { orFail } from '../error.ts'
 import { pollOf } from '../records/poll-text.ts'
 import { fetchSeries } from '../series/fetch.ts'
 import type { ProposedChange } from './requests.ts'
@@ -57,10 +56,9 @@ export async function electoratesWith(
 ): Promise<readonly ElectionRecord[] | undefined> {
   const id = pollIdIn(uuid)
   if (id === undefined) return undefined
-  const poll = await asResult(client.poll(id))
-  if (!poll.ok && poll.error.code === 'unknown-election') return undefined
-  const all = orFail(poll).electorates.map(({ read }) => read.record)
-  return all.some(({ draft }) => draft.uuid === uuid) ? all : undefined
+  const poll = await unlessUnknown(client.poll(id))
+  const all = poll?.electorates.map(({ read }) => read.record)
+  return all?.some(({ draft }) => draft.uuid === uuid) ? all : undefined
 }
 
 export function isChangeable(record: ElectionRecord, now: number): boolean {

@@ -3,7 +3,7 @@
  * them; `psephos audit` does.
  */
 
-import { fromUtf8, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
+import { fromUtf8, jsonOf, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
 import { archiveDirectory, isNamedByItsHash, parseEvent, parseSetup } from '../../../core/election/index.ts'
 import {
   type AnyElection,
@@ -15,7 +15,7 @@ import {
 } from '../../../core/election/internal.ts'
 import { oneLine } from '../text.ts'
 import { KINDS } from './kinds.ts'
-import { jsonOf, rowsOf } from './plain-lists.ts'
+import { rowsOf } from './plain-lists.ts'
 import type { Rankings, RankingsRefusal } from './rankings.ts'
 
 /** Whether these bytes begin like a Belenios archive. */

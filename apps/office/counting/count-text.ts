@@ -1,10 +1,10 @@
 /** Explains how the ballots of files were counted, in plain text and for programs. */
 
 import { countView, explainCount, mistakesOf, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
+import type { Ballot, CountSettings, Method } from '../../../core/election/counting/index.ts'
 import { count, oneLine } from '../text.ts'
 import { remembering } from './cells.ts'
 import { type FileCount, sizeOf } from './count-file.ts'
-import { faultOf } from './faults.ts'
 import { partsText } from './parts-text.ts'
 import { LISTED_MAX } from './rankings.ts'
 
@@ -49,4 +49,30 @@ function invalidText({ files, answers, method, settings, outcome }: FileCount): 
   if (settings.mistakes === undefined && mistakesOf(method) === 'invalid')
     text.push('If your rules count a part of such ballots, say so with --mistakes.')
   return [text.join('\n')]
+}
+
+/** Says why a ballot is invalid, such as `place 2 is missing`. */
+function faultOf(
+  ballot: Ballot,
+  method: Method,
+  { grades = 0, most, withdrawn = [] }: CountSettings,
+  answers: readonly string[],
+): string {
+  const stands = (answer: number): boolean => !withdrawn.includes(answer)
+  if (method.startsWith('majority-judgment')) {
+    const at = ballot.findIndex((grade, answer) => stands(answer) && (grade < 1 || grade > grades))
+    return ballot[at] === 0
+      ? `${answers[at]} has no grade`
+      : `${answers[at]} has ${ballot[at]}, which is none of the grades`
+  }
+  if (method === 'score' || method === 'approval') {
+    const limit = method === 'approval' ? 1 : (most ?? 0)
+    const at = ballot.findIndex((points, answer) => stands(answer) && points > limit)
+    return `${answers[at]} has ${ballot[at]} points, more than ${limit}`
+  }
+  for (let place = 1; ; place++) {
+    if (!ballot.includes(place)) return `place ${place} is missing`
+    const equal = answers.filter((_, answer) => stands(answer) && ballot[answer] === place)
+    if (equal.length > 1) return `${equal.join(' and ')} share place ${place}`
+  }
 }

@@ -1,4 +1,6 @@
 /** Reads two formats: ballots in the JSON that `belenios-tool method` accepts, and Debian's tally sheets. */
+
+import { jsonOf } from '../../../core/base/index.ts'
 import type { Ballot } from '../../../core/election/counting/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
 import { ballotsOf, fault, linesOf, lineText, numbered, type RankedLine, type Rankings } from './rankings.ts'
@@ -13,15 +15,6 @@ export function jsonRankings(text: string): Rankings {
     )
   const answers = numbered(ballots[0]!.length)
   return { answers, ballots, isUnnamed: true, account: ['ballots in JSON, without names'] }
-}
-
-/** Parses JSON; undefined if it is malformed. */
-export function jsonOf(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
 }
 
 /** Returns parsed JSON as ballots; undefined if the JSON is not a list of ballots. */

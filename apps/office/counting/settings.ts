@@ -1,7 +1,7 @@
 /** Works out the settings of a count from its options and from what its files state. */
 
-import { mistakesOf } from '../../../client/counting/index.ts'
-import type { CountSettings, Method, Mistakes } from '../../../core/election/counting/index.ts'
+import { type Counted, mistakesOf } from '../../../client/counting/index.ts'
+import type { Method, Mistakes } from '../../../core/election/counting/index.ts'
 import { usageError } from '../error.ts'
 import { wordKey } from './cells.ts'
 import { KINDS } from './kinds.ts'
@@ -24,12 +24,7 @@ export interface CountOptions extends LoadOptions {
   readonly skipAtMost?: number
 }
 
-export interface CountPlan {
-  readonly method: Method
-  readonly answers: readonly string[]
-  readonly grades: readonly string[]
-  readonly settings: CountSettings
-}
+export type CountPlan = Omit<Counted, 'outcome'>
 
 /** Returns how to count. An option overrides the files, and the files must agree with each other. */
 export function planOf(files: readonly LoadedFile[], options: CountOptions): CountPlan {

@@ -9,7 +9,15 @@
 import { join } from 'node:path'
 import { setImmediate as pause } from 'node:timers/promises'
 import * as z from 'zod'
-import { concatAll, equalBytes, fromBase64, fromHex, toBase64, toHex } from '../../../core/base/index.ts'
+import {
+  concatAll,
+  equalBytes,
+  fromBase64,
+  fromHex,
+  jsonOf,
+  toBase64,
+  toHex,
+} from '../../../core/base/index.ts'
 import {
   compareCredentials,
   flatRoll,
@@ -26,6 +34,7 @@ import {
   revocationOf,
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
+import { pointAt } from '../voters/credentials.ts'
 import { allCodesIn } from '../voters/credentials-file.ts'
 import { POINT_BYTES, pointsFor } from '../voters/issue.ts'
 import { asAccepted, type RollFile, readRoll } from '../voters/roll.ts'
@@ -134,11 +143,7 @@ function motionUuids(roster: ElectionRecord): readonly string[] {
 }
 
 function contentOf(text: string): z.infer<typeof FILE> | undefined {
-  try {
-    return FILE.parse(JSON.parse(text))
-  } catch {
-    return undefined
-  }
+  return FILE.safeParse(jsonOf(text)).data
 }
 
 function rollOf(entries: readonly RollEntry[], isWeighted: boolean): RollFile {
@@ -148,8 +153,4 @@ function rollOf(entries: readonly RollEntry[], isWeighted: boolean): RollFile {
 /** A register's seal cannot pass for this one, because the owners in a register contain line breaks. */
 function sealedLines(rolls: MotionRolls): readonly SealedLine[] {
   return rolls.map(({ credential, inMotions }) => ({ credential, owner: toBase64(inMotions) }))
-}
-
-function pointAt(points: Uint8Array, i: number): Uint8Array {
-  return points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
 }

@@ -3,10 +3,13 @@
  * external fonts or external images, and its content security policy forbids them. It prints on A4 and Letter
  * in black and white, with page numbers and repeated headings.
  */
+
+import { accentsOf } from '../../../client/drawing/index.ts'
 import type { Figures } from '../../../client/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
+import { type Picture, pictureUrl } from '../../../core/election/files/index.ts'
 import { type ByteSource, isUuid } from '../../../core/election/index.ts'
-import type { Companion } from '../../../core/election/rules/index.ts'
+import type { Companion, Organiser } from '../../../core/election/rules/index.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
 import { writeNewFile } from '../files.ts'
 import { type Html, html, pageHead, userText } from '../html.ts'
@@ -16,7 +19,6 @@ import { courseSection, trusteesSection } from './course.ts'
 import { proseHtml } from './drawing.ts'
 import { evidenceSection } from './evidence.ts'
 import { callsHtml, exceptionsIn, figuresOf, organiserIn, type ReportContent } from './figures.ts'
-import { letterheadHtml, letterheadStyle } from './letterhead.ts'
 import { resultSections } from './result.ts'
 import { placeAndTime, rulesSection, standingHtml } from './rules.ts'
 import { styleOf } from './style.ts'
@@ -123,4 +125,20 @@ export async function writeReport(
     reportPage({ board: { facts: archiveFacts(archive), audit }, companion }, words),
     0o644,
   )
+}
+
+/** Heads a report with its organiser's name, logo and colour. */
+function letterheadHtml({ name }: Organiser, logo: Picture | undefined): Html {
+  const picture = logo && html`<img src="${pictureUrl(logo)}" alt="">`
+  return html`<p class="letterhead">${picture}${userText(name)}</p>`
+}
+
+/** Returns the style of the letterhead. Only headings and lines get the colour. */
+function letterheadStyle({ colour = '#111111' }: Organiser): string {
+  const { light } = accentsOf(colour)
+  return `.letterhead { display: flex; gap: 1em; align-items: center; margin: 0 0 1.4em; padding-bottom: .7em;
+  border-bottom: 3pt solid; font-size: 13pt; font-weight: bold }
+.letterhead img { max-height: 16mm; max-width: 40% }
+.letterhead, h2 { color: ${light}; border-color: ${light} }
+`
 }

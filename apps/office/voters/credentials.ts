@@ -226,7 +226,8 @@ export function entriesOf(voters: readonly Voter[], { points }: NewCredentials):
   return voters.map(({ weight }, i) => ({ credential: pointAt(points, i), weight }))
 }
 
-function pointAt(points: Uint8Array, i: number): Uint8Array {
+/** Returns one of the points that lie side by side in `points`. */
+export function pointAt(points: Uint8Array, i: number): Uint8Array {
   return points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
 }
 

@@ -9,6 +9,7 @@ import * as z from 'zod'
 import {
   csvLine,
   fromHex,
+  jsonOf,
   ok,
   plainCell,
   type Refusal,
@@ -185,14 +186,6 @@ function ofCells(cells: readonly string[], nameAt: number): Enrolment | undefine
   const others = cells.filter((cell, i) => cell !== '' && i !== credentialAt && i !== proofAt)
   const name = (nameAt >= 0 ? cells[nameAt] : others.length === 1 ? others[0] : cells[credentialAt - 1]) ?? ''
   return ofTexts({ name, credential: cells[credentialAt] ?? '', proof: cells[proofAt] ?? '' })
-}
-
-function jsonOf(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown
-  } catch {
-    return undefined
-  }
 }
 
 /**

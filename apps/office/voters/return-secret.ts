@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { ok, refuse, toHex } from '../../../core/base/index.ts'
+import { jsonOf, ok, refuse, toHex } from '../../../core/base/index.ts'
 import { ORDER, randomScalar } from '../../../core/crypto/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { systemRandom } from '../../../node/random.ts'
@@ -43,11 +43,8 @@ export async function returnSecretsIn(directory: string): Promise<readonly Retur
     const file = join(place, RETURN_SECRET_FILE)
     if (!(await exists(file))) continue
     const read = await readAs(file, RETURN_SECRET_BYTES_MAX, (text) => {
-      try {
-        return ok(FILE.parse(JSON.parse(text)))
-      } catch {
-        return refuse('credentials-invalid', 'it is damaged; restore it from a backup')
-      }
+      const { data } = FILE.safeParse(jsonOf(text))
+      return data ? ok(data) : refuse('credentials-invalid', 'it is damaged; restore it from a backup')
     })
     secrets.push({ ...read, roll: join(place, 'roll.json') })
   }

@@ -7,7 +7,7 @@ import { section, type Words } from './words.ts'
 
 /**
  * Lists each original text with its translation, grouped by language. Returns undefined if the election has
- * no translations.
+ * no translations. Registrars read them before they sign the roll.
  */
 export function translationsSection({ texts }: Words, record: ElectionRecord): HTMLElement | undefined {
   const { draft, roll } = record

@@ -10,12 +10,13 @@ import type {
   QuestionDigits,
   Standing,
 } from '../../../client/pages.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { decodeBooklet, decodePicture } from '../../../core/election/files/index.ts'
 import { isShown, linesOf } from '../../../core/election/return-codes/index.ts'
 import { PageError } from '../parts/problem.ts'
 import type { OwnBallots } from '../vote/receipts.ts'
 import type { VotersClient } from '../vote/visit.ts'
 import type { TrialFile, TrialQuestion } from './file.ts'
-import { TRIAL_FILES } from './files.ts'
 
 /**
  * How long each of the two simulated casting steps takes. The delay lets people see the screen that asks them
@@ -126,4 +127,18 @@ function parsed(receipt: string): TrialReceipt {
     // Invalid JSON falls through to the error below.
   }
   throw new PageError('receipt-malformed', 'this is not the receipt of a trial')
+}
+
+/** Fetches the logo, the booklet and the documents of a draft from the clerk's desk. */
+const TRIAL_FILES: Pick<VotersClient, 'logo' | 'booklet' | 'document'> = {
+  logo: async ({ uuid }) => unwrap(decodePicture(await fetched(`logo?election=${uuid}`))),
+  booklet: async ({ uuid, appearance = {}, questions }) =>
+    unwrap(decodeBooklet(await fetched(`booklet?election=${uuid}`), appearance, questions)),
+  document: ({ uuid }, question) => fetched(`document?election=${uuid}&question=${question}`),
+}
+
+async function fetched(address: string): Promise<Uint8Array> {
+  const response = await fetch(address)
+  if (!response.ok) throw new PageError('no-peer', `${address}: HTTP status ${response.status}`)
+  return new Uint8Array(await response.arrayBuffer())
 }

@@ -15,8 +15,7 @@ import { readInput, replaceFile } from '../../../office/files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { codesIn } from '../../../office/voters/forget.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
-import type { ElectionFolder } from '../../store/election.ts'
-import { keptPath } from '../../store/election.ts'
+import { type ElectionFolder, keptPath } from '../../store/election.ts'
 import {
   type Counted,
   countedIn,

@@ -2,8 +2,7 @@
 
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Result } from '../../../../core/base/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { type Result, toHex } from '../../../../core/base/index.ts'
 import { sha256, sha256Hex } from '../../../../core/crypto/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files.ts'

@@ -13,23 +13,25 @@ import { surroundingsOf } from '../../model/surroundings.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { keepProofreader, proofreaderOf } from '../../store/checks.ts'
-import type { DraftContent } from '../../store/draft.ts'
-import { accessOf, groupNames, profilesOf } from '../../store/draft.ts'
+import { accessOf, type DraftContent, groupNames, profilesOf } from '../../store/draft.ts'
 import { draftDocumentLink, plannedLook } from '../appearance/shown.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { ballotHtml, differencesHtml, rulesLink, termsHtml } from '../elections/terms.ts'
 import type { Form } from '../forms.ts'
-import type { Content } from '../frame/components.ts'
-import { actions, details, link, list, paragraph } from '../frame/components.ts'
+import { actions, type Content, details, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
-import type { LocalTexts } from '../frame/format.ts'
-import { formatOf } from '../frame/format.ts'
+import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { reasonHtml } from '../frame/reason.ts'
-import type { Signing } from '../frame/signing.ts'
-import { signingPage } from '../frame/signing.ts'
+import { type Signing, signingPage } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
-import type { DeskNotice, Page, PageRequest, PageResponse, Redirect } from '../page.ts'
-import { linkTo } from '../page.ts'
+import {
+  type DeskNotice,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Redirect,
+} from '../page.ts'
 import { eachPaperHtml } from '../series/parts.ts'
 import { draftWords, warningsHtml } from './preview.ts'
 import { stepLink, stepsHtml } from './steps.ts'

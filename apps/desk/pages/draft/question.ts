@@ -29,8 +29,7 @@ import type { FieldErrors } from '../page.ts'
 import { paperFields } from '../series/draft.ts'
 import { answerOrder } from './order.ts'
 import { pasteFields } from './paste.ts'
-import type { Place } from './problems.ts'
-import { shownNumber } from './problems.ts'
+import { type Place, shownNumber } from './problems.ts'
 import {
   costField,
   decisionFields,

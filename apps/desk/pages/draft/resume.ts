@@ -1,12 +1,10 @@
 /** Finishes an interrupted publication, whose draft is final but whose files are not all on the network. */
 
 import { isRoster } from '../../../../core/ledger/index.ts'
-import type { PublicationPlan } from '../../../office/drafts/plan.ts'
-import { publicationOf } from '../../../office/drafts/plan.ts'
+import { type PublicationPlan, publicationOf } from '../../../office/drafts/plan.ts'
 import { signPublication } from '../../../office/drafts/publish.ts'
 import { planDraft } from '../../model/publication.ts'
-import type { DeskElection } from '../../model/situation.ts'
-import { loadElection } from '../../model/situation.ts'
+import { type DeskElection, loadElection } from '../../model/situation.ts'
 import { planContext } from '../../model/surroundings.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { organiserFile } from '../../store/profile.ts'
@@ -15,8 +13,7 @@ import type { Form } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
 import { signingPage } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
-import type { Page, PageRequest, PageResponse } from '../page.ts'
-import { linkTo } from '../page.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { pollDraftOf } from './source.ts'
 
 export const resumePage: Page = electionPage({ path: 'publish-files', show: resume, submit: resume })

@@ -1,14 +1,15 @@
 /** Draws the terms of a draft or a published election: its ballot, times and powers, and a copy's differences. */
 
 import { readDescription } from '../../../../client/index.ts'
-import type { ElectionRecord, WithCompanion } from '../../../../core/ledger/index.ts'
 import {
   closingOf,
   companionOf,
+  type ElectionRecord,
   isRoster,
   lacksCompanion,
   pollIdIn,
   provisionsOf,
+  type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import {
@@ -20,12 +21,20 @@ import {
 import { type Html, html, userText } from '../../../office/html.ts'
 import { isShortElection } from '../../../office/records/terms.ts'
 import type { Look } from '../appearance/shown.ts'
-import type { DraftWords } from '../draft/preview.ts'
-import { questionsHtml, titleHtml } from '../draft/preview.ts'
-import type { Content, Fact } from '../frame/components.ts'
-import { facts, heading, link, list, paragraph, sheet, stack, subheading } from '../frame/components.ts'
-import type { LocalTexts } from '../frame/format.ts'
-import { formatOf } from '../frame/format.ts'
+import { type DraftWords, questionsHtml, titleHtml } from '../draft/preview.ts'
+import {
+  type Content,
+  type Fact,
+  facts,
+  heading,
+  link,
+  list,
+  paragraph,
+  sheet,
+  stack,
+  subheading,
+} from '../frame/components.ts'
+import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { linkTo } from '../page.ts'
 
 /** Draws what voters will read. */

@@ -1,15 +1,12 @@
 /** The shared wrapper of the pages about a meeting. Their address names the roster, as `election`. */
 
-import type { Proceedings } from '../../../../client/index.ts'
-import { followMeeting } from '../../../../client/index.ts'
+import { followMeeting, type Proceedings } from '../../../../client/index.ts'
 import { closingOf, seriesIdIn } from '../../../../core/ledger/index.ts'
-import { orFail } from '../../../office/error.ts'
 import { openSession, type Session } from '../../../office/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { meetingKeys } from '../../model/meeting.ts'
 import { electionZone } from '../../model/situation.ts'
-import type { DeskOffice } from '../../store/keys.ts'
-import { keyPath } from '../../store/keys.ts'
+import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import { facts } from '../frame/components.ts'
@@ -80,7 +77,7 @@ export async function acting(
       timeoutS: FINALITY_TIMEOUT_S,
       reporter,
     })
-    const meeting = orFail(await followMeeting(session.client, known.id, known))
+    const meeting = await followMeeting(session.client, known.id, known)
     await act(meeting, session).finally(() => network!.forget(known.id))
   })
   return { goTo }

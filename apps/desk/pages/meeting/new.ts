@@ -27,8 +27,7 @@ import { actions, details, largePanel, paragraph, remark } from '../frame/compon
 import { button, checkbox, field, hidden, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { problemHtml } from '../frame/problem.ts'
-import type { Signing } from '../frame/signing.ts'
-import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
+import { PLAN_FIELD, type Signing, signingPage } from '../frame/signing.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import {

@@ -4,13 +4,17 @@ import { isOnFloor, type Proceedings } from '../../../../client/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { readRuled } from '../../../office/drafts/rules.ts'
 import { wholeIn } from '../../../office/drafts/shares.ts'
-import type { WordingPlan } from '../../../office/meeting/acts.ts'
-import { planMotion, planWording, signMotion, signWording } from '../../../office/meeting/acts.ts'
+import {
+  planMotion,
+  planWording,
+  signMotion,
+  signWording,
+  type WordingPlan,
+} from '../../../office/meeting/acts.ts'
 import { motionDraft, type Wording, writtenQuestion } from '../../../office/meeting/drafts.ts'
 import { textOf } from '../../../office/message.ts'
 import type { Session } from '../../../office/offices.ts'
-import type { Approved } from '../../../office/plan.ts'
-import { approve, hashOfPlan } from '../../../office/plan.ts'
+import { type Approved, approve, hashOfPlan } from '../../../office/plan.ts'
 import { nameKey } from '../../../office/voters/names.ts'
 import { meetingKeys, rollOfMotion, seatIn } from '../../model/meeting.ts'
 import { linesOf } from '../../store/draft.ts'

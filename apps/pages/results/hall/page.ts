@@ -6,7 +6,6 @@ import {
   currentMotion,
   followMeeting,
   type Motion,
-  orThrow,
   type Proceedings,
   readDescription,
   recordFigures,
@@ -39,7 +38,7 @@ export interface Hall {
 /** Shows a meeting and follows it until the visitor leaves. Throws only if the first reading fails. */
 export async function showHall({ words, frame, network, id, isShown }: Hall): Promise<void> {
   const { client, trust } = network
-  let meeting = orThrow(await followMeeting(client, id))
+  let meeting = await followMeeting(client, id)
   const offices = await client.genesis()
   if (!isShown()) return
   const isStale = (): boolean =>
@@ -71,9 +70,7 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
   const watch = setInterval(update, FOLLOW_MS)
   while (isShown()) {
     await new Promise((resolve) => setTimeout(resolve, FOLLOW_MS))
-    meeting = await followMeeting(client, id, meeting)
-      .then(orThrow)
-      .catch(() => meeting)
+    meeting = await followMeeting(client, id, meeting).catch(() => meeting)
     update()
   }
   clearInterval(watch)

@@ -8,8 +8,7 @@ import {
   encodeBallotFile,
   type Purpose,
 } from '../../../../apps/cli/load/ballot-file.ts'
-import { makeBallots } from '../../../../apps/cli/load/ballot-makers.ts'
-import { purposeOf } from '../../../../apps/cli/load/prepare.ts'
+import { makeBallots, purposeOf } from '../../../../apps/cli/load/prepare.ts'
 import { writeNewFileOf } from '../../../../apps/office/files.ts'
 import { randomChoice } from '../../../../apps/office/voters/random-choice.ts'
 import { uncountableIn } from '../../../../client/questions/method.ts'

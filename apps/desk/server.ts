@@ -342,7 +342,7 @@ async function answerOf(
 function failure({ texts }: PageRequest, error: unknown): Screen {
   return {
     title: texts.problem,
-    body: [problemHtml(texts, error), paragraph(linkButton('elections', texts.rooms.elections))],
+    body: [problemHtml(texts, error), paragraph(linkButton('elections', texts.elections.title))],
   }
 }
 

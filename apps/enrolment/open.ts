@@ -137,7 +137,9 @@ export async function openEnrolmentServer(
   const withNetwork: SubmitterOptions['withNetwork'] = (use) =>
     askNetwork(settings, files, reporter, ({ client }) => use(client))
   const ask = async (): Promise<boolean> => {
-    const read = await withNetwork((client) => client.election(settings.election))
+    const read = await askNetwork(settings, files, reporter, ({ client }) =>
+      client.election(settings.election),
+    )
     return statusOf(read.record) === 'cancelled'
   }
   return startEnrolmentServer(options, {

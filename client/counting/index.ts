@@ -14,10 +14,6 @@ export { mistakesOf } from './mistakes.ts'
 export {
   type CountPart,
   type PicturePart,
-  type RoundBar,
-  type RoundPicture,
-  type RoundsPart,
-  type TablePart,
   winnerLines,
 } from './parts.ts'
 export { COUNT_TEXTS, type CountTexts, type CountWords, PLAIN_ENGLISH } from './texts.ts'

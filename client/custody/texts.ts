@@ -3,6 +3,7 @@
  * from `apps/locales/en/custody.json`.
  */
 import { TEXTS, type Texts } from '../compiled/custody.ts'
+import type { CountWords } from '../counting/texts.ts'
 
 /** The type of the custody texts, which is the same for every language. */
 export type CustodyTexts = Texts
@@ -11,13 +12,8 @@ export type CustodyTexts = Texts
 export const CUSTODY_TEXTS: CustodyTexts = TEXTS
 
 /** The custody texts of one language, with that language's formatters for numbers and names. */
-export interface CustodyWords {
+export interface CustodyWords extends Omit<CountWords, 'texts'> {
   readonly texts: CustodyTexts
-  readonly number: (value: number) => string
-  /** Formats a name so that it keeps its own writing direction inside a sentence. */
-  readonly name: (name: string) => string
-  /** Joins names, as in `A, B and C`. */
-  readonly all: (names: readonly string[]) => string
 }
 
 /** English, for terminals and reports. */

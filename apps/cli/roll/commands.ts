@@ -86,42 +86,20 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
         '--register letters/register.csv --election UUID --home ./town/node-1',
     )
     .runs(async () => (await import('./roll.ts')).runCheck)
-  roll
-    .command('publish')
-    .networkWithKey("a registrar's private key")
+  signing(roll.command('publish'))
     .description('publish the public credentials on the chain, and sign them')
     .argument('<uuid>')
     .argument('<file>', 'the roll.json of `credentials generate` or `collect`, or of `roll exchange`')
-    .option(...VOTERS)
-    .option(...REGISTER)
-    .option(...OLD_REGISTER)
-    .choice(...MISSING)
-    .option('--yes', 'sign without asking')
-    .listOfPeople()
-    .option(...DESPITE_EXCHANGE)
-    .option(...WITHOUT_ABANDONED)
-    .timeout()
     .explain(`${SIGNING}
 
 Until a roll is accepted, you can publish another one, which replaces yours. \
 The other registrars must then sign again.`)
     .examples('psephos roll publish UUID letters/roll.json --key ./town/registrar-1.key --home ./town/node-1')
     .runs(async () => (await import('./roll.ts')).runPublish)
-  roll
-    .command('sign')
-    .networkWithKey("a registrar's private key")
+  signing(roll.command('sign'))
     .description('co-sign a roll that another registrar published')
     .argument('<uuid>')
     .argument('<file>', 'the same roll, as this registrar received and checked it')
-    .option(...VOTERS)
-    .option(...REGISTER)
-    .option(...OLD_REGISTER)
-    .choice(...MISSING)
-    .option('--yes', 'sign without asking')
-    .listOfPeople()
-    .option(...DESPITE_EXCHANGE)
-    .option(...WITHOUT_ABANDONED)
-    .timeout()
     .explain(SIGNING)
     .examples(
       'psephos roll sign UUID roll.json --voters voters.csv ' +
@@ -194,6 +172,21 @@ voted. Delete it on the day that the law names.`)
       'psephos roll voted UUID --register ./letters/register.csv --out voted.xlsx --home ./town/node-1',
     )
     .runs(async () => (await import('./voted.ts')).runVoted)
+}
+
+/** Adds the options of the commands that sign a roll. */
+function signing(command: Command): Command {
+  return command
+    .networkWithKey("a registrar's private key")
+    .option(...VOTERS)
+    .option(...REGISTER)
+    .option(...OLD_REGISTER)
+    .choice(...MISSING)
+    .option('--yes', 'sign without asking')
+    .listOfPeople()
+    .option(...DESPITE_EXCHANGE)
+    .option(...WITHOUT_ABANDONED)
+    .timeout()
 }
 
 function defineReturnKey(roll: Command): void {

@@ -15,14 +15,14 @@ import { exchangesOf, type Terms, termsText } from '../entries/terms.ts'
 import { FILE_NOTES_MAX, LONE_FILE_TRIES_MAX } from '../limits.ts'
 import { SESSIONS_RISK } from '../log-in/kinds.ts'
 import { ProviderKeys } from '../log-in/token.ts'
-import { agreeingFiles, commonKeys, otherTerms, termsDiffer } from './agreement.ts'
+import { agreeingFiles, commonKeys, type HeadFault, otherTerms, termsDiffer } from './agreement.ts'
 import { type Count, countsOf, heldIn, type Source } from './counts.ts'
 import { type EvidenceHead, readEntries, readHead } from './file.ts'
 import { Judge } from './judge.ts'
 import { ballotsOf, loneAmong } from './lone-ballots.ts'
 import { quoted, withAgreedNames } from './names.ts'
 import { capGroups } from './overfull.ts'
-import { type Found, standingEntries } from './standing.ts'
+import { type ConflictFault, type Found, standingEntries } from './standing.ts'
 import { chooseFiles, type EvidenceFile as File, isFinal } from './versions.ts'
 
 /** A person on a roll, with their credential or ticket. */
@@ -34,20 +34,13 @@ export interface Enrollee {
 /** A problem or a remark, with the enrolment server or the people concerned. */
 export interface MergeFault {
   readonly code:
-    | 'other-terms'
-    | 'other-keys'
+    | HeadFault['code']
+    | ConflictFault['code']
     | 'sessions-accepted'
     | 'files-differ'
     | 'entries-invalid'
     | 'entries-missing'
-    | 'entries-disputed'
-    | 'entries-outvoted'
-    | 'entries-replaced'
-    | 'entries-unusable'
-    | 'log-in-used'
     | 'log-in-misread'
-    | 'ticket-shared'
-    | 'key-shared'
     | 'other-group'
     | 'group-full'
     | 'ballots-needed'

@@ -5,9 +5,10 @@ import { inEnglish, type Words } from './words.ts'
 
 export function checksSection(audit: AuditReport, words: Words): Html {
   const t = words.texts.checks
+  const { what, outcome } = words.results.recount
   return html`<p><strong>${outcomeText(audit, words)}</strong> ${t.story({ ballots: audit.ballots })}</p>
     <table class="checks"><caption>${t.caption}</caption>
-    <thead><tr><th scope="col">${t.number}</th><th scope="col">${t.what}</th><th scope="col">${t.outcome}</th></tr></thead>
+    <thead><tr><th scope="col">${t.number}</th><th scope="col">${what}</th><th scope="col">${outcome}</th></tr></thead>
     <tbody>${audit.checks.map((check) => checkRow(check, words))}</tbody></table>`
 }
 
@@ -26,8 +27,8 @@ export function problemHtml(problem: string, words: Words): Html {
 
 function checkRow(check: AuditCheck, words: Words): Html {
   const { id, name, ok, detail } = check
-  const t = words.texts.checks
-  const sentences: Readonly<Record<string, string>> = words.results.recount.words
+  const t = words.results.recount
+  const sentences: Readonly<Record<string, string>> = t.words
   const passed = isPending(check) ? t.notYet : t.passed
   const outcome = ok ? passed : html`<strong>${t.failed}</strong>`
   const more = detail === undefined ? undefined : html`<br><small>${inEnglish(words, detail)}</small>`

@@ -25,7 +25,10 @@ export function trusteesSection({ read, genesis }: ElectionRecords, words: Words
   const plain = { ...words.custody, name: (name: string) => name }
   const names = allTrustees(read.record.draft).map((party) => holderText(keyHolder(party, genesis), plain))
   const custody = custodyOf(read, genesis)
-  const roles = { mandatory: t.mandatory, member: custody.alone.length === 0 ? t.member : t.whole }
+  const roles = {
+    mandatory: t.mandatory,
+    member: custody.alone.length === 0 ? t.member : words.results.wholeKey,
+  }
   const rows = trusteeViews(read).map(({ role }, place) => {
     const exact = roleText(read, place)
     const translated =
@@ -38,7 +41,7 @@ export function trusteesSection({ read, genesis }: ElectionRecords, words: Words
   return html`<p>${isMade ? story : t.none}</p>
     ${custodyHtml(custody, words.custody)}
     <table class="people"><caption>${t.trustees}</caption>
-    <thead><tr><th scope="col">${t.trustee}</th><th scope="col">${t.inKey}</th><th scope="col">${t.inCount}</th></tr></thead>
+    <thead><tr><th scope="col">${words.results.trustee}</th><th scope="col">${t.inKey}</th><th scope="col">${t.inCount}</th></tr></thead>
     <tbody>${rows}</tbody></table>`
 }
 
@@ -67,7 +70,7 @@ export function courseSection({ acts, blocks, days }: ElectionRecords, words: Wo
     <thead><tr>
       <th scope="col">${t.time({ zone: zoneOf(words) })}</th>
       <th scope="col">${t.what}</th>
-      <th scope="col">${t.block}</th>
+      <th scope="col">${words.results.records.block}</th>
     </tr></thead>
     <tbody>${rows}</tbody></table>${days.length === 0 ? undefined : daysTable(days, words)}
     <p class="note">${t.note}</p>`

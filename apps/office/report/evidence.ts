@@ -25,7 +25,7 @@ export function evidenceSection(content: ReportContent, words: Words): Html {
 
 function signatures(records: ElectionRecords, words: Words): Html {
   const t = words.texts.evidence
-  return html`<h3>${t.whoSigned}</h3>${keys(records, words)}${blocks(records, words)}${lastCertificate(records, t)}`
+  return html`<h3>${t.whoSigned}</h3>${keys(records, words)}${blocks(records, words)}${lastCertificate(records, words)}`
 }
 
 function fingerprints({ chain, board }: ReportContent, t: Texts): Html {
@@ -92,7 +92,7 @@ function blocks({ blocks: all }: ElectionRecords, words: Words): Html {
   )
   return html`<table><caption>${texts.evidence.blocks}</caption>
     <thead><tr>
-      <th scope="col">${texts.course.block}</th>
+      <th scope="col">${words.results.records.block}</th>
       <th scope="col">${texts.course.time({ zone: zoneOf(words) })}</th>
       <th scope="col">${texts.evidence.signers}</th>
     </tr></thead>
@@ -103,7 +103,8 @@ function blocks({ blocks: all }: ElectionRecords, words: Words): Html {
  * Shows the complete certificate of the last block. That block proves the state of the election after all the
  * acts in the report.
  */
-function lastCertificate({ blocks: all }: ElectionRecords, t: Texts): Html | undefined {
+function lastCertificate({ blocks: all }: ElectionRecords, { texts, results }: Words): Html | undefined {
+  const t = texts.evidence
   const last = all.at(-1)
   const certificate = last && decodeCertificate(last.head.certificate)
   if (last === undefined || !certificate?.ok) return undefined
@@ -116,5 +117,5 @@ function lastCertificate({ blocks: all }: ElectionRecords, t: Texts): Html | und
     <p>${t.covers({ round })}</p>
     <p><code>${toHex(last.head.header)}</code></p>
     <table class="people"><caption>${t.signatures}</caption>
-    <thead><tr><th scope="col">${t.institution}</th><th scope="col">${t.signature}</th></tr></thead><tbody>${rows}</tbody></table>`
+    <thead><tr><th scope="col">${t.institution}</th><th scope="col">${results.signature}</th></tr></thead><tbody>${rows}</tbody></table>`
 }

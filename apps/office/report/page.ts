@@ -32,8 +32,8 @@ export function reportPage(content: ReportContent, words: Words = ENGLISH): stri
   const { questions, turnout } = resultSections(figures, words, source, exceptionsIn(content))
   const isReadable = figures.uuid !== ''
   const sections: readonly (readonly [string, Html | undefined])[] = [
-    [texts.result[questionTitle(figures)], isReadable ? questions : undefined],
-    [texts.turnout.title, isReadable ? turnout : undefined],
+    [questionTitle(figures, words), isReadable ? questions : undefined],
+    [words.results.turnout, isReadable ? turnout : undefined],
     [texts.calls.title, callsHtml(content.calls, words)],
     [texts.checks.title, board && checksSection(board.audit, words)],
     [texts.rules.title, isReadable ? rulesSection(content, figures, words) : undefined],
@@ -95,9 +95,9 @@ ${sections}
   return page.text.replace(/[ \t]+$/gm, '')
 }
 
-function questionTitle({ result, gap }: Figures): 'questions' | 'title' | 'claimed' {
-  if (result === undefined) return 'questions'
-  return gap === 'unverified' ? 'claimed' : 'title'
+function questionTitle({ result, gap }: Figures, { texts, results }: Words): string {
+  if (result === undefined) return results.questions
+  return gap === 'unverified' ? texts.result.claimed : results.result
 }
 
 /**

@@ -67,7 +67,7 @@ ${description}${partSection(content, own, words)}</section>`
         ? html`<p class="panel"><strong>${naming(t.otherDescriptions, otherDescriptions)}</strong></p>`
         : undefined,
       sum === undefined
-        ? html`<section><h2>${texts.result.questions}</h2>${resultSections(first, words).questions}</section>`
+        ? html`<section><h2>${words.results.questions}</h2>${resultSections(first, words).questions}</section>`
         : html`<section><h2>${heading}</h2>${lacking}${figuresHtml(sum, contents, words)}</section>`,
       ...electorates,
       html`<section><h2>${texts.evidence.how}</h2>

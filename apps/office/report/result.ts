@@ -98,8 +98,8 @@ function turnoutTable(
   const t = words.texts.turnout
   const rows: Html[] = []
   if (roll !== undefined) rows.push(pair(t.roll, number(roll)))
-  if (paper !== 'unknown') rows.push(pair(t.voted, number(voters.sum)))
-  if (paper !== undefined) rows.push(pair(t.electronically, number(voters.electronic)))
+  if (paper !== 'unknown') rows.push(pair(words.results.voted, number(voters.sum)))
+  if (paper !== undefined) rows.push(pair(words.results.votedElectronically, number(voters.electronic)))
   rows.push(
     pair(t.cast, number(cast)),
     pair(hasRevoked ? words.texts.changes.replaced : t.replaced, number(replaced)),
@@ -119,7 +119,10 @@ function paperRows({ struck, undecided, leftOut, totals }: PaperFigures, words: 
   const t = words.texts.turnout
   const rows = [pair(t.struck, number(struck)), pair(t.leftOut, number(leftOut))]
   if (undecided > 0) rows.push(pair(t.undecided, number(undecided)))
-  if (totals === undefined) return [...rows, pair(t.paper, t.noTotals)]
+  if (totals === undefined) return [...rows, pair(words.results.paperBallots, t.noTotals)]
   const ballots = number(totals.ballots)
-  return [...rows, pair(t.paper, totals.ballots === struck ? ballots : t.mismatch({ ballots }))]
+  return [
+    ...rows,
+    pair(words.results.paperBallots, totals.ballots === struck ? ballots : t.mismatch({ ballots })),
+  ]
 }

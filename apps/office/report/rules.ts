@@ -17,7 +17,6 @@ import type { TrusteeKind } from '../../../core/election/index.ts'
 import {
   closingOf,
   type ElectionRecord,
-  hasResult,
   isRoster,
   madeChanges,
   type Office,
@@ -141,7 +140,8 @@ export function standingHtml(record: ElectionRecord, words: Words): Part {
   if (status === 'abandoned')
     return html`${t.abandoned} ${reason === undefined ? t.noReason : inEnglish(words, reason)}.`
   const figures = recordFigures(record)
-  if (!hasResult(record)) return t[status]
-  if (!lacksPaperVotes(figures)) return figures.paper?.totals === undefined ? t.tallied : t.withPaper
+  if (status !== 'tallied') return t[status]
+  if (!lacksPaperVotes(figures))
+    return figures.paper?.totals === undefined ? words.results.standing.tallied : words.results.withPaper
   return figures.paper?.totals === undefined ? t.withoutPaper : t.withoutPaperRankings
 }

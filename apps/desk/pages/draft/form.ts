@@ -65,7 +65,7 @@ export function draftForm(texts: Texts, view: DraftView): Html {
     hidden('step', step),
     defaultButton(texts),
     into ? translationFields(texts, draft, into) : FORMS[step].draw(texts, view),
-    actions(button(t.check, 'check'), button(texts.save, 'save', 'secondary')),
+    actions(button(texts.continue, 'check'), button(texts.save, 'save', 'secondary')),
     paragraph('', { role: 'status', id: 'saving', 'data-saved': t.saved, 'data-unsaved': t.unsaved }),
   ]
   return electionForm('draft', draft.uuid, content, { 'data-saves': 'saving', ...uploading(texts) })

@@ -89,8 +89,9 @@ ${postForm('close', button(texts.closing.close, undefined, 'secondary'))}</foote
 }
 
 function navigationOf({ texts, network, path }: Layout): Html {
-  const links = (['elections', 'keys', 'network'] as const).map((page) =>
-    link(page, texts.rooms[page], { 'aria-current': page === path && 'page' }),
+  const rooms = { elections: texts.elections.title, keys: texts.keys.title, network: texts.rooms.network }
+  const links = Object.entries(rooms).map(([page, name]) =>
+    link(page, name, { 'aria-current': page === path && 'page' }),
   )
   return stack([
     paragraph(html`${texts.desk} <span class="quiet" dir="auto">${network}</span>`),

@@ -17,6 +17,7 @@ import {
   supportersOf,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { html, userText } from '../../../office/html.ts'
 import { type MotionAct, planMotion, requestsFor } from '../../../office/meeting/acts.ts'
 import { unusualTerms } from '../../../office/meeting/drafts.ts'
@@ -64,11 +65,12 @@ export async function motionHtml(texts: Texts, { record, stage }: Motion): Promi
 }
 
 /** Draws the turnout, which the page updates without reloading. */
-export function turnoutHtml(texts: Texts, { record, stage }: Motion): Content {
+export async function turnoutHtml(texts: Texts, { record, stage }: Motion): Promise<Content> {
   if (stage !== 'open' && stage !== 'counting') return undefined
   const { roll = 0, voters } = turnoutOf(recordFigures(record))
   const { number } = formatOf(texts)
-  const voted = texts.meeting.voted({ voted: number(voters.sum), all: number(roll) })
+  const { hall } = await loadResults(texts.tag)
+  const voted = hall.voted({ voted: number(voters.sum), all: number(roll) })
   const bar = html`<progress max="${roll}" value="${Number(voters.sum)}" aria-label="${voted}"></progress>`
   return block({ id: 'turnout', 'data-live': true }, [lead(voted), paragraph(bar)])
 }

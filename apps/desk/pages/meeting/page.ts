@@ -3,6 +3,7 @@
 import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../../client/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
+import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { isHandover } from '../../../office/handover.ts'
 import { userText } from '../../../office/html.ts'
 import { motionOnFloor, planMotion, signMotion } from '../../../office/meeting/acts.ts'
@@ -69,12 +70,14 @@ async function screenOf(
   const isOver = isVoid(meeting.roster.record) && !meeting.motions.some(isOnFloor)
   if (isOver) seatIn(request, meeting).keyring.lock()
   const isWorking = work.at(place)?.state === 'running'
+  const { hall } = await loadResults(texts.tag)
+  const stages = { ...hall.stages, ...t.stages }
   const above = [
     network!.silentSince !== undefined && panel(texts.errors['no-peer']),
     workReport(request, place),
-    isOver && paragraph(t.over),
+    isOver && paragraph(hall.over),
     motion && [
-      heading(`${t.motion({ number: motion.number })} · ${t.stages[motion.stage]}`),
+      heading(`${t.motion({ number: motion.number })} · ${stages[motion.stage]}`),
       await motionHtml(texts, motion),
     ],
   ]
@@ -83,7 +86,7 @@ async function screenOf(
     isWorking
       ? paragraph(texts.working, { class: 'waiting' })
       : !isOver && (await controls(request, meeting, motion)),
-    motionList(request, meeting),
+    motionList(request, meeting, stages),
   ]
   const follows = {
     id: 'meeting',
@@ -96,7 +99,7 @@ async function screenOf(
     errors,
     body: [
       !isOver && (await preparation(request, meeting, errors)),
-      block(follows, [above, motion && turnoutHtml(texts, motion), below]),
+      block(follows, [above, motion && (await turnoutHtml(texts, motion)), below]),
       await moreLinks(request, meeting),
     ],
   }
@@ -156,11 +159,15 @@ function wordingLinks({ texts }: PageRequest, meeting: Proceedings, motion: Moti
   )
 }
 
-function motionList({ texts }: PageRequest, { motions, uuids }: Proceedings): Content {
+function motionList(
+  { texts }: PageRequest,
+  { motions, uuids }: Proceedings,
+  stages: Readonly<Record<Motion['stage'], string>>,
+): Content {
   const t = texts.meeting
   const rows = motions.map(({ record: { draft }, stage }) => {
     const page = stage === 'decided' ? 'result' : 'changes'
-    return rowLink(linkTo(page, { election: draft.uuid }), userText(draft.name), t.stages[stage])
+    return rowLink(linkTo(page, { election: draft.uuid }), userText(draft.name), stages[stage])
   })
   return [
     heading(t.used({ count: motions.length, most: uuids.length })),
@@ -174,12 +181,13 @@ async function moreLinks(request: PageRequest, meeting: Proceedings): Promise<Co
   const { keyring } = seatIn(request, meeting)
   const { letters } = await rosterFolder(request, meeting).journal.read()
   const page = letters?.page ?? (await folder.settings.read()).page[0]
+  const { series } = await loadResults(texts.tag)
   const hall = `results.html#${meeting.id}/hall`
   return [
     list([
       page !== undefined && URL.canParse(page)
-        ? link(new URL(hall, page).href, t.hall, NEW_TAB)
-        : withDetail(t.hall, hall),
+        ? link(new URL(hall, page).href, series.hall, NEW_TAB)
+        : withDetail(series.hall, hall),
       isVoid(meeting.roster.record)
         ? link(linkIn(meeting, 'put-away'), texts.elections.tasks['put-away'])
         : link(linkIn(meeting, 'spares'), t.changes),

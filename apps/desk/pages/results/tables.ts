@@ -93,8 +93,9 @@ export async function resultTable(
   const { share, offRoll } = turnoutShare(decision, formatOf(texts))
   // With voters who are not on the roll, the share does not follow from the rows above it.
   const sentences = offRoll > 0n ? [...view.turnout, ...notes] : notes
+  const { columns } = (await loadVerdictTexts(texts.tag)).verdict
   return workbook(
-    [t.question, t.answer, t.electronic, t.paper, t.sum],
+    [t.question, t.answer, columns.electronic, columns.paper, columns.sum],
     [
       ...votes,
       ...peopleOf(texts, turnout).map(([name, amounts]) => ['', name, ...cells(amounts)]),

@@ -3,7 +3,7 @@
  * pictures, in the language that the caller supplies.
  */
 
-import { standingAnswers, type Tie } from '../../core/election/counting/index.ts'
+import { type Method, type Mistakes, standingAnswers, type Tie } from '../../core/election/counting/index.ts'
 import {
   type AnyQuestion,
   exchangeIn,
@@ -14,7 +14,6 @@ import {
 } from '../../core/election/internal.ts'
 import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 import { arePositions, gradeLabels } from './grade-labels.ts'
-import { mistakesOf } from './mistakes.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'
 import { gradeColumns, gradesParts, pairsParts, pointsParts } from './rankings.ts'
 import { roundsParts } from './rounds.ts'
@@ -236,4 +235,10 @@ function givenGrades(
 function meaningOf({ method, grades }: StatedMethod): 'places' | 'grades' | 'points' {
   if (grades.length > 0) return 'grades'
   return method === 'score' || method === 'approval' ? 'points' : 'places'
+}
+
+/** Returns the rule for mistakes that a count uses; undefined if the method does not count in rounds. */
+export function mistakesOf(method: Method, chosen?: Mistakes): Mistakes | undefined {
+  if (method === 'scottish-stv') return chosen ?? 'count-until'
+  return method === 'stv' || method === 'instant-runoff' ? (chosen ?? 'invalid') : undefined
 }

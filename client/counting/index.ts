@@ -7,10 +7,10 @@ export {
   explainCount,
   explainDetails,
   methodText,
+  mistakesOf,
   tieRules,
 } from './explain.ts'
 export { arePositions, gradeLabels, labelled, numberInName } from './grade-labels.ts'
-export { mistakesOf } from './mistakes.ts'
 export {
   type CountPart,
   type PicturePart,

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
-import { LETTER_TEXTS } from '../../apps/office/letters/texts.ts'
+import { templatesWith } from '../../apps/office/letters/texts.ts'
 import { PAGE_LENGTH_MAX, SENDER_LENGTH_MAX, VOTER_NAME_LENGTH_MAX } from '../../apps/office/limits.ts'
 import { MAX_LABEL_LENGTH } from '../../core/election/rules/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -46,7 +46,7 @@ describe('letters on paper', () => {
       const browser = await startChromium()
       try {
         const page = await browser.newPage()
-        for (const language of ['he', ...Object.keys(LETTER_TEXTS)]) {
+        for (const language of ['he', ...Object.keys(templatesWith({}))]) {
           const text = language === 'he' ? ['--template', template] : ['--where', 'https://vote.example']
           await assertPrints(page, await letters(language, ...text), VOTERS.length)
         }
@@ -70,7 +70,7 @@ describe('letters on paper', () => {
             '--sender',
             filled(SENDER_LENGTH_MAX),
           ]
-          for (const language of Object.keys(LETTER_TEXTS)) {
+          for (const language of Object.keys(templatesWith({}))) {
             await assertPrints(page, await letters(language, ...text), 2)
             await assertFreeWindow(page, language)
           }

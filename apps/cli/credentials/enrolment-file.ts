@@ -5,7 +5,6 @@
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
-import type { DeskReceipt, PreparedLogIn } from '../../../client/index.ts'
 import { jsonOf, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { isFailure, ofFile } from '../../office/error.ts'
 import { readText, replaceFile } from '../../office/files.ts'
@@ -25,54 +24,46 @@ const SHAPE = z.object({
   /** Whether an exchange prevents registrars from seeing who votes. */
   hidesWhoVotes: z.boolean(),
   nonce: z.string(),
-  entry: z.looseObject({ tickets: z.array(z.looseObject({ election: z.string(), credential: z.string() })) }),
-  registrar: z.string(),
-  contact: z.string().exactOptional(),
-  closesAt: z.number(),
-  begunAt: z.string().exactOptional(),
-  failedAt: z.string().exactOptional(),
-  isInDoubt: z.boolean().exactOptional(),
-  receipts: z.array(
-    z.object({
-      desk: z.string(),
-      receipt: z.object({ tickets: z.string(), time: z.number(), key: KEY, signature: z.string() }),
-    }),
-  ),
-})
-
-/** The entry that a voter has sent, or was about to send, for a credential. */
-export interface EnrolmentFile extends Pick<PreparedLogIn, 'nonce' | 'hidesWhoVotes'> {
-  readonly election: string
   /** The entry, without the log-in's token. */
-  readonly entry: {
-    readonly tickets: readonly { readonly election: string; readonly credential: string }[]
-  }
+  entry: z.looseObject({
+    tickets: z.array(z.looseObject({ election: z.string(), credential: z.string() })).readonly(),
+  }),
   /**
    * The registrar who runs the enrolment server that the voter chose. The voter asks this registrar for help.
    */
-  readonly registrar: string
+  registrar: z.string(),
   /** The contact details of `registrar`. */
-  readonly contact?: string
-  readonly closesAt: number
+  contact: z.string().exactOptional(),
+  closesAt: z.number(),
   /**
    * The enrolment server at which the log-in began. The log-in can be resumed only there, because no other
    * server must see the nonce before the entry is sent. Files from earlier releases do not have this field.
    */
-  readonly begunAt?: string
+  begunAt: z.string().exactOptional(),
   /**
    * Marks the attempt as failed, and names the enrolment server through which the voter logged in. The field
    * is set before the entry is sent, and removed once most servers have stored the entry. If a later run of
    * the command finds the field set, that run must make a new credential.
    */
-  readonly failedAt?: string
+  failedAt: z.string().exactOptional(),
   /**
    * Whether one server's refusal may keep the entry off the roll, although most enrolment servers have stored
    * the entry.
    */
-  readonly isInDoubt?: boolean
+  isInDoubt: z.boolean().exactOptional(),
   /** The enrolment servers' receipts; empty until a server has stored the entry. */
-  readonly receipts: readonly DeskReceipt[]
-}
+  receipts: z
+    .array(
+      z.object({
+        desk: z.string(),
+        receipt: z.object({ tickets: z.string(), time: z.number(), key: KEY, signature: z.string() }),
+      }),
+    )
+    .readonly(),
+})
+
+/** The entry that a voter has sent, or was about to send, for a credential. */
+export type EnrolmentFile = Readonly<Omit<z.infer<typeof SHAPE>, 'psephos'>>
 
 /** Returns the path of the enrolment file, given the path of the credential's file. */
 export function enrolmentPath(credential: string): string {

@@ -11,17 +11,18 @@ import {
 } from '../../../client/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import { type ElectionRecord, isRoster, statusOf } from '../../../core/ledger/index.ts'
+import { fetchPublished, savePublished } from '../appearance/published.ts'
 import { statusText } from '../changes/course.ts'
-import { OfficeError, orFail } from '../error.ts'
+import { isFailure, OfficeError, orFail } from '../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../files.ts'
 import type { NetworkOptions } from '../network.ts'
 import { pollOf } from '../records/poll-text.ts'
 import { wholeSeries } from '../records/series.ts'
 import { type Reporter, slowProgress } from '../reporter.ts'
 import { oneLine } from '../text.ts'
+import { pathBeside } from './beside.ts'
 import { writeCompanion } from './companion.ts'
 import { withFile } from './file-source.ts'
-import { writeFiles } from './files.ts'
 import { writeProofs } from './proofs.ts'
 
 export interface ExportOptions extends NetworkOptions {
@@ -204,4 +205,26 @@ function checkExtends(path: string, draft: string, record: ElectionRecord): void
     `the board does not extend the archive in ${path}: ${first}${others}; ` +
       'keep that file: if it is from this election, it is evidence that the board was changed',
   )
+}
+
+/**
+ * Saves an election's files beside its archive, and returns the directory; undefined if there are none. A
+ * malformed file only causes a warning, because the administrator must not be able to prevent a recount.
+ */
+async function writeFiles(
+  client: Client,
+  archive: string,
+  record: ElectionRecord,
+  reporter: Reporter,
+): Promise<string | undefined> {
+  if (record.pieces === undefined) return undefined
+  const directory = pathBeside(archive, 'files')
+  try {
+    await savePublished(directory, await fetchPublished(client, record))
+    return directory
+  } catch (error) {
+    if (!isFailure(error, 'file-invalid')) throw error
+    reporter.warn(`the election's files are not saved, because one is malformed: ${oneLine(error.message)}`)
+    return undefined
+  }
 }

@@ -1,5 +1,5 @@
 /** Finds the elections that a change is about. */
-import { type Client, unlessUnknown } from '../../../client/index.ts'
+import { type Client, readSeries, unlessUnknown } from '../../../client/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -12,13 +12,12 @@ import {
   type Withdrawal,
 } from '../../../core/ledger/index.ts'
 import { pollOf } from '../records/poll-text.ts'
-import { fetchSeries } from '../series/fetch.ts'
 import type { ProposedChange } from './requests.ts'
 
 /** Returns an election, all electorates of a poll, or the members of a series as last corrected. */
 export async function electionsOf(client: Client, id: string): Promise<readonly ElectionRecord[]> {
   if (isSeriesId(id)) {
-    const { members } = await fetchSeries(client, id)
+    const { members } = await readSeries(client.election, id)
     return members.map(({ read }) => read.record)
   }
   const poll = await pollOf(client, id)

@@ -46,9 +46,6 @@ export function templatesWith({
   )
 }
 
-/** The default templates of an election without such provisions. */
-export const LETTER_TEXTS: Readonly<Record<string, LetterTexts>> = templatesWith({})
-
 /** Returns the phrases that fill a letter's fields; in English if psephos lacks the language. */
 export function phrasesIn(tag: string): (typeof ALL_TEXTS)['en']['phrases'] {
   return textsIn(tag).phrases

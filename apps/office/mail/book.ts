@@ -7,7 +7,7 @@
 
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { Turns } from '../../../core/base/index.ts'
+import { jsonOf, Turns } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
 import { makePrivateDirectory } from '../files.ts'
 import { BOOK_BYTES_MAX } from './limits.ts'
@@ -104,14 +104,10 @@ export class MailBook {
   }
 
   #take(line: string): void {
-    let json: unknown
-    try {
-      json = JSON.parse(line)
-    } catch {
-      // Skip a line that a power cut left incomplete. If the line was written before sending, the e-mail was
-      // not sent. If the line recorded the server's answer, the e-mail stays in the state `sending`.
-      return
-    }
+    const json = jsonOf(line)
+    // Skip a line that a power cut left incomplete. If the line was written before sending, the e-mail was
+    // not sent. If the line recorded the server's answer, the e-mail stays in the state `sending`.
+    if (json === undefined) return
     const entry = MAIL_ENTRY.safeParse(json)
     if (!entry.success)
       throw new OfficeError(

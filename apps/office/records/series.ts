@@ -1,8 +1,7 @@
 /** Finds the elections that the records, archives and report of a series cover. */
-import { asResult, type Client } from '../../../client/index.ts'
+import { asResult, type Client, readSeries } from '../../../client/index.ts'
 import type { Series } from '../../../core/election/rules/index.ts'
 import { type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
-import { fetchSeries } from '../series/fetch.ts'
 
 export interface WholeSeries {
   readonly id: string
@@ -18,7 +17,7 @@ export interface WholeSeries {
 export async function wholeSeries(client: Client, id: string): Promise<WholeSeries | undefined> {
   // Before protocol version 4, an election could have a uuid of this form.
   if (!isSeriesId(id) || (await asResult(client.election(id))).ok) return undefined
-  const { series, members } = await fetchSeries(client, id)
+  const { series, members } = await readSeries(client.election, id)
   const papers = series.kind === 'papers' ? series.papers : []
   return {
     id,

@@ -2,7 +2,12 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
-import type { CertifiedElection, CertifiedSeries, Client } from '../../../client/index.ts'
+import {
+  type CertifiedElection,
+  type CertifiedSeries,
+  type Client,
+  readSeries,
+} from '../../../client/index.ts'
 import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import { checkedJson } from '../../../core/base/json/index.ts'
 import { MAX_SPARES, type PaperSeries, seriesIn } from '../../../core/election/rules/index.ts'
@@ -27,7 +32,6 @@ import { repeatedIn } from '../drafts/return-codes.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { loadShown } from '../reading/shown.ts'
 import { oneLine } from '../text.ts'
-import { fetchSeries } from './fetch.ts'
 
 /** What a registrar must know of a series to make its codes. */
 export interface PapersPlan {
@@ -61,7 +65,7 @@ export function papersIn({ id, series, members }: CertifiedSeries): CertifiedPap
 }
 
 export async function fetchPapers(client: Pick<Client, 'election'>, id: string): Promise<CertifiedPapers> {
-  const read = await fetchSeries(client, id)
+  const read = await readSeries(client.election, id)
   const papers = papersIn(read)
   if (papers !== undefined) return papers
   throw new OfficeError(

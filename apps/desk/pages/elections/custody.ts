@@ -7,14 +7,16 @@ import { methodText, tieRules } from '../../../../client/counting/index.ts'
 import { custodyOf, type Drafted } from '../../../../client/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
+import { loadTexts as countTexts } from '../../../locales/compiled/counting.ts'
 import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
 import { type Html, userText, visible } from '../../../office/html.ts'
 import { foundersOf } from '../../../office/names.ts'
 import { custodyHtml, lineHtml } from '../../../office/report/custody.ts'
+import { isolated } from '../../../office/report/words.ts'
 import { custodyWords } from '../../../pages/index.ts'
 import { heading, paragraph, stack } from '../frame/components.ts'
+import { formatOf } from '../frame/format.ts'
 import type { PageRequest } from '../page.ts'
-import { countWords } from '../results/counted.ts'
 
 /**
  * Draws the section that says who can decrypt and how ballots are counted. If the network does not answer,
@@ -50,9 +52,8 @@ async function countingHtml(
   questions: readonly AnyQuestion[],
 ): Promise<readonly Html[]> {
   if (!questions.some(isNumbers)) return []
-  // U+2068 and U+2069 isolate each answer, so that a right-to-left answer does not reorder the text around
-  // it.
-  const words = { ...(await countWords(texts)), name: (name: string) => `\u2068${visible(name)}\u2069` }
+  const { number, names } = formatOf(texts)
+  const words = { texts: await countTexts(texts.tag), number, name: isolated, all: names }
   return questions.flatMap((question) => {
     if (!isNumbers(question) || exchangeIn([question]) !== undefined) return []
     const lines = [methodText(question, words) ?? words.texts.noMethod, ...tieRules(question, words)]

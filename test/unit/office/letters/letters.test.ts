@@ -9,7 +9,7 @@ import decodeQR from 'qr/decode.js'
 import { readLanguage, timeWriter } from '../../../../apps/office/letters/language.ts'
 import { LETTERS_END, letter, lettersHead } from '../../../../apps/office/letters/page.ts'
 import { readTemplate } from '../../../../apps/office/letters/template.ts'
-import { LETTER_TEXTS } from '../../../../apps/office/letters/texts.ts'
+import { templatesWith } from '../../../../apps/office/letters/texts.ts'
 import {
   ELECTION_NAME_LENGTH_MAX,
   LETTERS_IN_FILE_MAX,
@@ -44,7 +44,7 @@ function aPage(language: string, texts: string, text = readLanguage(language).te
 
 describe('the page of letters', () => {
   it('is valid HTML in every language that psephos has, with every field in it', async () => {
-    for (const language of Object.keys(LETTER_TEXTS)) {
+    for (const language of Object.keys(templatesWith({}))) {
       const page = aPage(language, '')
       assert.deepEqual(await htmlFaults(page), [])
       for (const text of [
@@ -347,7 +347,7 @@ describe('psephos credentials letters', () => {
 
   it('prints the template that it uses, to be changed', async () => {
     const run = await runCommand(['credentials', 'template', '--language', 'fr-CA'])
-    assert.equal(run.stdout, LETTER_TEXTS.fr?.plain)
+    assert.equal(run.stdout, templatesWith({}).fr?.plain)
   })
 
   it('says that the first ballot is final, however the draft writes oneBallot', () =>

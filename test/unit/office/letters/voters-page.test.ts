@@ -6,7 +6,7 @@ import { LANGUAGES } from '../../../../apps/locales/index.ts'
 import { readLanguage } from '../../../../apps/office/letters/language.ts'
 import { LETTERS_END, letter, lettersHead } from '../../../../apps/office/letters/page.ts'
 import { readTemplate } from '../../../../apps/office/letters/template.ts'
-import { LETTER_TEXTS } from '../../../../apps/office/letters/texts.ts'
+import { templatesWith } from '../../../../apps/office/letters/texts.ts'
 import { readPages } from '../../../../apps/office/letters/voters-page.ts'
 import { CONTACT_LENGTH_MAX, PAGE_LENGTH_MAX } from '../../../../apps/office/limits.ts'
 import { unwrap } from '../../../../core/base/index.ts'
@@ -36,8 +36,12 @@ function aPage(language: string, contact: string, pages: readonly string[] = PAG
 
 describe("a letter that leads to a voters' page", () => {
   it('says in every language that psephos has when, where and with what to vote, and whom to ask', async () => {
-    assert.deepEqual(Object.keys(LETTER_TEXTS), Object.keys(LANGUAGES), "the languages of the voters' page")
-    for (const language of Object.keys(LETTER_TEXTS)) {
+    assert.deepEqual(
+      Object.keys(templatesWith({})),
+      Object.keys(LANGUAGES),
+      "the languages of the voters' page",
+    )
+    for (const language of Object.keys(templatesWith({}))) {
       const page = aPage(language, '030 555 0100')
       assert.deepEqual(await htmlFaults(page), [])
       const texts = ['>Ada<', '>L3ZAs-KRownQ-HAFQG-wxSFgx<', '<svg ', 'The bridge', UUID, 'in May', 'in June']
@@ -170,6 +174,6 @@ describe('psephos credentials letters --page', () => {
 
   it('prints its text, to be changed', async () => {
     const run = await runCommand(['credentials', 'template', '--page', '--language', 'de'])
-    assert.equal(run.stdout, LETTER_TEXTS.de?.withPage)
+    assert.equal(run.stdout, templatesWith({}).de?.withPage)
   })
 })

@@ -6,6 +6,7 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { Keyring } from '../../apps/desk/model/keyring.ts'
+import { singleMember } from '../../apps/desk/model/members.ts'
 import { paperStatus } from '../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../apps/desk/model/tasks/index.ts'
 import { Work } from '../../apps/desk/model/work.ts'
@@ -159,7 +160,13 @@ describe('an outstanding signature, spare letter or message to voters', () => {
           const paper = await paperStatus(desk, uuid, companionOf(record).corrects ? [] : [record])
           const files = { hasDraft: false, isDraftComplete: false, isPrinted: false, paper }
           for (const registrar of REGISTRARS.map(keyOf)) {
-            const due = dueTasks({ now: chain.state.head.time, election, files, registrar, nameOf: toHex })
+            const due = dueTasks({
+              now: chain.state.head.time,
+              ...singleMember(election),
+              files,
+              registrar,
+              nameOf: toHex,
+            })
             const shown = due.flatMap(({ id }) => kinds.filter((kind) => SHOWN[kind][0].test(id)))
             assert.deepEqual(shown.sort(), owed.toSorted())
           }

@@ -21,12 +21,10 @@ const SPARES_MIN = 5
  * still unpublished when voting is due to open, the clerk can edit it again, because the network would reject
  * the old draft by then.
  */
-export function isSent({ journal, reading, poll }: DeskElection, draft: DraftContent, now: number): boolean {
+export function isSent({ journal, slowest, poll }: DeskElection, draft: DraftContent, now: number): boolean {
   const opens = readTime(draft.opensAt, now, draft.timeZone)
   return (
-    reading.value !== undefined ||
-    poll !== undefined ||
-    (journal.isPublishing && opens.ok && opens.value > now)
+    slowest !== undefined || poll !== undefined || (journal.isPublishing && opens.ok && opens.value > now)
   )
 }
 

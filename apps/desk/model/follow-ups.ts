@@ -1,8 +1,8 @@
 /** Keeps track of what clerks must do after an act: hand out a spare letter, or tell the voters. */
 import { requestsOf } from '../../office/requests/requests.ts'
 import { followUpsFile } from '../store/follow-ups.ts'
-import type { Published } from './combined.ts'
 import type { Desk } from './desk.ts'
+import type { Published } from './members.ts'
 import { spareLettersOf } from './spares.ts'
 import { groupOf } from './tasks/requests.ts'
 import { type DeskFiles, requestsIn, type Situation } from './tasks/task.ts'

@@ -11,7 +11,7 @@ import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { groupsFile } from '../store/groups.ts'
-import { papersAt } from './combined.ts'
+import { papersAt } from './members.ts'
 import type { NetworkCache } from './network-cache.ts'
 import { membersOf } from './polls.ts'
 

@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex, utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { companionPath } from '../../office/audit/companion.ts'
 import { proofsPath } from '../../office/audit/proofs.ts'
@@ -33,12 +33,11 @@ export interface KeptFile extends ZippedFile {
  */
 export async function keptFiles(
   { folder: desk }: Desk,
-  { folder, reading }: DeskElection,
+  { folder, acceptedRoll }: DeskElection,
   table: Uint8Array,
 ): Promise<readonly KeptFile[]> {
   const { report, archive } = recordFiles(folder)
-  const accepted = reading.value?.record.roll
-  const roll = accepted && (await rollFile(folder, toHex(accepted.hash)))
+  const roll = acceptedRoll && (await rollFile(folder, acceptedRoll))
   const files: readonly (KeptFile | undefined)[] = await Promise.all([
     onDisk('record', 'election.bel', archive),
     onDisk('proofs', 'election.proofs', proofsPath(archive)),

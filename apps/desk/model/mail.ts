@@ -78,7 +78,7 @@ export function mailingOf(election: DeskElection, name: string): Mailing | undef
 
 /** Whether voting has not opened yet. */
 export function isEarly({ election }: ElectionMail): boolean {
-  return isUpcoming(election.reading.value?.record)
+  return isUpcoming(election.slowest?.record)
 }
 
 /**
@@ -86,7 +86,7 @@ export function isEarly({ election }: ElectionMail): boolean {
  * mailings may also be sent before voting opens.
  */
 export function isInTime(mails: ElectionMail, mailing: Mailing): boolean {
-  if (takesBallots(mails.election.reading.value?.record)) return true
+  if (takesBallots(mails.election.slowest?.record)) return true
   return isEarly(mails) && (mailing === 'notice' || mailing === 'codes')
 }
 

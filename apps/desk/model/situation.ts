@@ -21,20 +21,18 @@ import { countedIn, exchangesWithVoters } from '../store/enrolment.ts'
 import { heldOffices } from '../store/keys.ts'
 import { mailsSent } from '../store/mail.ts'
 import { rollHash } from '../store/roll-hash.ts'
-import { type ResolvedElection, resolveElection } from './combined.ts'
 import type { Desk } from './desk.ts'
 import { draftProblems } from './draft.ts'
 import { readFollowUps } from './follow-ups.ts'
 import { publishedPoll, sentGroups } from './groups.ts'
-import type { Reading } from './network-cache.ts'
+import { ownRecord, type Published, recordsOf, resolveElection, singleMember } from './members.ts'
 import { paperStatus } from './paper/status.ts'
 import type { DeskFiles, Situation } from './tasks/task.ts'
 import { settledFiles } from './voters/settled.ts'
 
 /** An election with its files and its certified record. */
-export interface DeskElection extends ResolvedElection {
+export interface DeskElection extends Published {
   readonly uuid: string
-  readonly folder: ElectionFolder
   readonly journal: Journal
   readonly situation: Situation
   /** The id of the poll, if this draft has several groups and was published as a poll. */
@@ -59,18 +57,18 @@ export async function loadElection(
     heldOffices(desk.folder),
     stored.hasDraft(),
   ])
-  const { kind, reading: read, papers } = found
-  if (read.value === undefined && !hasDraft) return undefined
-  const accepted = read.value?.record.roll
-  const { folder, journal, originalMaker } = await settledFiles(desk, stored, read.value?.record, settles)
-  const reading = unlessTaken(read, journal)
+  if (found.members.length === 0 && !hasDraft) return undefined
+  const { folder, journal, originalMaker } = await settledFiles(desk, found, settles)
+  // Hide an election that another administrator has published under the uuid of this desk's draft.
+  const published: Published = isTaken(found.slowest, journal)
+    ? { ...singleMember<CertifiedElection>(), folder, reading: found.reading }
+    : { ...found, folder }
+  const { kind, members, slowest, acceptedRoll, papers } = published
   const draft = await folder.draft.read()
-  const timeZone = await electionZone(desk, uuid, reading.value?.record)
+  const timeZone = await electionZone(desk, uuid, slowest?.record)
   const opening = readTime(draft.opensAt, now, timeZone)
   const roll = await folder.roll()
-  const exchanges = papers ? [] : reading.value && (await network!.exchanges(reading.value)).value
-  const members = reading.value ? found.members : []
-  const records = members.map(({ record }) => record)
+  const exchanges = ownRecord(published) && (await network!.exchanges(slowest!)).value
   const counted = await countedIn(folder)
   const keyOf = (office: string): Uint8Array | undefined =>
     held.find((one) => one.office === office)?.publicKey
@@ -84,22 +82,21 @@ export async function loadElection(
     isRecounted: await isRecounted(desk.folder, members),
     isTried: await isTried(folder, draft),
     voters: journal.voters?.voters,
-    roll: roll && (await rollHash(roll, accepted && toHex(accepted.hash))),
+    roll: roll && (await rollHash(roll, acceptedRoll)),
     mails: await mailsSent(folder),
     isPrinted:
       journal.voters !== undefined &&
       journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX),
     isPutAway: papers ? (await placesLeft(folder)).length === 0 : await isPutAway(folder),
-    paper: await paperStatus(desk, uuid, records),
+    paper: await paperStatus(desk, uuid, recordsOf(published)),
     allowsPaper: isYes(draft.votingOnPaper) || journal.votingOnPaper === true,
     codeSets: Object.keys(journal.codeSets ?? {}),
-    ...(await readFollowUps(desk, { folder, papers, reading, members })),
+    ...(await readFollowUps(desk, published)),
     attendance: await attendanceUntil(folder),
   }
   const situation: Situation = {
+    ...published,
     now,
-    election: reading.value,
-    papers: papers?.papers,
     motions: kind === 'meeting' ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined,
     files,
     originalMaker,
@@ -109,28 +106,8 @@ export async function loadElection(
     nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
   }
   const poll = (draft.electorates ?? draft.paperHeads) && (await publishedPoll(folder, network!))
-  return {
-    uuid,
-    kind,
-    folder,
-    journal,
-    reading,
-    members,
-    situation,
-    timeZone,
-    poll,
-    papers,
-    name: reading.value?.record.draft.name ?? draft.name,
-  }
-}
-
-/**
- * Hides the network's election if another administrator has published it under the same uuid as this desk's
- * draft.
- */
-function unlessTaken(read: Reading<CertifiedElection>, journal: Journal): Reading<CertifiedElection> {
-  const { value, ...withoutElection } = read
-  return isTaken(value, journal) ? withoutElection : read
+  const name = papers?.series.name ?? slowest?.record.draft.name ?? draft.name
+  return { ...published, uuid, journal, situation, timeZone, poll, name }
 }
 
 function isTaken(election: CertifiedElection | undefined, { publisher }: Journal): boolean {
@@ -145,9 +122,9 @@ function isTaken(election: CertifiedElection | undefined, { publisher }: Journal
  */
 export async function takenId(
   { network }: Desk,
-  { uuid, folder, journal, reading }: DeskElection,
+  { uuid, folder, journal, slowest }: DeskElection,
 ): Promise<Refusal<'id-taken'> | undefined> {
-  if (reading.value !== undefined || journal.publisher === undefined) return undefined
+  if (slowest !== undefined || journal.publisher === undefined) return undefined
   const listed = new Set((await network!.elections()).value?.map((one) => one.uuid))
   for (const sent of [uuid, ...(await sentGroups(folder))].filter((one) => listed.has(one))) {
     const { value, problem } = await network!.election(sent)

@@ -1,6 +1,6 @@
 /** Loads the register of voters from the files that this desk has made or kept. */
 import { join } from 'node:path'
-import { toHex } from '../../../core/base/index.ts'
+import { fromHex, toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -29,8 +29,9 @@ import type { ElectionFolder } from '../store/election.ts'
 import { keptPath } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { rollHash } from '../store/roll-hash.ts'
-import type { Published } from './combined.ts'
 import type { Desk } from './desk.ts'
+import type { Published } from './members.ts'
+import { ownRecord, recordsOf } from './members.ts'
 
 /** Returns the path of the register of a record's accepted roll, if this desk has it. */
 function registerFor({ folder }: Published, record: ElectionRecord): Promise<string | undefined> {
@@ -40,27 +41,21 @@ function registerFor({ folder }: Published, record: ElectionRecord): Promise<str
   const path = join(folder.path, '..', home)
   return registerIn(
     home === folder.uuid ? folder : { path, credentials: fileIn(path, 'credentials') },
-    record,
+    record.roll && toHex(record.roll.hash),
     part,
   )
 }
 
 async function registerIn(
   { path, credentials }: Pick<ElectionFolder, 'path' | 'credentials'>,
-  { roll }: ElectionRecord,
+  hash: string | undefined,
   part = '',
 ): Promise<string | undefined> {
-  if (roll === undefined) return undefined
+  if (hash === undefined) return undefined
   const [own] = await registersIn(join(credentials, part))
-  const hash = toHex(roll.hash)
   if (own !== undefined && (await rollHash(join(own, '../roll.json'), hash)) === hash) return own
-  const kept = keptPath({ path }, roll.hash)
+  const kept = keptPath({ path }, fromHex(hash)!)
   return (await exists(kept)) ? kept : undefined
-}
-
-/** Returns the records of an election's ballot papers, or its only record. */
-export function recordsOf({ members }: Published): readonly ElectionRecord[] {
-  return members.map(({ record }) => record)
 }
 
 /** Pairs each of these records with its register. `all` is the register of all voters. */
@@ -79,7 +74,7 @@ export async function oldFilesOf(
   { network }: Pick<Desk, 'network'>,
   election: Published,
 ): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes'> | undefined> {
-  const copy = election.papers === undefined ? election.reading.value?.record : undefined
+  const copy = ownRecord(election)
   const corrects = copy && companionOf(copy).corrects
   if (corrects === undefined) return undefined
   const { value } = await network!.election(corrects)
@@ -98,8 +93,7 @@ const last = lastRead<VoterRegister>()
 export async function changedRegisterOf(election: Published): Promise<VoterRegister | undefined> {
   const records = [...recordsOf(election), ...(election.papers?.cancelled.map(({ record }) => record) ?? [])]
   if (!records.flatMap(madeChanges).some(({ request }) => isVoterChange(request.change))) return undefined
-  const record = election.reading.value?.record
-  const all = record && (await registerIn(election.folder, record))
+  const all = await registerIn(election.folder, election.acceptedRoll)
   if (all === undefined) {
     last.forget()
     return undefined

@@ -1,6 +1,7 @@
 /** The desk of the first registrar of three, with a published election whose voters log in. */
 
 import { join } from 'node:path'
+import { singleMember } from '../../../apps/desk/model/members.ts'
 import { paperPeopleOf } from '../../../apps/desk/model/paper/people.ts'
 import type { DeskElection } from '../../../apps/desk/model/situation.ts'
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
@@ -86,13 +87,17 @@ export function withEnrolmentClerk(
           record: record(uuid),
           ceremony: electionCeremony(chain.state, uuid),
         }))
-        const situation = { election: { record: record(election) }, exchanges, files: {} }
+        const members = singleMember({
+          record: record(election),
+          ceremony: electionCeremony(chain.state, election)!,
+        })
+        const situation = { ...members, exchanges, files: {} }
         const own: unknown = Object.create(ElectionFolder.prototype, { path: { value: path } })
         const visit = {
           uuid: election,
           folder: own,
           situation,
-          reading: { value: situation.election },
+          ...members,
           journal: {},
         } as unknown as DeskElection
         return (await paperPeopleOf(visit))?.map(({ name }) => name).sort()

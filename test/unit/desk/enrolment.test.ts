@@ -1,5 +1,6 @@
 /** Elections whose voters log in, at the desk of a clerk who is administrator and registrar. */
 import { strict as assert } from 'node:assert'
+import { singleMember } from '../../../apps/desk/model/members.ts'
 import { heldExchanges } from '../../../apps/desk/model/tasks/enrolment.ts'
 import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/model/tasks/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -231,7 +232,7 @@ function linesOf(
   })
   const situation: Situation = {
     now: chain.state.head.time,
-    election: read(ENROLLED.uuid),
+    ...singleMember(read(ENROLLED.uuid)),
     exchanges: exchanges.map(({ uuid }) => read(uuid)),
     files: { hasDraft: true, isDraftComplete: true, isPrinted: false, voters: 3, ...files },
     registrar: keyOf('registrar 1'),

@@ -1,5 +1,6 @@
 /** Results that lack votes on paper, at the desk and in the report of a poll. */
 import { strict as assert } from 'node:assert'
+import { singleMember } from '../../../apps/desk/model/members.ts'
 import { tasksOf } from '../../../apps/desk/model/tasks/index.ts'
 import { gapsOf } from '../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
@@ -30,7 +31,13 @@ describe('votes on paper', () => {
   it('are asked for although none of their voters had a credential', () => {
     const files = { hasDraft: false, isDraftComplete: false, isPrinted: false }
     const election = anElection(2)
-    const tasks = tasksOf({ now: 0, election, files, registrar: keyOf('registrar 1'), nameOf: () => '' })
+    const tasks = tasksOf({
+      now: 0,
+      ...singleMember(election),
+      files,
+      registrar: keyOf('registrar 1'),
+      nameOf: () => '',
+    })
     assert.equal(tasks.find(({ id }) => id === 'totals')?.state, 'todo')
   })
 
@@ -39,7 +46,13 @@ describe('votes on paper', () => {
     const paper = { named: 1, struck: 0, totals: [] }
     const election = { record: { ...record, paper } as unknown as ElectionRecord, ceremony }
     const files = { hasDraft: false, isDraftComplete: false, isPrinted: false }
-    const tasks = tasksOf({ now: 0, election, files, registrar: keyOf('registrar 1'), nameOf: () => '' })
+    const tasks = tasksOf({
+      now: 0,
+      ...singleMember(election),
+      files,
+      registrar: keyOf('registrar 1'),
+      nameOf: () => '',
+    })
     assert.ok(!tasks.some(({ id }) => id === 'totals'))
   })
 

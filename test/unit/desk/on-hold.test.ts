@@ -1,9 +1,11 @@
 /** What the desk offers while the count of an election is on hold. */
 import assert from 'node:assert/strict'
 import { type ElectionMail, isInTime } from '../../../apps/desk/model/mail.ts'
+import { singleMember } from '../../../apps/desk/model/members.ts'
 import { MAIL_BEFORE, MAIL_DURING } from '../../../apps/desk/model/tasks/mail.ts'
 import type { Situation } from '../../../apps/desk/model/tasks/task.ts'
 import { entriesOf } from '../../../apps/desk/pages/elections/poll.ts'
+import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, electorateUuid, statusOf } from '../../../core/ledger/index.ts'
 import { openWithCodes } from '../../support/client/voters-with-codes.ts'
@@ -23,14 +25,18 @@ function openThenHeld(): readonly ElectionRecord[] {
 describe('the desk during a hold', () => {
   it('sends no e-mail that calls people to vote', () => {
     const maySend = (record: ElectionRecord): boolean =>
-      isInTime({ election: { reading: { value: { record } } } } as ElectionMail, 'codes')
+      isInTime({ election: { slowest: { record } } } as ElectionMail, 'codes')
     assert.deepEqual(openThenHeld().map(maySend), [true, false])
   })
 
   it('has no task of calling people to vote', () => {
     const tasks = (record: ElectionRecord): readonly string[] => {
       const files = { roll: toHex(record.roll!.hash), mails: { unreached: 1 } }
-      const situation = { election: { record }, registrar: record.draft.registrars[0], files } as Situation
+      const situation = {
+        ...singleMember({ record } as ElectionWithCeremony),
+        registrar: record.draft.registrars[0],
+        files,
+      } as Situation
       return [...MAIL_BEFORE, ...MAIL_DURING].flatMap((rule) => rule(situation)?.id ?? [])
     }
     assert.deepEqual(openThenHeld().map(tasks), [['mail', 'remind', 'unreached'], []])

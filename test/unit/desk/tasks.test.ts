@@ -2,6 +2,7 @@
  * What there is to do for an election, on the way from the draft to the result, with records of the ledger.
  */
 import { strict as assert } from 'node:assert'
+import { singleMember } from '../../../apps/desk/model/members.ts'
 import type { PaperStatus } from '../../../apps/desk/model/paper/status.ts'
 import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/model/tasks/index.ts'
 import { statusText } from '../../../apps/desk/pages/elections/poll.ts'
@@ -36,7 +37,7 @@ function aSituation(
   const ceremony = electionCeremony(chain.state, DRAFT.uuid)
   return {
     now: chain.state.head.time,
-    election: ceremony && { record: recordOf(chain, DRAFT.uuid), ceremony },
+    ...singleMember(ceremony && { record: recordOf(chain, DRAFT.uuid), ceremony }),
     files: { ...FILES, ...files },
     administrator: keyOf('administrator 1'),
     registrar: keyOf('registrar 1'),
@@ -114,9 +115,9 @@ describe('the tasks of an election', () => {
   it('ask for no other signatures if one registrar is enough', () => {
     const chain = aChain()
     extend(chain, [aPreparation(chain.networkId, DRAFT, aRoll(3)).draft])
-    const { election, ...rest } = aSituation(chain)
-    const record = { ...election!.record, draft: { ...DRAFT, registrarThreshold: 1 } }
-    assert.equal(lineOf({ ...rest, election: { ...election!, record } }, 'signatures'), undefined)
+    const { slowest, ...rest } = aSituation(chain)
+    const record = { ...slowest!.record, draft: { ...DRAFT, registrarThreshold: 1 } }
+    assert.equal(lineOf({ ...rest, ...singleMember({ ...slowest!, record }) }, 'signatures'), undefined)
   })
 
   it('do not call the closing the opening if the record is from before the opening', () => {

@@ -353,8 +353,8 @@ async function keepCount(folder: ElectionFolder, counted: Counted): Promise<Coun
 }
 
 /** Returns the inputs for counting the evidence now. */
-export function expectedOf({ reading, situation }: DeskElection, voters: StoredList): Expected {
-  const registrars = reading.value!.record.draft.registrars.map(toHex)
+export function expectedOf({ slowest, situation }: DeskElection, voters: StoredList): Expected {
+  const registrars = slowest!.record.draft.registrars.map(toHex)
   const registrarName = (key: string): string => situation.nameOf(fromHex(key)!)
   const isPublished = enrolledIn(situation).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
   // Include exchanges without voters, because the next file can add voters to them.

@@ -32,9 +32,12 @@ const last = lastRead<DeskElectorate>()
  * Returns the path of the register. Returns undefined if the register is at another desk or has been deleted,
  * or if the roll that the network has accepted is not this desk's roll.
  */
-export async function registerOf({ folder, situation }: DeskElection): Promise<string | undefined> {
-  const accepted = situation.election?.record.roll
-  if (accepted === undefined || toHex(accepted.hash) !== situation.files.roll) return undefined
+export async function registerOf({
+  folder,
+  acceptedRoll,
+  situation,
+}: DeskElection): Promise<string | undefined> {
+  if (acceptedRoll === undefined || acceptedRoll !== situation.files.roll) return undefined
   return (await registersIn(folder.credentials))[0]
 }
 

@@ -16,12 +16,12 @@ import {
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import { CONTEST_MS } from '../../limits.ts'
+import { recordsOf } from '../members.ts'
 import {
   blocked,
   done,
   isRegistrar,
   type Rule,
-  recordsIn,
   requestsIn,
   type Situation,
   signing,
@@ -47,7 +47,7 @@ export function areTotalsDue(record: ElectionRecord, { files }: Situation): bool
 const totals: Rule = (situation) => {
   const requests = requestsIn(situation, 'totals')
   if (requests.length > 0) return signing('totals', requests, situation)
-  const due = recordsIn(situation).filter(
+  const due = recordsOf(situation).filter(
     (one) => !isVoid(one) && (areTotalsDue(one, situation) || agreedTotals(one)),
   )
   if (due.length === 0) return undefined
@@ -55,15 +55,15 @@ const totals: Rule = (situation) => {
   return due.every(hasCountBegun) ? done('totals') : blocked('totals', 'not-closed')
 }
 
-const result: Rule = ({ election, files }) => {
-  if (election === undefined) return blocked('result', 'not-closed')
-  const { record } = election
+const result: Rule = ({ slowest, files }) => {
+  if (slowest === undefined) return blocked('result', 'not-closed')
+  const { record } = slowest
   if (isRoster(record)) return undefined
   if (hasResult(record)) return files.isRecounted ? done('result') : todo('result')
   if (isVoid(record)) return blocked('result', 'abandoned')
   if (statusOf(record) === 'on-hold') return blocked('result', 'held')
   if (!hasCountBegun(record)) return blocked('result', 'not-closed')
-  return { id: 'result', state: 'awaited', awaited: awaitedForResult(election) }
+  return { id: 'result', state: 'awaited', awaited: awaitedForResult(slowest) }
 }
 
 /** Returns the trustees that a closed election or exchange is still waiting for. */
@@ -83,9 +83,9 @@ export function awaitedForResult(election: ElectionWithCeremony): NonNullable<Ta
 }
 
 const putAway: Rule = (situation) => {
-  const { election, files, now } = situation
+  const { slowest, files, now } = situation
   if (!files.hasDraft && !isRegistrar(situation)) return undefined
-  const record = election?.record
+  const record = slowest?.record
   if (record === undefined || !hasCountBegun(record)) return blocked('put-away', 'not-closed')
   // The voters' data must be deleted even if the trustees never decrypt the result. So wait for the result
   // only until `CONTEST_MS` after voting closes.

@@ -1,18 +1,12 @@
 /** The tasks before the vote, from the draft to the letters. */
 
 import { missingNames } from '../../../../client/index.ts'
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import {
-  applies,
-  type ElectionRecord,
-  hasCountBegun,
-  isDraft,
-  isVoid,
-  missingPieces,
-} from '../../../../core/ledger/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
+import { applies, hasCountBegun, isDraft, isVoid, missingPieces } from '../../../../core/ledger/index.ts'
+import type { SignedRoll } from '../members.ts'
 import { makerOf } from '../voters/maker.ts'
 import { hasDigits, hasOtherPrinter, isReturnKeyDue, printsDigits, withoutReturnKey } from './digits.ts'
-import { ENROLMENT, logsIn, onlyWithCodes } from './enrolment.ts'
+import { ENROLMENT, logsIn, mayPublishRoll, onlyWithCodes } from './enrolment.ts'
 import {
   blocked,
   done,
@@ -27,46 +21,26 @@ import {
   waiting,
 } from './task.ts'
 
-const draft: Rule = ({ election, files }) => {
-  if (election !== undefined) return done('draft')
+const draft: Rule = ({ slowest, files }) => {
+  if (slowest !== undefined) return done('draft')
   return files.isDraftComplete ? done('draft') : todo('draft')
 }
 
-const trial: Rule = ({ election, files }) => {
-  if (election !== undefined || !files.hasDraft) return undefined
+const trial: Rule = ({ slowest, files }) => {
+  if (slowest !== undefined || !files.hasDraft) return undefined
   if (!files.isDraftComplete) return { ...blocked('trial', 'draft-incomplete'), isOptional: true }
   return files.isTried ? done('trial') : { ...todo('trial'), isOptional: true }
 }
 
 /** Whether the publication was interrupted before all pictures and documents were final. */
-export function lacksFiles({ election, papers }: Pick<Situation, 'election' | 'papers'>): boolean {
-  return (papers ?? [election]).some((one) => one && isDraft(one.record) && missingPieces(one.record) > 0)
+export function lacksFiles({ members }: Pick<Situation, 'members'>): boolean {
+  return members.some(({ record }) => isDraft(record) && missingPieces(record) > 0)
 }
 
-const publish: Rule = ({ election, papers, files, administrator }) => {
-  if (election !== undefined) return lacksFiles({ election, papers }) ? todo('publish') : done('publish')
+const publish: Rule = ({ members, files, administrator }) => {
+  if (members.length > 0) return lacksFiles({ members }) ? todo('publish') : done('publish')
   if (!files.isDraftComplete) return blocked('publish', 'draft-incomplete')
   return administrator === undefined ? blocked('publish', 'not-administrator') : todo('publish')
-}
-
-/** A roll that registrars sign. */
-interface SignedRoll {
-  readonly hash: string
-  readonly publisher: Uint8Array
-  readonly isComplete: boolean
-  readonly signers: readonly Uint8Array[]
-}
-
-/** Returns the rolls on the chain: the accepted one, or those that wait for signatures. */
-export function rollsOf({ roll, rolls }: ElectionRecord): readonly SignedRoll[] {
-  if (roll !== undefined)
-    return [{ hash: toHex(roll.hash), publisher: roll.registrar, isComplete: true, signers: roll.signers }]
-  return rolls.map(({ hash, registrar, received, chunks, signers }) => ({
-    hash: toHex(hash),
-    publisher: registrar,
-    isComplete: received === chunks,
-    signers,
-  }))
 }
 
 /**
@@ -75,10 +49,10 @@ export function rollsOf({ roll, rolls }: ElectionRecord): readonly SignedRoll[] 
  * accepted, so the clerk might have to give up this desk's own roll in favour of one of these.
  */
 export function foreignRolls(situation: Situation): readonly SignedRoll[] {
-  const { election, registrar } = situation
+  const { registrar } = situation
   // Return codes work only with the printer's own codes.
-  if (election === undefined || registrar === undefined || printsDigits(situation)) return []
-  const rolls = rollsOf(election.record).filter(
+  if (registrar === undefined || printsDigits(situation)) return []
+  const rolls = situation.rolls.filter(
     ({ publisher, isComplete }) => isComplete && !equalBytes(publisher, registrar),
   )
   const unsigned = rolls.filter(({ signers }) => !signers.some((one) => equalBytes(one, registrar)))
@@ -86,11 +60,11 @@ export function foreignRolls(situation: Situation): readonly SignedRoll[] {
 }
 
 /** Whether this clerk has signed a roll that another registrar has published. */
-export function hasSignedForeign({ election, registrar }: Situation): boolean {
-  if (election === undefined || registrar === undefined) return false
-  return election.record.rolls.some(
+export function hasSignedForeign({ rolls, acceptedRoll, registrar }: Situation): boolean {
+  if (acceptedRoll !== undefined || registrar === undefined) return false
+  return rolls.some(
     (roll) =>
-      !equalBytes(roll.registrar, registrar) && roll.signers.some((one) => equalBytes(one, registrar)),
+      !equalBytes(roll.publisher, registrar) && roll.signers.some((one) => equalBytes(one, registrar)),
   )
 }
 
@@ -98,10 +72,10 @@ export function hasSignedForeign({ election, registrar }: Situation): boolean {
  * Whether another registrar has signed this clerk's roll, in which case the ledger does not let the clerk
  * replace that roll.
  */
-export function isCosigned({ election, registrar }: Situation): boolean {
-  if (election === undefined || registrar === undefined) return false
-  if (!applies('strictRolls', election.record)) return false
-  return election.record.rolls.some(
+export function isCosigned({ members, registrar }: Situation): boolean {
+  if (registrar === undefined) return false
+  const rolls = members.flatMap(({ record }) => (applies('strictRolls', record) ? record.rolls : []))
+  return rolls.some(
     (roll) =>
       equalBytes(roll.registrar, registrar) && roll.signers.some((one) => !equalBytes(one, registrar)),
   )
@@ -119,19 +93,17 @@ function toSign(id: 'codes' | 'compare', situation: Situation): Omit<Task, 'part
 
 /** Whether another registrar has published a roll, but this desk has not published its own. */
 function hasOthersCodes(situation: Situation): boolean {
-  const { election, files } = situation
-  const hasPublished = election && rollsOf(election.record).some(({ hash }) => hash === files.roll)
-  return foreignRolls(situation).length > 0 && hasPublished !== true
+  const { rolls, files } = situation
+  return foreignRolls(situation).length > 0 && !rolls.some(({ hash }) => hash === files.roll)
 }
 
 /**
  * Whether another desk has published a roll with this clerk's key. In that case, only the other desk has the
  * voting codes.
  */
-function hasCodesElsewhere({ election, files, registrar, papers }: Situation): boolean {
+function hasCodesElsewhere({ kind, rolls, files, registrar }: Situation): boolean {
   // After an interrupted replacement, some ballot papers still have this desk's earlier rolls.
-  if (papers !== undefined && files.roll !== undefined) return false
-  const rolls = election === undefined ? [] : rollsOf(election.record)
+  if (kind === 'papers' && files.roll !== undefined) return false
   return (
     rolls.some(({ publisher }) => registrar !== undefined && equalBytes(publisher, registrar)) &&
     !rolls.some(({ hash }) => hash === files.roll || files.codeSets?.includes(hash))
@@ -143,9 +115,7 @@ function hasCodesElsewhere({ election, files, registrar, papers }: Situation): b
  * Without this option, a single bogus roll or absent registrar would block all desks.
  */
 export function mayMakeCodes(situation: Situation): boolean {
-  const { election, files } = situation
-  const isOpen = election !== undefined && isDraft(election.record) && election.record.roll === undefined
-  if (!isOpen || !isRegistrar(situation) || logsIn(situation) || files.voters === undefined) return false
+  if (!mayPublishRoll(situation) || situation.files.voters === undefined) return false
   return (
     (hasOthersCodes(situation) || awaitsMaker(situation)) &&
     !hasCodesElsewhere(situation) &&
@@ -158,12 +128,10 @@ export function mayMakeCodes(situation: Situation): boolean {
  * list of voters.
  */
 export function mayReplaceRoll(situation: Situation): boolean {
-  const { election, files } = situation
-  const isOpen = election !== undefined && isDraft(election.record) && election.record.roll === undefined
-  if (!isOpen || !isRegistrar(situation) || logsIn(situation)) return false
+  const { kind, members, files } = situation
+  if (!mayPublishRoll(situation)) return false
   // All ballot papers need the same codes, so one paper's second signature fixes them.
-  if (situation.papers?.some((paper) => paper.record.roll || isCosigned({ ...situation, election: paper })))
-    return false
+  if (kind === 'papers' && (members.some(({ record }) => record.roll) || isCosigned(situation))) return false
   return files.roll !== undefined || hasCodesElsewhere(situation)
 }
 
@@ -174,24 +142,24 @@ function awaitsMaker(situation: Situation): boolean {
 }
 
 const voters: Rule = (situation) => {
-  const { election, files } = situation
+  const { slowest, files } = situation
   if (!isRegistrar(situation)) return undefined
-  if (election === undefined && files.isForGroups) return blocked('voters', 'not-published')
+  if (slowest === undefined && files.isForGroups) return blocked('voters', 'not-published')
   if (files.voters !== undefined) return done('voters')
-  return election?.record.roll === undefined ? todo('voters') : passed('voters')
+  return situation.acceptedRoll === undefined ? todo('voters') : passed('voters')
 }
 
 const codes: Rule = (situation) => {
-  const { election, files, registrar } = situation
-  if (election === undefined) return blocked('codes', 'not-published')
-  if (!isRegistrar(situation)) return codesOfOthers(situation, election.record)
+  const { slowest, files, registrar } = situation
+  if (slowest === undefined) return blocked('codes', 'not-published')
+  if (!isRegistrar(situation)) return codesOfOthers(situation)
   if (hasOthersCodes(situation)) return undefined
-  if (hasOtherPrinter(situation)) return codesOfOthers(situation, election.record)
+  if (hasOtherPrinter(situation)) return codesOfOthers(situation)
   if (hasCodesElsewhere(situation)) return blocked('codes', 'other-desk')
-  const own = rollsOf(election.record).find(({ hash, isComplete }) => isComplete && hash === files.roll)
+  const own = situation.rolls.find(({ hash, isComplete }) => isComplete && hash === files.roll)
   if (own?.signers.some((one) => equalBytes(one, registrar!))) return done('codes')
-  if (election.record.roll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
-  if (awaitsMaker(situation)) return codesOfOthers(situation, election.record)
+  if (situation.acceptedRoll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
+  if (awaitsMaker(situation)) return codesOfOthers(situation)
   return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', situation)
 }
 
@@ -199,8 +167,8 @@ const codes: Rule = (situation) => {
  * Returns the task of making voting codes, as shown to a clerk who cannot make them. The task waits until at
  * least one registrar has published a roll.
  */
-function codesOfOthers(situation: Situation, record: ElectionRecord): Omit<Task, 'part'> {
-  if (rollsOf(record).some(({ isComplete }) => isComplete)) return done('codes')
+function codesOfOthers(situation: Situation): Omit<Task, 'part'> {
+  if (situation.rolls.some(({ isComplete }) => isComplete)) return done('codes')
   const [request] = requestsIn(situation, 'roll')
   if (request === undefined) return passed('codes')
   return waiting('codes', { ...request, awaited: [makerOf(situation)!] }, situation)
@@ -211,21 +179,20 @@ const compare: Rule = (situation) => {
   if (roll === undefined || !isRegistrar(situation)) return undefined
   const hasSigned = roll.signers.some((one) => equalBytes(one, situation.registrar!))
   if (hasSigned) return done('compare')
-  return situation.election?.record.roll === undefined ? toSign('compare', situation) : passed('compare')
+  return situation.acceptedRoll === undefined ? toSign('compare', situation) : passed('compare')
 }
 
 const signatures: Rule = (situation) => {
-  const { election } = situation
+  const { slowest, rolls, acceptedRoll } = situation
   // If voters log in, a registrar's enrolment task already shows the missing signatures.
-  if (election === undefined || (logsIn(situation) && isRegistrar(situation))) return undefined
-  const { record } = election
+  if (slowest === undefined || (logsIn(situation) && isRegistrar(situation))) return undefined
   const requests = requestsIn(situation, 'roll')
   // A corrected ballot paper needs a roll of its own.
-  if (record.roll !== undefined && requests.length > 0) return signing('signatures', requests, situation)
-  if (record.draft.registrarThreshold === 1 && !logsIn(situation)) return undefined
-  if (record.roll !== undefined) return done('signatures')
+  if (acceptedRoll !== undefined && requests.length > 0) return signing('signatures', requests, situation)
+  if (slowest.record.draft.registrarThreshold === 1 && !logsIn(situation)) return undefined
+  if (acceptedRoll !== undefined) return done('signatures')
   const [request] = requests
-  if (request === undefined || record.rolls.length === 0) return blocked('signatures', 'no-codes')
+  if (request === undefined || rolls.length === 0) return blocked('signatures', 'no-codes')
   // The clerk's own signature comes first.
   const isOwnTurn = [codes(situation), compare(situation)].some((one) => one?.state === 'todo' && one.request)
   return isOwnTurn ? undefined : waiting('signatures', request, situation)
@@ -235,12 +202,12 @@ const signatures: Rule = (situation) => {
  * The task of waiting for the trustees to make the encryption keys. It shows the keys for the exchanges
  * before the election key, because voters cannot log in until the exchanges have their keys.
  */
-const key: Rule = ({ election, exchanges = [] }) => {
-  if (election === undefined) return undefined
-  const waiting = [...exchanges, election].find(
+const key: Rule = ({ slowest, exchanges = [] }) => {
+  if (slowest === undefined) return undefined
+  const waiting = [...exchanges, slowest].find(
     ({ record, ceremony }) => isDraft(record) && ceremony.step !== 'done',
   )
-  const { record, ceremony } = waiting ?? election
+  const { record, ceremony } = waiting ?? slowest
   if (ceremony.step === 'done') return done('key')
   const names = missingNames({ record, ceremony })
   const until = ceremony.deadline === 0 ? record.draft.opensAt : ceremony.deadline
@@ -248,22 +215,21 @@ const key: Rule = ({ election, exchanges = [] }) => {
 }
 
 export const letters: Rule = onlyWithCodes((situation) => {
-  const { election, files } = situation
+  const { slowest, files } = situation
   if (!isRegistrar(situation) || hasOthersCodes(situation) || hasOtherPrinter(situation)) return undefined
   if (hasCodesElsewhere(situation)) return blocked('letters', 'other-desk')
   if (files.roll === undefined) return blocked('letters', 'no-codes')
   const isSent = files.isPrinted || files.mails?.hasReplacedLetters === true
-  if (election !== undefined && hasCountBegun(election.record))
+  if (slowest !== undefined && hasCountBegun(slowest.record))
     return isSent ? done('letters') : passed('letters')
-  const accepted = election?.record.roll
-  if (accepted === undefined) return blocked('letters', 'roll-not-accepted')
-  if (toHex(accepted.hash) !== files.roll) return blocked('letters', 'other-roll')
+  if (situation.acceptedRoll === undefined) return blocked('letters', 'roll-not-accepted')
+  if (situation.acceptedRoll !== files.roll) return blocked('letters', 'other-roll')
   return isSent ? done('letters') : todo('letters')
 })
 
 /** The task of sending the key of the return codes. The letters do not wait for it. */
 const returnKey: Rule = (situation) => {
-  if (!hasDigits(situation) || isVoid(situation.election!.record)) return undefined
+  if (!hasDigits(situation) || isVoid(situation.slowest!.record)) return undefined
   if (withoutReturnKey(situation).length === 0) return done('return-key')
   if (!isReturnKeyDue(situation)) return blocked('return-key', 'not-ready')
   const obstacle = letters(situation)?.obstacle

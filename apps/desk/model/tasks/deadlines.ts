@@ -1,8 +1,9 @@
 /** The deadlines of tasks. Those of signatures come from the model of requests. */
 import { closingOf, type ElectionRecord, isVoid, openingOf } from '../../../../core/ledger/index.ts'
 import { requestDeadline } from '../../../office/requests/requests.ts'
+import { recordsOf } from '../members.ts'
 import { enrolledIn } from './enrolment.ts'
-import { recordsIn, type Situation, type Task } from './task.ts'
+import type { Situation, Task } from './task.ts'
 
 export interface Deadline {
   /**
@@ -21,7 +22,7 @@ export function deadlineOf(
 ): Deadline | undefined {
   if (state === 'done' || state === 'passed' || (state === 'blocked' && isOptional)) return undefined
   const { now, files, exchanges } = situation
-  const records = recordsIn(situation).filter((one) => !isVoid(one))
+  const records = recordsOf(situation).filter((one) => !isVoid(one))
   const next = (kind: Deadline['kind'], ...times: readonly (number | undefined)[]): Deadline | undefined => {
     const ahead = times.filter((time): time is number => time !== undefined && time > now)
     return ahead.length === 0 ? undefined : { kind, at: Math.min(...ahead) }

@@ -5,14 +5,14 @@ import { awaitsReturnKey, isPrinter } from '../../../office/voters/return-key.ts
 import type { Situation } from './task.ts'
 
 /** Whether the published election has return codes. */
-export function hasDigits({ election }: Situation): boolean {
-  return election !== undefined && provisionsOf(election.record).returnCodes === true
+export function hasDigits({ slowest }: Situation): boolean {
+  return slowest !== undefined && provisionsOf(slowest.record).returnCodes === true
 }
 
 /** Whether this clerk is the one registrar who makes the codes of an election with return codes. */
 export function printsDigits(situation: Situation): boolean {
-  const { election, registrar } = situation
-  return hasDigits(situation) && registrar !== undefined && isPrinter(election!.record, registrar)
+  const { slowest, registrar } = situation
+  return hasDigits(situation) && registrar !== undefined && isPrinter(slowest!.record, registrar)
 }
 
 /** Whether the election has return codes, and another registrar must make its codes. */
@@ -21,10 +21,10 @@ export function hasOtherPrinter(situation: Situation): boolean {
 }
 
 /** Returns the election, or its ballot papers, if they still need the key of their return codes. */
-export function withoutReturnKey({ election, papers }: Situation): readonly ElectionWithCeremony[] {
+export function withoutReturnKey({ kind, members }: Situation): readonly ElectionWithCeremony[] {
   // A corrected ballot paper has codes and tasks of its own.
-  const own = papers?.filter(({ record }) => companionOf(record).corrects === undefined)
-  return (own ?? (election ? [election] : [])).filter(({ record }) => awaitsReturnKey(record))
+  const own = members.filter(({ record }) => kind !== 'papers' || companionOf(record).corrects === undefined)
+  return own.filter(({ record }) => awaitsReturnKey(record))
 }
 
 /** Whether only the key of the return codes is missing, so that the printer can send it now. */

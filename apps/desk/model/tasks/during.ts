@@ -7,33 +7,34 @@ import {
   statusOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
+import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits, isReturnKeyDue } from './digits.ts'
-import { blocked, done, isRegistrar, type Rule, recordsIn, requestsIn, todo, waiting } from './task.ts'
+import { blocked, done, isRegistrar, type Rule, requestsIn, todo, waiting } from './task.ts'
 
 const voting: Rule = (situation) => {
-  const { election } = situation
-  if (election === undefined) return blocked('voting', 'not-published')
-  if (hasCountBegun(election.record)) return done('voting')
-  if (isDraft(election.record))
+  const { slowest } = situation
+  if (slowest === undefined) return blocked('voting', 'not-published')
+  if (hasCountBegun(slowest.record)) return done('voting')
+  if (isDraft(slowest.record))
     return blocked('voting', isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready')
-  if (statusOf(election.record) === 'on-hold') return { id: 'voting', state: 'awaited', obstacle: 'held' }
-  return { id: 'voting', state: takesBallots(election.record) ? 'running' : 'awaited' }
+  if (statusOf(slowest.record) === 'on-hold') return { id: 'voting', state: 'awaited', obstacle: 'held' }
+  return { id: 'voting', state: takesBallots(slowest.record) ? 'running' : 'awaited' }
 }
 
 const hold: Rule = (situation) => {
-  const record = situation.election?.record
+  const record = situation.slowest?.record
   if (record === undefined || statusOf(record) !== 'on-hold' || !isRegistrar(situation)) return undefined
   return situation.now < (record.course?.reopenUntil ?? 0) ? todo('hold') : undefined
 }
 
 /** The task of striking off the people who vote on paper. It is optional while the desk knows of none. */
 const paper: Rule = (situation) => {
-  const { election, files } = situation
-  const records = recordsIn(situation)
+  const { slowest, files } = situation
+  const records = recordsOf(situation)
   if (records.every((one) => isDraft(one) || isVoid(one)) || !isRegistrar(situation)) return undefined
   const { step, waiting: unsent = 0, sent = 0, isChecked } = files.paper ?? {}
-  if (hasCountBegun(election!.record)) {
+  if (hasCountBegun(slowest!.record)) {
     if (unsent + sent === 0) return undefined
     return isChecked || (unsent === 0 && !mayLackStrikes(records)) ? done('paper') : todo('paper')
   }
@@ -47,7 +48,7 @@ const paper: Rule = (situation) => {
 
 /** The task of helping voters with wrong check numbers. Voters can also call after the closing. */
 const calls: Rule = (situation) =>
-  hasDigits(situation) && situation.election!.record.board !== undefined
+  hasDigits(situation) && situation.slowest!.record.board !== undefined
     ? { ...todo('calls'), isOptional: true }
     : undefined
 

@@ -15,6 +15,7 @@ import {
   isVoid,
 } from '../../../../core/ledger/index.ts'
 import { requestsOf } from '../../../office/requests/requests.ts'
+import { recordsOf } from '../members.ts'
 import { awaitedForResult } from './after.ts'
 import { hasDigits } from './digits.ts'
 import { blocked, done, isRegistrar, type Rule, type Situation, signing, type Task, todo } from './task.ts'
@@ -30,11 +31,15 @@ export function logsIn({ files, exchanges = [] }: Situation): boolean {
  * enrolment desks.
  */
 export function mayLogIn(situation: Situation): boolean {
-  const { election, files } = situation
-  if (election !== undefined && companionOf(election.record).series !== undefined) return false
-  if (hasDigits(situation)) return false
-  const isOpen = election !== undefined && isDraft(election.record) && election.record.roll === undefined
-  return isOpen && isRegistrar(situation) && !logsIn(situation) && !files.hasDraft && files.roll === undefined
+  const { slowest, files } = situation
+  if (slowest !== undefined && companionOf(slowest.record).series !== undefined) return false
+  return mayPublishRoll(situation) && !hasDigits(situation) && !files.hasDraft && files.roll === undefined
+}
+
+/** Whether this clerk is a registrar of an election that still needs a roll of voting codes. */
+export function mayPublishRoll(situation: Situation): boolean {
+  const isOpen = isDraft(situation.slowest?.record) && situation.acceptedRoll === undefined
+  return isOpen && isRegistrar(situation) && !logsIn(situation)
 }
 
 /**
@@ -81,7 +86,7 @@ export function livingExchanges(situation: Situation): readonly ElectionWithCere
  */
 export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
   const held = heldExchanges(situation).map(({ record }) => record)
-  return held.length > 0 || situation.election === undefined ? held : [situation.election.record]
+  return held.length > 0 ? held : recordsOf(situation)
 }
 
 /**
@@ -110,8 +115,8 @@ function signRolls(
 /** The task of signing the rolls that list the voters who have logged in and enrolled. */
 const enrolment: Rule = (situation) => {
   if (!logsIn(situation) || !isRegistrar(situation)) return undefined
-  const { election, files } = situation
-  if (election === undefined) return blocked('enrolment', 'not-published')
+  const { slowest, files } = situation
+  if (slowest === undefined) return blocked('enrolment', 'not-published')
   if (files.voters === undefined) return blocked('enrolment', 'no-voters')
   // If registrars have signed different rolls, the clerks must compare their files.
   const isSplit = ({ roll, rolls }: ElectionRecord): boolean =>
@@ -119,7 +124,7 @@ const enrolment: Rule = (situation) => {
   if (enrolledIn(situation).some(isSplit)) return todo('enrolment')
   const held = heldExchanges(situation)
   const living = livingExchanges(situation)
-  if (held.length === 0) return signRolls('enrolment', situation, [election])
+  if (held.length === 0) return signRolls('enrolment', situation, situation.members)
   return signRolls('enrolment', situation, living.length === 0 ? held : living)
 }
 
@@ -140,13 +145,12 @@ const exchange: Rule = (situation) => {
 /** The task of signing the roll that results from the exchanges. All registrars compute the same roll. */
 const exchanged: Rule = (situation) => {
   const held = heldExchanges(situation)
-  const { election } = situation
-  if (held.length === 0 || election === undefined || !isRegistrar(situation)) return undefined
-  if (election.record.roll !== undefined) return done('exchanged')
+  if (held.length === 0 || !isRegistrar(situation)) return undefined
+  if (situation.acceptedRoll !== undefined) return done('exchanged')
   const living = livingExchanges(situation)
   if (living.length === 0 || living.some(({ record }) => !hasResult(record)))
     return blocked('exchanged', 'not-exchanged')
-  return signRolls('exchanged', situation, [election])
+  return signRolls('exchanged', situation, situation.members)
 }
 
 export const ENROLMENT: readonly Rule[] = [enrolment, exchange, exchanged]

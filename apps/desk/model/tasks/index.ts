@@ -19,19 +19,18 @@ export {
   isCosigned,
   mayMakeCodes,
   mayReplaceRoll,
-  rollsOf,
 } from './before.ts'
 export type { DeskFiles, Obstacle, Situation, Task, TaskId } from './task.ts'
 
 const meeting: Rule = (situation) => {
-  if (situation.election?.record.roll === undefined) return blocked('meeting', 'not-ready')
+  if (situation.acceptedRoll === undefined) return blocked('meeting', 'not-ready')
   const motions = requestsIn(situation, 'motion')
   return motions.length === 0 ? todo('meeting') : signing('meeting', motions, situation)
 }
 
 /** Returns all tasks, in the order of an election's course. */
 export function tasksOf(situation: Situation): readonly Task[] {
-  const isMeeting = situation.election !== undefined && isRoster(situation.election.record)
+  const isMeeting = situation.slowest !== undefined && isRoster(situation.slowest.record)
   const parts = {
     before: [...BEFORE, ...MAIL_BEFORE],
     during: isMeeting ? [requestTasks, meeting] : [requestTasks, ...DURING, ...MAIL_DURING],
@@ -49,7 +48,7 @@ export function tasksOf(situation: Situation): readonly Task[] {
 export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(situation)): readonly Task[] {
   const open = tasks.filter((one) => (one.state === 'todo' ? !one.isOptional : one.awaited && one.request))
   const followUps = open.filter(({ request }) => request?.missing === 0)
-  if (isVoid(situation.election?.record)) return followUps
+  if (isVoid(situation.slowest?.record)) return followUps
   const timeOf = (task: Task): number => deadlineOf(task, situation)?.at ?? 0
   const urgent = open
     .filter(({ id }) => id === 'requests' || id === 'hold' || (id === 'paper' && situation.files.paper?.step))

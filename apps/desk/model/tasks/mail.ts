@@ -2,14 +2,13 @@
  * The tasks of sending e-mails. All of them are optional except one: contacting the voters whose e-mail was
  * refused or has bounced.
  */
-import { toHex } from '../../../../core/base/index.ts'
+
 import { isBeforeClosing, takesBallots } from '../../../../core/ledger/index.ts'
 import { letters } from './before.ts'
 import { done, type Rule, type Situation, todo } from './task.ts'
 
-const isOver = ({ election }: Situation): boolean =>
-  election !== undefined && !isBeforeClosing(election.record)
-const isOpen = ({ election }: Situation): boolean => takesBallots(election?.record)
+const isOver = ({ slowest }: Situation): boolean => slowest !== undefined && !isBeforeClosing(slowest.record)
+const isOpen = ({ slowest }: Situation): boolean => takesBallots(slowest?.record)
 
 /**
  * The task of sending e-mails to the voters. E-mails announce or contain the voting codes, so anything that
@@ -24,9 +23,8 @@ const mail: Rule = (situation) => {
 }
 
 const remind: Rule = (situation) => {
-  const { election, files } = situation
-  const roll = election?.record.roll
-  if (!isOpen(situation) || roll === undefined || toHex(roll.hash) !== files.roll) return undefined
+  const { acceptedRoll, files } = situation
+  if (!isOpen(situation) || acceptedRoll === undefined || acceptedRoll !== files.roll) return undefined
   return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional: true }
 }
 

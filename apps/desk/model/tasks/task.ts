@@ -5,7 +5,6 @@
 
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import {
   awaits,
@@ -14,6 +13,7 @@ import {
   type SignatureRequest,
 } from '../../../office/requests/requests.ts'
 import type { MailsSent } from '../../store/mail.ts'
+import { type Members, recordsOf } from '../members.ts'
 import type { PaperStatus } from '../paper/status.ts'
 import type { SpareLetter } from '../spares.ts'
 
@@ -70,18 +70,12 @@ export interface DeskFiles {
   readonly attendance?: string | undefined
 }
 
-export interface Situation {
+export interface Situation extends Members {
   /** The current time, in milliseconds since 1970. */
   readonly now: number
-  /**
-   * The certified record; undefined if the election is not published, or if the network has not answered yet.
-   */
-  readonly election?: ElectionWithCeremony | undefined
   /** The certified records of the election's exchanges, if it has any. */
   readonly exchanges?: readonly ElectionWithCeremony[]
-  /** The certified records of the ballot papers, if `election` stands for several. */
-  readonly papers?: readonly ElectionWithCeremony[] | undefined
-  /** The motions, if `election` is the roster of a meeting. */
+  /** The motions, if the election is the roster of a meeting. */
   readonly motions?: readonly ElectionWithCeremony[] | undefined
   readonly files: DeskFiles
   /** For a corrected copy: the registrar of this election who published the original's accepted roll. */
@@ -140,20 +134,15 @@ export const todo = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'todo' })
  * Whether the clerk is one of the election's registrars. If the election is not published yet, it is enough
  * that the clerk has a registrar key.
  */
-export function isRegistrar({ election, registrar }: Situation): boolean {
+export function isRegistrar({ slowest, registrar }: Situation): boolean {
   if (registrar === undefined) return false
-  return election?.record.draft.registrars.some((one) => equalBytes(one, registrar)) ?? true
-}
-
-/** Returns the records of the ballot papers, or the one record. Empty until the election is published. */
-export function recordsIn({ election, papers }: Situation): readonly ElectionRecord[] {
-  return (papers ?? (election ? [election] : [])).map(({ record }) => record)
+  return slowest?.record.draft.registrars.some((one) => equalBytes(one, registrar)) ?? true
 }
 
 /** Returns all requests, or those of one kind that lack signatures. */
 export function requestsIn(situation: Situation, kind?: RequestKind): readonly SignatureRequest[] {
   const motions = situation.motions?.map(({ record }) => record) ?? []
-  const all = requestsOf([...motions, ...recordsIn(situation)], situation.now)
+  const all = requestsOf([...motions, ...recordsOf(situation)], situation.now)
   return all.filter((one) => kind === undefined || (one.kind === kind && one.missing > 0))
 }
 

@@ -22,8 +22,8 @@ import { fileIn } from '../../store/files.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { keyPath } from '../../store/keys.ts'
 import { saveMotions } from '../../store/motions.ts'
-import { noteRolls } from '../combined.ts'
 import type { Desk } from '../desk.ts'
+import { noteRolls } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import { oldFilesOf } from '../spares.ts'
 import { tasksOf } from '../tasks/index.ts'
@@ -58,8 +58,8 @@ export async function comparingOf(election: DeskElection): Promise<'sign' | 'kee
   const { situation } = election
   const task = tasksOf(situation).find(({ id }) => id === 'compare')
   if (task?.state === 'todo') return 'sign'
-  const record = situation.election?.record
-  if (task === undefined || record?.roll === undefined || !mayFixRegister(record)) return undefined
+  if (task === undefined || !election.acceptedRoll || !mayFixRegister(election.slowest!.record))
+    return undefined
   return (await keptRegister(election)) === undefined ? 'keep' : undefined
 }
 

@@ -5,7 +5,7 @@
  */
 
 import { rm } from 'node:fs/promises'
-import { toHex } from '../../../../core/base/index.ts'
+import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { moveDurably } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { OfficeError } from '../../../office/error.ts'
@@ -17,7 +17,7 @@ import type { Voter } from '../../../office/voters/voter-list.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import { keptPath } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
-import type { Published } from '../combined.ts'
+import type { Published } from '../members.ts'
 
 /**
  * Stores the register of a roll. If one is already stored, it is overwritten only if `replaces` is set.
@@ -55,9 +55,8 @@ async function requireSame(path: string, voters: readonly ComparedVoter[]): Prom
 }
 
 /** Returns the path of the accepted roll's stored register, or undefined if there is none. */
-export async function keptRegister({ folder, reading }: Published): Promise<string | undefined> {
-  const accepted = reading.value?.record.roll
-  const path = accepted && keptPath(folder, accepted.hash)
+export async function keptRegister({ folder, acceptedRoll }: Published): Promise<string | undefined> {
+  const path = acceptedRoll && keptPath(folder, fromHex(acceptedRoll)!)
   return path !== undefined && (await exists(path)) ? path : undefined
 }
 
@@ -73,8 +72,7 @@ export async function adoptIfFitting(
   voters: readonly Voter[],
 ): Promise<void> {
   const register = await keptRegister(election)
-  const accepted = election.reading.value?.record.roll
-  if (register === undefined || accepted === undefined) return
+  if (register === undefined) return
   const find = finderOf(voters)
   const people = await readRegister(election.folder.uuid, register)
   const isOnList = (person: Registered): boolean => {
@@ -82,7 +80,7 @@ export async function adoptIfFitting(
     return voter !== undefined && readingsOf(voter).some((one) => marksOf(one) === marksOf(person))
   }
   if (voters.length === people.length && people.every(isOnList))
-    await noteComparedList(election.folder, accepted.hash, list, true)
+    await noteComparedList(election.folder, fromHex(election.acceptedRoll!)!, list, true)
 }
 
 function marksOf({ id = '', email = '' }: Pick<Voter, 'id' | 'email'>): string {

@@ -6,10 +6,10 @@ import type { Situation } from '../tasks/task.ts'
  * Returns the key of the registrar who makes the codes; undefined until the election is published. That is the
  * draft's first registrar, unless another one has published a roll, or has the codes that a copy keeps.
  */
-export function makerOf({ election, originalMaker }: Situation): Uint8Array | undefined {
-  if (election === undefined) return undefined
-  const { draft, roll, rolls } = election.record
+export function makerOf({ slowest, rolls, originalMaker }: Situation): Uint8Array | undefined {
+  if (slowest === undefined) return undefined
+  const { draft } = slowest.record
   // Only the first registrar can publish the return key, whose secret lies with the codes.
-  if (provisionsOf(election.record).returnCodes) return draft.registrars[0]
-  return (roll ?? rolls[0])?.registrar ?? originalMaker ?? draft.registrars[0]
+  if (provisionsOf(slowest.record).returnCodes) return draft.registrars[0]
+  return rolls[0]?.publisher ?? originalMaker ?? draft.registrars[0]
 }

@@ -3,9 +3,10 @@
  * corrected copy from its original. Reading derives both; before a form is handled, they are written down.
  */
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { companionOf, type ElectionRecord, isDraft, membershipOf } from '../../../../core/ledger/index.ts'
+import { companionOf, isDraft, membershipOf } from '../../../../core/ledger/index.ts'
 import { ElectionFolder, type Journal } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
+import { ownRecord, type Published } from '../members.ts'
 import { acceptedCodes, settleCodes } from './code-sets.ts'
 import { copyVoters, inheritedVoters } from './copy-voters.ts'
 
@@ -16,13 +17,10 @@ interface Settled {
 }
 
 /** Returns an election's folder and journal as the record implies them. Changes files only if it `writes`. */
-export async function settledFiles(
-  desk: Desk,
-  stored: ElectionFolder,
-  record: ElectionRecord | undefined,
-  writes: boolean,
-): Promise<Settled> {
-  const own = await forRoll(stored, record, writes)
+export async function settledFiles(desk: Desk, election: Published, writes: boolean): Promise<Settled> {
+  const { folder: stored, acceptedRoll } = election
+  const record = ownRecord(election)
+  const own = await forRoll(stored, acceptedRoll, writes)
   const corrects = record && isDraft(record) && companionOf(record).corrects
   const original = corrects ? (await desk.network!.election(corrects)).value?.record : undefined
   if (original === undefined) return own
@@ -32,7 +30,7 @@ export async function settledFiles(
   const paper = membershipOf(original)
   const earlier = await forRoll(
     new ElectionFolder(desk.folder, paper?.id ?? original.draft.uuid),
-    original,
+    original.roll && toHex(original.roll.hash),
     writes,
   )
   if (writes) await copyVoters(earlier.folder, stored, paper)
@@ -41,12 +39,8 @@ export async function settledFiles(
   return { ...own, originalMaker, journal: { ...inherited, ...journal } }
 }
 
-async function forRoll(
-  folder: ElectionFolder,
-  record: ElectionRecord | undefined,
-  writes: boolean,
-): Promise<Settled> {
-  if (record?.roll === undefined) return { folder, journal: await folder.journal.read() }
-  if (writes) await settleCodes(folder, toHex(record.roll.hash))
-  return acceptedCodes(folder, toHex(record.roll.hash))
+async function forRoll(folder: ElectionFolder, hash: string | undefined, writes: boolean): Promise<Settled> {
+  if (hash === undefined) return { folder, journal: await folder.journal.read() }
+  if (writes) await settleCodes(folder, hash)
+  return acceptedCodes(folder, hash)
 }

@@ -7,6 +7,7 @@ import { electoratesWith } from '../../../office/changes/scope.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/drafts/copy.ts'
 import type { Html } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/report/custody.ts'
+import { ownRecord } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { surroundingsOf } from '../../model/surroundings.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
@@ -45,10 +46,10 @@ async function correctionOf(
   request: PageRequest,
   election: DeskElection,
 ): Promise<Source['copyInto'] | undefined> {
-  const { uuid, papers, reading, situation } = election
+  const { uuid, situation } = election
   const { administrator } = situation
-  const record = reading.value?.record
-  if (!record?.safeguards || papers !== undefined || whyUncorrectable(record) !== undefined) return undefined
+  const record = ownRecord(election)
+  if (!record?.safeguards || whyUncorrectable(record) !== undefined) return undefined
   if (administrator === undefined || !equalBytes(administrator, record.administrator)) return undefined
   if (await electoratesWith((await request.network!.connection()).client, uuid)) return undefined
   const copy = copyOf(record, (await surroundingsOf(request)).genesis)

@@ -21,7 +21,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
   const { texts, now } = request
   const { uuid, situation } = election
   const t = texts.plans
-  const { record } = election.reading.value ?? {}
+  const { record } = election.slowest ?? {}
   if (record === undefined) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
   const scope = await scopeAt(request, election)
   const words = await changeWords(texts, record)

@@ -56,9 +56,9 @@ export const draftPage: Page = electionPage({
 
 async function fixed(request: PageRequest, election: DeskElection): Promise<Screen> {
   const { texts, now } = request
-  const { uuid, name, reading, folder } = election
+  const { uuid, name, slowest, folder } = election
   const t = texts.draft
-  const record = reading.value?.record
+  const record = slowest?.record
   const isPublished = record !== undefined
   const terms = record && (await electionSummary(request, election, { hasSeenBallot: false }))
   const proofreader = await proofreaderOf(folder)

@@ -33,7 +33,7 @@ export function addressOf(
     return linkTo('request', { election: uuid, request: request.id, does: 'sign' })
   if (request && id === 'signatures') {
     // Only a corrected ballot paper can still lack its roll, and it has tasks of its own.
-    if (situation.election?.record.roll) return linkTo('election', { election: request.record.draft.uuid })
+    if (situation.acceptedRoll) return linkTo('election', { election: request.record.draft.uuid })
     return situation.files.roll && linkTo('codes', { election: uuid })
   }
   const page = state === 'blocked' ? undefined : pageOf(id)

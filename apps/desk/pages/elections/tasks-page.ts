@@ -53,7 +53,7 @@ export const tasksPage: Page = {
     const election = await loadElection(request, uuid)
     if (election?.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
     if (election === undefined) return unknownElection(request)
-    const meeting = toMeeting(election.reading.value?.record)
+    const meeting = toMeeting(election.slowest?.record)
     // The members of a cancelled meeting must still be told.
     const isOwed = election.kind === 'meeting' && dueTasks(election.situation).length > 0
     if (meeting !== undefined && !isOwed) return meeting
@@ -73,9 +73,9 @@ export const tasksPage: Page = {
 
 async function screenOf(request: PageRequest, election: DeskElection): Promise<Screen> {
   const { texts, now } = request
-  const { uuid, name, reading, situation } = election
+  const { uuid, name, reading, slowest, situation } = election
   const t = texts.elections
-  const record = reading.value?.record
+  const record = slowest?.record
   const title = name || t.unnamed
   const back = ['elections', t.title] as const
   if (record && isVoid(record)) {
@@ -86,7 +86,7 @@ async function screenOf(request: PageRequest, election: DeskElection): Promise<S
     ]
     return { title, back, body }
   }
-  const series = seriesOfPaper(record)
+  const series = seriesOfPaper(election)
   const tasks = tasksOf(situation).filter(({ id }) => series === undefined || TASKS_OF_PAPER.includes(id))
   const due = dueTasks(situation, tasks)
   // The result stays in sight, because clerks return to it.
@@ -149,7 +149,7 @@ async function abandoned(
   const { reason } = record
   const t = texts.elections
   // If roll and election key were ready, only the key of the return codes can have been missing.
-  const key = hasDigits(situation) && situation.election!.ceremony.step === 'done' ? 'returnKey' : 'key'
+  const key = hasDigits(situation) && situation.slowest!.ceremony.step === 'done' ? 'returnKey' : 'key'
   const why = [
     paragraph(t.wasAbandoned),
     reason?.startsWith('not ready') && paragraph(texts.lapsed[record.roll === undefined ? 'roll' : key]),

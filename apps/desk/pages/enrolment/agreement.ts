@@ -112,14 +112,14 @@ export function filesHtml(
 /** Draws the form that removes one registrar's evidence files. */
 export function removalHtml(
   { enrolment: t }: PageRequest['texts'],
-  { uuid, reading, situation }: DeskElection,
+  { uuid, slowest, situation }: DeskElection,
   { files }: Counted,
   errors: FieldErrors,
 ): Html {
   // If an earlier release of psephos counted the evidence, `files` is undefined. The form then lists all
   // registrars.
-  const options = reading
-    .value!.record.draft.registrars.map((key) => ({
+  const options = slowest!.record.draft.registrars
+    .map((key) => ({
       value: toHex(key),
       text: userText(situation.nameOf(key)),
     }))

@@ -84,11 +84,11 @@ async function screenOf(
   errors: FieldErrors = {},
 ): Promise<Screen> {
   const { texts, now } = request
-  const { uuid, journal, folder, reading } = election
+  const { uuid, journal, folder, slowest } = election
   const t = texts.enrolment
   const common = { title: t.title, errors }
-  if (reading.value === undefined || journal.voters === undefined) {
-    const obstacle = reading.value === undefined ? 'not-published' : 'no-voters'
+  if (slowest === undefined || journal.voters === undefined) {
+    const obstacle = slowest === undefined ? 'not-published' : 'no-voters'
     return { ...common, body: paragraph(texts.elections.obstacles[obstacle]) }
   }
   const counted = await countedIn(folder)
@@ -138,8 +138,8 @@ async function screenOf(
  * Whether evidence can still be imported. Importing stays possible after a roll is accepted, because the desk
  * needs the roll's register to strike off people who vote on paper.
  */
-function takesFiles({ reading }: DeskElection): boolean {
-  return isBeforeCount(reading.value?.record)
+function takesFiles({ slowest }: DeskElection): boolean {
+  return isBeforeCount(slowest?.record)
 }
 
 /**
@@ -191,9 +191,9 @@ function faultList(texts: Texts, { faults, faultValues }: Counted): Html {
 }
 
 /** Whether the clerk must confirm that no more files will come. */
-function isDoubtful({ reading }: DeskElection, { standing, desks }: Counted): boolean {
+function isDoubtful({ slowest }: DeskElection, { standing, desks }: Counted): boolean {
   if (standing !== undefined) return standing === 'doubtful'
-  return desks.length < reading.value!.record.draft.registrars.length
+  return desks.length < slowest!.record.draft.registrars.length
 }
 
 function isSignable({ standing, at, closesAt, rolls }: Counted, now: number): boolean {

@@ -22,8 +22,8 @@ export async function handoverForm(
   errors: FieldErrors = {},
 ): Promise<Html> {
   const { texts } = request
-  const { election, registrar, nameOf } = situation
-  const others = election!.record.draft.registrars.filter((key) => !registrar || !equalBytes(key, registrar))
+  const { slowest, registrar, nameOf } = situation
+  const others = slowest!.record.draft.registrars.filter((key) => !registrar || !equalBytes(key, registrar))
   const names = formatOf(texts).names(others.map(nameOf))
   return electionForm(path, uuid, [
     paragraph(texts.handover.send({ names })),
@@ -65,6 +65,6 @@ export async function handoverParts(
 }
 
 function handoverOf({ network }: PageRequest, { uuid, situation }: DeskElection, step: string): Handover {
-  const { registrars } = situation.election!.record.draft
+  const { registrars } = situation.slowest!.record.draft
   return { networkId: network!.trust.networkId, election: uuid, step, registrars }
 }

@@ -101,7 +101,7 @@ async function screenOf(
     return { ...common, body: [paragraph(t.deleted), await sharedCodesHtml(request, folder)] }
   const settings = await desk.settings.read()
   const draft = await folder.draft.read()
-  const published = splitTelephone(election.reading.value?.record.draft.description ?? '')
+  const published = splitTelephone(election.slowest?.record.draft.description ?? '')
   const preset: LetterSettings = journal.letters ?? {
     language: texts.tag,
     page: settings.page[0] ?? '',

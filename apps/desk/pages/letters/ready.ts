@@ -23,7 +23,7 @@ export async function lettersIn(
   const { folder, journal } = election
   const { letters } = journal
   if (letters === undefined) throw new OfficeError('no-letters', texts.letters.settings)
-  const record = election.reading.value?.record
+  const record = election.slowest?.record
   const { timeZone } = election
   const { language, contact, page } = letters
   const isPage = letterKind(letters) === 'page'

@@ -10,8 +10,8 @@ import { sheetsField } from '../../../office/letters/sheets.ts'
 import { CONTACT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../office/limits.ts'
 import { electionJson } from '../../../office/records/election-text.ts'
 import { oneBallotField } from '../../../office/series/papers.ts'
+import { recordsOf } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { recordsOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import type { LetterSettings } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
@@ -83,7 +83,7 @@ export async function takeSettings(
   form: Form,
 ): Promise<FieldErrors | undefined> {
   const { texts, network } = request
-  const { folder, reading, journal, papers } = election
+  const { uuid, name, folder, members, slowest, acceptedRoll, journal, papers } = election
   const t = texts.letters
   const letters = {
     language: Object.hasOwn(LANGUAGES, form.text('language')) ? form.text('language') : 'en',
@@ -104,15 +104,20 @@ export async function takeSettings(
   if (date !== '' && !isDay(date)) return { date: t.noDate }
   if (isOutdated(form, journal.letters ?? null, letters)) return { '': texts.changedElsewhere }
   const genesis = (await network!.offices()).value
-  if (reading.value === undefined || genesis === undefined) return { '': texts.errors['no-peer'] }
+  if (slowest === undefined || genesis === undefined) return { '': texts.errors['no-peer'] }
   const { client } = await network!.connection()
-  const { record } = papers?.papers[0] ?? reading.value
   const warnings: unknown[] = []
-  const organiser = await organiserField(client, record, { warn: (text) => warnings.push(text) })
+  const organiser = await organiserField(client, members[0]!.record, { warn: (text) => warnings.push(text) })
   if (warnings.length > 0 && !letters.isPreprinted) return { '': t.noLogo }
   await folder.keepShown({
-    ...electionJson(reading.value, genesis),
-    ...(papers && oneBallotField(papers)),
+    ...electionJson(slowest, genesis),
+    // One letter serves all ballot papers, and its code is on the roll of all voters.
+    ...(papers && {
+      election: uuid,
+      name,
+      roll: acceptedRoll && { hash: acceptedRoll },
+      ...oneBallotField(papers),
+    }),
     ...sheetsField(network!.trust.networkId, recordsOf(election)),
     ...organiser,
     votingOnPaper: (await folder.draft.read()).votingOnPaper,

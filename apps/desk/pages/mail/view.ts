@@ -20,7 +20,7 @@ export async function textOf(request: PageRequest, mails: ElectionMail, mailing:
   const { election, settings, page, contact } = mails
   const written = settings.texts[mailing]
   if (written !== undefined) return written
-  const record = election.reading.value?.record
+  const record = election.slowest?.record
   const { timeZone } = election
   const texts = await votersTexts(request, election.journal.letters)
   const time = (ms = 0): string => timeWriter(texts, timeZone)(ms)

@@ -122,7 +122,7 @@ async function screenOf(
       ],
       body: [report, await madeHtml(request, election, until)],
     }
-  const record = situation.election?.record
+  const record = situation.slowest?.record
   if (record === undefined || !hasCountBegun(record)) return { ...common, body: paragraph(t.notYet) }
   const { deletedAt } = await attendanceFile(folder).read()
   const gone =
@@ -196,7 +196,7 @@ async function make(request: PageRequest, election: DeskElection, form: Form): P
   const place = linkTo('attendance', { election: uuid })
   const isThere = (await attendanceUntil(folder)) !== undefined
   const register = await registerOf(election)
-  const mayMake = hasCountBegun(situation.election?.record) && isRegistrar(situation)
+  const mayMake = hasCountBegun(situation.slowest?.record) && isRegistrar(situation)
   if (isThere || register === undefined || !mayMake) return { goTo: place }
   const [reason, until] = [form.text('reason'), form.text('until')]
   const opened = await unlocked(request, 'registrar', form)

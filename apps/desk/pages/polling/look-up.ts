@@ -17,12 +17,12 @@ import {
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { type BallotBox, credentialIn } from '../../../office/voters/strike.ts'
+import { recordsOf } from '../../model/members.ts'
 import { boxesOf } from '../../model/paper/boxes.ts'
 import { type DeskElectorate, peopleOf } from '../../model/paper/people.ts'
 import { aboutOf, findPeople, looksLikeCode } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { recordsOf } from '../../model/spares.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Form } from '../forms.ts'
 import {

@@ -182,7 +182,7 @@ async function kindOf(
   credential: Uint8Array,
 ): Promise<Kind | undefined> {
   // For several ballot papers, only a register knows the voters.
-  if (situation.papers !== undefined) return 'unknown'
+  if (situation.kind === 'papers') return 'unknown'
   const held = heldExchanges(situation).filter(({ record }) => hasResult(record))
   for (const place of [...held.map(({ record }) => record.draft.uuid), uuid]) {
     const { value } = await network.voter(place, credential)

@@ -109,7 +109,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   // Check the roll, because anybody can make a valid code for an invented credential.
   const { value, problem } = await request.network!.voter(uuid, read.credential)
   if (value === undefined || problem !== undefined) return refuse({ code: request.texts.errors['no-peer'] })
-  const { record } = situation.election!
+  const { record } = situation.slowest!
   if (!value.isOnRoll || isUnusedSpare(record, value.place) || revocationOf(record, read.credential))
     return refuse({ code: t.notOnRoll })
   if (value.isStruckOff) return refuse({ code: t.again })

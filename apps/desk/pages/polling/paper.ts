@@ -7,6 +7,7 @@ import { equalBytes } from '../../../../core/base/index.ts'
 import { hasCountBegun, isDraft, isVoid, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
+import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { lookForTwice } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
@@ -29,7 +30,6 @@ import {
   withoutSource,
 } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { recordsOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
@@ -100,11 +100,11 @@ async function screenOf(
   wanted: string | undefined = request.query.view,
 ): Promise<Screen> {
   const { texts, now } = request
-  const { uuid, reading, situation, folder } = election
+  const { uuid, reading, slowest, situation, folder } = election
   const { errors = {} } = outcome
   const t = texts.paper
   const common = { title: t.title, errors }
-  const record = reading.value?.record
+  const record = slowest?.record
   if (record === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
   if (isDraft(record) || isVoid(record))
     return { ...common, body: paragraph(texts.elections.obstacles['not-ready']) }
@@ -164,10 +164,12 @@ function riskNotice(
   { situation }: DeskElection,
   { step, atRisk, deadline }: PaperStatus,
 ): DeskNotice {
-  const { record } = situation.election!
+  const { record } = situation.slowest!
   const format = formatOf(texts)
   const others = record.draft.registrars.filter((key) => !equalBytes(key, situation.registrar!))
-  const isFirst = record.draft.registrarThreshold > 1 && undecidedStrikes(record) === 0
+  const isFirst =
+    record.draft.registrarThreshold > 1 &&
+    !recordsOf(situation).some((one) => !isVoid(one) && undecidedStrikes(one) > 0)
   const turn = step === 'awaits-others' ? 'others' : step === 'awaits-me' ? 'file' : isFirst ? 'both' : 'own'
   const content = deadline !== undefined && [
     paragraph(html`<strong>${texts.paper.atRisk({ count: atRisk })}</strong>`),
@@ -196,7 +198,7 @@ async function tickHtml(
   const left = html`<span${attributesOf({ 'data-until': deadline })}>${leftText(deadline - now)}</span>`
   const takesCodes = !election.papers && !hasDigits(situation) && (people === undefined || logsIn(situation))
   return [
-    file.sent.length === 0 && [paragraph(t.story), rankingsHtml(texts, situation.election!.record)],
+    file.sent.length === 0 && [paragraph(t.story), rankingsHtml(texts, situation.slowest!.record)],
     deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
     await otherListHtml(request, election),
     people === undefined
@@ -288,7 +290,7 @@ function waitingHtml(
 async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
   const { uuid, folder, situation } = election
   const goTo = linkTo('paper', { election: uuid })
-  const record = situation.election?.record
+  const record = situation.slowest?.record
   if (record === undefined || !isRegistrar(situation)) return { goTo }
   const does = form.text('does')
   if (hasCountBegun(record)) {

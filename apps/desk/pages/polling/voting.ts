@@ -3,6 +3,7 @@
  * for voters whose code does not work.
  */
 
+import type { CertifiedElection } from '../../../../client/index.ts'
 import {
   closingOf,
   hasCountBegun,
@@ -41,19 +42,18 @@ async function screenOf(
   help: SearchResult = {},
 ): Promise<PageResponse> {
   const { texts, now } = request
-  const { uuid, reading, situation } = election
+  const { uuid, reading, slowest, situation } = election
   const t = texts.voting
   const common = { title: t.title, errors: help.errors ?? {} }
-  const { value } = reading
-  if (value === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
-  const status = statusOf(value.record)
+  if (slowest === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
+  const status = statusOf(slowest.record)
   if (status === 'cancelled' || status === 'on-hold') return { goTo: linkTo('election', { election: uuid }) }
-  if (isDraft(value.record) || isVoid(value.record))
+  if (isDraft(slowest.record) || isVoid(slowest.record))
     return {
       ...common,
       body: paragraph(texts.elections.obstacles[isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready']),
     }
-  const isOver = hasCountBegun(value.record)
+  const isOver = hasCountBegun(slowest.record)
   const mayList = isOver && isRegistrar(situation) && (await registerOf(election)) !== undefined
   return {
     ...common,
@@ -63,9 +63,9 @@ async function screenOf(
         paragraph(texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })),
       election.papers
         ? paperLinks(texts, election.papers, 'voting', (one) => turnoutText(texts, turnoutOf(one)))
-        : await turnoutHtml(request, election, value),
+        : await turnoutHtml(request, election, slowest),
       callsLink(texts, election),
-      !isOver && seriesOfPaper(value.record) === undefined && (await helpHtml(request, election, help)),
+      !isOver && seriesOfPaper(election) === undefined && (await helpHtml(request, election, help)),
       (mayList || situation.files.attendance !== undefined) &&
         paragraph(link(linkTo('attendance', { election: uuid }), texts.attendance.title)),
     ],
@@ -76,7 +76,7 @@ async function screenOf(
 async function turnoutHtml(
   request: PageRequest,
   { uuid, journal }: DeskElection,
-  { record, time }: NonNullable<DeskElection['reading']['value']>,
+  { record, time }: CertifiedElection,
 ): Promise<Html> {
   const { texts, folder } = request
   const t = texts.voting

@@ -7,6 +7,7 @@ import { isoTime } from '../../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, isBeforeCount, isVoid } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { KEPT, type KeptFile, type KeptId, keptFiles, zippedFiles, zipWith } from '../../model/kept.ts'
+import { ownRecord } from '../../model/members.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { letters } from '../../model/tasks/before.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
@@ -67,7 +68,7 @@ export const keptPage: Page = electionPage({
   path: 'kept',
   show: async (request, election) => {
     const { query } = request
-    const record = election.reading.value?.record
+    const record = ownRecord(election)
     if (record?.result === undefined) return unknownElection(request)
     const files = await filesOf(request, election, record)
     const day = isoTime(closingOf(record)).slice(0, 10)
@@ -147,8 +148,8 @@ function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
  * Whether a group of files may be deleted. The codes may go as soon as all voters have theirs, and the
  * trustees have the key of the return codes, which is deleted with them.
  */
-function mayDelete({ reading, situation }: DeskElection, id: PlaceId): boolean {
-  if (isOver(reading.value?.record)) return true
+function mayDelete({ slowest, situation }: DeskElection, id: PlaceId): boolean {
+  if (isOver(slowest?.record)) return true
   return id === 'codes' && letters(situation)?.state === 'done' && withoutReturnKey(situation).length === 0
 }
 
@@ -173,9 +174,9 @@ async function screenOf(
   errors: FieldErrors = {},
 ): Promise<Screen> {
   const { texts } = request
-  const { uuid, reading, folder } = election
+  const { uuid, slowest, folder } = election
   const t = texts.afterwards.putAway
-  const record = reading.value?.record
+  const record = slowest?.record
   const common = { title: t.title, errors }
   if (!isOver(record)) return { ...common, body: paragraph(stillNeeded(request, election)) }
   const after = await afterwardsFile(folder).read()
@@ -183,7 +184,7 @@ async function screenOf(
     ...common,
     body: [
       workReport(request, linkTo('put-away', { election: uuid })),
-      record.result !== undefined && [heading(t.keep), await keeping(request, election, record, after)],
+      ownRecord(election)?.result && [heading(t.keep), await keeping(request, election, record, after)],
       election.papers && paperLinks(texts, election.papers, 'put-away', () => t.keep),
       heading(t.destroy),
       await destroying(request, election, record, after, errors),
@@ -193,7 +194,7 @@ async function screenOf(
 
 function stillNeeded(request: PageRequest, election: DeskElection): string {
   const { texts } = request
-  const record = election.reading.value?.record
+  const record = election.slowest?.record
   return record === undefined
     ? whyNoRecord(request, election)
     : texts.afterwards.putAway.stillNeeded({ until: formatOf(texts).time(closingOf(record)) })
@@ -299,11 +300,11 @@ async function setContestDay(
 }
 
 async function asking(request: PageRequest, election: DeskElection, id: PlaceId): Promise<Screen> {
-  const { uuid, folder, reading } = election
+  const { uuid, folder, slowest } = election
   const { texts, now } = request
   const t = texts.afterwards.putAway
   const place = texts.afterwards.places[id]
-  const record = reading.value?.record
+  const record = slowest?.record
   const back = [linkTo('put-away', { election: uuid }), t.title] as const
   const common = { title: place.name, ...(isOver(record) && { back }) }
   if (!mayDelete(election, id)) {
@@ -331,8 +332,8 @@ async function asking(request: PageRequest, election: DeskElection, id: PlaceId)
 async function destroy(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
   const id = placeIn(form.text('what'))
   if (id === undefined) return unknownElection(request)
-  const { uuid, folder, reading } = election
+  const { uuid, folder, slowest } = election
   if (!mayDelete(election, id)) return asking(request, election, id)
   await destroyPlace(folder, id, request.now)
-  return { goTo: linkTo(isOver(reading.value?.record) ? 'put-away' : 'letters', { election: uuid }) }
+  return { goTo: linkTo(isOver(slowest?.record) ? 'put-away' : 'letters', { election: uuid }) }
 }

@@ -9,6 +9,7 @@ import { agreedTotals, closingOf, type ElectionRecord, votersOnPaper } from '../
 import { type Html, html } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { publicText, votersTexts } from '../../languages.ts'
+import { ownRecord } from '../../model/members.ts'
 import { recountElection } from '../../model/recount.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
@@ -43,9 +44,9 @@ export const resultPage: Page = electionPage({ path: 'result', show, submit })
 
 async function show(request: PageRequest, election: DeskElection): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, reading, situation, folder } = election
+  const { uuid, situation, folder } = election
   const t = texts.afterwards.result
-  const record = reading.value?.record
+  const record = ownRecord(election)
   const common = {
     title: t.title,
   }
@@ -71,7 +72,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
   const whyMissing = areTotalsDue(record, situation) ? t.paperMissing : t.paperNotAgreed
   const totalsLink = link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals)
   const notice = await noticeText(own, figures, formatOf(own).time(closingOf(record)), page[0])
-  const warnings = await loneWarnings(request, own, [reading.value!])
+  const warnings = await loneWarnings(request, own, election.members)
   return {
     ...common,
     body: [
@@ -149,9 +150,9 @@ export function recordHtml(
 
 async function submit(request: PageRequest, election: DeskElection): Promise<PageResponse> {
   const { network, work } = request
-  const { uuid, reading, folder } = election
+  const { uuid, folder } = election
   const goTo = linkTo('result', { election: uuid })
-  if (reading.value?.record.result === undefined) return { goTo }
+  if (ownRecord(election)?.result === undefined) return { goTo }
   const recount = { folder, language: request.texts.tag, calls: await callsOf(election) }
   await work.begin(goTo, (reporter) =>
     network!.whileSending(reporter, (connection) => recountElection(recount, connection, reporter)),

@@ -7,6 +7,7 @@ import { agreedTotals } from '../../../../core/ledger/index.ts'
 import { sheetOf } from '../../../office/records/paper-figures.ts'
 import { readPaperRankings } from '../../../office/records/paper-files.ts'
 import { fateOf, lastTotals } from '../../../office/records/paper-standing.ts'
+import { ownRecord } from '../../model/members.ts'
 import {
   personOf,
   progressOf,
@@ -42,11 +43,11 @@ export const totalsPage: Page = electionPage({
 })
 
 async function countingOf({ folder, situation }: DeskElection): Promise<Counting | undefined> {
-  const { registrar, election } = situation
+  const { registrar } = situation
+  const record = ownRecord(situation)
   const task = tasksOf(situation).find(({ id }) => id === 'totals')
-  if (task === undefined || task.state === 'blocked' || !isRegistrar(situation)) return undefined
+  if (!record || !task || task.state === 'blocked' || !isRegistrar(situation)) return undefined
   const typed = await typedFile(folder).read()
-  const { record } = election!
   const stated = lastTotals(record, registrar!)
   const overruled = stated && fateOf(record, stated) === 'overruled' ? stated.number : undefined
   const sheet = sheetOf(record)
@@ -71,7 +72,7 @@ async function screenOf(
   if (counting === undefined) {
     const task = tasksOf(situation).find(({ id }) => id === 'totals')
     const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
-    const why = election.reading.value === undefined ? whyNoRecord(request, election) : other
+    const why = election.slowest === undefined ? whyNoRecord(request, election) : other
     return {
       title: t.title,
       body: [paragraph(why), task && awaitedHtml(request, election, task)],

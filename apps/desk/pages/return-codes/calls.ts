@@ -8,8 +8,8 @@
 import { closingOf, type ElectionRecord, isBeforeClosing } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
+import { recordsOf } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { recordsOf } from '../../model/spares.ts'
 import { hasDigits, printsDigits } from '../../model/tasks/digits.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
@@ -39,7 +39,7 @@ export function callsLink({ digits }: Texts, { uuid, situation }: DeskElection):
  * states no number. Calls about several ballot papers are only in their joint report.
  */
 export async function callsOf({ folder, situation }: DeskElection): Promise<number | undefined> {
-  if (seriesOfPaper(situation.election?.record) !== undefined) return undefined
+  if (seriesOfPaper(situation) !== undefined) return undefined
   const { calls } = await afterwardsFile(folder).read()
   return calls ?? (printsDigits(situation) ? 0 : undefined)
 }

@@ -1,6 +1,6 @@
 /** Gives several ballot papers one entry in the list of elections. */
 import { seriesIdIn, statusOf } from '../../../../core/ledger/index.ts'
-import { PROGRESS, papersAt } from '../../model/combined.ts'
+import { PROGRESS, papersAt } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import type { ListedElection } from '../elections/poll.ts'
 

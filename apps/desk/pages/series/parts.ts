@@ -6,6 +6,7 @@ import { type Html, html, listed, type Part, userText } from '../../../office/ht
 import { textOf } from '../../../office/message.ts'
 import { type Allotment, audienceOf } from '../../../office/series/allot.ts'
 import type { CertifiedPapers } from '../../../office/series/papers.ts'
+import { type Members, ownRecord } from '../../model/members.ts'
 import {
   type Content,
   heading,
@@ -19,7 +20,8 @@ import {
 import { linkTo } from '../page.ts'
 
 /** Returns the id of the series if an election is one of its ballot papers. */
-export function seriesOfPaper(record: ElectionRecord | undefined): string | undefined {
+export function seriesOfPaper(election: Members): string | undefined {
+  const record = ownRecord(election)
   const member = record && membershipOf(record)
   return member?.series.kind === 'papers' ? member.id : undefined
 }

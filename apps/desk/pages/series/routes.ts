@@ -1,4 +1,6 @@
 /** Says which pages are about all ballot papers together, and which are about a single paper. */
+
+import { singleMember } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { type TaskId, tasksOf } from '../../model/tasks/index.ts'
 import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
@@ -28,16 +30,16 @@ export function detourOf(
   election: DeskElection,
   path: string,
 ): PageResponse | undefined {
-  const { uuid, papers, reading, situation } = election
-  const series = seriesOfPaper(reading.value?.record)
+  const { uuid, papers, members, situation } = election
+  const series = seriesOfPaper(election)
   if (series !== undefined && OF_ALL.includes(path)) return { goTo: linkTo(path, { election: series }) }
   if (papers === undefined) return undefined
   if (path === 'result') return { goTo: linkTo('papers-result', { election: uuid }) }
   if (path !== 'totals') return undefined
   const t = texts.elections
   const body = paperLinks(texts, papers, path, (record) => {
-    const paper = papers.papers.find((one) => one.record === record)
-    const task = tasksOf({ ...situation, election: paper, papers: undefined }).find(({ id }) => id === path)
+    const paper = members.find((one) => one.record === record)
+    const task = tasksOf({ ...situation, ...singleMember(paper) }).find(({ id }) => id === path)
     return task === undefined ? t.optional : t.states[task.state]
   })
   return { title: t.tasks.totals, body }

@@ -22,9 +22,9 @@ export const trialPage: Page = electionPage({
   show: async (request, election) => {
     const { texts, now, address } = request
     const t = texts.trial
-    const { uuid, folder, reading, poll } = election
+    const { uuid, folder, slowest, poll } = election
     const tasks = linkTo('election', { election: uuid })
-    if (reading.value !== undefined || poll !== undefined) return { goTo: tasks }
+    if (slowest !== undefined || poll !== undefined) return { goTo: tasks }
     const change = linkTo('draft', { election: uuid })
     const draft = await folder.draft.read()
     if (draftProblems(draft, now).length > 0) return { goTo: `${change}&check=yes` }

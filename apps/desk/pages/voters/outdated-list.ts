@@ -54,7 +54,7 @@ export async function outdatedPeopleHtml(
     [t.sharedNames, some(shared)],
   ])
   const addresses = keepsOldAddresses(otherColumns, list.value.otherColumns) ? [t.oldAddresses] : []
-  const hasSpares = situation.election && provisionsOf(situation.election.record).spares !== undefined
+  const hasSpares = situation.slowest && provisionsOf(situation.slowest.record).spares !== undefined
   const advice = hasSpares ? [t.outdatedHelp[1]!, texts.spares.outdated] : t.outdatedHelp
   const help = [...addresses, ...advice].map((text) => paragraph(text))
   const remedy = hasSpares && paragraph(link(linkTo('spares', { election: uuid }), texts.spares.title))

@@ -109,8 +109,7 @@ async function screenOf(
   const { list } = await viewList(folder, voters)
   // A registrar that has made no codes may change its list of voters even after a roll is accepted. Until
   // voting opens, it can compare the new list with that roll's register.
-  const record = election.reading.value?.record
-  const areMade = isFixed(election) || (record?.roll !== undefined && !mayFixRegister(record))
+  const areMade = isFixed(election) || (election.acceptedRoll && !mayFixRegister(election.slowest!.record))
   return {
     title: t.title,
     errors,

@@ -99,9 +99,9 @@ function identityOf({ name, id, email }: VoterRow['voter']): string {
 
 /** Returns the state of all voters while this desk has no register of an accepted roll. Empty if unknown. */
 function commonStates({ situation, journal }: DeskElection): readonly State[] {
-  const { election, files } = situation
-  if (election === undefined || election.record.roll !== undefined || logsIn(situation)) return []
-  if (files.roll === undefined) return election.record.rolls.length === 0 ? ['noCode'] : []
+  const { members, rolls, acceptedRoll, files } = situation
+  if (members.length === 0 || acceptedRoll !== undefined || logsIn(situation)) return []
+  if (files.roll === undefined) return rolls.length === 0 ? ['noCode'] : []
   const source = journal.codeSets?.[files.roll] ?? journal.voters
   return source?.file === journal.voters?.file ? ['unsigned'] : []
 }

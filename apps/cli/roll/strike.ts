@@ -5,8 +5,8 @@ import { isSeriesId, MIN_BATCH_TICKETS, provisionsOf, undecidedStrikes } from '.
 import { warn } from '../../office/message.ts'
 import type { Session } from '../../office/offices.ts'
 import { rankingsText, votersAre } from '../../office/records/paper-text.ts'
-import { peopleOnPapers, withPapersRegisters } from '../../office/series/people.ts'
-import { type Added, addedVoters, singleRegister } from '../../office/spares/added.ts'
+import { withPapersRegisters } from '../../office/series/people.ts'
+import { type Added, hasAdditions, singleRegister } from '../../office/spares/added.ts'
 import { oneLine, table } from '../../office/text.ts'
 import {
   type PaperOptions,
@@ -15,7 +15,6 @@ import {
   scannedVoters,
 } from '../../office/voters/paper-voters.ts'
 import {
-  type BallotBox,
   checkRegisters,
   planStrikes,
   requireAllStruck,
@@ -25,6 +24,7 @@ import {
 } from '../../office/voters/strike.ts'
 import { withoutUnusedRegisters } from '../../office/voters/unused-registers.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
+import { type BallotBox, loadVoterRegister } from '../../office/voters/voter-register.ts'
 import { confirmPlan } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
@@ -97,14 +97,16 @@ async function withElectorate(
     checkRegisters(session, read, key, { ...options, register })
   if (isSeriesId(id))
     return withPapersRegisters(client, id, options.register ?? [], async (files) => {
-      const boxes = await peopleOnPapers(files)
+      const voters = await loadVoterRegister(files)
+      const boxes = voters.boxes()
       const doubts = (await Promise.all(boxes.map(({ read, register }) => check(read, [register])))).flat()
-      await use({ boxes, registers: [files.all], added: await addedVoters(files), doubts })
+      await use({ boxes, registers: [files.all], added: voters.added, doubts })
     })
   const read = await client.election(id)
   const registers = await withoutUnusedRegisters(client, id, options.register ?? [], reporter)
-  const additions = await Promise.all(registers.map((file) => addedVoters(singleRegister(read.record, file))))
-  const added = additions.find(({ length }) => length > 0) ?? []
+  const load = (file: string) => loadVoterRegister(singleRegister(read.record, file), id)
+  const loaded = hasAdditions(read.record) ? await Promise.all(registers.map(load)) : []
+  const added = loaded.find((one) => one.added.length > 0)?.added ?? []
   await use({ boxes: [{ read }], registers, added, doubts: await check(read, registers) })
 }
 

@@ -1,14 +1,10 @@
-/** Finds the credentials that a voter has on each ballot paper. */
+/** Pairs each ballot paper with its register. */
 import type { CertifiedElection, Client } from '../../../client/index.ts'
-import { fromHex, toHex } from '../../../core/base/index.ts'
 import { isVoid } from '../../../core/ledger/index.ts'
-import { OfficeError, usageError } from '../error.ts'
+import { usageError } from '../error.ts'
 import type { Registers } from '../spares/added.ts'
 import { oneLine } from '../text.ts'
-import { labelOf } from '../voters/compare.ts'
-import { personKey } from '../voters/directory.ts'
 import { readRegisterFile } from '../voters/register.ts'
-import { loadVoterRegister } from '../voters/voter-register.ts'
 import { fetchPapers } from './papers.ts'
 import { REGISTERS_FILE, withRegisters } from './registers.ts'
 
@@ -18,12 +14,8 @@ export interface RegisteredPaper {
   readonly register: string
 }
 
-export interface PapersRegisters extends Registers {
-  /** The path of the register of all voters. Its credentials only identify people, and are on no roll. */
-  readonly all: string
-  readonly papers: readonly RegisteredPaper[]
-  readonly cancelled?: readonly RegisteredPaper[]
-}
+/** The credentials in the register of all voters only identify people, and are on no roll. */
+export type PapersRegisters = Registers<RegisteredPaper>
 
 /** Runs `use` with the registers in these files: a `registers.zip`, then those of corrected papers. */
 export async function withPapersRegisters<T>(
@@ -49,41 +41,5 @@ export async function withPapersRegisters<T>(
     }
     const [papers, cancelled] = [live.map(registered), certified.cancelled.map(registered)]
     return use({ all: files.get(id)!.register, origin: packed, papers, cancelled })
-  })
-}
-
-export interface PaperPeople extends RegisteredPaper {
-  /** The credentials on this paper, by the hexadecimal credentials in the register of all voters. */
-  readonly credentials: ReadonlyMap<string, Uint8Array>
-  /** The people who are on a corrected paper, but not in the register of all voters. */
-  readonly unmatched: readonly string[]
-}
-
-/** Matches the register of each paper with the register of all voters. */
-export async function peopleOnPapers(registers: PapersRegisters): Promise<readonly PaperPeople[]> {
-  const { people, elections } = await loadVoterRegister(registers)
-  const known = new Map<string, string>()
-  for (const person of people) {
-    if (known.has(personKey(person)))
-      throw new OfficeError(
-        'register-unfit',
-        `the register has "${labelOf(person)}" twice; use the one that you signed with`,
-      )
-    known.set(personKey(person), toHex(person.credentialOf()))
-  }
-  if (new Set(known.values()).size < known.size)
-    throw new OfficeError(
-      'register-unfit',
-      'the register has a credential twice; use the one that you signed with',
-    )
-  return registers.papers.map((paper, i) => {
-    const credentials = new Map<string, Uint8Array>()
-    const unmatched: string[] = []
-    for (const [credential, person] of elections[i]!.owners) {
-      const key = known.get(personKey(person))
-      if (key === undefined || credentials.has(key)) unmatched.push(labelOf(person))
-      else credentials.set(key, fromHex(credential)!)
-    }
-    return { ...paper, credentials, unmatched }
   })
 }

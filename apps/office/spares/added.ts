@@ -17,14 +17,14 @@ import { type Registered, readRegisterFile, type SpareLine } from '../voters/reg
 import { ADDED_FILE } from './lines.ts'
 
 /** The registers of the elections that share one set of codes. A single election is its only paper. */
-export interface Registers {
+export interface Registers<P extends Paper = Paper> {
   /** The path of the register of all voters. */
   readonly all: string
   /** The file beside which added voters are noted, if `all` is only a temporary copy. */
   readonly origin?: string
-  readonly papers: readonly Paper[]
+  readonly papers: readonly P[]
   /** Cancelled papers that gave out spares. Their voters still have those letters. */
-  readonly cancelled?: readonly Paper[]
+  readonly cancelled?: readonly P[]
 }
 
 export interface Paper {
@@ -94,7 +94,7 @@ export interface Added extends Registered {
   readonly isSeen: boolean
 }
 
-function hasAdditions(record: ElectionRecord): boolean {
+export function hasAdditions(record: ElectionRecord): boolean {
   return madeChanges(record).some(({ request }) => request.change.kind === 'add')
 }
 

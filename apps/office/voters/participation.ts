@@ -8,23 +8,18 @@
 import { dirname, join } from 'node:path'
 import { archivedBallots, type Client } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
-import {
-  currentCredential,
-  firstCredential,
-  isRoster,
-  isSeriesId,
-  madeChanges,
-} from '../../../core/ledger/index.ts'
+import { isRoster, isSeriesId, revocationOf } from '../../../core/ledger/index.ts'
 import { fetchArchive } from '../audit/export.ts'
 import { sourceOfShared } from '../audit/file-source.ts'
 import { withTemporaryFile } from '../audit/temporary-file.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import type { Reporter } from '../reporter.ts'
-import { peopleOnPapers, withPapersRegisters } from '../series/people.ts'
+import { withPapersRegisters } from '../series/people.ts'
 import { REGISTERS_FILE } from '../series/registers.ts'
-import { addedVoters, singleRegister } from '../spares/added.ts'
+import { singleRegister } from '../spares/added.ts'
 import type { Person } from './directory.ts'
 import { type Registered, readRegister } from './register.ts'
+import { type BallotBox, credentialIn, currentCodeIn, loadVoterRegister } from './voter-register.ts'
 
 /** How a voter has taken part: with an electronic ballot that counts, on paper, or not at all. */
 export type Way = 'electronic' | 'paper' | 'none'
@@ -46,69 +41,70 @@ export async function readParticipation(
   register: string,
   reporter: Reporter,
 ): Promise<readonly Participant[]> {
-  const people = await readRegister(uuid, register)
-  const { electronic, paper, removed, added } = isSeriesId(uuid)
-    ? await votersOfPapers(client, uuid, register, reporter)
-    : await votersOf(client, uuid, register, reporter)
-  const voters = [...people, ...added].map(({ credentialOf, ...person }): Participant => {
-    const credential = toHex(credentialOf())
-    const way = paper.has(credential) ? 'paper' : electronic.has(credential) ? 'electronic' : 'none'
-    return { ...person, credential, way }
+  if (!isSeriesId(uuid)) {
+    const box = await votesIn(client, uuid, reporter)
+    const { people } = await loadVoterRegister(singleRegister(box.read.record, register), uuid)
+    return participants(people, [box], register)
+  }
+  return withPapersRegisters(client, uuid, [join(dirname(register), REGISTERS_FILE)], async (registers) => {
+    const voters = await loadVoterRegister(registers)
+    const boxes: FilledBox[] = []
+    for (const box of voters.boxes())
+      boxes.push({ ...box, ...(await votesIn(client, box.read.record.draft.uuid, reporter)) })
+    return participants([...(await readRegister(uuid, register)), ...voters.added], boxes, register)
   })
-  const known = new Set(voters.map(({ credential }) => credential))
-  const strangers = [...electronic, ...paper].filter((credential) => !known.has(credential)).length
-  if (strangers === 0)
-    return voters.filter(({ credential, way }) => way !== 'none' || !removed.has(credential))
+}
+
+interface FilledBox extends BallotBox {
+  /** How people have voted, by their current credentials in hexadecimal. */
+  readonly ways: ReadonlyMap<string, Way>
+}
+
+/** Leaves out removed voters, unless they have voted in another box. Throws if a vote is none of these people's. */
+function participants(
+  people: readonly Registered[],
+  boxes: readonly FilledBox[],
+  register: string,
+): readonly Participant[] {
+  const strangers = new Set(boxes.flatMap(({ ways }) => [...ways.keys()]))
+  const voters = people.flatMap(({ credentialOf, ...person }): readonly Participant[] => {
+    const ways = boxes
+      .filter((box) => credentialIn(box, credentialOf()))
+      .map((box) => {
+        const code = currentCodeIn(box, credentialOf())
+        if (code === undefined) return 'removed'
+        strangers.delete(toHex(code))
+        return box.ways.get(toHex(code))
+      })
+    const way = (['paper', 'electronic', 'removed'] as const).find((one) => ways.includes(one)) ?? 'none'
+    return way === 'removed' ? [] : [{ ...person, credential: toHex(credentialOf()), way }]
+  })
+  if (strangers.size === 0) return voters
   throw new OfficeError(
     'register-differs',
-    `${strangers} people have voted who are not in ${register}: ` +
+    `${strangers.size} people have voted who are not in ${register}: ` +
       'it belongs to another roll than the one that the registrars have accepted',
   )
 }
 
-/** The first credentials, in hexadecimal, of those who have voted or were removed. */
-interface Voted extends Readonly<Record<'electronic' | 'paper' | 'removed', ReadonlySet<string>>> {
-  readonly added: readonly Registered[]
-}
-
-async function votersOf(client: Client, uuid: string, register: string, reporter: Reporter): Promise<Voted> {
+async function votesIn(client: Client, uuid: string, reporter: Reporter): Promise<FilledBox> {
   const electronic = await voterCredentials(client, uuid, reporter)
   // Read the struck-off voters after the ballots, so that a voter who is struck off between the two reads
   // is listed as a paper voter.
   const paper = await client.struckOff(uuid)
-  const { record } = await client.election(uuid)
-  if (isRoster(record))
+  const read = await client.election(uuid)
+  if (isRoster(read.record))
     throw new OfficeError(
       'refused',
       "a meeting's roster does not show who has voted; psephos meeting show --json has each motion's turnout",
     )
-  const changes = madeChanges(record).map(({ request }) => request.change)
-  const revoked = new Set(
-    changes.flatMap((change) => ('credential' in change ? [toHex(change.credential)] : [])),
-  )
-  const firsts = (all: readonly string[]): ReadonlySet<string> =>
-    new Set(all.map((one) => toHex(firstCredential(record, fromHex(one)!))))
-  const isRemoved = (one: string): boolean => currentCredential(record, fromHex(one)!) === undefined
-  return {
-    electronic: firsts([...electronic].filter((one) => !revoked.has(one))),
-    paper: firsts([...paper].filter((one) => !isRemoved(one))),
-    removed: firsts([...revoked].filter(isRemoved)),
-    added: await addedVoters(singleRegister(record, register)),
+  const ways = new Map<string, Way>()
+  for (const one of electronic) if (!revocationOf(read.record, fromHex(one)!)) ways.set(one, 'electronic')
+  for (const one of paper) {
+    const code = currentCodeIn({ read }, fromHex(one)!)
+    if (code !== undefined) ways.set(toHex(code), 'paper')
   }
-}
-
-/** Finds those who have voted on any ballot paper of a series. `registers.zip` lies beside the register. */
-function votersOfPapers(client: Client, id: string, register: string, reporter: Reporter): Promise<Voted> {
-  return withPapersRegisters(client, id, [join(dirname(register), REGISTERS_FILE)], async (registers) => {
-    const all = { electronic: new Set<string>(), paper: new Set<string>(), removed: new Set<string>() }
-    for (const { read, register: own, credentials } of await peopleOnPapers(registers)) {
-      const owners = new Map([...credentials].map(([owner, credential]) => [toHex(credential), owner]))
-      const voted = await votersOf(client, read.record.draft.uuid, own, reporter)
-      for (const way of ['electronic', 'paper', 'removed'] as const)
-        for (const credential of voted[way]) all[way].add(owners.get(credential) ?? credential)
-    }
-    return { ...all, added: await addedVoters(registers) }
-  })
+  return { read, ways }
 }
 
 /**

@@ -88,7 +88,8 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
     if (known === undefined && !isCredential(credential))
       throw invalid(`line ${line}: there is no valid credential`)
     if (known !== undefined) return { ...person, credentialOf: () => known }
-    const credentialOf = (): Uint8Array => publicCredential(credentialSecret(uuid, credential))
+    let derived: Uint8Array | undefined
+    const credentialOf = (): Uint8Array => (derived ??= publicCredential(credentialSecret(uuid, credential)))
     return { ...person, credentialOf, isSecret: true }
   })
   const seal = holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN]

@@ -33,26 +33,16 @@ import type { Session, SigningKey } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
 import type { Problem } from '../problem.ts'
 import { type Reporter, slowProgress } from '../reporter.ts'
-import type { PaperPeople } from '../series/people.ts'
 import { oneLine } from '../text.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
 import { quotedNames } from './compare.ts'
 import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
 import { listed, type PaperVoter } from './paper-voters.ts'
 import { linesIn, readRegisterFile } from './register.ts'
+import { type BallotBox, credentialIn } from './voter-register.ts'
 
 /** Maximum number of lists to send before waiting until they are final. That many take up a few blocks. */
 const LISTS_AT_ONCE = 16
-
-/** An election in which voters cast ballots. A ballot paper also says which credentials its voters have. */
-export interface BallotBox extends Partial<Pick<PaperPeople, 'credentials' | 'unmatched'>> {
-  readonly read: CertifiedElection
-}
-
-/** Turns a credential of the register of all voters into the voter's credential in a box, if there is one. */
-export function credentialIn({ credentials }: BallotBox, registered: Uint8Array): Uint8Array | undefined {
-  return credentials === undefined ? registered : credentials.get(toHex(registered))
-}
 
 /** A voter's public key in one election. */
 interface Strike {

@@ -1,5 +1,7 @@
 /** Joins a registrar's own registers with the certified changes, to say which person has which code now. */
-import { equalBytes, present, toHex } from '../../../core/base/index.ts'
+
+import type { CertifiedElection } from '../../../client/index.ts'
+import { equalBytes, fromHex, present, toHex } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import {
   currentCredential,
@@ -13,9 +15,9 @@ import {
   type VoterChange,
 } from '../../../core/ledger/index.ts'
 import { requestId, waitingRequests } from '../changes/standing.ts'
-import { usageError } from '../error.ts'
-import { type Added, addedVoters, notedPeople, type Registers } from '../spares/added.ts'
-import { finderOf } from './compare.ts'
+import { OfficeError, usageError } from '../error.ts'
+import { type Added, addedVoters, notedPeople, type Paper, type Registers } from '../spares/added.ts'
+import { finderOf, labelOf } from './compare.ts'
 import { type Person, personKey } from './directory.ts'
 import { type Registered, readRegisterFile, type SpareLine } from './register.ts'
 
@@ -51,7 +53,14 @@ export interface VoterStatus {
   readonly letter?: number
 }
 
-export interface VoterRegister {
+interface PaperPeople {
+  /** The first credentials on this paper, by the hexadecimal credentials in the register of all voters. */
+  readonly credentials: ReadonlyMap<string, Uint8Array>
+  /** The people who are on a corrected paper, but not in the register of all voters. */
+  readonly unmatched: readonly string[]
+}
+
+export interface VoterRegister<P extends Paper = Paper> {
   readonly registers: Registers
   /** All who ever were voters, including the added ones. */
   readonly people: readonly Registered[]
@@ -64,6 +73,8 @@ export interface VoterRegister {
   readonly changes: readonly VoterChangeRow[]
   /** Number of additions, made or requested, whose person this registrar has not typed. */
   readonly unseenAdditions: number
+  /** Returns each ballot paper with its people. Throws if the register has a person or credential twice. */
+  boxes(): readonly (P & PaperPeople)[]
   /** Finds the person of a line from another file. */
   find(person: Person): Registered | undefined
   /** Returns the public credential that is valid for a person. Default: in the first election. */
@@ -75,9 +86,13 @@ export interface VoterRegister {
   personIn(election: ElectionCodes, change: VoterChange): Person | undefined
 }
 
-export async function loadVoterRegister(registers: Registers): Promise<VoterRegister> {
-  const all = await readRegisterFile('', registers.all)
-  if (all.people.some(({ isSecret }) => isSecret))
+/** Reads the registers. With the election's `uuid`, also takes a file of secret codes, which has no spares. */
+export async function loadVoterRegister<P extends Paper>(
+  registers: Registers<P>,
+  uuid = '',
+): Promise<VoterRegister<P>> {
+  const all = await readRegisterFile(uuid, registers.all)
+  if (uuid === '' && all.people.some(({ isSecret }) => isSecret))
     throw usageError(`${registers.all} has the voters' secret codes; give register.csv instead`)
   const noted = await notedPeople(registers, all.spares)
   const spent = new Set<number>()
@@ -121,6 +136,7 @@ export async function loadVoterRegister(registers: Registers): Promise<VoterRegi
     elections,
     changes,
     unseenAdditions: changes.filter(({ kind, person }) => kind === 'add' && person === undefined).length,
+    boxes: () => peopleOnPapers(everybody, elections).map((own, i) => ({ ...registers.papers[i]!, ...own })),
     find,
     currentCode: (person, election = elections[0]!) => credentialOn(election, person),
     status: (person) => statuses.get(personKey(find(person) ?? person)) ?? {},
@@ -199,4 +215,50 @@ function statusesAfter(changes: readonly VoterChangeRow[]): ReadonlyMap<string, 
     statuses.set(personKey(person), { ...statuses.get(personKey(person)), ...status })
   }
   return statuses
+}
+
+function peopleOnPapers(
+  people: readonly Registered[],
+  elections: readonly ElectionCodes[],
+): readonly PaperPeople[] {
+  const known = new Map<string, string>()
+  for (const person of people) {
+    if (known.has(personKey(person)))
+      throw new OfficeError(
+        'register-unfit',
+        `the register has "${labelOf(person)}" twice; use the one that you signed with`,
+      )
+    known.set(personKey(person), toHex(person.credentialOf()))
+  }
+  if (new Set(known.values()).size < known.size)
+    throw new OfficeError(
+      'register-unfit',
+      'the register has a credential twice; use the one that you signed with',
+    )
+  return elections.map(({ owners }) => {
+    const credentials = new Map<string, Uint8Array>()
+    const unmatched: string[] = []
+    for (const [credential, person] of owners) {
+      const key = known.get(personKey(person))
+      if (key === undefined || credentials.has(key)) unmatched.push(labelOf(person))
+      else credentials.set(key, fromHex(credential)!)
+    }
+    return { credentials, unmatched }
+  })
+}
+
+/** An election in which voters cast ballots. A ballot paper also says which credentials its voters have. */
+export interface BallotBox extends Partial<PaperPeople> {
+  readonly read: CertifiedElection
+}
+
+/** Turns a credential of the register of all voters into the voter's credential in a box, if there is one. */
+export function credentialIn({ credentials }: BallotBox, registered: Uint8Array): Uint8Array | undefined {
+  return credentials === undefined ? registered : credentials.get(toHex(registered))
+}
+
+/** Like {@link credentialIn}, but follows replacements. Undefined for a removed voter. */
+export function currentCodeIn(box: BallotBox, registered: Uint8Array): Uint8Array | undefined {
+  const first = credentialIn(box, registered)
+  return first && currentCredential(box.read.record, first)
 }

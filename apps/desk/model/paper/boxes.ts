@@ -2,8 +2,8 @@
 import type { CertifiedElection } from '../../../../client/index.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
-import { type PapersRegisters, peopleOnPapers, type RegisteredPaper } from '../../../office/series/people.ts'
-import type { BallotBox } from '../../../office/voters/strike.ts'
+import type { PapersRegisters, RegisteredPaper } from '../../../office/series/people.ts'
+import { type BallotBox, loadVoterRegister } from '../../../office/voters/voter-register.ts'
 import type { DeskElection } from '../situation.ts'
 import { knownRegisters } from '../spares.ts'
 import { keptRegister } from '../voters/kept-register.ts'
@@ -30,5 +30,5 @@ export async function papersRegisters(election: DeskElection): Promise<PapersReg
 /** Returns a box for each ballot paper, or the only box of an ordinary election. */
 export async function boxesOf(election: DeskElection): Promise<readonly BallotBox[]> {
   if (election.papers === undefined) return election.members.map((read) => ({ read }))
-  return peopleOnPapers(await papersRegisters(election))
+  return (await loadVoterRegister(await papersRegisters(election))).boxes()
 }

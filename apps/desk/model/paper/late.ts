@@ -3,7 +3,7 @@
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import type { Reporter } from '../../../office/reporter.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../../office/voters/double-votes.ts'
-import { credentialIn } from '../../../office/voters/strike.ts'
+import { credentialIn } from '../../../office/voters/voter-register.ts'
 import { type DoubleVoter, type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { recordsOf } from '../members.ts'

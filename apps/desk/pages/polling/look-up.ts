@@ -8,15 +8,10 @@
 
 import type { VoterStanding } from '../../../../client/index.ts'
 import { fromHex } from '../../../../core/base/index.ts'
-import {
-  currentCredential,
-  type ElectionRecord,
-  issueOf,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, issueOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
-import { type BallotBox, credentialIn } from '../../../office/voters/strike.ts'
+import { type BallotBox, credentialIn, currentCodeIn } from '../../../office/voters/voter-register.ts'
 import { recordsOf } from '../../model/members.ts'
 import { boxesOf } from '../../model/paper/boxes.ts'
 import { type DeskElectorate, peopleOf } from '../../model/paper/people.ts'
@@ -178,7 +173,7 @@ async function standingIn(
   const { uuid, folder } = election
   const t = texts.voting
   const { record } = box.read
-  const current = currentCredential(record, credentialIn(box, fromHex(voter.credential)!)!)
+  const current = currentCodeIn(box, fromHex(voter.credential)!)
   const top = election.papers && subheading(userText(record.draft.name))
   if (current === undefined) return stack([top, lead(texts.spares.removed)])
   const reading = await network!.voter(record.draft.uuid, current)

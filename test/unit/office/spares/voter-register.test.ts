@@ -3,7 +3,6 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { peopleOnPapers } from '../../../../apps/office/series/people.ts'
 import { readRegisterFile } from '../../../../apps/office/voters/register.ts'
 import { loadVoterRegister } from '../../../../apps/office/voters/voter-register.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
@@ -319,7 +318,7 @@ describe('a register that comes after the signing @long', () => {
       const text = readFileSync(path('register.csv'), 'utf8')
       const [ada, , ben] = text.match(CREDENTIALS)!
       const all = await save('later.csv', text.replace(ben!, ada!))
-      await assert.rejects(peopleOnPapers({ all, papers: [] }), /a credential twice/)
+      assert.throws((await loadVoterRegister({ all, papers: [] })).boxes, /a credential twice/)
     }))
 
   it('cannot choose whom a copy leaves out', () =>

@@ -1,12 +1,12 @@
 /**
- * Two registrars act at random on a real ledger. The test keeps its own book of what they have left undone,
- * and both desks must show exactly that.
+ * Registrars act at random on a real ledger. The test keeps its own book of what they have left undone,
+ * and all desks must show exactly that.
  */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { Keyring } from '../../apps/desk/model/keyring.ts'
-import { singleMember } from '../../apps/desk/model/members.ts'
+import { paperMembers, recordsOf, singleMember } from '../../apps/desk/model/members.ts'
 import { paperStatus } from '../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../apps/desk/model/tasks/index.ts'
 import { Work } from '../../apps/desk/model/work.ts'
@@ -16,7 +16,9 @@ import {
   type ChangeRequest,
   companionOf,
   electionCeremony,
+  memberUuid,
   type PlanChange,
+  seriesId,
 } from '../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { atADesk } from '../support/desk/desk.ts'
@@ -25,6 +27,7 @@ import { aRequest, aSignature, placesOf, published, replacing } from '../support
 import { aDraftWith } from '../support/ledger/companions.ts'
 import {
   aChain,
+  aDraft,
   aPaperCount,
   aStrike,
   extend,
@@ -175,6 +178,62 @@ describe('an outstanding signature, spare letter or message to voters', () => {
       })
       await fc.assert(property, { numRuns: 25, seed: 1 })
       assert.equal(seen.size, kinds.length)
+    }))
+
+  it('is a task of all three registrars until each ballot paper has two signatures', () =>
+    inTemporaryDirectory(async (directory) => {
+      const desk = { folder: await DeskFolder.open(join(directory, 'desk')), network: undefined }
+      const series = {
+        kind: 'papers',
+        name: 'Town',
+        nonce: aDraft().uuid,
+        papers: ['Mayor', 'Ward'],
+      } as const
+      const turns = [0, 1].flatMap((paper) => [1, 2, 3].map((by) => ({ paper, by })))
+      const order = fc.shuffledSubarray(turns, { minLength: turns.length })
+      const property = fc.asyncProperty(fc.record({ roll: order, strike: order }), async (orders) => {
+        const chain = aChain()
+        const id = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series)
+        const times = { opensAt: chain.genesis.time + HOUR_MS, closesAt: chain.genesis.time + 2 * HOUR_MS }
+        const drafts = series.papers.map((name, i) =>
+          aDraftWith({ series }, { ...times, name, uuid: memberUuid(id, i) }),
+        )
+        const signRoll = drafts.map((draft) => published(chain, draft))
+        for (const act of ['roll', 'strike'] as const) {
+          if (act === 'strike') extend(chain, [], times.opensAt)
+          const signed = [0, 0]
+          for (const { paper, by } of orders[act]) {
+            if (signed[paper] === 2) continue
+            signed[paper]!++
+            extend(chain, [
+              act === 'roll'
+                ? signRoll[paper]!(by)
+                : aStrike(chain, drafts[paper]!.uuid, `registrar ${by}`, [3]),
+            ])
+            const isOwed = signed.includes(1) || (act === 'roll' && signed.includes(0))
+            const papers = drafts.map(({ uuid }) => ({
+              record: recordOf(chain, uuid),
+              ceremony: electionCeremony(chain.state, uuid)!,
+            }))
+            const members = paperMembers(id, papers, {})
+            assert.equal(members.acceptedRoll === undefined, act === 'roll' && isOwed)
+            const status = await paperStatus(desk, id, recordsOf(members))
+            const files = { hasDraft: false, isDraftComplete: false, isPrinted: false, paper: status }
+            for (const registrar of drafts[0]!.registrars) {
+              const due = dueTasks({
+                ...members,
+                now: chain.state.head.time,
+                files,
+                registrar,
+                nameOf: toHex,
+              })
+              const shown = due.flatMap((task) => kinds.filter((kind) => SHOWN[kind][0].test(task.id)))
+              assert.deepEqual(shown, isOwed ? [act] : [])
+            }
+          }
+        }
+      })
+      await fc.assert(property, { numRuns: 15, seed: 1 })
     }))
 
   for (const [seed, end] of [

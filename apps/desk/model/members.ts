@@ -53,13 +53,10 @@ export interface Published extends Members<CertifiedElection> {
 
 export async function resolveElection(network: NetworkCache, folder: ElectionFolder): Promise<Published> {
   const { value: papers, ...ofPapers } = await papersAt(network, folder.uuid)
-  if (papers !== undefined)
-    return {
-      ...paperMembers(papers, (await rollSetsFile(folder).read()).sets),
-      folder,
-      papers,
-      reading: ofPapers,
-    }
+  if (papers !== undefined) {
+    const { sets } = await rollSetsFile(folder).read()
+    return { ...paperMembers(papers.id, papers.papers, sets), folder, papers, reading: ofPapers }
+  }
   const { value, ...reading } = await network.election(folder.uuid)
   return { ...singleMember(value), folder, reading }
 }
@@ -141,8 +138,12 @@ export const PROGRESS: Readonly<Record<ElectionStatus, number>> = {
   abandoned: 7,
 }
 
-function paperMembers({ id, papers }: CertifiedPapers, sets: RollSets): Members<CertifiedElection> {
-  const rank = ({ record, ceremony }: CertifiedElection): number =>
+export function paperMembers<E extends ElectionWithCeremony>(
+  id: string,
+  papers: readonly E[],
+  sets: RollSets,
+): Members<E> {
+  const rank = ({ record, ceremony }: E): number =>
     2 * PROGRESS[statusOf(record)] + Number(ceremony.step === 'done')
   const [slowest] = papers.toSorted((a, b) => rank(a) - rank(b) || closingOf(b.record) - closingOf(a.record))
   const records = papers.map(({ record }) => record)

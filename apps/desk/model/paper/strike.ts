@@ -22,8 +22,8 @@ export interface TicksPlan extends StrikePlan {
 }
 
 /** Whether the clerk can still strike off voters. */
-export function isStrikeable({ election, registrar }: DeskElection['situation']): boolean {
-  return registrar !== undefined && takesStrikes(election?.record)
+export function isStrikeable({ slowest, registrar }: DeskElection['situation']): boolean {
+  return registrar !== undefined && takesStrikes(slowest?.record)
 }
 
 /** Plans the strikes; undefined if nobody can be struck off now. */

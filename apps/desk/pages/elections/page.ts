@@ -17,6 +17,7 @@ import { foundersOf, nameOf } from '../../../office/names.ts'
 import { isMotion, requestsOf } from '../../../office/requests/requests.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
 import { publishedPoll } from '../../model/groups.ts'
+import { singleMember } from '../../model/members.ts'
 import type { Listed, NetworkCache } from '../../model/network-cache.ts'
 import { membersAmong } from '../../model/polls.ts'
 import { type DeskElection, loadElection } from '../../model/situation.ts'
@@ -138,9 +139,12 @@ async function busyElections(desk: PageRequest, all: readonly Listed[]): Promise
   const newest = all.toSorted((a, b) => rank(a) - rank(b)).slice(-REQUESTS_READ_MAX)
   const readings = await Promise.all(newest.map(({ uuid }) => desk.network!.election(uuid)))
   const ids = readings
-    .flatMap(({ value }) => value?.record ?? [])
-    .filter((one) => !isMotion(one) && (isBeforeCount(one) || requestsOf([one], desk.now).length > 0))
-    .map((one) => seriesOfPaper(one) ?? one.draft.uuid)
+    .flatMap(({ value }) => value ?? [])
+    .filter(
+      ({ record }) =>
+        !isMotion(record) && (isBeforeCount(record) || requestsOf([record], desk.now).length > 0),
+    )
+    .map((one) => seriesOfPaper(singleMember(one)) ?? one.record.draft.uuid)
   // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
   const loaded = await Promise.all(
     [...new Set(ids)].map((id) => loadElection(desk, id).catch(() => undefined)),

@@ -5,8 +5,8 @@ import type { Plan } from '../../../office/plan.ts'
 import type { Problem } from '../../../office/problem.ts'
 import { requestDeadline } from '../../../office/requests/requests.ts'
 import { signaturesOf } from '../../../office/requests/signatures.ts'
+import { singleMember } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { rollsOf } from '../../model/tasks/before.ts'
 import { electionSummary } from '../elections/summary.ts'
 import type { Form } from '../forms.ts'
 import { type Content, linkButton, paragraph } from '../frame/components.ts'
@@ -37,7 +37,7 @@ export async function rollSigningPage<P extends Plan>(
     next = linkTo(signing.path, { election: uuid }),
   } = signing
   const { files, registrar, exchanges = [] } = situation
-  const rolls = [...members, ...exchanges].flatMap(({ record }) => rollsOf(record))
+  const rolls = [...members, ...exchanges].flatMap((one) => singleMember(one).rolls)
   const hasSigned = rolls.some((roll) => roll.signers.some((key) => registrar && equalBytes(key, registrar)))
   const { summary, more, isShownWhole } = await electionSummary(request, election, {
     hasSeenBallot: files.hasDraft || hasSigned,

@@ -7,17 +7,13 @@ export {
   explainCount,
   explainDetails,
   methodText,
+  mistakesOf,
   tieRules,
 } from './explain.ts'
 export { arePositions, gradeLabels, labelled, numberInName } from './grade-labels.ts'
-export { mistakesOf } from './mistakes.ts'
 export {
   type CountPart,
   type PicturePart,
-  type RoundBar,
-  type RoundPicture,
-  type RoundsPart,
-  type TablePart,
   winnerLines,
 } from './parts.ts'
 export { COUNT_TEXTS, type CountTexts, type CountWords, PLAIN_ENGLISH } from './texts.ts'

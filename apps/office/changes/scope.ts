@@ -1,6 +1,5 @@
 /** Finds the elections that a change is about. */
-import type { Client } from '../../../client/index.ts'
-import { asResult } from '../../../client/index.ts'
+import { type Client, readSeries, unlessUnknown } from '../../../client/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -12,15 +11,13 @@ import {
   pollIdIn,
   type Withdrawal,
 } from '../../../core/ledger/index.ts'
-import { orFail } from '../error.ts'
 import { pollOf } from '../records/poll-text.ts'
-import { fetchSeries } from '../series/fetch.ts'
 import type { ProposedChange } from './requests.ts'
 
 /** Returns an election, all electorates of a poll, or the members of a series as last corrected. */
 export async function electionsOf(client: Client, id: string): Promise<readonly ElectionRecord[]> {
   if (isSeriesId(id)) {
-    const { members } = await fetchSeries(client, id)
+    const { members } = await readSeries(client.election, id)
     return members.map(({ read }) => read.record)
   }
   const poll = await pollOf(client, id)
@@ -58,10 +55,9 @@ export async function electoratesWith(
 ): Promise<readonly ElectionRecord[] | undefined> {
   const id = pollIdIn(uuid)
   if (id === undefined) return undefined
-  const poll = await asResult(client.poll(id))
-  if (!poll.ok && poll.error.code === 'unknown-election') return undefined
-  const all = orFail(poll).electorates.map(({ read }) => read.record)
-  return all.some(({ draft }) => draft.uuid === uuid) ? all : undefined
+  const poll = await unlessUnknown(client.poll(id))
+  const all = poll?.electorates.map(({ read }) => read.record)
+  return all?.some(({ draft }) => draft.uuid === uuid) ? all : undefined
 }
 
 export function isChangeable(record: ElectionRecord, now: number): boolean {

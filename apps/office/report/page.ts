@@ -3,10 +3,13 @@
  * external fonts or external images, and its content security policy forbids them. It prints on A4 and Letter
  * in black and white, with page numbers and repeated headings.
  */
+
+import { accentsOf } from '../../../client/drawing/index.ts'
 import type { Figures } from '../../../client/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
+import { type Picture, pictureUrl } from '../../../core/election/files/index.ts'
 import { type ByteSource, isUuid } from '../../../core/election/index.ts'
-import type { Companion } from '../../../core/election/rules/index.ts'
+import type { Companion, Organiser } from '../../../core/election/rules/index.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
 import { writeNewFile } from '../files.ts'
 import { type Html, html, pageHead, userText } from '../html.ts'
@@ -16,7 +19,6 @@ import { courseSection, trusteesSection } from './course.ts'
 import { proseHtml } from './drawing.ts'
 import { evidenceSection } from './evidence.ts'
 import { callsHtml, exceptionsIn, figuresOf, organiserIn, type ReportContent } from './figures.ts'
-import { letterheadHtml, letterheadStyle } from './letterhead.ts'
 import { resultSections } from './result.ts'
 import { placeAndTime, rulesSection, standingHtml } from './rules.ts'
 import { styleOf } from './style.ts'
@@ -30,8 +32,8 @@ export function reportPage(content: ReportContent, words: Words = ENGLISH): stri
   const { questions, turnout } = resultSections(figures, words, source, exceptionsIn(content))
   const isReadable = figures.uuid !== ''
   const sections: readonly (readonly [string, Html | undefined])[] = [
-    [texts.result[questionTitle(figures)], isReadable ? questions : undefined],
-    [texts.turnout.title, isReadable ? turnout : undefined],
+    [questionTitle(figures, words), isReadable ? questions : undefined],
+    [words.results.turnout, isReadable ? turnout : undefined],
     [texts.calls.title, callsHtml(content.calls, words)],
     [texts.checks.title, board && checksSection(board.audit, words)],
     [texts.rules.title, isReadable ? rulesSection(content, figures, words) : undefined],
@@ -93,9 +95,9 @@ ${sections}
   return page.text.replace(/[ \t]+$/gm, '')
 }
 
-function questionTitle({ result, gap }: Figures): 'questions' | 'title' | 'claimed' {
-  if (result === undefined) return 'questions'
-  return gap === 'unverified' ? 'claimed' : 'title'
+function questionTitle({ result, gap }: Figures, { texts, results }: Words): string {
+  if (result === undefined) return results.questions
+  return gap === 'unverified' ? texts.result.claimed : results.result
 }
 
 /**
@@ -123,4 +125,20 @@ export async function writeReport(
     reportPage({ board: { facts: archiveFacts(archive), audit }, companion }, words),
     0o644,
   )
+}
+
+/** Heads a report with its organiser's name, logo and colour. */
+function letterheadHtml({ name }: Organiser, logo: Picture | undefined): Html {
+  const picture = logo && html`<img src="${pictureUrl(logo)}" alt="">`
+  return html`<p class="letterhead">${picture}${userText(name)}</p>`
+}
+
+/** Returns the style of the letterhead. Only headings and lines get the colour. */
+function letterheadStyle({ colour = '#111111' }: Organiser): string {
+  const { light } = accentsOf(colour)
+  return `.letterhead { display: flex; gap: 1em; align-items: center; margin: 0 0 1.4em; padding-bottom: .7em;
+  border-bottom: 3pt solid; font-size: 13pt; font-weight: bold }
+.letterhead img { max-height: 16mm; max-width: 40% }
+.letterhead, h2 { color: ${light}; border-color: ${light} }
+`
 }

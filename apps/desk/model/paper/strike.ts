@@ -7,8 +7,8 @@ import type { Approved } from '../../../office/plan.ts'
 import { planStrikes, requireAllStruck, type StrikePlan, signStrikes } from '../../../office/voters/strike.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
+import { recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
-import { recordsOf } from '../spares.ts'
 import { boxesOf } from './boxes.ts'
 import { uncheckedAmong } from './checked.ts'
 import { paperPeopleOf } from './people.ts'
@@ -22,8 +22,8 @@ export interface TicksPlan extends StrikePlan {
 }
 
 /** Whether the clerk can still strike off voters. */
-export function isStrikeable({ election, registrar }: DeskElection['situation']): boolean {
-  return registrar !== undefined && takesStrikes(election?.record)
+export function isStrikeable({ slowest, registrar }: DeskElection['situation']): boolean {
+  return registrar !== undefined && takesStrikes(slowest?.record)
 }
 
 /** Plans the strikes; undefined if nobody can be struck off now. */

@@ -50,13 +50,9 @@ async function find(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name, exact: true }).press('Enter')
 }
 
-async function strike(page: Page, hasRegister = true): Promise<void> {
-  await page.getByRole('link', { name: 'Review 2 voters' }).press('Enter')
-  await sees(page, 'Nobody can undo this')
-  if (!hasRegister) await page.getByLabel('Yes, I rely on the other registrar').press('Space')
-  await page.getByLabel('Passphrase of your key').fill(PASSPHRASE)
+async function strike(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Strike off 2 voters' }).press('Enter')
-  await sees(page, 'You have struck off 2 voters')
+  await sees(page, 'You have signed for 2 voters')
 }
 
 describe('two registrars while people vote', () => {
@@ -94,18 +90,25 @@ describe('two registrars while people vote', () => {
         await sees(first, 'voter 9: nobody')
         await first.getByRole('button', { name: 'Tick off 1 voter' }).press('Enter')
         await sees(first, '2 voters are ticked off')
+        await first.getByRole('link', { name: 'Review 2 voters' }).press('Enter')
+        await sees(first, 'This takes effect with the last signature, and is then final.')
+        await first.getByLabel('Passphrase of your key').fill(PASSPHRASE)
         await strike(first)
-        await sees(first, /Striking off 2 voters does not count yet.*registrar-2/)
+        await sees(first, /2 paper voters can still be counted twice.*Ask registrar-2 to sign/s)
         const saving = first.waitForEvent('download')
-        await first.getByRole('link', { name: 'Save the file for the other registrars' }).press('Enter')
+        await first.getByRole('button', { name: 'Save the file for registrar-2' }).press('Enter')
         const file = await (await saving).path()
 
         const second = await open(browser, desks[1]!)
         await second.getByRole('link', { name: 'Next: Strike off voters who vote on paper' }).press('Enter')
-        await sees(second, 'You also need to strike off 2 voters on paper')
+        await sees(second, /2 paper voters can still be counted twice.*Import the file from registrar-1/s)
         await second.getByLabel('The file from the other registrar').setInputFiles(file)
+        await second.getByLabel('Passphrase of your key').fill(PASSPHRASE)
         await second.getByRole('button', { name: 'Import' }).press('Enter')
-        await strike(second, false)
+        await sees(second, 'voters that the desk has not checked?')
+        await second.getByRole('button', { name: 'Yes, I rely on the other registrar' }).press('Enter')
+        await sees(second, 'You cannot undo this step.')
+        await strike(second)
 
         const { paper, voted } = (await town.client.election(uuid)).record
         assert.deepEqual([paper?.struck, paper?.withdrawn, voted], [2, 1, 1])

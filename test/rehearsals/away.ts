@@ -9,13 +9,23 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { startChromium } from '../browser/chromium.ts'
-import { aClerk, type Clerk, close, openDesk, PASSPHRASE, settle } from '../browser/desk/clerk.ts'
+import { aClerk, type Clerk, close, openDesk, settle } from '../browser/desk/clerk.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { psephosJson, until } from '../e2e/processes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { readSamples } from '../support/node/metrics.ts'
 import { type MailOffice, openMailOffice } from './mail-office.ts'
-import { bringList, PAGE_MS, publish, saved, say, setUpMail, toTasks } from './steps.ts'
+import {
+  bringList,
+  makeCodes,
+  PAGE_MS,
+  publish,
+  saved,
+  say,
+  setUpMail,
+  strikeTicked,
+  toTasks,
+} from './steps.ts'
 
 const BRIDGE = 'The old bridge'
 const SCHOOL = 'The new school'
@@ -96,12 +106,10 @@ async function prepare(scene: Scene, name: string, begins: number, ends: number)
   const list = join(directory, 'voters.csv')
   writeFileSync(list, `Name;E-mail\n${rows.join('')}`)
   await bringList(clerk, list, VOTERS)
-  await clerk.click('Next: Give each voter a voting code')
-  await clerk.type('Passphrase of your key', PASSPHRASE)
-  await clerk.click(/^Make .* codes and publish the list/)
-  await clerk.sees('The codes are made')
+  await makeCodes(clerk)
   const uuid = new URL(clerk.page.url()).searchParams.get('election') ?? ''
-  return { uuid, roll: await saved(clerk, 'Save the file for the other registrars') }
+  await clerk.unfold('Unencrypted files')
+  return { uuid, roll: await saved(clerk, 'roll.json') }
 }
 
 /** The second registrar signs at another machine. */
@@ -136,15 +144,15 @@ async function beginEmails({ clerk, mails }: Scene): Promise<void> {
  */
 async function cut({ clerk, network }: Scene): Promise<void> {
   await toTasks(clerk, BRIDGE)
-  await clerk.click(/^Strike off voters who vote on paper/)
+  await clerk.click(/^(?:Next: )?Strike off voters who vote on paper/)
   await clerk.page.getByText('Tick off a whole list').click()
   await clerk.type('Or paste the list here', 'Voter 39\nVoter 40')
   await clerk.click('Continue')
   await clerk.click('Tick off 2 voters')
   await clerk.click('Review 2 voters')
-  await clerk.type('Passphrase of your key', PASSPHRASE)
+  await clerk.sees('Strike off 2 voters')
   await Promise.all([network.kill(0), network.kill(1)])
-  await clerk.click('Strike off 2 voters')
+  await clerk.clickWithKey('Strike off 2 voters')
   await until('a node has the list of voters on paper', () => hasWaiting(network.http[2]!), MINUTE_MS)
   await Promise.all([network.kill(2), network.kill(3)])
   say('all nodes are away')
@@ -191,15 +199,12 @@ async function duringSilence({ clerk, mails, minutes }: Scene, open: Page): Prom
 async function afterReturn({ clerk, network }: Scene, open: Page, uuid: string): Promise<void> {
   await open.getByText('The network answers again.').waitFor()
   await open.getByRole('link', { name: 'Check again' }).click()
-  await open.getByText('Before the vote').waitFor()
+  await open.getByText('After the vote').waitFor()
   assert.ok(await open.locator('#silence').isHidden())
   say('the open page says that the network is back')
   await toTasks(clerk, BRIDGE)
   await clerk.click(/^(?:Next: )?Strike off voters who vote on paper/)
-  await clerk.click('Review 2 voters')
-  await clerk.type('Passphrase of your key', PASSPHRASE)
-  await clerk.click('Strike off 2 voters')
-  await clerk.sees('You have struck off 2 voters')
+  await strikeTicked(clerk, 2)
   const { record } = await network.client.election(uuid)
   assert.equal(record.paper?.named, 2)
   say('the voters on paper are struck off, once')

@@ -12,14 +12,14 @@ import { type Ballot, createBallot, credentialSecret } from '../../core/election
 import { choiceElectionOf, closingOf, memberUuid, openingOf, seriesIdIn } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { aContext } from '../browser/clock.ts'
-import { aClerk, type Clerk, dayIn, PASSPHRASE } from '../browser/desk/clerk.ts'
+import { aClerk, type Clerk, dayIn } from '../browser/desk/clerk.ts'
 import { twoDesks } from '../browser/desk/settled.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { faultsOf } from '../browser/vote/screen.ts'
 import { officialRefusals } from '../e2e/official-tool.ts'
 import { psephosJson } from '../e2e/processes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { bringList, PAGE_MS, printLetters, saved, say, toTasks } from './steps.ts'
+import { bringList, compareAndSign, PAGE_MS, printLetters, saveHandover, say, toTasks } from './steps.ts'
 import { aTelephone, castAll, random } from './voters.ts'
 
 const NAME = 'General meeting of the rowing club'
@@ -159,43 +159,30 @@ async function setUp(scene: Scene, members: number): Promise<readonly string[]> 
     await chair.page.getByRole('group', { name }).getByLabel('Time').fill(time)
   }
   await look(scene, 'new', chair.page)
-  await sign(chair, 'Publish this meeting')
+  await chair.click('Continue')
+  await chair.sign('Publish this meeting')
   await bringList(chair, list, members)
   await chair.click('Next: Give each voter a voting code')
   await look(scene, 'codes', chair.page)
-  await sign(chair, /^Make .* codes and publish the list/)
-  const roll = await saved(chair, 'Save the file for the other registrars')
-  const register = await saved(chair, 'Save the register')
+  await chair.sign(/^Make .* codes and publish the list/)
+  const file = await saveHandover(chair)
   await toTasks(second, NAME)
   await bringList(second, list, members)
-  await second.click('Next: Compare the list of voters, and sign it')
-  await second.page.getByLabel('The file from the other registrar').setInputFiles(roll)
-  await second.page.getByLabel('The register', { exact: true }).setInputFiles(register)
-  await sign(second, 'Compare and sign')
-  await second.sees('You have signed the list')
+  await compareAndSign(second, file)
   await toTasks(chair, NAME)
   const codes = await printLetters(chair)
   assert.equal(codes.length, members)
   for (const clerk of [chair, second]) {
     await toTasks(clerk, NAME)
     await clerk.click('Next: Hold the meeting')
+    await clerk.clickWithKey('Unlock for this meeting')
   }
-  await second.page
-    .getByLabel('The file for the motions')
-    .setInputFiles(await saved(chair, 'Save motions.json'))
-  await second.click('Continue')
-  for (const clerk of [chair, second]) await sign(clerk, 'Unlock for this meeting')
   say(`${members} members have their letters`)
   return codes
 }
 
 async function press(page: Page, ...names: readonly string[]): Promise<void> {
   for (const name of names) await page.getByRole('button', { name }).click()
-}
-
-async function sign(clerk: Clerk, button: string | RegExp): Promise<void> {
-  await clerk.type('Passphrase of your key', PASSPHRASE)
-  await clerk.click(button)
 }
 
 async function word(scene: Scene, { question, candidates }: Item): Promise<void> {

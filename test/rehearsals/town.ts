@@ -9,20 +9,24 @@ import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
 import { startChromium } from '../browser/chromium.ts'
-import { aClerk, type Clerk, close, openDesk, PASSPHRASE, settle } from '../browser/desk/clerk.ts'
+import { aClerk, type Clerk, close, openDesk, settle } from '../browser/desk/clerk.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { anXlsx } from '../support/office/workbooks.ts'
 import { type MailOffice, openMailOffice } from './mail-office.ts'
 import {
   bringList,
+  compareAndSign,
   countPaper,
+  makeCodes,
   PAGE_MS,
   printLetters,
   publish,
   saved,
+  saveHandover,
   say,
   setUpMail,
+  strikeFromFile,
   strikeTicked,
   toTasks,
 } from './steps.ts'
@@ -90,23 +94,14 @@ async function hold(scene: Scene): Promise<void> {
   await publish(clerk, { name: NAME, begins: BEGINS, ends: ENDS })
   say('published')
   await bringList(clerk, list, voters)
-  await clerk.click('Next: Give each voter a voting code')
-  await clerk.type('Passphrase of your key', PASSPHRASE)
-  await clerk.click(/^Make .* codes and publish the list/)
-  await clerk.sees('The codes are made')
+  await makeCodes(clerk)
   say(`${voters} voting codes`)
-  const roll = await saved(clerk, 'Save the file for the other registrars')
-  const register = await saved(clerk, 'Save the register')
+  const file = await saveHandover(clerk)
 
   await registrar.click('Elections')
   await registrar.click(NAME)
   await bringList(registrar, list, voters)
-  await registrar.click('Next: Compare the list of voters, and sign it')
-  await registrar.page.getByLabel('The file from the other registrar').setInputFiles(roll)
-  await registrar.page.getByLabel('The register', { exact: true }).setInputFiles(register)
-  await registrar.type('Passphrase of your key', PASSPHRASE)
-  await registrar.click('Compare and sign')
-  await registrar.sees('You have signed the list')
+  await compareAndSign(registrar, file)
   say('the second registrar has signed')
 
   await toTasks(clerk, NAME)
@@ -146,7 +141,7 @@ function writeList({ directory, voters, emails }: Scene): string {
 
 async function writeEmails({ clerk, mails, emails }: Scene): Promise<void> {
   await toTasks(clerk, NAME)
-  await clerk.click(/^Send e-mails to the voters/)
+  await clerk.click(/^(?:Next: )?Send e-mails to the voters/)
   await setUpMail(clerk, mails, 600)
   await clerk.click(/^Notice/)
   await clerk.click('Show me an example')
@@ -159,7 +154,7 @@ async function writeEmails({ clerk, mails, emails }: Scene): Promise<void> {
   await clerk.type('Text or addresses', returned.map((address) => `<${address}>: no such user`).join('\n'))
   await clerk.click('Mark as returned')
   await toTasks(clerk, NAME)
-  await clerk.click(/^Contact voters you cannot reach/)
+  await clerk.click(/^(?:Next: )?Contact voters you cannot reach/)
   assert.equal(await clerk.page.getByRole('button', { name: /has been reached$/ }).count(), 2 * refused)
   say(`${emails} e-mails: ${refused} refused, ${returned.length} came back`)
 }
@@ -179,7 +174,7 @@ async function vote({ browser, network }: Scene, uuid: string, codes: readonly s
 async function strike({ clerk, registrar, voters, paper }: Scene): Promise<void> {
   const names = Array.from({ length: paper }, (_, i) => `Voter ${voters - i}`)
   await toTasks(clerk, NAME)
-  await clerk.click(/^Strike off voters who vote on paper/)
+  await clerk.click(/^(?:Next: )?Strike off voters who vote on paper/)
   await clerk.type('Name of the voter', names[0]!)
   await clerk.click('Find')
   await clerk.click(names[0]!)
@@ -188,18 +183,16 @@ async function strike({ clerk, registrar, voters, paper }: Scene): Promise<void>
   await clerk.click('Continue')
   await clerk.click(`Tick off ${paper - 1} voters`)
   await strikeTicked(clerk, paper)
-  const file = await saved(clerk, 'Save the file for the other registrars')
+  const file = await saveHandover(clerk)
   await toTasks(registrar, NAME)
-  await registrar.click(/^Strike off voters who vote on paper/)
-  await registrar.page.getByLabel('The file from the other registrar').setInputFiles(file)
-  await registrar.click('Import')
-  await strikeTicked(registrar, paper)
+  await registrar.click(/^(?:Next: )?Strike off voters who vote on paper/)
+  await strikeFromFile(registrar, file, paper)
   say(`${paper} voters on paper are struck off`)
 }
 
 async function announce({ clerk, paper }: Scene): Promise<void> {
   await toTasks(clerk, NAME)
-  await clerk.click(/^See and announce the result/)
+  await clerk.click(/^(?:Next: )?See and announce the result/)
   await clerk.click(/^Recount all/)
   await clerk.sees(/result of these ballots is right/)
   const record = await saved(clerk, 'Save the public record, for anybody who wants to recount')

@@ -13,7 +13,7 @@ import { createBallot, credentialSecret } from '../../core/election/index.ts'
 import { choiceElectionOf, type ElectionRecord } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { type SkipPagesTo, skippingPages } from '../browser/clock.ts'
-import { aClerk, type Clerk, PASSPHRASE } from '../browser/desk/clerk.ts'
+import { aClerk, type Clerk } from '../browser/desk/clerk.ts'
 import { aSettledDesk } from '../browser/desk/settled.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { psephos, psephosJson } from '../e2e/processes.ts'
@@ -22,7 +22,16 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { anXlsx } from '../support/office/workbooks.ts'
 import { Checks } from './newspaper.ts'
-import { bringList, countPaper, PAGE_MS, printLetters, say, strikeTicked, toTasks } from './steps.ts'
+import {
+  bringList,
+  countPaper,
+  makeCodes,
+  PAGE_MS,
+  printLetters,
+  say,
+  strikeTicked,
+  toTasks,
+} from './steps.ts'
 import { castAll, checkReceipts, random, saveReceipt, voteByTelephone } from './voters.ts'
 
 /** For and against. */
@@ -202,10 +211,7 @@ async function prepare(
   writeFileSync(list, anXlsx([{ name: 'Liste', rows: content }]))
   await toTasks(clerk, TITLE, name)
   await bringList(clerk, list, voters)
-  await clerk.click('Next: Give each voter a voting code')
-  await clerk.type('Passphrase of your key', PASSPHRASE)
-  await clerk.click(/^Make .* codes and publish the list/)
-  await clerk.sees('The codes are made')
+  await makeCodes(clerk)
   await toTasks(clerk, TITLE, name)
   const codes = await printLetters(clerk)
   assert.equal(codes.length, voters)
@@ -288,7 +294,7 @@ async function strike(
 ): Promise<void> {
   const names = onPaper.map((_, i) => voterName(atHome.length + i))
   await toTasks(clerk, TITLE, name)
-  await clerk.click(/^Strike off voters who vote on paper/)
+  await clerk.click(/^(?:Next: )?Strike off voters who vote on paper/)
   await clerk.page.getByText('Tick off a whole list').click()
   await clerk.type('Or paste the list here', names.join('\n'))
   await clerk.click('Continue')

@@ -9,11 +9,12 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { requireBuild } from '../../e2e/processes.ts'
+import { compareAndSign, saveHandover, toTasks } from '../../rehearsals/steps.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { anXlsx } from '../../support/office/workbooks.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { aTownWithPages } from '../town.ts'
-import { aClerk, bringVoters, close, NAME, openDesk, PASSPHRASE, publish, settle } from './clerk.ts'
+import { aClerk, bringVoters, close, NAME, openDesk, publish, settle } from './clerk.ts'
 
 describe('a clerk at the desk', () => {
   before(function () {
@@ -50,15 +51,9 @@ describe('a clerk at the desk', () => {
         await clerk.click(NAME)
         await bringVoters(clerk, list)
         await clerk.click('Next: Give each voter a voting code')
-        await clerk.type('Passphrase of your key', PASSPHRASE)
-        await clerk.click('Make 4 codes and publish the list')
+        await clerk.sign('Make 4 codes and publish the list')
         await clerk.sees('The codes are made')
-        const saving = clerk.page.waitForEvent('download')
-        await clerk.click('Save the file for the other registrars')
-        const roll = await (await saving).path()
-        const savingRegister = clerk.page.waitForEvent('download')
-        await clerk.click('Save the register')
-        const register = await (await savingRegister).path()
+        const file = await saveHandover(clerk)
         await clerk.click('Continue')
         await clerk.sees(/Waiting for registrar-2 to act by/)
 
@@ -67,15 +62,9 @@ describe('a clerk at the desk', () => {
         await registrar.click('Elections')
         await registrar.click(NAME)
         await bringVoters(registrar, list)
-        await registrar.click('Next: Compare the list of voters, and sign it')
-        await registrar.page.getByLabel('The file from the other registrar').setInputFiles(roll)
-        await registrar.page.getByLabel('The register', { exact: true }).setInputFiles(register)
-        await registrar.type('Passphrase of your key', PASSPHRASE)
-        await registrar.click('Compare and sign')
-        await registrar.sees('You have signed the list')
+        await compareAndSign(registrar, file)
 
-        await clerk.click('Elections')
-        await clerk.click(NAME)
+        await toTasks(clerk, NAME)
         await clerk.click('Next: Print the letters')
         await clerk.click('Make the letters')
         const opening = clerk.page.waitForEvent('popup')

@@ -52,6 +52,8 @@ describe("the desk's editor", () => {
         await sees(page, 'too light')
         await press(page, 'Use the darker shade')
         await press(page, 'Save')
+        await press(page, 'Continue')
+        await page.getByText('More options').click()
         await choose(page, 'document-1-file', aFile('Notice.pdf', aDocument()))
         await page.getByText('Paste many answers').click()
         await page
@@ -69,7 +71,7 @@ describe("the desk's editor", () => {
         for (let i = 0; i < 2; i++) await leave(page, () => page.keyboard.press('Enter'))
         assert.deepEqual(stored().questions[0]!.answers[0], third)
         await page.frameLocator('iframe').locator('main canvas').nth(29).waitFor()
-        await press(page, 'Continue')
+        await leave(page, () => page.getByRole('link', { name: 'Review' }).click())
         await sees(page, 'Notice (PDF)')
         const drawn = await page.evaluate(
           () => [...document.images].filter((one) => one.naturalWidth > 0).length,

@@ -38,9 +38,8 @@ describe('a clerk without a mouse', () => {
           await page.getByRole('heading', { level: 1, name: heading }).waitFor()
         }
         await enter('New election', 'What do you want to ask?')
-        await enter('Begin', 'Questions and dates')
+        await enter('Begin', 'Details')
         await type('Name of the election', 'The bridge')
-        await type('Question', 'Shall it be rebuilt?')
         for (const day of DAYS) {
           await tabTo(page, 'Date')
           await page.keyboard.type(day)
@@ -48,8 +47,9 @@ describe('a clerk without a mouse', () => {
           // The last letter only counts where the clock has twelve hours.
           await page.keyboard.type('0900a')
         }
-        await enter('Continue', 'Check everything once more')
-        await type('Type the name of the election', 'The bridge')
+        await enter('Continue', 'Ballot')
+        await type('Question', 'Shall it be rebuilt?')
+        for (const step of ['Voters', 'How people vote', 'Review']) await enter('Continue', step)
         await type('Passphrase of your key', PASSPHRASE)
         await enter('Publish this election', 'The bridge')
         await enter('Next: Import the list of voters', 'List of voters')

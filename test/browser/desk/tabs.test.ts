@@ -55,13 +55,10 @@ describe('a clerk who has the desk open twice', () => {
         await sees(other, 'This was changed in another window.')
         assert.equal(await other.getByLabel('Name of the election').inputValue(), WRITTEN.name)
         await press(other, 'Continue')
-        await sees(other, 'Check everything once more')
+        await sees(other, 'Add a question')
 
         const publishing = await open('publish')
-        for (const tab of publishing) {
-          await tab.getByLabel('Type the name of the election').fill(WRITTEN.name)
-          await tab.getByLabel('Passphrase of your key').fill(PASSPHRASE)
-        }
+        for (const tab of publishing) await tab.getByLabel('Passphrase of your key').fill(PASSPHRASE)
         await Promise.all(publishing.map((tab) => press(tab, 'Publish this election')))
         for (const tab of publishing) await sees(tab, 'Next: Import the list of voters')
         assert.deepEqual(
@@ -80,7 +77,6 @@ describe('a clerk who has the desk open twice', () => {
         await sees(second, '3 voters are on the list')
 
         const making = await open('codes')
-        for (const tab of making) await tab.getByLabel('Passphrase of your key').fill(PASSPHRASE)
         await Promise.all(making.map((tab) => press(tab, /^Make 3 codes/)))
         for (const tab of making) await sees(tab, 'The codes are made')
         assert.equal(recordOf(chain, election).rolls.length, 1)
@@ -99,7 +95,7 @@ describe('a clerk who has the desk open twice', () => {
       const second = await startDesk({ folder: copy })
       try {
         const election = await aDraftAtTheDesk(browser)
-        await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+        await browser.send('publish', { election, passphrase: PASSPHRASE })
         const context = await chromium.newContext()
         const desks = [browser, await aBrowser(second.url)] as const
         const [one, other] = await Promise.all(
@@ -111,8 +107,8 @@ describe('a clerk who has the desk open twice', () => {
           await sees(tab, '2 voters are on the list')
           await tab.getByRole('link', { name: 'Continue' }).click()
           await tab.getByRole('link', { name: 'Next: Give each voter a voting code' }).click()
-          await tab.getByLabel('Passphrase of your key').fill(PASSPHRASE)
         }
+        await other!.getByLabel('Passphrase of your key').fill(PASSPHRASE)
         await press(one!, /^Make 2 codes/)
         await sees(one!, 'The codes are made')
         await press(other!, /^Make 2 codes/)

@@ -1,7 +1,7 @@
 - main:
   - heading "Town vote" [level=1]
   - paragraph:
-    - strong: Voting is over, and the electronic count is final. Registrars can still add or correct a count of paper ballots.
+    - strong: Voting is over. The result includes the paper totals that the registrars have signed.
   - heading "Result" [level=2]
   - heading "Shall it be built?" [level=3]
   - table "Shall it be built?":

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { letterLink } from '../../../client/index.ts'
 import { type Clerk, PASSPHRASE } from '../../browser/desk/clerk.ts'
 import { until } from '../../e2e/processes.ts'
-import { bringList, printLetters, publish, saved, say, toTasks } from '../steps.ts'
+import { bringList, makeCodes, printLetters, publish, saved, say, toTasks } from '../steps.ts'
 import { aTelephone, voteByTelephone } from '../voters.ts'
 import type { Host } from './internet.ts'
 import { admit, PATIENCE_MS, type Setup } from './operators.ts'
@@ -55,10 +55,7 @@ export async function prepareElection(clerk: Clerk, directory: string, voters: n
   writeFileSync(list, ['Name', ...Array.from({ length: voters }, (_, i) => `Voter ${i + 1}`)].join('\n'))
   await publish(clerk, ELECTION)
   await bringList(clerk, list, voters)
-  await clerk.click('Next: Give each voter a voting code')
-  await clerk.type('Passphrase of your key', PASSPHRASE)
-  await clerk.click(/^Make .* codes and publish the list/)
-  await clerk.sees('The codes are made')
+  await makeCodes(clerk)
   await toTasks(clerk, ELECTION.name)
   const uuid = new URL(clerk.page.url()).searchParams.get('election') ?? ''
   const codes = await printLetters(clerk)

@@ -16,6 +16,7 @@ import { OfficeError } from '../office/error.ts'
 import { html } from '../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { isAsset, readAsset } from './assets.ts'
+import { releaseLock, takeLock } from './instance-lock.ts'
 import { languageOf, textsFor } from './languages.ts'
 import { FORM_BYTES_MAX } from './limits.ts'
 import { Keyring } from './model/keyring.ts'
@@ -34,7 +35,6 @@ import type { Page, PageRequest, PageResponse, Screen } from './pages/page.ts'
 import { PRACTICE_PAGES, practiceTexts } from './pages/practice/pages.ts'
 import { cookieOf, createSession, isAllowed, isForHost, isSecret, type Session } from './session.ts'
 import { DeskFolder } from './store/folder.ts'
-import { releaseLock, takeLock } from './store/instance-lock.ts'
 import { heldOffices } from './store/keys.ts'
 
 export interface DeskOptions {
@@ -231,8 +231,7 @@ function networkOf(folder: DeskFolder): OpenNetwork {
     savePeers,
     current: async () => {
       const trust = network === undefined ? await folder.trust() : undefined
-      if (trust !== undefined)
-        network ??= new NetworkCache(trust, folder.genesisPath, (await folder.settings.read()).peers)
+      if (trust !== undefined) network ??= new NetworkCache(trust, (await folder.settings.read()).peers)
       return network
     },
     stop: () => savePeers().then(() => network?.stop()),

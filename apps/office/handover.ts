@@ -14,7 +14,14 @@ import { gcm } from '@noble/ciphers/aes.js'
 import { ed25519, x25519 } from '@noble/curves/ed25519.js'
 import * as z from 'zod'
 import { concat, equalBytes, fromHex, toHex, utf8 } from '../../core/base/index.ts'
-import { deriveBytes, SIGNATURE_BYTES, sha256, sign, verifySignature } from '../../core/crypto/index.ts'
+import {
+  deriveBytes,
+  type Random,
+  SIGNATURE_BYTES,
+  sha256,
+  sign,
+  verifySignature,
+} from '../../core/crypto/index.ts'
 import { systemRandom } from '../../node/random.ts'
 import { OfficeError } from './error.ts'
 import { HANDOVER_BYTES_MAX } from './limits.ts'
@@ -53,10 +60,15 @@ export function isHandover(file: Uint8Array): boolean {
   return equalBytes(file.subarray(0, FIRST_LINE.length), FIRST_LINE)
 }
 
-export function sealHandover(parts: Parts, handover: Handover, sender: SigningKey): Uint8Array {
+export function sealHandover(
+  parts: Parts,
+  handover: Handover,
+  sender: SigningKey,
+  random: Random = systemRandom,
+): Uint8Array {
   const { networkId, election, step, registrars } = handover
-  const key = systemRandom(32)
-  const secret = systemRandom(32)
+  const key = random(32)
+  const secret = random(32)
   const oneTimeKey = toHex(x25519.getPublicKey(secret))
   const keys = registrars.map((registrar) => {
     const shared = x25519.getSharedSecret(secret, ed25519.utils.toMontgomery(registrar))

@@ -69,7 +69,7 @@ export async function runWord(
   await seated('administrator', id, options, context, async (session, meeting) => {
     const plan = planWording(meeting, { question, description, answers, seats, majority, quorum }, 'Reworded')
     const draft = motionDraft(meeting, plan.content.wording)
-    await signWording(await confirmed(context, plan, wordingLines({ ...draft, draft })), session)
+    await signWording(await approved(context, plan, wordingLines({ ...draft, draft })), session)
   })
 }
 
@@ -108,7 +108,7 @@ function commandOf(
         return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
       }
       const lines = [...wordingLines(motion.record), ...standingLines(motion), `You are about to ${act} it.`]
-      const shown = hashOfPlan(await confirmed(context, planIn(meeting), lines))
+      const shown = hashOfPlan(await approved(context, planIn(meeting), lines))
       // The question may have stayed on the screen for a long time.
       const plan = planIn(await followMeeting(client, id, meeting))
       const status = await signMotion(approve(plan, shown), session)
@@ -119,7 +119,7 @@ function commandOf(
     })
 }
 
-async function confirmed<P extends Plan>(
+async function approved<P extends Plan>(
   context: Context,
   plan: P,
   lines: readonly string[],

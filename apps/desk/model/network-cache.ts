@@ -20,13 +20,7 @@ import {
 import { type Refusal, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
-import {
-  type Connection,
-  genesisPeers,
-  type NetworkOptions,
-  openClient,
-  withClient,
-} from '../../office/network.ts'
+import { type Connection, genesisPeers, openClient, withClient } from '../../office/network.ts'
 import type { Reporter } from '../../office/reporter.ts'
 import { MEETING_FRESH_MS, READING_FRESH_MS, READING_WAIT_MS, SILENT_WAIT_MS } from '../limits.ts'
 
@@ -54,8 +48,6 @@ type CachedReading = Reading<unknown> & {
 
 export class NetworkCache {
   readonly trust: Trust
-  /** The options that the functions in `office/` need to connect to the network. */
-  options: NetworkOptions
   /** The network's members when they were last read; at first those of the genesis file. */
   members: Genesis
   #peers: readonly string[]
@@ -69,14 +61,10 @@ export class NetworkCache {
   #answeredAt = 0
   #isSilent = false
 
-  /**
-   * `genesis` is the path of the genesis file. If `peers` is empty, the cache asks the validators listed in
-   * the genesis file.
-   */
-  constructor(trust: Trust, genesis: string, peers: readonly string[]) {
+  /** If `peers` is empty, the cache asks the validators listed in the genesis file. */
+  constructor(trust: Trust, peers: readonly string[]) {
     this.members = trust.genesis
     this.trust = trust
-    this.options = peers.length === 0 ? { genesis } : { genesis, peer: peers }
     this.#peers = peers.length === 0 ? genesisPeers(trust.genesis) : peers
   }
 
@@ -139,7 +127,6 @@ export class NetworkCache {
     const added = all.filter((peer) => !this.#peers.includes(peer))
     if (added.length === 0 || this.#stop.signal.aborted) return
     this.#peers = [...this.#peers, ...added]
-    this.options = { ...this.options, peer: this.#peers }
     if (this.#connection !== undefined) this.#earlier.push(this.#connection)
     this.#connection = undefined
     this.unsavedPeers = this.#peers

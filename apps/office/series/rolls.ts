@@ -9,19 +9,20 @@ import { personKey } from '../voters/directory.ts'
 import type { Findings } from '../voters/findings.ts'
 import { readRoll } from '../voters/roll.ts'
 import { type Comparison, compareWithList, type ListInput } from '../voters/roll-list.ts'
-import type { CheckedRoll, RollPlan } from '../voters/roll-signing.ts'
 import { audienceOf, audienceText, requireAllotment } from './allot.ts'
 import { type CertifiedPapers, requireSameTerms } from './papers.ts'
 import { type RollFiles, withRegisters } from './registers.ts'
 
+type PaperRoll = Comparison & { readonly record: ElectionRecord }
+
 /** Runs `check` for each paper's roll in a `registers.zip`, with the voters who get that paper by the list. */
-export async function comparePapers(
+export async function comparePapers<Roll extends PaperRoll>(
   certified: CertifiedPapers,
   file: string,
   { list, register, missing }: ListInput,
-  check: (uuid: string, roll: string, input: ListInput) => Promise<CheckedRoll>,
+  check: (uuid: string, roll: string, input: ListInput) => Promise<Roll>,
   findings: Findings,
-): Promise<Pick<RollPlan, 'all' | 'rolls'>> {
+): Promise<{ readonly all: Comparison; readonly rolls: readonly Roll[] }> {
   const { id, series, papers } = certified
   if (register !== undefined || missing !== undefined)
     throw usageError(`leave out --register and --missing: ${file} has the registers of all voters`)
@@ -36,7 +37,7 @@ export async function comparePapers(
     const roll = { ...(await readRoll(files.get(id)!.roll)), file }
     const all = await compareWithList(roll, undefined, inputOf(files.get(id)!, list), findings)
     const lines = linesOf(all)
-    const rolls: CheckedRoll[] = []
+    const rolls: Roll[] = []
     for (const [i, { record }] of papers.entries()) {
       const own = files.get(record.draft.uuid)
       if (own === undefined || isVoid(record)) continue
@@ -76,7 +77,7 @@ function linesOf({ people, registers }: Comparison): ReadonlyMap<string, string 
 }
 
 /** Fails if a paper's register writes a voter differently. A later strike would then miss this paper. */
-function requireSameLines(all: ReturnType<typeof linesOf>, paper: CheckedRoll): void {
+function requireSameLines(all: ReturnType<typeof linesOf>, paper: PaperRoll): void {
   const own = linesOf(paper)
   const odd = paper.people.find((voter) => own.get(personKey(voter)) !== all.get(personKey(voter)))
   if (odd === undefined) return
@@ -88,7 +89,7 @@ function requireSameLines(all: ReturnType<typeof linesOf>, paper: CheckedRoll): 
 }
 
 /** Fails unless a paper has all spares. Otherwise, no stolen code of its voters could be replaced. */
-function requireSameSpares(all: Comparison, paper: CheckedRoll): void {
+function requireSameSpares(all: Comparison, paper: PaperRoll): void {
   const namesOf = ({ spares = [] }: Comparison): string =>
     spares
       .map(({ name }) => name)

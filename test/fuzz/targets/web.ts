@@ -1,6 +1,8 @@
 /** What voters and clerks bring to web pages: links, addresses, forms, and files from web servers. */
 
 import { readForm } from '../../../apps/desk/pages/forms.ts'
+import { OfficeError } from '../../../apps/office/error.ts'
+import { openHandover, sealHandover } from '../../../apps/office/handover.ts'
 import { openKeys } from '../../../apps/pages/vote/enrolment/keys.ts'
 import { readArrival } from '../../../apps/pages/vote/enrolment/log-in.ts'
 import { readDescription, readTranslations } from '../../../client/questions/translations.ts'
@@ -9,7 +11,7 @@ import { parseLetterLink, parsePageAddress } from '../../../client/voting/letter
 import { fromUtf8, ok, refuse, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { createCredential, createUuid } from '../../../core/election/index.ts'
-import { seededRandom } from '../../support/basics/parties.ts'
+import { keyOf, privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { declaredLater, ofBytes, ofJson, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
 
@@ -98,5 +100,18 @@ export function webInputs(): readonly Target[] {
           return undefined
         }),
     },
+    handoverTarget(),
   ]
+}
+
+function handoverTarget(): Target {
+  const key = { publicKey: keyOf('registrar 1'), privateKey: privateKeyOf('registrar 1') }
+  const step = { networkId: sha256('network'), election: 'bridge', step: 'roll', registrars: [key.publicKey] }
+  return {
+    name: 'handover file',
+    covers: ['apps/office/handover.ts openHandover'],
+    form: 'text',
+    samples: [sealHandover({ 'roll.json': utf8('[]') }, step, key, seededRandom('handover'))],
+    take: (file) => declaredLater(OfficeError, async () => void openHandover(file, step, key)),
+  }
 }

@@ -13,11 +13,11 @@ import { randomUUID } from 'node:crypto'
 import { readFile, rename, unlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Texts } from '../../locales/compiled/desk.ts'
-import { unwritable } from '../../office/files.ts'
-import { html } from '../../office/html.ts'
-import { languageOf } from '../languages.ts'
-import { LOCK_WRITING_MS, OTHER_DESK_WAIT_MS } from '../limits.ts'
+import type { Texts } from '../locales/compiled/desk.ts'
+import { unwritable } from '../office/files.ts'
+import { html } from '../office/html.ts'
+import { languageOf } from './languages.ts'
+import { LOCK_WRITING_MS, OTHER_DESK_WAIT_MS } from './limits.ts'
 
 const ADDRESS = /http:\/\/127\.0\.0\.1:\d{1,5}\/\?key=([\w-]+)/
 

@@ -88,7 +88,10 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
     return true
   }
   let typing: ReturnType<typeof setTimeout> | undefined
+  // A form that is back at its first values can still differ from the last save.
+  let isEdited = false
   const saveNow = (): void => {
+    isEdited = true
     clearTimeout(typing)
     saves.take(save).catch(() => show(false))
   }
@@ -101,7 +104,7 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
   // Leaving the step must not cut off the last save.
   for (const step of document.querySelectorAll<HTMLAnchorElement>('.draft-steps a'))
     step.addEventListener('click', (event) => {
-      if (!hasChanges(form)) return
+      if (!isEdited && !hasChanges(form)) return
       event.preventDefault()
       clearTimeout(typing)
       const leave = (isSaved: boolean): void => (isSaved ? location.assign(step.href) : form.requestSubmit())

@@ -137,7 +137,9 @@ async function withLetters(list: string, use: (office: Office) => Promise<void>)
     const [opensAt, closesAt] = ['2027-05-02T08:00:00Z', '2027-05-09T18:00:00Z']
     writeFileSync(join(directory, 'logo.png'), aLogo())
     const organiser = { name: filled(MAX_LABEL_LENGTH), colour: '#ffee00', logo: 'logo.png' }
-    writeFileSync(draft, JSON.stringify({ uuid: UUID, organiser, name: 'The bridge', opensAt, closesAt }))
+    const paperPlace = 'Town hall, room 12, until 9 May at 17:00'
+    const election = { uuid: UUID, organiser, name: 'The bridge', opensAt, closesAt, paperPlace }
+    writeFileSync(draft, JSON.stringify(election))
     await psephos(['credentials', 'generate', '--voters', voters, '--election', UUID, '--out', dir])
     const credentials = readdirSync(join(dir, 'voters'))
       .sort()

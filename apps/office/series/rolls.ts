@@ -13,7 +13,7 @@ import { audienceOf, audienceText, requireAllotment } from './allot.ts'
 import { type CertifiedPapers, requireSameTerms } from './papers.ts'
 import { type RollFiles, withRegisters } from './registers.ts'
 
-type PaperRoll = Comparison & { readonly record: ElectionRecord }
+type PaperRoll = Comparison & { readonly record: ElectionRecord; readonly terms: readonly string[] }
 
 /** Runs `check` for each paper's roll in a `registers.zip`, with the voters who get that paper by the list. */
 export async function comparePapers<Roll extends PaperRoll>(

@@ -76,7 +76,8 @@ async function choosing(request: PageRequest, errors: FieldErrors, form?: Form):
 async function chosen(request: PageRequest): Promise<Screen> {
   const { texts, network, folder, now } = request
   const t = texts.network
-  const { trust, options } = network!
+  const { trust, unsavedPeers } = network!
+  const peers = unsavedPeers ?? (await folder.settings.read()).peers
   const [reading, risks] = await Promise.all([network!.offices(), risksHtml(texts, network!)])
   const parties = reading.value?.next ?? trust.genesis
   const names = (all: readonly { readonly name: string }[]): string => {
@@ -95,12 +96,7 @@ async function chosen(request: PageRequest): Promise<Screen> {
         [t.validators, names(parties.validators)],
         [t.administrators, names(parties.administrators)],
         [t.registrars, names(parties.registrars)],
-        [
-          t.peers,
-          options.peer === undefined
-            ? t.peersOfGenesis
-            : html`<bdi dir="ltr">${options.peer.join(', ')}</bdi>`,
-        ],
+        [t.peers, peers.length === 0 ? t.peersOfGenesis : html`<bdi dir="ltr">${peers.join(', ')}</bdi>`],
         [t.idName, html`<span class="exact id">${idText(trust.networkId)}</span>`],
       ]),
       !trust.genesis.practice && [

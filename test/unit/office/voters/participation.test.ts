@@ -1,6 +1,6 @@
 /** Who has taken part in an election, and how. */
 import { strict as assert } from 'node:assert'
-import { writeFile } from 'node:fs/promises'
+import { copyFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { withNetwork } from '../../../../apps/cli/connect.ts'
 import { type Participant, readParticipation } from '../../../../apps/office/voters/participation.ts'
@@ -10,6 +10,7 @@ import { genesisFile } from '../../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { type Lies, viewOf } from '../../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../../support/client/web-peers.ts'
+import { codesIn, withSpares } from '../../../support/desk/spares.ts'
 import {
   aBallot,
   aChain,
@@ -75,6 +76,21 @@ describe('who has taken part', () => {
     extend(chain, [])
     assert.deepEqual(told(await participation([4, 3, 2, 1, 0])), all.toReversed())
   })
+
+  it('is also read with the file of secret codes @long', () =>
+    withSpares(async ({ uuid, folder, peer, path, publish, cosign, open, vote }) => {
+      await publish('registrar 1')
+      await copyFile(path('codes/register.csv'), path('register.csv'))
+      await cosign(path('codes/roll.json'))
+      open()
+      const codes = path('codes/credentials.csv')
+      vote(codesIn(codes)[1]!)
+      const network = { genesis: join(folder, 'genesis.json'), peer: [peer] }
+      const voters = await withNetwork(network, DESK, ({ client }) =>
+        readParticipation(client, uuid, codes, DESK),
+      )
+      assert.deepEqual(told(voters.filter(({ way }) => way !== 'none')), ['Ben 12: electronic'])
+    }))
 
   it('is not told by a register that belongs to another roll', () =>
     assert.rejects(participation([0, 1, 3, 4]), { code: 'register-differs' }))

@@ -25,13 +25,11 @@ import {
   type VoterChangeRow,
   type VoterRegister,
 } from '../../office/voters/voter-register.ts'
-import type { ElectionFolder } from '../store/election.ts'
-import { keptPath } from '../store/election.ts'
+import { type ElectionFolder, keptPath } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
-import type { Published } from './members.ts'
-import { ownRecord, recordsOf } from './members.ts'
+import { ownRecord, type Published, recordsOf } from './members.ts'
 
 /** Returns the path of the register of a record's accepted roll, if this desk has it. */
 function registerFor({ folder }: Published, record: ElectionRecord): Promise<string | undefined> {

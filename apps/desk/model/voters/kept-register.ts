@@ -14,8 +14,7 @@ import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../../off
 import { readingsOf } from '../../../office/voters/directory.ts'
 import { type Registered, readRegister } from '../../../office/voters/register.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
-import type { ElectionFolder, StoredList } from '../../store/election.ts'
-import { keptPath } from '../../store/election.ts'
+import { type ElectionFolder, keptPath, type StoredList } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import type { Published } from '../members.ts'
 

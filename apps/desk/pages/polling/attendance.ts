@@ -180,7 +180,13 @@ async function madeHtml(
     paragraph(t.copies),
     electionForm('attendance', uuid, [
       paragraph(texts.signing.final),
-      actions(button(t.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary')),
+      actions(
+        button(
+          texts.afterwards.places.attendance.destroy,
+          'destroy',
+          isDue(until, now) ? undefined : 'secondary',
+        ),
+      ),
     ]),
   ])
 }

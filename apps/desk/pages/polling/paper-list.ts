@@ -18,10 +18,10 @@ import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Form } from '../forms.ts'
 import { actions, countedLines, details, facts, paragraph, stack, withDetail } from '../frame/components.ts'
-import { button, electionFileForm, electionForm, field, hidden } from '../frame/fields.ts'
+import { button, electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import type { FieldErrors, PageRequest, Screen } from '../page.ts'
 import { optionsForm, optionsFrom } from '../voters/choices.ts'
-import { refused } from '../voters/page.ts'
+import { listFields, refused } from '../voters/page.ts'
 
 /** The lines of a list, matched with the voters. */
 interface Matches {
@@ -64,20 +64,7 @@ export function bringHtml({ texts }: PageRequest, uuid: string, errors: FieldErr
     [
       paragraph(t.listStory),
       electionFileForm('paper', uuid, [
-        field(
-          {
-            name: 'list',
-            label: texts.voters.file,
-            hint: texts.voters.fileHint,
-            type: 'file',
-            more: { accept: '.xlsx,.ods,.csv,.tsv,.txt' },
-          },
-          errors,
-        ),
-        field(
-          { name: 'pasted', label: texts.voters.pasted, hint: texts.voters.pastedHint, lines: 4 },
-          errors,
-        ),
+        listFields(texts, errors),
         actions(button(texts.continue, 'bring', 'secondary')),
       ]),
     ],

@@ -6,10 +6,11 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import { hasCountBegun, isDraft, isVoid, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/html.ts'
+import { isFailure } from '../../../office/error.ts'
+import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { lookForTwice } from '../../model/paper/late.ts'
+import { doubtfulIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
 import {
@@ -45,9 +46,11 @@ import {
   details,
   facts,
   heading,
+  lead,
   link,
   linkButton,
   list,
+  panel,
   paragraph,
   quiet,
   remark,
@@ -65,7 +68,6 @@ import {
   type PageResponse,
   type Screen,
 } from '../page.ts'
-import { lateHtml } from './late.ts'
 import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterButton } from './look-up.ts'
 import { saveFile, saveHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
@@ -205,7 +207,7 @@ async function tickHtml(
       ? await noRegisterHtml(request, election)
       : section({ id: 'tick', tabindex: '-1' }, [
           heading(t.tick),
-          searchForm(texts, 'paper#tick', uuid, errors, t.find),
+          searchForm(texts, 'paper#tick', uuid, errors),
           found,
         ]),
     unclearHtml(request, uuid, file),
@@ -241,7 +243,7 @@ function unclearHtml({ texts }: PageRequest, uuid: string, { unclear }: PaperFil
           electionForm('paper#tick', uuid, [
             hidden('name', bareName(name)),
             hidden('unclear', name),
-            rowButton(t.find, t.lookFor({ name }), 'find'),
+            rowButton(texts.voting.find, t.lookFor({ name }), 'find'),
             rowButton(t.dropShort, t.drop({ name }), 'drop'),
           ]),
         ]),
@@ -384,4 +386,31 @@ async function find(
       others,
     ]),
   }
+}
+
+/** Shows, after the closing, the voters who were not struck off in time. */
+async function lateHtml(request: PageRequest, election: DeskElection, file: PaperFile): Promise<Content> {
+  const { texts } = request
+  const t = texts.paper
+  const { waiting, sent, twice } = file
+  if (waiting.length + sent.length === 0) return paragraph(t.noneTicked)
+  const late = await lateIn(request, election, file).catch((error: unknown) => {
+    if (!isFailure(error)) throw error
+  })
+  if (!late) return panel(texts.errors['no-peer'])
+  const count = late.length
+  const form = electionForm(
+    'paper',
+    election.uuid,
+    actions(button(count ? t.lookTwice : texts.continue, 'twice')),
+  )
+  if (count === 0) return [paragraph(t.allDone), !twice && doubtfulIn(election, file).length > 0 && form]
+  if (twice === undefined) return [lead(t.late({ count })), form]
+  if (twice.length === 0) return paragraph(t.noneTwice)
+  const unchecked = new Set(uncheckedAmong(twice, await paperPeopleOf(election)))
+  const rows = twice.map((voter) => [
+    nameHtml(texts, voter, unchecked.has(voter)),
+    voter.papers && html`: ${listed(voter.papers)}`,
+  ])
+  return [lead(t.twice({ count: twice.length })), list(rows), list(t.twiceSteps, 'numbers')]
 }

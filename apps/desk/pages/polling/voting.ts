@@ -97,11 +97,11 @@ async function turnoutHtml(
   return stack([
     facts([
       isComing
-        ? [t.begins, formatOf(texts).time(opensAt)]
+        ? [texts.draft.opens, formatOf(texts).time(opensAt)]
         : [t.voted, html`<strong>${turnoutText(texts, figures)}</strong>`],
       paper > 0 && [t.electronic, formatOf(texts).number(electronic)],
       paper > 0 && [t.paper, formatOf(texts).number(paper)],
-      [hasCountBegun(record) ? t.ended : t.ends, until],
+      [hasCountBegun(record) ? t.ended : texts.draft.closes, until],
     ]),
     readyText(texts, 'news', t.newsLabel, publicText(request, own, text)),
     textLanguageForm(texts, own, { page: 'voting', id: 'news', query: { election: uuid } }),

@@ -177,7 +177,7 @@ async function screenOf(
   const { uuid, slowest, folder } = election
   const t = texts.afterwards.putAway
   const record = slowest?.record
-  const common = { title: t.title, errors }
+  const common = { title: texts.elections.tasks['put-away'], errors }
   if (!isOver(record)) return { ...common, body: paragraph(stillNeeded(request, election)) }
   const after = await afterwardsFile(folder).read()
   return {
@@ -305,7 +305,7 @@ async function asking(request: PageRequest, election: DeskElection, id: PlaceId)
   const t = texts.afterwards.putAway
   const place = texts.afterwards.places[id]
   const record = slowest?.record
-  const back = [linkTo('put-away', { election: uuid }), t.title] as const
+  const back = [linkTo('put-away', { election: uuid }), texts.elections.tasks['put-away']] as const
   const common = { title: place.name, ...(isOver(record) && { back }) }
   if (!mayDelete(election, id)) {
     const isKeyNeeded = id === 'codes' && withoutReturnKey(election.situation).length > 0

@@ -73,7 +73,7 @@ export function signing(
   const { totals } = plan.content
   const fields = { election: election.uuid }
   const page: Signing<TotalsPlan> = {
-    title: t.title,
+    title: texts.elections.tasks.totals,
     plan,
     summary: [
       workReport(request, linkTo('totals', fields)),

@@ -74,7 +74,7 @@ async function screenOf(
     const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
     const why = election.slowest === undefined ? whyNoRecord(request, election) : other
     return {
-      title: t.title,
+      title: texts.elections.tasks.totals,
       body: [paragraph(why), task && awaitedHtml(request, election, task)],
     }
   }
@@ -83,7 +83,7 @@ async function screenOf(
   const isBegun =
     step !== 'first' || Object.keys({ ...typed.settled, ...typed.piles, ...typed.compared }).length > 0
   return {
-    title: step === 'second' ? t.secondTitle : t.title,
+    title: step === 'second' ? t.secondTitle : texts.elections.tasks.totals,
     errors,
     notices: [
       {

@@ -3,8 +3,7 @@
  * and uses the list only after the clerk agrees.
  */
 
-import type { Refusal } from '../../../../core/base/index.ts'
-import { utf8 } from '../../../../core/base/index.ts'
+import { type Refusal, utf8 } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { weightsWithoutExchange } from '../../../office/exchange/weights.ts'
@@ -35,6 +34,7 @@ import { type Action, electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
+  type Content,
   details,
   type Fact,
   facts,
@@ -138,17 +138,7 @@ function bringing({ texts }: PageRequest, uuid: string, errors: FieldErrors): Ht
   const t = texts.voters
   return electionFileForm('voters', uuid, [
     paragraph(t.story),
-    field(
-      {
-        name: 'list',
-        label: t.file,
-        hint: t.fileHint,
-        type: 'file',
-        more: { accept: '.xlsx,.ods,.csv,.tsv,.txt' },
-      },
-      errors,
-    ),
-    field({ name: 'pasted', label: t.pasted, hint: t.pastedHint, lines: 4 }, errors),
+    listFields(texts, errors),
     actions(button(texts.continue, 'bring')),
   ])
 }
@@ -342,4 +332,13 @@ async function accept(request: PageRequest, election: DeskElection, form: Form):
 /** Returns the address of the step from which the clerk came, if the election is an unpublished draft. */
 function draftStep({ uuid, members, journal }: DeskElection): string | undefined {
   return members.length === 0 && !journal.isPublishing ? stepLink(uuid, 'voters') : undefined
+}
+
+/** Draws the fields for a list of people, which the clerk uploads or pastes. */
+export function listFields({ voters: t }: Texts, errors: FieldErrors): Content {
+  const more = { accept: '.xlsx,.ods,.csv,.tsv,.txt' }
+  return [
+    field({ name: 'list', label: t.file, hint: t.fileHint, type: 'file', more }, errors),
+    field({ name: 'pasted', label: t.pasted, hint: t.pastedHint, lines: 4 }, errors),
+  ]
 }

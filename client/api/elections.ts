@@ -75,7 +75,11 @@ export interface ChangedPlans {
   /** The id of the corrected copy that replaces this election. */
   readonly successor?: string
   /** Why the election that this one corrects has ended. Absent in the electorates of a `Poll`. */
-  readonly correction?: { readonly reason: string }
+  readonly correction?: {
+    readonly reason: string
+    /** Set if ballots were cast before the correction. Their voters must vote again. */
+    readonly hasLostBallots?: true
+  }
   readonly withdrawn?: readonly WithdrawnAnswer[]
 }
 

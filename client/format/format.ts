@@ -153,3 +153,8 @@ function unitsIn(ms: number): readonly (readonly [unit: string, count: number])[
   }
   return Object.entries(counts).filter(([, count]) => count > 0)
 }
+
+/** Joins sentences. A Japanese full stop takes no blank after it. */
+export function joinSentences(sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ').replaceAll('。 ', '。')
+}

@@ -2,5 +2,5 @@
  * Formats numbers, percentages, times and names for display. Pages load this module before the rest of the
  * client.
  */
-export { createFormat, type Format } from './format.ts'
+export { createFormat, type Format, joinSentences } from './format.ts'
 export { type Notice, placeNotices } from './notices.ts'

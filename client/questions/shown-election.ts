@@ -122,7 +122,9 @@ export async function correctionOf(
   const { corrects } = companionOf(copy)
   if (corrects === undefined || copy.roll === undefined) return {}
   const { record } = await electionWithoutVotes(reader, corrects)
-  return { correction: { reason: cancellationOf(record)?.request.reason ?? record.reason ?? '' } }
+  const reason = cancellationOf(record)?.request.reason ?? record.reason ?? ''
+  const hasLostBallots = record.ballots > 0 || (await correctionOf(reader, record)).correction?.hasLostBallots
+  return { correction: { reason, ...(hasLostBallots && { hasLostBallots }) } }
 }
 
 /** Converts the list of elections. `exchanges` has the election of each exchange. */

@@ -36,7 +36,7 @@ export function ruleLines(
     case 'motion':
       return [
         ...rule.majorities.map((majority) => t.motionNeeds({ portion: portion(majority) })),
-        t.sides({ yes: names[rule.yes]!, no: names[rule.no]! }),
+        ...sidesLines(question, rule, words),
       ]
     case 'seats':
       return [
@@ -59,6 +59,17 @@ export function ruleLines(
     case 'ranked':
       return [t.mistakes[rule.mistakes]]
   }
+}
+
+/** Says which answers are for and against a motion, unless their names make that plain. */
+export function sidesLines(
+  question: Answers,
+  rule: QuestionRule | undefined,
+  { rules: t, name }: RuleWords,
+): readonly string[] {
+  if (rule?.kind !== 'motion') return []
+  const { [rule.yes]: yes = '', [rule.no]: no = '' } = answerNames(question)
+  return t.plainSides.split(', ').includes(`${yes}/${no}`) ? [] : [t.sides({ yes: name(yes), no: name(no) })]
 }
 
 function listLines(question: Answers, rule: ListsRule, words: RuleWords): readonly string[] {

@@ -65,7 +65,7 @@ describe('the clerk who drafts an election', () => {
       const majority = page.getByLabel('Majority that the motion needs')
       await majority.focus()
       await majority.selectOption('At least two thirds')
-      await preview.getByText('at least 2/3').waitFor()
+      await preview.getByText('at least 2/3').waitFor({ state: 'attached' })
       await page.getByText('More options').click()
       assert.equal(await page.getByLabel('Currency').isVisible(), false)
       assert.deepEqual(await faultsOf(page), [])

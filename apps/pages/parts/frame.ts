@@ -4,9 +4,11 @@
  * the focus to the screen's heading. Each screen is given as a function, so that it can be redrawn in another
  * language without losing the voter's choices.
  */
+import type { Election } from '../../../client/pages.ts'
 import type { Site } from '../../../client/site.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
 import { type Child, element, foreign, present } from './element.ts'
+import { arrangeNotices } from './notices.ts'
 import { commonTexts } from './translation.ts'
 
 /** The content of one screen. */
@@ -36,6 +38,8 @@ const COLOURS = ['stripe', 'light', 'dark'] as const
 export interface Frame {
   /** Sets the head of the next screens. The help section always names the site's own office. */
   setLetterhead(letterhead: Letterhead | undefined): void
+  /** Sets the election whose telephone number the help section of the next screens shows. */
+  setHelp(election: Election | undefined): void
   /** Shows a screen, scrolls to the top, and focuses the screen's heading. */
   show(draw: Draw): void
   /** Redraws the current screen. If the focused element has an id, it keeps the focus and its position. */
@@ -74,6 +78,7 @@ export function createFrame(
     redraw()
   }
   let letterhead: Letterhead | undefined
+  let election: Election | undefined
   let drawn: Language | undefined
   let warning: (() => string) | undefined
   const drawWarning = (): void => {
@@ -99,7 +104,7 @@ export function createFrame(
         Object.keys(LANGUAGES).length > 1 && languageList(texts.language, tag, (event) => void choose(event)),
       ]),
     )
-    footer.replaceChildren(...present([site.office && help(site.office, texts.help)]))
+    footer.replaceChildren(...present([help(site.office, election, tag)]))
     drawWarning()
   }
   const draw = (): Screen => {
@@ -110,6 +115,7 @@ export function createFrame(
     if (main.querySelector('h1') === null) main.prepend(element('h1', {}, screen.title))
     main.prepend(...present(screen.above ?? []))
     if (isPractice) main.prepend(practice)
+    arrangeNotices()
     return screen
   }
   const redraw = (): void => {
@@ -125,6 +131,10 @@ export function createFrame(
       drawn = undefined
       for (const name of COLOURS)
         document.documentElement.style.setProperty(`--own-${name}`, next?.colours?.[name] ?? null)
+    },
+    setHelp: (next) => {
+      election = next
+      drawn = undefined
     },
     show: (next) => {
       current = next
@@ -166,15 +176,22 @@ function languageList(label: string, chosen: Language, onchange: (event: Event) 
   )
 }
 
-function help({ name, telephone, email }: NonNullable<Site['office']>, heading: string): HTMLElement {
+/** Says whom to call. Check numbers guard against a cheating page, so they need the number in the letter. */
+function help(office: Site['office'], election: Election | undefined, language: Language): Child {
+  const texts = commonTexts(language)
+  const telephone = election?.telephone ?? office?.telephone
   const link = (href: string, text: string): HTMLElement =>
     element('p', {}, element('a', { href, dir: 'ltr' }, text))
+  const call = election?.provisions?.returnCodes
+    ? element('p', {}, texts.useLetter)
+    : telephone && link(`tel:${telephone.replace(/[^+\d]/g, '')}`, telephone)
+  if (!call && !office) return undefined
   return element(
     'section',
     { 'aria-labelledby': 'help' },
-    element('h2', { id: 'help' }, heading),
-    element('p', { dir: 'auto', translate: 'no' }, name),
-    telephone !== undefined && link(`tel:${telephone.replace(/[^+\d]/g, '')}`, telephone),
-    email !== undefined && link(`mailto:${email}`, email),
+    element('h2', { id: 'help' }, texts.help),
+    call,
+    office && element('p', { dir: 'auto', translate: 'no' }, office.name),
+    office?.email && link(`mailto:${office.email}`, office.email),
   )
 }

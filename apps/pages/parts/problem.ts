@@ -2,6 +2,8 @@
  * Shows errors in the language of the page. Each text says what happened and what to do. The error's original
  * message is shown separately, so that the election office can diagnose the problem.
  */
+
+import { joinSentences } from '../../../client/format/index.ts'
 import type { PsephosErrorCode } from '../../../client/pages.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import { element } from './element.ts'
@@ -39,10 +41,10 @@ function lackIn(error: unknown): string | undefined {
 /** Returns the text for an error: what happened, then what to do. */
 export function errorText(error: unknown, texts: CommonTexts): string {
   const code = codeOf(error)
-  if (lackIn(error) !== undefined) return `${texts.browserLacks} ${texts.browserNeeded}`
+  if (lackIn(error) !== undefined) return joinSentences([texts.browserLacks, texts.browserNeeded])
   const text = (code && texts.errors[code]) ?? texts.unknownError
   // In a browser that is too old, requests can fail before they are sent. Chrome 110 introduced `toSorted`.
-  return 'toSorted' in [] ? text : `${text} ${texts.browserNeeded}`
+  return 'toSorted' in [] ? text : joinSentences([text, texts.browserNeeded])
 }
 
 /**

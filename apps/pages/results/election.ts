@@ -4,6 +4,7 @@
  */
 
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
+import { joinSentences } from '../../../client/format/index.ts'
 import {
   type CertifiedElection,
   type CertifiedGenesis,
@@ -170,13 +171,12 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
       lines.push(texts.awaitsMembers({ needed: format.number(needed), names: format.all(names(members)) }))
   }
   for (const { step, mandatory, members, needed } of ticketSteps(read)) {
-    const line = [
+    const line = joinSentences([
       texts.awaitsTickets[step],
-      ...(mandatory.length > 0 ? [texts.needsAll({ names: format.all(names(mandatory)) })] : []),
-      ...(members.length > 0
-        ? [texts.needsSome({ needed: format.number(needed), names: format.all(names(members)) })]
-        : []),
-    ].join(' ')
+      mandatory.length > 0 && texts.needsAll({ names: format.all(names(mandatory)) }),
+      members.length > 0 &&
+        texts.needsSome({ needed: format.number(needed), names: format.all(names(members)) }),
+    ])
     if (!lines.includes(line)) lines.push(line)
   }
   const isOver = isSorted(record)

@@ -126,6 +126,7 @@ async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise
   visit.step = opening
   frame.setLetterhead(undefined)
   frame.setWarning(undefined)
+  frame.setHelp(undefined)
   frame.show(() => openingScreen(visit))
   try {
     const voter = await visit.voter()
@@ -149,6 +150,7 @@ async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise
     visit.guide = guide
     visit.isBegun = true
     frame.setLetterhead(election && visit.appearance?.letterhead(election))
+    frame.setHelp(election)
     warnIfAlone(visit, voter)
     if (enrolment?.continue() === true) return
     const isInterrupted = !hasArrived && BEFORE_CASTING.has(step.name)

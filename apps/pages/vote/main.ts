@@ -60,7 +60,8 @@ const open = async (): Promise<VotersClient> => {
   const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loaded(), asking, options])
   const voter = await openVoter({ ...(await options), ...(send && { fetch: send }) })
   // The client accepts only answers that are certified under this genesis file.
-  if (isPractice(genesis)) visit.frame.markPractice()
+  visit.isPractice = isPractice(genesis)
+  if (visit.isPractice) visit.frame.markPractice()
   return voter
 }
 let opened: Promise<VotersClient> | undefined

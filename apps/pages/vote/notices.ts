@@ -2,13 +2,16 @@
  * Tells voters how an election differs from an ordinary one: a correction, a moved closing, a hold, withdrawn
  * candidates, or one ballot only. The page loads this file only if an election can need it.
  */
+
+import { joinSentences } from '../../../client/format/index.ts'
 import type { Election } from '../../../client/pages.ts'
 import { isBeforeClosing, isVoid } from '../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notices.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
+import { notice } from '../parts/notices.ts'
 import { writeTime } from '../parts/times.ts'
 import type { MethodOf } from './kinds/kind.ts'
-import { lead, panel, paragraph, reasonLine } from './screens/parts.ts'
+import { lead, paragraph, reasonLine } from './screens/parts.ts'
 import { electionOf, type Notices, type Visit } from './visit.ts'
 
 /** Loads the texts of the notices in the page's language. */
@@ -20,25 +23,24 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
   return {
     wording: () => wordingOf(visit.election, texts()),
     changes: (election) => {
-      const { correction, moved, closesAt, series, provisions } = election
+      const { correction, moved, closesAt, series } = election
       if (isVoid(election) || series?.kind === 'meeting') return []
-      const isVoting = isBeforeClosing(election)
-      const earliest = provisions?.closing?.earliest ?? closesAt
+      const earliest = earlyClosing(election)
       return [
-        correction &&
-          panel(
-            paragraph(texts().corrected),
-            reasonLine(visit, correction.reason),
-            isVoting && paragraph(element('strong', {}, texts().voteHere)),
-          ),
-        moved &&
-          panel(
-            paragraph(texts().moved({ from: time(moved.from), to: time(closesAt) })),
-            reasonLine(visit, moved.reason),
-          ),
-        isVoting && earliest < closesAt && paragraph(texts().mayEndEarly({ time: time(earliest) })),
+        correction && paragraph(texts().corrected),
+        reasonLine(visit, correction?.reason),
+        moved && paragraph(texts().moved({ from: time(moved.from), to: time(closesAt) })),
+        reasonLine(visit, moved?.reason),
+        earliest !== undefined && paragraph(texts().mayEndEarly({ time: time(earliest) })),
       ]
     },
+    voteAgain: (election) =>
+      election.correction?.hasLostBallots && isBeforeClosing(election) ? texts().voteHere : undefined,
+    deadline: (election) =>
+      joinSentences([
+        election.moved && texts().extended({ isLater: election.closesAt > election.moved.from }),
+        earlyClosing(election) !== undefined && texts().maybeEarlier,
+      ]),
     waiting: (election) => {
       const { heldUntil, closesAt, awaitsOpening } = election
       const { ended, endedAt, notOpenYet, keepCode } = visit.texts()
@@ -60,7 +62,8 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
         chosen === undefined && reasonLine(visit, reason),
       ])
       const isRanked = methodOf(question)?.numbers === 'ranking'
-      return panel(...lines, paragraph(isRanked ? texts().rankingPassesOn : texts().cannotWin))
+      lines.push(paragraph(isRanked ? texts().rankingPassesOn : texts().cannotWin))
+      return chosen === undefined ? notice('act', ...lines) : element('div', {}, ...lines)
     },
     mark: (place, root) => {
       for (const { answer } of withdrawnFrom(place)) {
@@ -72,6 +75,12 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
       }
     },
   }
+}
+
+/** Returns the time from which the office can still end an election before its closing, if it can. */
+function earlyClosing(election: Election): number | undefined {
+  const earliest = election.provisions?.closing?.earliest ?? election.closesAt
+  return isBeforeClosing(election) && earliest < election.closesAt ? earliest : undefined
 }
 
 function wordingOf(election: Election | undefined, texts: Texts): ReturnType<Notices['wording']> {

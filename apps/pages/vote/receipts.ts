@@ -31,6 +31,8 @@ export interface OwnBallot {
   readonly sent?: string | undefined
   /** Set once the voter has left the screen with the check numbers of the ballot that arrived. */
   readonly isPastDigits?: boolean
+  /** Whether the voter said that those numbers match the letter. This answer is never sent. */
+  readonly isMatched?: boolean
 }
 
 /**

@@ -2,7 +2,7 @@
  * Shows voters the rules of an election, and what the projects of a budget cost. The page loads this file
  * only if an election has rules, or a ranking for several seats.
  */
-import { createFormat } from '../../../client/format/index.ts'
+import { createFormat, joinSentences } from '../../../client/format/index.ts'
 import type { Question } from '../../../client/pages.ts'
 import {
   type Answers,
@@ -10,15 +10,14 @@ import {
   quorumLines,
   type RuleWords,
   ruleLines,
+  sidesLines,
 } from '../../../client/rules/index.ts'
 import type { BudgetRule } from '../../../core/election/rules/index.ts'
 import { loadTexts as loadRules, TEXTS as RULES } from '../../locales/compiled/rules.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote-rules.ts'
 import { type Child, element, isolated } from '../parts/element.ts'
+import { folded, paragraph } from './screens/parts.ts'
 import { electionOf, type ShownRules, type Visit } from './visit.ts'
-
-/** Maximum length of an order for ties that is shown unfolded. It can name hundreds of answers. */
-const UNFOLDED_LENGTH_MAX = 200
 
 /** Loads the texts of rules in the page's language. `seatsOf` returns the seats that a ranking states. */
 export async function openRules(visit: Visit, seatsOf: (question: Question) => number): Promise<ShownRules> {
@@ -27,34 +26,29 @@ export async function openRules(visit: Visit, seatsOf: (question: Question) => n
     visit.addTexts(TEXTS, loadTexts),
   ])
   const words = (): RuleWords => ({ rules: rules(), format: createFormat(visit.language()), name: isolated })
+  const questionAt = (place: number): Question => electionOf(visit).questions[place]!
+  const ruleAt = (place: number) => electionOf(visit).rules?.questions[place]
   const budgetAt = (place: number): BudgetRule | undefined => {
-    const rule = electionOf(visit).rules?.questions[place]
+    const rule = ruleAt(place)
     return rule?.kind === 'budget' ? rule : undefined
   }
   const amount = (value: number, rule: BudgetRule): string =>
     amountText(value, rule, words()).replace(' ', '\u00a0')
-  const drawn = (lines: readonly string[], hasTieOrder = false): Child => {
-    if (lines.length === 0) return undefined
-    const long = lines.filter((line) => hasTieOrder && line.length > UNFOLDED_LENGTH_MAX)
-    const short = lines.filter((line) => !long.includes(line))
-    if (electionOf(visit).poll !== undefined) short.push(texts().wholePoll)
-    return element(
-      'div',
-      { id: 'rules', class: 'rules' },
-      element('p', {}, short.join(' ')),
-      long.length > 0 &&
-        element('details', {}, element('summary', {}, texts().more), element('p', {}, long.join(' '))),
-    )
-  }
+  const drawn = (lines: readonly string[]): Child =>
+    lines.length > 0 &&
+    element('p', { class: 'rules' }, joinSentences([...lines, electionOf(visit).poll && texts().wholePoll]))
   return {
     quorum: () => drawn(quorumLines(electionOf(visit).rules, words())),
-    of: (place) => {
-      const election = electionOf(visit)
-      const question = election.questions[place]!
-      const count = seatsOf(question)
-      const rule = election.rules?.questions[place]
-      const lines = ruleLines({ answers: rowsOf(question) }, rule, words())
-      return drawn(count > 1 ? [rules().seats({ count }), ...lines] : lines, rule && 'tieOrder' in rule)
+    task: (place) => {
+      const { min, max } = questionAt(place)
+      return ruleAt(place)?.kind === 'seats' && min <= 1 && max > 1 ? texts().candidates({ max }) : undefined
+    },
+    sides: (place) => sidesLines(questionAt(place), ruleAt(place), words()).map((line) => paragraph(line))[0],
+    counting: (place) => {
+      const count = seatsOf(questionAt(place))
+      const lines = ruleLines({ answers: rowsOf(questionAt(place)) }, ruleAt(place), words())
+      const all = drawn(count > 1 ? [rules().seats({ count }), ...lines] : lines)
+      return all && folded(texts().counting, all)
     },
     cost: (place, answer) => {
       const rule = budgetAt(place)
@@ -70,7 +64,7 @@ export async function openRules(visit: Visit, seatsOf: (question: Question) => n
         sum: isolated(amount(sum, rule)),
         budget: isolated(amount(rule.amount, rule)),
       })
-      return sum > rule.amount ? `${chosen} ${texts().overBudget}` : chosen
+      return joinSentences([chosen, sum > rule.amount && texts().overBudget])
     },
   }
 }

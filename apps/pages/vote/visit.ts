@@ -3,6 +3,7 @@
  * kept only in memory, so it is gone when the page is closed.
  */
 
+import type { CustodyLines } from '../../../client/custody/index.ts'
 import type { Election, ListedElection, PreparedBallot, Voter, VoterStatus } from '../../../client/pages.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import type { Texts } from '../../locales/compiled/vote.ts'
@@ -58,8 +59,8 @@ export interface Memory {
   orders?: readonly (readonly number[])[] | undefined
   /** The encrypted ballot for the choices on the check screen. */
   prepared?: Promise<PreparedBallot> | undefined
-  /** Resolves to a function that shows who can decrypt. */
-  custody?: Promise<() => readonly Child[]> | undefined
+  /** Resolves to a function that says who can decrypt. */
+  custody?: Promise<() => CustodyLines> | undefined
   casting?: Casting | undefined
   /** The ballot's tracker, set once the ballot has been sent. */
   sent?: string | undefined
@@ -102,7 +103,11 @@ export type VotersClient = Pick<
 /** Draws the rules of the current election. `place` is the index of a question. */
 export interface ShownRules {
   quorum(): Child
-  of(place: number): Child
+  /** Returns the instruction for a question that fills several seats. */
+  task(place: number): string | undefined
+  /** Says which answer carries a motion, if that is not plain. It is never folded. */
+  sides(place: number): Child
+  counting(place: number): Child
   /** Draws the cost of an answer, if the question is a budget. */
   cost(place: number, answer: number): Child
   /** Says what the chosen answers cost together, if the question is a budget. */
@@ -116,8 +121,10 @@ export interface ShownAppearance {
   letterhead(election: Election): Letterhead | undefined
   /** Returns the answers' indexes as this voter sees them; undefined if the order is the draft's. */
   order(place: number): readonly number[] | undefined
-  /** Draws the question's document, and the notes on its pictures and order. */
+  /** Draws the question's document, and the note on its order. */
   notes(place: number): readonly Child[]
+  /** Says if pictures and statements are still missing. */
+  progress(place: number): Child
   withProfile(place: number, answer: number, row: HTMLElement): HTMLElement
 }
 
@@ -127,6 +134,10 @@ export interface Notices {
   wording(): Partial<Texts>
   /** Draws a correction and a moved closing, with their reasons, and warns of an early closing. */
   changes(election: Election): readonly Child[]
+  /** Returns the call to vote again, if a correction has voided ballots. */
+  voteAgain(election: Election): string | undefined
+  /** Returns the sentences that follow the deadline, if it has moved or can come earlier. */
+  deadline(election: Election): string
   /** Says that an election is on hold or waits to be opened by hand; undefined if neither is the case. */
   waiting(election: Election): readonly Child[] | undefined
   /** Names the withdrawn answers, or only those among `chosen`, and says what becomes of votes for them. */
@@ -145,8 +156,8 @@ export interface Digits {
   screen(elections: readonly Election[]): Screen | undefined
   /** Removes this owner's openings and numbers from the tab; without an owner, all of the election. */
   remove(election: string, owner: string | undefined): void
-  /** Tells a voter who has not seen the right numbers to call. Empty if the election has no return codes. */
-  reminder(): Child
+  /** Tells the voter to call, if the numbers of one of these elections are unconfirmed. */
+  reminder(elections?: readonly Election[]): Child
 }
 
 /** Leads a voter through several ballot papers, or through the motions of a meeting. */
@@ -194,6 +205,7 @@ export interface Visit {
   restore(): Promise<void>
   /** Whether the network has answered, so that `election` or `elections` is set. */
   isBegun: boolean
+  isPractice?: boolean
   election?: Election | undefined
   /** The handlers for rankings, grades, points and lists. Loaded only if the election has such a question. */
   kinds?: Kinds
@@ -255,11 +267,6 @@ export function isOneBallot({ election }: Visit): boolean {
 export function removeReceipt({ ownBallots, digits, owner }: Visit, election: string): void {
   ownBallots.remove(election, owner)
   digits?.remove(election, owner)
-}
-
-/** Whether voters compare check numbers in the current election. Then no screen turns green. */
-export function hasDigits({ election }: Visit): boolean {
-  return election?.provisions?.returnCodes === true
 }
 
 /** Reads an election again, in case its plans have changed; undefined if the network does not answer. */

@@ -300,7 +300,7 @@ async function scan({ browser }: Scene, link: string): Promise<Page> {
 
 async function vote(scene: Scene, link: string, answer: string): Promise<void> {
   const page = await scan(scene, link)
-  await page.getByText('This vote replaces one that was called off').waitFor()
+  await page.getByText('This vote replaces one that was called off').waitFor({ state: 'attached' })
   await press(page, 'Start', 'Continue')
   await page.getByLabel(answer, { exact: true }).check()
   await press(page, 'Continue', 'Cast my ballot')

@@ -14,7 +14,7 @@ import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { requireChromium } from '../chromium.ts'
 import type { SkipPagesTo } from '../clock.ts'
 import { LOCKDOWN, takeAway } from '../lockdown.ts'
-import { assertScreen, assertTree, atHeading } from '../vote/screen.ts'
+import { assertScreen, assertTree, assertVotersScreen, atHeading } from '../vote/screen.ts'
 import { aBrowser } from '../vote/stage.ts'
 import { chooseFile, clearStorage, finishEnrolling, finishOnPaper, LAST_STEP } from './copies.ts'
 import { type Enrolling, type EnrolmentStage, logIn, withEnrolmentStage } from './stage.ts'
@@ -69,7 +69,7 @@ async function holdElection(stage: EnrolmentStage, skipTo: SkipPagesTo): Promise
     finishOnPaper(bo),
     finishOnPaper(computer),
   ])
-  await ada.getByText('The registrars cannot see whether you vote').waitFor()
+  await ada.getByText('The registrars cannot see whether you vote').first().waitFor({ state: 'attached' })
   await skipToOpening(town, election.uuid, skipTo)
   await Promise.all([
     votes(ada, { address: election.address, file }),
@@ -100,7 +100,7 @@ async function enrolled(stage: EnrolmentStage, { address }: Enrolling, voter: st
   const { page } = await aBrowser(stage)
   if (voter === 'ada') await takeAway(page, LOCKDOWN)
   await page.goto(address)
-  await page.getByText('The registrars cannot see whether you vote').waitFor()
+  await page.getByText('The registrars cannot see whether you vote').first().waitFor({ state: 'attached' })
   await logIn(page, voter)
   await atHeading(page, LAST_STEP)
   return page
@@ -111,6 +111,7 @@ async function exchanged(page: Page, letter: string): Promise<void> {
   await again(page, { address: letter })
   await page.getByText('Exchange your letter by').waitFor()
   await assertTree(page, 'letter-open')
+  await assertVotersScreen(page, 'letter-open')
   await page.getByRole('button', { name: 'Exchange my letter' }).click()
   await page.getByText('The link has filled in this code.').waitFor()
   await page.getByRole('button', { name: 'Exchange my letter' }).click()
@@ -124,6 +125,7 @@ async function exchangedTwice(page: Page, letter: string): Promise<string> {
   await exchanged(page, letter)
   const file = await finishEnrolling(page)
   await assertTree(page, 'letter-exchanged')
+  await assertVotersScreen(page, 'letter-exchanged')
   return file
 }
 

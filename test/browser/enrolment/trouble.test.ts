@@ -7,7 +7,7 @@ import { asResult } from '../../../client/index.ts'
 import { psephosJson, until } from '../../e2e/processes.ts'
 import { DRAFT, draft } from '../../e2e/town.ts'
 import { codesOf } from '../scanner.ts'
-import { assertEveryLanguage, assertScreen, atHeading } from '../vote/screen.ts'
+import { assertScreen, assertVotersScreen, atHeading } from '../vote/screen.ts'
 import { aBrowser, savedWith } from '../vote/stage.ts'
 import { chooseFile, finishEnrolling, LAST_STEP } from './copies.ts'
 import { type Enrolling, type EnrolmentStage, logIn, onEnrolmentStage, storedKey } from './stage.ts'
@@ -26,7 +26,7 @@ async function takeUpEarlierKey(page: Page, earlier: { readonly code: string }):
   await page.reload()
   const mine = page.getByRole('button', { name: 'The earlier key is mine' })
   await mine.waitFor()
-  await assertEveryLanguage(page, 'earlier-key')
+  await assertVotersScreen(page, 'earlier-key')
   const complaint = page.getByRole('heading', { name: 'You are not on the list of voters' })
   assert.equal(await complaint.isVisible(), false)
   await page.getByText('If the earlier key is not yours').click()
@@ -234,7 +234,7 @@ describe('enrolment in trouble', () => {
     await page.getByRole('heading', { name: 'Your entry is no longer valid' }).waitFor()
     await page.getByRole('button', { name: 'Log in' }).waitFor()
     await atHeading(page, 'The park')
-    await assertEveryLanguage(page, 'entry-void')
+    await assertVotersScreen(page, 'entry-void')
     await logIn(page, 'di')
     await finishEnrolling(page)
     assert.notEqual((await storedKey(page)).code, code)
@@ -306,11 +306,11 @@ describe('enrolment in trouble', () => {
     await page.getByRole('button', { name: 'Show the code' }).click()
     await page.getByRole('link', { name: 'Type the name or number of the polling station.' }).waitFor()
     await atHeading(page, 'Vote on paper instead')
-    await assertEveryLanguage(page, 'paper-station')
+    await assertVotersScreen(page, 'paper-station')
     await page.getByLabel('Name or number of the polling station').fill('Room 3')
     await page.keyboard.press('Enter')
     await atHeading(page, 'Your code for the polling station')
-    await assertEveryLanguage(page, 'paper-code')
+    await assertVotersScreen(page, 'paper-code')
     const code = await page.locator('.exact').innerText()
     const { page: pixels } = await aBrowser(stage)
     assert.deepEqual(await codesOf(page, 'svg', pixels), [code])

@@ -3,6 +3,7 @@
   - paragraph: This vote will not take place.
   - paragraph: It was abandoned, and no ballot counts. Ask the office whether there will be another vote.
   - paragraph: "The reason: REASON"
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

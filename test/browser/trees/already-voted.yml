@@ -1,6 +1,6 @@
 - main:
   - heading "You have already voted" [level=1]
   - paragraph: A ballot with your voting code has arrived, and it counts. Your receipt shows whether it is yours.
-  - paragraph: If you want to change your vote, vote again. The new ballot replaces the old one.
+  - paragraph: You can change your vote until the end. Only your last ballot counts.
   - button "Change my vote"
   - paragraph: If you have not voted yet, somebody else has used your voting code. Vote now, so that your own ballot counts, then call the office.

@@ -1,6 +1,5 @@
 - main:
   - heading "Check my ballot" [level=1]
-  - paragraph: See whether your ballot has arrived and counts.
   - heading "With your receipt" [level=2]
   - text: The file that you saved when you voted
   - button "The file that you saved when you voted"

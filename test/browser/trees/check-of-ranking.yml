@@ -31,3 +31,4 @@
     - strong: You have not voted yet.
   - button "Cast my ballot"
   - group: Test this device
+  - group: Rules and security of this vote

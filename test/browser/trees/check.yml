@@ -18,11 +18,9 @@
       - listitem: Ada Müller
   - definition:
     - button "Change Who shall lead the council?": Change
-  - paragraph: This device encrypts your choices before it sends them.
-  - paragraph: "One trustee has the whole key, and alone could read every ballot: node-1."
-  - paragraph: "One institution alone has kept the record of this election, at least for a time: node-1. While alone, it could leave out ballots, appoint any registrar, or show different records to different people."
-  - group: Who can decrypt the ballots?
+  - text: "One trustee has the whole key, and alone could read every ballot: node-1."
   - paragraph:
     - strong: You have not voted yet.
   - button "Cast my ballot"
   - group: Test this device
+  - group: Rules and security of this vote

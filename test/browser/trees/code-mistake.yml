@@ -3,11 +3,11 @@
     - heading "Please correct this" [level=2]
     - list:
       - listitem:
-        - link "This voting code is not on the list of voters. Compare it with the original, group by group, and check capital and small letters. If it is the same, it is for another vote or was replaced. If you have a key, vote with your newest key.":
+        - link "This voting code is not on the list of voters. Check each group, and capital and small letters. If it is right, it is for another vote or was replaced. If you have keys, use the newest.":
           - /url: "#code"
   - heading "Your voting code" [level=1]
   - paragraph: It looks like XXXXX-XXXXXX-XXXXX-XXXXXX. Type capital and small letters exactly as shown.
-  - paragraph: This voting code is not on the list of voters. Compare it with the original, group by group, and check capital and small letters. If it is the same, it is for another vote or was replaced. If you have a key, vote with your newest key.
+  - paragraph: This voting code is not on the list of voters. Check each group, and capital and small letters. If it is right, it is for another vote or was replaced. If you have keys, use the newest.
   - textbox "Your voting code" [invalid]: CODE
   - button "Continue"
   - button "Back"

@@ -2,7 +2,7 @@
   - heading "You have voted" [level=1]
   - paragraph: Your ballot has arrived, and it counts.
   - heading "Your receipt" [level=2]
-  - paragraph: You can use the receipt at any time to check that your ballot still counts. It does not show what you chose. Your vote counts even if you do not keep it.
+  - paragraph: You can use the receipt at any time to check that your ballot still counts. It does not show what you chose.
   - term: Vote
   - definition: Town vote 2027
   - term: Arrived
@@ -11,10 +11,7 @@
   - definition: TRACKER
   - button "Save the receipt"
   - button "Print"
-  - heading "What happens next" [level=2]
-  - paragraph: You can change your vote until TIME. You need your voting code again.
-  - paragraph: Anybody who has seen your voting code or your receipt can find out whether you vote again, here or on paper. This does not show them what you choose.
-  - paragraph: The result will appear on this page after the vote ends.
+  - group: What happens next
   - group: Do others use this device?
   - paragraph:
     - button "Go to the first page"

@@ -7,19 +7,12 @@
   - paragraph:
     - text: "Number of votes:"
     - strong: "1"
-  - paragraph: If that is not you, someone else may have your vote. Do not vote with this key. Enrol again, and call the office.
+  - paragraph: Not you? Do not vote with this key. Enrol again, and call the office.
   - paragraph:
     - button "Enrol again"
-  - paragraph: You can vote from TIME with your key, without logging in.
-  - paragraph: Open this page again shortly before the vote begins. If this browser still has your key, the page will tell you whether you are on the list of voters.
-  - paragraph: The registrars can see whether you vote, because they know which key is yours. They cannot see what you choose.
-  - heading "Your key" [level=2]
-  - paragraph: This browser keeps your key. Anybody who has the key can vote in your place.
-  - paragraph: The copy matched this key. Keep it until the vote ends, because browsers can delete the key.
-  - button "Save the key as a file"
-  - button "Print the key"
+  - paragraph: You can vote from TIME with your key. Shortly before then, check your enrolment here.
   - group: Use the key on another device
   - group: Do others use this device?
-  - group: What could others still find out?
+  - group: Rules and security of this vote
   - paragraph:
     - button "Go to the first page"

@@ -1,8 +1,9 @@
 - main:
   - heading "The pool" [level=1]
   - paragraph: Enrolment has ended.
-  - paragraph: If you have enrolled, you can vote when the vote begins. Use the device that you logged in on, or the key that you saved.
+  - paragraph: If you have enrolled, vote on the device that you logged in on, or with your saved key.
   - paragraph: If you have not enrolled, or have lost your key, call the office and ask whether you can vote on paper. Nobody can give you a new key.
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

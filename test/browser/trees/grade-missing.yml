@@ -7,7 +7,8 @@
           - /url: "#answer-2"
   - group "Question 2 of 3 How good are these days for the regatta?":
     - heading "Question 2 of 3 How good are these days for the regatta?" [level=1]
-    - paragraph: Choose a grade for every answer. The first grade counts as the best.
+    - paragraph:
+      - strong: Choose a grade for every answer. The first grade counts as the best.
     - paragraph: Choose a grade for every answer before you continue.
     - group "Saturday 5 June":
       - text: Saturday 5 June
@@ -26,7 +27,7 @@
       - text: Fair
       - radio "Bad"
       - text: Bad
-  - paragraph: After the vote, each ballot’s answer to this question is published without names. If somebody asked you to give an unusual answer, they could recognise it.
   - button "Clear my choice"
   - button "Continue"
   - button "Back"
+  - group: Rules and security of this vote

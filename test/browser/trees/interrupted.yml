@@ -1,13 +1,13 @@
 - main:
   - heading "Town vote 2027" [level=1]
-  - paragraph: Three questions to all voters of the town.
   - paragraph:
     - strong: You have not voted yet.
-  - paragraph: This page was reloaded. It does not store your choices, so any that you had not cast are gone.
+  - paragraph: Reloading this page cleared any choices that you had not cast.
   - paragraph: You can vote until TIME.
-  - paragraph: You need the letter with your voting code.
-  - paragraph: You can change your vote until the end. Only your last ballot counts.
   - button "Start"
+  - paragraph: You need the letter with your voting code.
+  - paragraph: Three questions to all voters of the town.
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

@@ -2,7 +2,8 @@
   - heading "The ferry" [level=1]
   - paragraph: You can exchange your letter from TIME.
   - paragraph: Keep your voting code until then.
-  - paragraph: You get a key in exchange for your letter, and vote with the key when the vote begins. This device makes the key, so the office that sent the letter cannot link the key to your name, unless the trustees break the rules to help it.
+  - paragraph: You get a key in exchange for your letter, and vote with the key when the vote begins.
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

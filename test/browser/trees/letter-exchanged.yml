@@ -1,17 +1,9 @@
 - main:
   - heading "You are enrolled" [level=1]
-  - paragraph: You can vote from TIME with your key, without logging in.
-  - paragraph: Open this page again shortly before the vote begins. If this browser still has your key, the page will tell you whether you are on the list of voters.
-  - paragraph: The registrars cannot see whether you vote, unless enough trustees break the rules to help them. Before the vote begins, the keys of all voters are shuffled, so that no key can be linked to a name.
-  - paragraph: Somebody had exchanged this letter before. Now only your new key counts. If it was not you, call the office.
-  - paragraph: You no longer need your letter to vote. But if you lose the key before TIME, exchange the letter again. Only the latest exchange counts.
-  - heading "Your key" [level=2]
-  - paragraph: This browser keeps your key. Anybody who has the key can vote in your place.
-  - paragraph: The copy matched this key. Keep it until the vote ends, because browsers can delete the key.
-  - button "Save the key as a file"
-  - button "Print the key"
+  - paragraph: You can vote from TIME with your key. Shortly before then, check your enrolment here.
+  - text: Somebody had exchanged this letter before. Now only your new key counts. If it was not you, call the office.
   - group: Use the key on another device
   - group: Do others use this device?
-  - group: What could others still find out?
+  - group: Rules and security of this vote
   - paragraph:
     - button "Go to the first page"

@@ -1,9 +1,10 @@
 - main:
   - heading "The ferry" [level=1]
   - paragraph: Exchange your letter by TIME.
-  - paragraph: You get a key in exchange for your letter, and vote with the key when the vote begins. This device makes the key, so the office that sent the letter cannot link the key to your name, unless the trustees break the rules to help it.
-  - paragraph: Use your usual browser if you can. A private window deletes the key when you close it. A page that opens inside an app, such as a mail app or a scanner, can lose it too. In the last step, you make a copy of the key.
+  - paragraph: You get a key in exchange for your letter, and vote with the key when the vote begins.
+  - paragraph: Use your usual browser if you can.
   - button "Exchange my letter"
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

@@ -1,8 +1,9 @@
 - main:
   - heading "The ferry" [level=1]
   - paragraph: Letters can no longer be exchanged.
-  - paragraph: If you have exchanged your letter, vote with the key that you got for it. Use the same device, or the file or printout with the key. If you have not exchanged it, call the office and ask whether you can vote on paper.
+  - paragraph: "If you have exchanged your letter, vote with the key: on the same device, or from its file or printout. Otherwise call the office and ask whether you can vote on paper."
   - paragraph: You can vote from TIME.
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

@@ -1,7 +1,8 @@
 - main:
   - group "Question 3 of 3 Who shall lead the club?":
     - heading "Question 3 of 3 Who shall lead the club?" [level=1]
-    - paragraph: Choose one list, then at least one of its candidates.
+    - paragraph:
+      - strong: Choose one list, then at least one of its candidates.
     - radio "Rowers" [checked]
     - text: Rowers
     - group "Candidates of this list":

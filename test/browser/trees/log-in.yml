@@ -1,17 +1,13 @@
 - main:
   - heading "The bridge" [level=1]
   - paragraph: Enrol by TIME.
-  - paragraph: You do not need a letter for this vote. Log in once, and this device makes your key. When the vote begins, you vote with the key, without logging in. If others use this device, log out of your account as soon as you have the key. Otherwise they might make a new one in your name.
-  - paragraph: Use your usual browser if you can. A private window deletes the key when you close it. A page that opens inside an app, such as a mail app or a scanner, can lose it too. In the last step, you make a copy of the key.
-  - paragraph: The registrars can see whether you vote, because they know which key is yours. They cannot see what you choose.
-  - paragraph: "One trustee has the whole key, and alone could read every ballot: node-1."
-  - paragraph: "One institution alone has kept the record of this election, at least for a time: node-1. While alone, it could leave out ballots, appoint any registrar, or show different records to different people."
-  - group: Who can decrypt the ballots?
+  - paragraph: Log in once, and this device makes your key. Use your usual browser if you can.
+  - text: "One trustee has the whole key, and alone could read every ballot: node-1."
   - paragraph: "You log in at: The town account"
   - button "Log in"
   - paragraph: "Help with logging in: City clerk, +30 21 0000 0000"
-  - group: Have you lost the device with your key?
-  - group: What could others still find out?
+  - group: Lost your key?
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

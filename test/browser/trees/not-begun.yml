@@ -3,6 +3,7 @@
   - paragraph: This vote has not begun yet.
   - paragraph: You can vote from TIME.
   - paragraph: Keep your voting code until then.
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

@@ -5,6 +5,7 @@
   - button "Save the receipt"
   - paragraph: "Help with logging in: City clerk, +30 21 0000 0000"
   - paragraph: If you have since logged in on another device, the key on that device counts. Vote there.
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

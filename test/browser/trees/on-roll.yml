@@ -2,10 +2,11 @@
   - heading "The bridge" [level=1]
   - paragraph: You are on the list of voters.
   - paragraph: You can vote from TIME.
-  - paragraph: Browsers can delete the key without asking, some after only a week. You then need your copy to vote.
+  - paragraph: Browsers can delete the key within a week. You then need your copy. Keep it secret.
   - button "Show my key"
   - paragraph:
     - button "Vote on paper instead"
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

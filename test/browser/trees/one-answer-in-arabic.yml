@@ -1,7 +1,8 @@
 - main:
   - group "السؤال 1 من 3 Shall the bridge be built?":
     - heading "السؤال 1 من 3 Shall the bridge be built?" [level=1]
-    - paragraph: اختر إجابة واحدة.
+    - paragraph:
+      - strong: اختر إجابة واحدة.
     - radio "Yes"
     - text: "Yes"
     - radio "No" [checked]

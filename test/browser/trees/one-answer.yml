@@ -1,7 +1,8 @@
 - main:
   - group "Question 1 of 3 Shall the bridge be built?":
     - heading "Question 1 of 3 Shall the bridge be built?" [level=1]
-    - paragraph: Choose one answer.
+    - paragraph:
+      - strong: Choose one answer.
     - radio "Yes"
     - text: "Yes"
     - radio "No"

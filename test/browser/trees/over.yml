@@ -6,6 +6,7 @@
     - /url: results.html#ELECTION
   - paragraph:
     - button "Find another vote"
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

@@ -1,7 +1,8 @@
 - main:
   - group "السؤال 1 من 3 Which colour shall the boathouse have?":
     - heading "السؤال 1 من 3 Which colour shall the boathouse have?" [level=1]
-    - paragraph: اختر الإجابات بالترتيب الذي تفضّله، وابدأ بالأفضل عندك. لا يلزمك ترتيبها كلها.
+    - paragraph:
+      - strong: اختر الإجابات بالترتيب الذي تفضّله، وابدأ بالأفضل عندك. لا يلزمك ترتيبها كلها.
     - checkbox "Green"
     - text: Green
     - checkbox "Blue with <b>white</b> windows"
@@ -15,7 +16,6 @@
     - text: "ورقة بيضاء: لا أختار أيًا من هذه الإجابات"
   - region "ترتيبك حتى الآن":
     - heading "ترتيبك حتى الآن" [level=2]
-    - paragraph: يمكنك تغييره بالأسهم، أو بسحب الإجابة من رقمها. لإخراج إجابة، اضغط عليها مرة أخرى في الأعلى.
     - list:
       - listitem:
         - text: 1 Yellow
@@ -25,7 +25,7 @@
         - text: 2 Red
         - 'button "إلى أعلى: Red"': ↑
         - 'button "إلى أسفل: Red" [disabled]': ↓
-  - paragraph: بعد التصويت تُنشر كل الترتيبات من دون أسماء، فإذا طلب منك شخص ترتيبًا غير مألوف، فقد يتعرّف عليه.
   - button "امسح اختياري"
   - button "متابعة"
   - button "رجوع"
+  - group: قواعد هذا التصويت وأمانه

@@ -1,7 +1,8 @@
 - main:
   - group "Question 1 of 3 Which colour shall the boathouse have?":
     - heading "Question 1 of 3 Which colour shall the boathouse have?" [level=1]
-    - paragraph: Choose the answers in order of preference, starting with your favourite. You do not have to rank them all.
+    - paragraph:
+      - strong: Choose answers in order, your favourite first. You need not rank them all.
     - checkbox "2 Green" [checked]
     - text: 2 Green
     - checkbox "3 Blue with <b>white</b> windows" [checked]
@@ -15,7 +16,6 @@
     - text: "Blank vote: I choose none of these answers"
   - region "Your order so far":
     - heading "Your order so far" [level=2]
-    - paragraph: To change the order, use the arrows or drag an answer by its number. To remove an answer, press it again above.
     - list:
       - listitem:
         - text: 1 Red
@@ -29,7 +29,7 @@
         - text: 3 Blue with <b>white</b> windows
         - 'button "Up: Blue with <b>white</b> windows"': ↑
         - 'button "Down: Blue with <b>white</b> windows" [disabled]': ↓
-  - paragraph: After the vote, all rankings are published without names. If somebody asked you to use an unusual ranking, they could recognise it.
   - button "Clear my choice"
   - button "Continue"
   - button "Back"
+  - group: Rules and security of this vote

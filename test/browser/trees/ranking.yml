@@ -1,7 +1,8 @@
 - main:
   - group "Question 1 of 3 Which colour shall the boathouse have?":
     - heading "Question 1 of 3 Which colour shall the boathouse have?" [level=1]
-    - paragraph: Choose the answers in order of preference, starting with your favourite. You do not have to rank them all.
+    - paragraph:
+      - strong: Choose answers in order, your favourite first. You need not rank them all.
     - checkbox "Green"
     - text: Green
     - checkbox "Blue with <b>white</b> windows"
@@ -13,6 +14,6 @@
     - paragraph: or
     - 'checkbox "Blank vote: I choose none of these answers"'
     - text: "Blank vote: I choose none of these answers"
-  - paragraph: After the vote, all rankings are published without names. If somebody asked you to use an unusual ranking, they could recognise it.
   - button "Continue"
   - button "Back"
+  - group: Rules and security of this vote

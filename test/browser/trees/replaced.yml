@@ -1,7 +1,7 @@
 - main:
   - heading "A later ballot counts instead of this one" [level=1]
-  - paragraph: If you have voted again since, this is right, and there is nothing to do.
-  - paragraph: If you have not, somebody else has used your voting code. Vote again while the vote is open, so that your own ballot counts, and call the office.
+  - paragraph: If you have voted again since, there is nothing to do.
+  - paragraph: If you have not, somebody else has used your voting code. Vote again while the vote is open, and call the office.
   - button "Check another ballot"
   - button "Vote again"
   - button "Go to the first page"

@@ -1,7 +1,6 @@
 - main:
   - 'heading "Last step: keep a copy of your key" [level=1]'
-  - paragraph: Browsers can delete the key without asking, some after only a week. You then need your copy to vote.
-  - paragraph: After enrolment has ended, you cannot get a new key. Anybody who has the copy can vote in your place. If others use this device, choose paper, and remove the key from the device afterwards.
+  - paragraph: Browsers can delete the key within a week. You then need your copy. Keep it secret.
   - button "Save the key as a file"
   - button "Print the key"
   - group: Write the key down instead
@@ -12,7 +11,8 @@
   - paragraph:
     - text: "Number of votes:"
     - strong: "1"
-  - paragraph: If that is not you, someone else may have your vote. Do not vote with this key. Enrol again, and call the office.
+  - paragraph: Not you? Do not vote with this key. Enrol again, and call the office.
   - paragraph:
     - button "Enrol again"
   - button "Continue"
+  - group: Do others use this device?

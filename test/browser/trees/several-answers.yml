@@ -1,7 +1,8 @@
 - main:
   - group "Question 2 of 3 Which projects come next?":
     - heading "Question 2 of 3 Which projects come next?" [level=1]
-    - paragraph: Choose up to 3 answers, or none.
+    - paragraph:
+      - strong: Choose up to 3 answers, or none.
     - checkbox "A school"
     - text: A school
     - checkbox "A park"

@@ -1,13 +1,13 @@
 - main:
   - heading "Town vote 2027" [level=1]
-  - paragraph: Three questions to all voters of the town.
   - paragraph: Somebody has voted on this device. If it was not you, start with your own voting code.
   - paragraph:
     - 'button "That was me: show my receipt"'
   - paragraph: You can vote until TIME.
-  - paragraph: You need the letter with your voting code.
-  - paragraph: You can change your vote until the end. Only your last ballot counts.
   - button "Start"
+  - paragraph: You need the letter with your voting code.
+  - paragraph: Three questions to all voters of the town.
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

@@ -2,11 +2,11 @@
   - heading "The bridge" [level=1]
   - paragraph: You can vote until TIME.
   - paragraph: You need your voting code. It is in your letter. If you logged in or exchanged your letter, it is in your key file or on the printout of your key.
-  - paragraph: You can change your vote until the end. Only your last ballot counts.
   - button "Start"
   - group:
     - text: Use the code from your key file The file that you saved when you enrolled
     - button "The file that you saved when you enrolled"
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

@@ -2,12 +2,12 @@
   - heading "The bridge" [level=1]
   - paragraph: You can vote until TIME.
   - paragraph: Your key is on this device. You need nothing else.
-  - paragraph: You can change your vote until the end. Only your last ballot counts.
   - button "Start"
   - button "Vote with another voting code"
   - button "Show my key"
   - paragraph:
     - button "Vote on paper instead"
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

@@ -1,10 +1,10 @@
 - main:
   - heading "Town vote 2027" [level=1]
-  - paragraph: Three questions to all voters of the town.
   - paragraph: You can vote until TIME.
-  - paragraph: You need the letter with your voting code.
-  - paragraph: You can change your vote until the end. Only your last ballot counts.
   - button "Start"
+  - paragraph: You need the letter with your voting code.
+  - paragraph: Three questions to all voters of the town.
+  - group: Rules and security of this vote
   - list:
     - listitem:
       - button "Check my ballot"

@@ -7,7 +7,8 @@
           - /url: "#answer-1"
   - group "Question 2 of 3 Which projects come next?":
     - heading "Question 2 of 3 Which projects come next?" [level=1]
-    - paragraph: Choose up to 3 answers, or none.
+    - paragraph:
+      - strong: Choose up to 3 answers, or none.
     - paragraph: You chose 4 answers, but only 3 are allowed. Remove some before you continue.
     - checkbox "A school" [checked]
     - text: A school

@@ -1,7 +1,7 @@
 - main:
   - heading "We do not know yet whether you have voted" [level=1]
-  - paragraph: "Your ballot was sent, but no answer has come back. It is not lost: this device keeps it."
-  - paragraph: Check again. If your ballot has not arrived, this device sends it again. It counts only once.
+  - paragraph: Your ballot was sent, but no answer came. This device keeps it.
+  - paragraph: Checking again resends it if needed. It counts only once.
   - button "Check again"
   - paragraph: If this does not help, try another internet connection, or call the office before the vote ends.
   - group: Details for the office that helps you

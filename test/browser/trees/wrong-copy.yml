@@ -3,16 +3,15 @@
     - heading "Please correct this" [level=2]
     - list:
       - listitem:
-        - link "This is not the code of your key. Check capital and small letters, or go back and make a new copy.":
+        - link "This is not the code of your key. Check capital and small letters, or make a new copy.":
           - /url: "#code"
   - heading "Check your copy" [level=1]
-  - paragraph: The page compares your copy with the key. Nothing is sent.
   - text: Choose the file that you saved
   - paragraph:
     - button "Choose the file that you saved"
   - text: Or type the voting code from your copy
   - paragraph: It is on the paper that you have just printed or written.
-  - paragraph: This is not the code of your key. Check capital and small letters, or go back and make a new copy.
+  - paragraph: This is not the code of your key. Check capital and small letters, or make a new copy.
   - textbox "Or type the voting code from your copy" [invalid]: CODE
   - button "Continue"
   - button "Back"

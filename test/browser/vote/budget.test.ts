@@ -7,7 +7,7 @@ import { requireBuild } from '../../e2e/processes.ts'
 import { DRAFT, dayIn } from '../../support/desk/desk-drafts.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { CLUB, LETTER } from './club.ts'
-import { assertEveryLanguage, atHeading } from './screen.ts'
+import { assertVotersScreen, atHeading } from './screen.ts'
 import { aBrowser } from './stage.ts'
 import { serveTrial } from './trial-site.ts'
 
@@ -77,8 +77,9 @@ describe("the voters' page of an election with rules", () => {
       const link = page.getByRole('link', { name: ADDRESS })
       assert.equal(await link.getAttribute('href'), ADDRESS)
       assert.equal(await link.getAttribute('rel'), 'noopener noreferrer')
-      assert.match(await textOf(page, '#rules'), /at least 30 voters/)
-      await assertEveryLanguage(page, 'quorum')
+      await assertVotersScreen(page, 'quorum')
+      await page.getByText('Rules and security').click()
+      assert.match(await textOf(page, '.rules'), /at least 30 voters/)
     }))
 
   it('adds up the chosen projects, and takes a ballot that costs more than the budget', () =>
@@ -92,13 +93,17 @@ describe("the voters' page of an election with rules", () => {
       assert.match(await textOf(page, '#sum'), /cost 0 EUR/)
       for (const name of ['Park', 'Pool']) await page.getByRole('checkbox', { name }).check()
       assert.match(await textOf(page, '#sum'), /cost 115,000 EUR.*You may go over it/)
-      await assertEveryLanguage(page, 'budget')
+      await assertVotersScreen(page, 'budget')
       await next.click()
       await page.getByRole('checkbox', { name: 'Ada' }).check()
-      assert.match(await textOf(page, '#rules'), /^2 seats\./)
+      assert.equal(await textOf(page, 'legend + * strong'), 'Choose up to 2 candidates.')
+      await assertVotersScreen(page, 'candidates')
+      await page.getByText('How votes are counted').click()
+      assert.match(await textOf(page, '.rules'), /^2 seats\./)
       await next.click()
       await atHeading(page, 'Who shall audit them?')
-      assert.equal(await textOf(page, '#rules'), '3 seats.')
+      await page.getByText('How votes are counted').click()
+      assert.equal(await textOf(page, '.rules:visible'), '3 seats.')
       await page.getByRole('checkbox', { name: 'Gus' }).check()
       await next.click()
       await atHeading(page, 'Check your choices, then cast your ballot')

@@ -10,6 +10,7 @@ import {
   aVoterOn,
   aVotingDay,
   BEN,
+  COPY,
   CY,
   change,
   correct,
@@ -24,10 +25,11 @@ import { RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { aChain, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { servePages } from '../results/chain-site.ts'
-import { assertEveryLanguage, atHeading } from './screen.ts'
+import { assertVotersScreen, atHeading } from './screen.ts'
 import { aBrowser } from './stage.ts'
 
 const REASON = 'The reason: The board has decided so'
+const RULES = 'Rules and security of this vote'
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click()
 const textOf = (page: Page): Promise<string> => page.locator('main').innerText()
 
@@ -93,15 +95,52 @@ describe("the voters' page when plans change", () => {
       assert.equal(await page.locator('.done').count(), 0)
       correct(chain, uuid, [ADA, CY])
       await open(`${uuid}/${BEN}`)
-      await sees(page, 'you need to vote here too', REASON)
-      await assertEveryLanguage(page, 'corrected')
+      await page.getByText(RULES).click()
+      await sees(page, 'vote again', REASON)
       await start(page)
       await sees(page, 'wait for a new letter')
       await open(`${uuid}/${ADA}`)
       await start(page)
       await castYes(page)
       await sees(page, 'You have voted', 'Corrected')
+      await press(page, 'Go to the first page')
+      assert.doesNotMatch(await textOf(page), /vote again/)
     }))
+
+  for (const hasBallot of [true, false])
+    it(`needs no scrolling to start an extended copy, ${hasBallot ? 'with' : 'without'} "vote again"`, () =>
+      visiting(async (chain, page, open) => {
+        const terms = {
+          provisions: { closing: { ...RANGE, earliest: atSecond(18) } },
+          appearance: { organiser: { name: 'Marlbrook Town Council' } },
+        }
+        const election = openWithCodes(chain, terms)
+        const voter = await aVoterOn(chain)
+        if (hasBallot) await voter.cast({ election, credential: ADA, answers: [[1, 0]] })
+        await voter.close()
+        change(chain, election, { kind: 'cancel' })
+        const description = `${'Elect two councillors. '.repeat(9)}\n\nTel. 01632 960123`
+        const copy = {
+          uuid: COPY,
+          name: 'Marlbrook council election 2026',
+          description,
+          opensAt: atSecond(14),
+        }
+        openWithCodes(chain, { ...terms, corrects: election }, copy)
+        change(chain, COPY, { kind: 'move', from: atSecond(20), to: atSecond(200) })
+        await page.setViewportSize({ width: 375, height: 667 })
+        await open(`${election}/${ADA}`)
+        await sees(page, 'Voting was extended.')
+        assert.equal((await textOf(page)).includes('vote again'), hasBallot)
+        assert.deepEqual(await page.locator('a[href^="tel:"]').allInnerTexts(), ['01632 960123'])
+        await assertVotersScreen(page, hasBallot ? 'corrected' : 'extended')
+        for (const language of ['en', 'ja']) {
+          await page.locator('#language').selectOption(language)
+          const { y, height } = (await page.locator(`#start:lang(${language})`).boundingBox())!
+          assert.ok(y + height <= 667, `the button ends at ${y + height} px in ${language}`)
+          assert.doesNotMatch(await textOf(page), /。 /)
+        }
+      }))
 
   it('explains one ballot only, a spare, a replaced code, a hold and a moved closing', () =>
     visiting(async (chain, page, open) => {
@@ -130,9 +169,10 @@ describe("the voters' page when plans change", () => {
       extend(chain, [], atSecond(100))
       await press(page, 'Cast my ballot')
       await sees(page, 'Your ballot was not cast', 'The count waits')
-      await assertEveryLanguage(page, 'held')
+      await assertVotersScreen(page, 'held')
       change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
       await press(page, 'Go to the first page')
+      await page.getByText(RULES).click()
       await sees(page, 'was moved from', REASON, 'earlier than planned', 'You can vote until')
     }))
 
@@ -146,7 +186,7 @@ describe("the voters' page when plans change", () => {
       await start(page)
       await sees(page, 'Has withdrawn: Green', REASON, 'later choices move up')
       await page.getByRole('checkbox', { name: 'Green withdrawn' }).check()
-      await assertEveryLanguage(page, 'withdrawn')
+      await assertVotersScreen(page, 'withdrawn')
       await press(page, 'Continue')
       await page.getByRole('radio', { name: 'withdrawn' }).check()
       await press(page, 'Continue')
@@ -161,10 +201,10 @@ describe("the voters' page when plans change", () => {
       await press(page, 'Go to ballot paper 1 of 3')
       await castYes(page)
       await sees(page, '2 ballot papers left')
-      await assertEveryLanguage(page, 'papers')
+      await assertVotersScreen(page, 'papers')
       await press(page, 'Go to ballot paper 2 of 3')
       await atHeading(page, 'Shall it be built?')
-      await assertEveryLanguage(page, 'paper')
+      await assertVotersScreen(page, 'paper')
       await press(page, 'Skip')
       await press(page, 'Go to ballot paper 3 of 3')
       await castYes(page)
@@ -178,7 +218,7 @@ describe("the voters' page when plans change", () => {
       await castYes(page)
       await atHeading(page, 'You have voted')
       assert.equal(await page.getByRole('button', { name: 'Save the receipt' }).count(), 3)
-      await assertEveryLanguage(page, 'all-papers')
+      await assertVotersScreen(page, 'all-papers')
       const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]))
       assert.ok(!stored.includes(ADA))
       await page.clock.install()
@@ -198,6 +238,9 @@ describe("the voters' page when plans change", () => {
       await sees(page, 'Keep this page open')
       const election = meeting.word(1)
       change(chain, election, { kind: 'open' })
+      await sees(page, 'Choose one answer')
+      assert.doesNotMatch(await textOf(page), /Question 1|ballot paper|is a vote for/)
+      await assertVotersScreen(page, 'motion')
       await castYes(page)
       await sees(page, 'Your ballot has arrived, and it counts')
       const others = await aVoterOn(chain)
@@ -207,7 +250,7 @@ describe("the voters' page when plans change", () => {
       meeting.count(election)
       assert.match(await page.locator('.verdict').innerText(), /Yes: 2\s+No: 1/)
       assert.match(await page.locator('header').innerText(), /Rowers/)
-      await assertEveryLanguage(page, 'verdict')
+      await assertVotersScreen(page, 'verdict')
       const second = meeting.word(2)
       change(chain, second, { kind: 'open' })
       await chooseYes(page)

@@ -14,7 +14,7 @@ import { requireChromium, startChromium } from '../chromium.ts'
 import { skippingPages } from '../clock.ts'
 import { anHourAgo, openAtPresent } from '../past.ts'
 import { aTownWithPages, type PagesTown } from '../town.ts'
-import { assertEveryLanguage, atHeading, faultsOf } from './screen.ts'
+import { assertVotersScreen, atHeading, faultsOf } from './screen.ts'
 import { aBrowser, savedWith } from './stage.ts'
 
 const CANDIDATES = 30
@@ -83,7 +83,7 @@ async function choose(page: Page): Promise<string> {
   const order = await names.allInnerTexts()
   const place = order.findIndex((name, i) => name !== `Candidate ${i + 1}`)
   const name = order[place] ?? assert.fail("the order is the draft's")
-  await assertEveryLanguage(page, 'council')
+  await assertVotersScreen(page, 'council')
   await page.emulateMedia({ colorScheme: 'light' })
 
   const requests: string[] = []

@@ -12,7 +12,7 @@ import { startChromium } from '../chromium.ts'
 import { aroundTests } from '../suite.ts'
 import { CLUB, LETTER } from './club.ts'
 import { type DigitsTown, ENVELOPES, type Letter, type Plan, withDigitsTown } from './digits-town.ts'
-import { assertEveryLanguage, atHeading } from './screen.ts'
+import { assertVotersScreen, atHeading } from './screen.ts'
 import { aBrowser, savedWith } from './stage.ts'
 import { serveTrial } from './trial-site.ts'
 
@@ -163,18 +163,25 @@ describe('check numbers', () => {
     it("shows the letter's numbers without the answers, and then a receipt without the numbers", () =>
       voting(async (page, letter) => {
         await toCheck(page, letter)
-        await page.locator('#custody').getByText('Who can decrypt').click()
-        assert.match(
-          await textOf(page),
-          /against registrar-1, who prints them, or against 3 .*Keep your letter/s,
-        )
+        assert.match(await textOf(page), /Keep your letter/)
+        await page.getByText('Rules and security').click()
+        await page.getByText('against registrar-1, who prints them, or against 3').waitFor()
         await press(page, 'Cast my ballot')
         assert.deepEqual(await numbersOn(page), numbersIn(letter, MEANT))
-        assert.doesNotMatch(await textOf(page), /Yes|Park|You have voted/)
-        await assertEveryLanguage(page, 'digits')
+        assert.doesNotMatch(await textOf(page), /Yes.*Do they match|Park|You have voted/s)
+        await assertVotersScreen(page, 'digits')
         await until('a lie', async () => stage.liar.lies() > 0 || undefined)
-        await press(page, 'I have compared the numbers')
+        await press(page, 'No, or I am not sure')
+        await atHeading(page, 'Call the telephone number in your letter now')
+        await assertVotersScreen(page, 'doubt')
+        assert.match(await page.locator('footer').innerText(), /number in your letter/)
+        assert.equal(await page.locator('a[href^="tel:"]').count(), 0)
+        await press(page, 'Back')
+        assert.deepEqual(await numbersOn(page), numbersIn(letter, MEANT))
+        await press(page, 'No, or I am not sure')
+        await press(page, 'Give up the check')
         await atHeading(page, 'Your ballot counts')
+        await assertVotersScreen(page, 'unconfirmed')
         assert.match(await textOf(page), CALL)
         assert.equal(await page.locator('.done, .digits').count(), 0)
         const receipt = await savedWith(page, 'Save the receipt')
@@ -202,9 +209,10 @@ describe('check numbers', () => {
         assert.doesNotMatch((await inTab(page))!, /opening/)
         await page.reload()
         assert.deepEqual(await numbersOn(page), numbersIn(letter, MEANT))
-        await press(page, 'I have compared the numbers')
+        await press(page, 'Yes')
         await page.reload()
-        await atHeading(page, 'Your ballot counts')
+        await page.locator('.done').getByText('You have voted').waitFor()
+        assert.doesNotMatch(await textOf(page), CALL)
         assert.equal(await page.evaluate(() => sessionStorage.length), 0)
         await assertNotOnDisk(page, opening)
       }))
@@ -219,7 +227,7 @@ describe('check numbers', () => {
         await page.route(silent, (route) => route.abort())
         await Promise.all([untilGivenUp(page), press(page, 'Cast my ballot')])
         assert.match(await textOf(page), CALL)
-        await assertEveryLanguage(page, 'no digits')
+        await assertVotersScreen(page, 'no digits')
         const other = await page.context().newPage()
         await other.goto(letter.link)
         await press(other, 'Show my receipt')
@@ -263,17 +271,16 @@ describe('check numbers', () => {
         await choose(page, 'No')
         await press(page, 'Cast my ballot')
         assert.deepEqual(await numbersOn(page), numbersIn(letter, [['No']]))
-        await press(page, 'I have compared the numbers')
+        await press(page, 'Yes')
         await page.locator('#next-paper').click()
         await choose(page, 'Baker')
         await castWithout(page, ENVELOPES)
         await page.unrouteAll()
         await enter(page, letter)
         assert.deepEqual(await numbersOn(page), numbersIn(letter, [['Baker']]))
-        await press(page, 'I have compared the numbers')
-        await atHeading(page, 'Your ballot papers')
-        assert.match(await textOf(page), CALL)
-        assert.equal(await page.locator('.done').count(), 0)
+        await press(page, 'Yes')
+        await page.locator('.done').getByText('You have voted').waitFor()
+        assert.doesNotMatch(await textOf(page), CALL)
         assert.equal(await inTab(page), null)
       }, 1))
   })

@@ -9,7 +9,7 @@ import { requireBuild } from '../../e2e/processes.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { CLUB, LETTER, LONG } from './club.ts'
 import { press, tabTo } from './keyboard.ts'
-import { assertEveryLanguage, assertScreen, atHeading, markupFaults } from './screen.ts'
+import { assertScreen, assertVotersScreen, atHeading, markupFaults } from './screen.ts'
 import { aBrowser } from './stage.ts'
 import { serveTrial } from './trial-site.ts'
 
@@ -157,16 +157,16 @@ describe("the voters' page of an election with rankings, grades and lists", () =
       for (let colour = 30; colour > 0; colour--)
         await page.getByRole('checkbox', { name: `Colour ${colour}`, exact: true }).check()
       assert.equal((await orderOf(page)).length, 30)
-      await assertEveryLanguage(page, 'thirty ranked answers')
+      await assertVotersScreen(page, 'thirty ranked answers')
       await next.click()
       await page.getByRole('group', { name: 'Green' }).getByRole('radio', { name: '5' }).check()
-      await assertEveryLanguage(page, 'points')
+      await assertVotersScreen(page, 'points')
       await next.click()
       await page.getByRole('combobox', { name: 'Red' }).selectOption('70')
-      await assertEveryLanguage(page, 'many points')
+      await assertVotersScreen(page, 'many points')
       await next.click()
       await page.getByRole('checkbox', { name: 'Yellow' }).check()
-      await assertEveryLanguage(page, 'approval')
+      await assertVotersScreen(page, 'approval')
       await next.click()
       await atHeading(page, CHECK)
       assert.match(await page.locator('dl').innerText(), /Green: 5\s.*Red: 70\s.*Yellow\s/s)

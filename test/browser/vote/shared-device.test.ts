@@ -69,6 +69,7 @@ describe('a device that voters share', () => {
     await page.goto(linkOf(code))
     await page.getByRole('button', START).click()
     assert.equal(await page.getByLabel('Your voting code').inputValue(), code)
+    await page.getByText('Do others use this device?').click()
     await page.getByText('stays in the browser’s history').waitFor()
     await page.goBack()
     await page.getByRole('button', { name: 'Use the key on this device' }).click()

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { asResult, verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { press, tabTo } from './keyboard.ts'
-import { assertEveryLanguage, assertScreen, atHeading } from './screen.ts'
+import { assertScreen, assertVotersScreen, atHeading } from './screen.ts'
 import {
   aBrowser,
   makeOtherVotes,
@@ -84,7 +84,7 @@ describe("the voters' page in trouble", () => {
     await page.clock.install()
     await toCheck(page, stage, stage.code())
     // This also loads the other languages, which are missing offline.
-    await assertEveryLanguage(page, 'check')
+    await assertVotersScreen(page, 'check')
     await page.context().setOffline(true)
     await page.getByRole('button', CAST).click()
     await assertScreen(page, 'Your ballot is being cast', 'casting')
@@ -102,7 +102,7 @@ describe("the voters' page in trouble", () => {
     const { page } = await aBrowser(stage)
     await page.clock.install()
     await toCheck(page, stage, stage.code())
-    await assertEveryLanguage(page, 'check')
+    await assertVotersScreen(page, 'check')
     await page.context().setOffline(true)
     await page.getByRole('button', CAST).click()
     await atHeading(page, 'Your ballot is being cast')
@@ -171,7 +171,7 @@ describe("the voters' page in trouble", () => {
     await page.reload()
     await atHeading(page, 'Town vote')
     await page.getByText('Somebody has voted on this device').waitFor()
-    await page.getByText('any that you had not cast are gone').waitFor()
+    await page.getByText('any choices that you had not cast').waitFor()
     await page.context().close()
   })
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { press, tabTo } from './keyboard.ts'
-import { assertEveryLanguage, assertScreen, atHeading } from './screen.ts'
+import { assertScreen, assertVotersScreen, atHeading } from './screen.ts'
 import { aBrowser, onStage, type Stage, savedWith, toCheck } from './stage.ts'
 
 describe("the voters' page", () => {
@@ -83,7 +83,7 @@ describe("the voters' page", () => {
     await page.getByRole('button', { name: 'Beginnen' }).click()
     await page.getByRole('button', { name: 'Weiter' }).click()
     await atHeading(page, 'Soll die Brücke gebaut werden? Shall the bridge be built?')
-    await assertEveryLanguage(page, 'a translated question')
+    await assertVotersScreen(page, 'a translated question')
     await page.getByLabel('Ja Yes').check()
     await page.getByRole('button', { name: 'Weiter' }).click()
     // This question has no translation.

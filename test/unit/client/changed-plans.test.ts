@@ -52,7 +52,7 @@ describe('a voter whose election changes', () => {
       correct(chain, election, [BEN])
       const { cancelled, successor } = await voter.election(election)
       assert.deepEqual([cancelled?.reason, successor], [reason, COPY])
-      assert.deepEqual((await voter.election(COPY)).correction, { reason })
+      assert.deepEqual((await voter.election(COPY)).correction, { reason, hasLostBallots: true })
       await assert.rejects(voter.cast({ ...vote, election: COPY }), /wait for a new letter/)
     }))
 

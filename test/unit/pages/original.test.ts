@@ -25,7 +25,8 @@ function createElement(tag: string): object {
 async function unfoldedRule(rule: QuestionRule, answers: readonly string[]): Promise<string> {
   const election = { questions: [{ answers }], rules: { questions: [rule] } }
   const visit = { election, language: () => 'en', addTexts: async (texts: unknown) => () => texts }
-  return String((await openRules(visit as never, () => 1)).of(0))
+  const rules = await openRules(visit as never, () => 1)
+  return [rules.sides(0), rules.counting(0)].join('')
 }
 
 describe('blank lines and folded rules: an administrator that pads texts with invisible characters', () => {
@@ -52,6 +53,8 @@ describe('blank lines and folded rules: an administrator that pads texts with in
   it('cannot fold away which answer carries a motion', async () => {
     const answers = [`No${' '.repeat(200)}`, 'Yes']
     assert.match(await unfoldedRule(COMPANION.rules.questions[0]!, answers), /No.*is a vote for the motion/)
+    assert.match(await unfoldedRule(COMPANION.rules.questions[0]!, ['No', 'Yes']), /No.*is a vote for/)
+    assert.equal(await unfoldedRule(COMPANION.rules.questions[0]!, ['Yes', 'No']), '')
     assert.doesNotMatch(await unfoldedRule({ kind: 'seats', seats: 1, tieOrder: [1, 0] }, answers), /tie/)
   })
 })

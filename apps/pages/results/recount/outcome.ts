@@ -3,6 +3,7 @@
  * the certified one, and the outcome of each check.
  */
 
+import { joinSentences } from '../../../../client/format/index.ts'
 import { differenceOf, needsUrn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type AuditReport, isNotYet, isPending } from '../../../../core/election/audit/index.ts'
@@ -78,7 +79,7 @@ function leftOutOf({ texts: { recount }, format }: Words, { record, isWhole }: R
     ...(onPaper > 0 ? [recount.leftOut({ ballots: format.number(onPaper), count: onPaper })] : []),
     ...(revoked > 0 ? [recount.revoked({ ballots: format.number(revoked) })] : []),
   ]
-  return sentences.length > 0 && element('p', {}, sentences.join(' '), isWhole && ` ${recount.noOther}`)
+  return sentences.length > 0 && element('p', {}, joinSentences([...sentences, isWhole && recount.noOther]))
 }
 
 /** Whether the archive is sound, and is exactly the one that the network has certified. */

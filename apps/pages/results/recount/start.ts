@@ -2,6 +2,8 @@
  * Draws the first screen of a recount. It lets the visitor choose where the archive comes from, and shows the
  * estimated size of the download.
  */
+
+import { joinSentences } from '../../../../client/format/index.ts'
 import { ballotsOnBoard } from '../../../../client/index.ts'
 import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
@@ -83,7 +85,11 @@ export function startScreen(
           button(recount.here, recountHere),
           button(recount.save, save, { class: 'secondary' }),
         ),
-      section(recount.fileHeading, element('p', {}, recount.fileStory, ' ', recount.proofsStory), file),
+      section(
+        recount.fileHeading,
+        element('p', {}, joinSentences([recount.fileStory, recount.proofsStory])),
+        file,
+      ),
       ways(words, record?.draft.uuid),
     ],
   }

@@ -48,13 +48,15 @@ export async function loadAppearance(visit: Visit, voter: VotersClient): Promise
     notes: (place) => {
       const election = electionOf(visit)
       const { document, randomOrder } = election.appearance?.questions?.[place] ?? {}
-      const profiled = profiledAt(place)
       const hasLists = election.questions[place]!.kind === 'lists'
       return [
         document && documentOffer(document, () => voter.document(election, place), texts()),
-        profiled && bookletLine(profiled),
         randomOrder && element('p', { class: 'aside' }, hasLists ? texts().randomLists : texts().randomOrder),
       ]
+    },
+    progress: (place) => {
+      const profiled = profiledAt(place)
+      return profiled && bookletLine(profiled)
     },
     withProfile: (place, answer, row) => {
       const profiled = profiledAt(place)

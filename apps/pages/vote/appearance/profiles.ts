@@ -19,9 +19,9 @@ export interface Profiled extends QuestionAppearance {
   readonly texts: Texts
 }
 
-/** Says whether the booklet has arrived. */
+/** Says that the booklet is missing, until it has arrived. */
 export function bookletLine({ booklet, texts }: Profiled): HTMLElement {
-  const { line, show } = stateLine(texts.booklet)
+  const { line, show } = stateLine({ ...texts.booklet, loaded: '' })
   booklet.watch(() => show(booklet.state))
   return line
 }
@@ -62,7 +62,8 @@ function statement({ booklet, place, answers, texts }: Profiled, answer: number)
   summary.addEventListener('click', fit)
   booklet.watch(() => {
     const { content, state } = booklet
-    if (content === undefined) return body.replaceChildren(element('p', {}, texts.booklet[state]))
+    if (content === undefined)
+      return body.replaceChildren(element('p', {}, texts.booklet[state === 'failed' ? state : 'loading']))
     // The booklet's translations apply only here. Otherwise they could rename an answer.
     body.replaceChildren(prose(content.profiles[place]?.[answer]?.statement ?? '', content.translations))
     for (const link of body.querySelectorAll('a')) connectOnlyOnClick(link)

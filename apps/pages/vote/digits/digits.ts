@@ -2,12 +2,14 @@
  * Gets the check numbers of a ballot that has arrived, and shows them before its receipt
  * (docs/return-codes.md). The page loads this folder only if an election has return codes.
  */
+
+import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election } from '../../../../client/pages.ts'
 import { isVoid } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-digits.ts'
+import { notice } from '../../parts/notices.ts'
 import type { OwnBallot } from '../receipts.ts'
-import { panel, paragraph } from '../screens/parts.ts'
-import { type Digits, hasDigits, type Visit } from '../visit.ts'
+import { type Digits, electionOf, type Visit } from '../visit.ts'
 import { type DigitsState, digitsScreen } from './screen.ts'
 import { openTabBallots } from './tab.ts'
 
@@ -75,19 +77,21 @@ export async function loadDigits(visit: Visit): Promise<Digits> {
         requests.delete(tracker)
         visit.replace({ name: 'done' })
       }
-      const leave = (): void => {
+      const leave = (isMatched: boolean): void => {
         tab.remove(voterOf(own))
-        ownBallots.keep({ ...own, isPastDigits: true })
+        ownBallots.keep({ ...own, isPastDigits: true, isMatched })
         // The voter may have stayed for long, so the next screen must ask whether the ballot still counts.
         visit.memory.hasJustArrived = false
         visit.replace({ name: 'done' })
       }
       const outcome = outcomeOf(own, tracker)
-      return digitsScreen(visit, texts(), { election, outcome, isEarlier, again, leave })
+      return digitsScreen(visit, texts, { election, outcome, isEarlier, again, leave })
     },
     remove: (election, owner) =>
       owner === undefined ? tab.removeAll(`${election}/`) : tab.remove(voterOf({ election, owner })),
-    reminder: () => hasDigits(visit) && panel(paragraph(texts().reminder, ' ', texts().call)),
+    reminder: (elections = [electionOf(visit)]) =>
+      elections.some(({ uuid, provisions }) => provisions?.returnCodes && !ownIn(uuid)?.isMatched) &&
+      notice('act', joinSentences([texts().reminder, texts().call])),
   }
 }
 

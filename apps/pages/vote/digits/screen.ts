@@ -3,17 +3,20 @@
  * onlooker sees only how many numbers there are. It never advises waiting, because a cheating page would do
  * that until the closing.
  */
+
+import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election, QuestionDigits } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-digits.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
+import { notice } from '../../parts/notices.ts'
 import { errorDetails } from '../../parts/problem.ts'
-import { actions, lead, panel, paragraph } from '../screens/parts.ts'
+import { actions, lead, paragraph, strong } from '../screens/parts.ts'
 import type { Visit } from '../visit.ts'
 
 /** What the page knows of a ballot's check numbers. They are `lost` if this tab lacks the ballot's opening. */
 export type DigitsState =
-  | { readonly kind: 'asking' | 'lost' }
+  | { readonly kind: 'asking' | 'lost' | 'doubted' }
   | { readonly kind: 'failed'; readonly error: unknown }
   | { readonly kind: 'shown'; readonly digits: readonly QuestionDigits[] }
 
@@ -25,18 +28,22 @@ interface Check {
   /** Asks for the numbers again. */
   readonly again: () => void
   /** Deletes the numbers or the opening, and goes on to the receipt. */
-  readonly leave: () => void
+  readonly leave: (isMatched: boolean) => void
 }
 
 /** Shows the check numbers, or says what to do without them. */
-export function digitsScreen(visit: Visit, texts: Texts, check: Check): Screen {
+export function digitsScreen(visit: Visit, words: () => Texts, check: Check): Screen {
+  const texts = words()
   const { election, outcome, isEarlier, again, leave } = check
   const screen = (title: string, ...body: readonly Child[]): Screen => ({
     title,
     above: [element('p', { class: 'paper' }, element('strong', {}, foreign(election.name)))],
     body,
   })
-  const call = (when: string): HTMLElement => panel(paragraph(when, ' ', texts.call))
+  const call = (when: string): HTMLElement => notice('act', joinSentences([when, texts.call]))
+  const giveUp = button(texts.giveUp, () => leave(false), { class: 'plain' })
+  const doubt = (): void =>
+    visit.frame.show(() => digitsScreen(visit, words, { ...check, outcome: { kind: 'doubted' } }))
   switch (outcome.kind) {
     case 'asking':
       return screen(texts.arrived, element('p', { class: 'waiting lead' }, texts.asking), call(texts.ifNone))
@@ -44,7 +51,7 @@ export function digitsScreen(visit: Visit, texts: Texts, check: Check): Screen {
       return screen(
         texts.failed,
         call(texts.unchecked),
-        actions(button(visit.common().tryAgain, again), button(texts.giveUp, leave, { class: 'plain' })),
+        actions(button(visit.common().tryAgain, again), giveUp),
         errorDetails(outcome.error, visit.common()),
       )
     case 'lost':
@@ -52,17 +59,27 @@ export function digitsScreen(visit: Visit, texts: Texts, check: Check): Screen {
         texts.lost,
         lead(texts.lostWhy),
         call(texts.reminder),
-        actions(button(visit.texts().next, leave)),
+        actions(button(visit.texts().next, () => leave(false))),
+      )
+    case 'doubted':
+      return screen(
+        texts.callNow,
+        call(texts.unchecked),
+        actions(button(visit.texts().back, again, { class: 'secondary' }), giveUp),
       )
     case 'shown':
       return screen(
         texts.compare,
-        isEarlier && panel(texts.earlier),
+        isEarlier && notice('know', texts.earlier),
         paragraph(texts.how),
         numbersOf(election, outcome.digits),
-        call(texts.ifWrong),
+        strong(texts.match),
+        // Both answers look alike, so that habit does not choose one.
+        actions(
+          button(texts.yes, () => leave(true), { id: 'compared', class: 'secondary' }),
+          button(texts.no, doubt, { class: 'secondary' }),
+        ),
         paragraph(texts.neverType),
-        actions(button(texts.compared, leave, { id: 'compared' })),
       )
   }
 }

@@ -3,6 +3,7 @@ import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { element, foreign } from '../../parts/element.ts'
 import type { Choice } from '../choices.ts'
+import { background } from '../screens/parts.ts'
 import { type Asking, type Kind, type MethodOf, rowsOf } from './kind.ts'
 import { idOf } from './place.ts'
 
@@ -15,7 +16,7 @@ export function gradesKind(texts: () => Texts, methodOf: MethodOf): Kind {
       const grades = gradesOf(asking.question).map((grade, i) => ({ value: i + 1, text: foreign(grade) }))
       return graded(asking, grades, texts().noGrade)
     },
-    below: () => [element('p', { class: 'quiet' }, texts().answersPublic)],
+    below: () => [background(texts().answersPublic)],
     show: showGrades,
     mistake: (order, choice) => ({
       text: texts().noGrades,

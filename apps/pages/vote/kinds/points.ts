@@ -5,6 +5,7 @@
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { element, foreign } from '../../parts/element.ts'
+import { background } from '../screens/parts.ts'
 import { giveGrade, graded, gradeList, gradeNumbers, gradeOf, showGrades } from './grades.ts'
 import { type Asking, type Kind, type MethodOf, rowsOf } from './kind.ts'
 import { idOf } from './place.ts'
@@ -30,7 +31,7 @@ export function pointsKind(texts: () => Texts, methodOf: MethodOf): Kind {
             points.map((value) => ({ value, text: String(value) })),
           )
     },
-    below: () => [element('p', { class: 'quiet' }, texts().answersPublic)],
+    below: () => [background(texts().answersPublic)],
     show: (asking, root) => {
       showGrades(asking, root)
       for (const [i, field] of root.querySelectorAll<HTMLSelectElement>('.points select').entries())
@@ -55,7 +56,7 @@ function pointsField(asking: Asking, answer: string, place: number, points: read
 export function approvalKind(texts: () => Texts): Kind {
   return {
     hint: () => texts().approve,
-    below: () => [element('p', { class: 'quiet' }, texts().answersPublic)],
+    below: () => [background(texts().answersPublic)],
     numbers: ({ answers }, choice) => answers.map((_, place) => (choice.answers.includes(place) ? 1 : 0)),
   }
 }

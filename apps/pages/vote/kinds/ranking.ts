@@ -6,6 +6,7 @@
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { button, element, foreign } from '../../parts/element.ts'
+import { background } from '../screens/parts.ts'
 import { type Asking, type Kind, rowsOf } from './kind.ts'
 import { idOf, keepInPlace, spoken } from './place.ts'
 
@@ -22,10 +23,9 @@ export function rankingKind(texts: () => Texts): Kind {
         'section',
         { id: 'order', 'aria-labelledby': 'order-heading', hidden: true },
         element('h2', { id: 'order-heading' }, texts().order),
-        element('p', { class: 'hint' }, texts().orderHow),
         element('ol', { class: 'order' }),
       ),
-      element('p', { class: 'quiet' }, texts().rankingsPublic),
+      background(texts().rankingsPublic),
     ],
     show: (asking, root) => show(asking, root, texts()),
     words: ({ answers }, choice) => {

@@ -18,22 +18,21 @@ export function castingScreen(visit: Visit): Screen {
     const progress = texts.steps[casting?.step ?? 'encrypting']
     return {
       title: texts.casting,
-      body: [element('p', { id: 'progress', class: 'waiting lead' }, progress), element('p', {}, texts.stay)],
+      body: [element('p', { id: 'progress', class: 'waiting lead' }, progress), paragraph(texts.stay)],
     }
   }
   const { kind, error } = casting
-  const again = button(kind === 'unknown' ? texts.lookAgain : texts.castAgain, () => castNow(visit))
+  const again = button(kind === 'unknown' ? texts.lookAgain : visit.common().tryAgain, () => castNow(visit))
   const details = errorDetails(error, visit.common())
   const choices = button(texts.backToChoices, () => visit.go({ name: 'check' }), { class: 'plain' })
   if (casting.kind === 'unknown')
     return {
       title: texts.unknown,
       body: [
-        element('p', { class: 'lead' }, texts.unknownWhy),
-        element('p', {}, texts.unknownHow),
-        element('div', { class: 'actions' }, again),
-        element('p', {}, texts.unknownHelp),
-        visit.digits?.reminder(),
+        lead(texts.unknownWhy),
+        paragraph(texts.unknownHow),
+        actions(again),
+        visit.digits?.reminder() || paragraph(texts.unknownHelp),
         details,
       ],
     }

@@ -10,8 +10,9 @@ import { errorText } from '../../parts/problem.ts'
 import { castNow, prepared } from '../casting.ts'
 import { type Choice, isSkipped, NO_CHOICE } from '../choices.ts'
 import { electionOf, isOneBallot, type Visit } from '../visit.ts'
-import { custodyPlace } from './custody.ts'
+import { custodyWarning, rulesAndSecurity } from './custody.ts'
 import { endsSoon } from './ending.ts'
+import { actions, folded, paragraph, strong } from './parts.ts'
 
 /**
  * Shows the voter's choices for review. The ballot is encrypted now, before the voter decides whether to cast
@@ -21,24 +22,21 @@ export function checkScreen(visit: Visit): Screen {
   const { memory } = visit
   const texts = visit.texts()
   const { questions } = electionOf(visit)
+  const secrecy = visit.kinds?.secrecy(questions)
   const skipped = questions.filter((_, place) => isSkipped(memory.choices[place] ?? NO_CHOICE)).length
   return {
     title: texts.checkChoices,
     body: [
       endsSoon(visit),
-      skipped > 0 && element('p', {}, texts.skipped({ count: skipped })),
+      skipped > 0 && paragraph(texts.skipped({ count: skipped })),
       choicesOf(visit, (place) => changeButton(visit, place)),
-      memory.standing === 'voted' && element('p', {}, texts.replaces),
-      element('p', {}, visit.kinds?.secrecy(questions) ?? texts.secret),
-      custodyPlace(visit),
-      isOneBallot(visit) && element('p', { class: 'panel' }, texts.againUntilEnd),
-      element('p', { class: 'lead' }, element('strong', {}, texts.notYet)),
-      element(
-        'div',
-        { class: 'actions' },
-        button(texts.cast, () => castNow(visit), { id: 'cast' }),
-      ),
+      secrecy && paragraph(secrecy),
+      custodyWarning(visit),
+      isOneBallot(visit) && paragraph(texts.againUntilEnd),
+      strong(memory.standing === 'voted' ? texts.replaces : texts.notYet),
+      actions(button(texts.cast, () => castNow(visit), { id: 'cast' })),
       deviceTest(visit),
+      rulesAndSecurity(visit),
     ],
   }
 }
@@ -97,15 +95,7 @@ function deviceTest(visit: Visit): HTMLElement {
       commitment.textContent = errorText(error, visit.common())
     },
   )
-  return element(
-    'details',
-    {},
-    element('summary', {}, texts.test),
-    element('p', {}, texts.testWhy),
-    commitment,
-    element('p', {}, texts.testHow),
-    element('p', {}, open),
-  )
+  return folded(texts.test, paragraph(texts.testWhy), commitment, paragraph(texts.testHow), paragraph(open))
 }
 
 async function openBallot(visit: Visit): Promise<void> {
@@ -122,13 +112,11 @@ function testedScreen(visit: Visit, file: string, commitment: string): Screen {
   return {
     title: texts.tested,
     body: [
-      element('p', {}, texts.testedHelp),
+      paragraph(texts.testedHelp),
       element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, commitment),
-      element('p', {}, texts.testedChoices),
+      paragraph(texts.testedChoices),
       choicesOf(visit),
-      element(
-        'div',
-        { class: 'actions' },
+      actions(
         button(texts.saveTest, save, { class: 'secondary' }),
         button(texts.backToChoices, () => visit.replace({ name: 'check' })),
       ),

@@ -9,7 +9,7 @@ import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem
 import { typoIn, typoText } from '../typing.ts'
 import { currentElection, electionOf, emptyMemory, forgetBallot, isOneBallot, type Visit } from '../visit.ts'
 import { askCustody } from './custody.ts'
-import { paragraph } from './parts.ts'
+import { actions, folded, lead, paragraph } from './parts.ts'
 
 const FIELD = 'code'
 
@@ -83,13 +83,11 @@ export function codeScreen(visit: Visit, mistake?: () => string): Screen {
       mistake?.(),
     ),
     element('p', { id: 'progress', class: 'waiting', hidden: true }, checkingCode),
-    element(
-      'div',
-      { class: 'actions' },
+    actions(
       element('button', {}, next),
       button(back, () => history.back(), { class: 'plain' }),
     ),
-    memory.isFromLink && element('p', {}, texts().linkStays),
+    memory.isFromLink && folded(texts().shared, paragraph(texts().linkStays)),
   )
   return mistake === undefined
     ? { title: code, body: [fields] }
@@ -103,7 +101,7 @@ export function codeScreen(visit: Visit, mistake?: () => string): Screen {
 /** Offers the field for a key file, if voters may have keys and this device has none. */
 function keyFileOffer({ enrolment }: Visit): readonly Child[] {
   const voting = enrolment?.voting()
-  return voting === undefined || voting.code !== undefined ? [] : [paragraph(voting.need), voting.more]
+  return voting === undefined || voting.code !== undefined ? [] : [voting.more]
 }
 
 /** Looks up a voting code and goes to the first question. If the code is refused, shows the reason. */
@@ -172,19 +170,15 @@ export function standingScreen(visit: Visit): Screen {
   if (memory.standing === 'struck-off')
     return {
       title: all.struckOff,
-      body: [element('p', { class: 'lead' }, all.struckOffHelp), paragraph(all.struckOffWrong)],
+      body: [lead(all.struckOffHelp), paragraph(all.struckOffWrong)],
     }
   return {
     title: all.alreadyVoted,
     body: [
-      element('p', { class: 'lead' }, all.alreadyVotedHelp),
-      paragraph(all.alreadyVotedChange),
+      lead(all.alreadyVotedHelp),
+      !electionOf(visit).provisions?.returnCodes && paragraph(all.againUntilEnd),
       !isOneBallot(visit) &&
-        element(
-          'div',
-          { class: 'actions' },
-          button(all.change, () => visit.go({ name: 'question', place: 0 }), { class: 'secondary' }),
-        ),
+        actions(button(all.change, () => visit.go({ name: 'question', place: 0 }), { class: 'secondary' })),
       paragraph(all.alreadyVotedOther),
       visit.digits?.reminder(),
     ],

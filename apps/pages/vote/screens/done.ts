@@ -1,8 +1,8 @@
 /**
  * The screen that shows the receipt. It appears again after a reload, because people use it as proof that
  * they voted. This screen turns green only once the page knows, from certified state, that the ballot
- * counts. It is not green if a later ballot or a vote on paper has replaced the ballot, or if only
- * check numbers can show that all is well.
+ * counts. It is not green if a later ballot or a vote on paper has replaced the ballot, or if the voter has
+ * not confirmed the check numbers.
  */
 import { isUnderWay, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, element, foreign } from '../../parts/element.ts'
@@ -11,8 +11,8 @@ import type { Screen } from '../../parts/frame.ts'
 import { errorText } from '../../parts/problem.ts'
 import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
-import { electionOf, hasDigits, isOneBallot, removeReceipt, type Step, type Visit } from '../visit.ts'
-import { reasonLine } from './parts.ts'
+import { electionOf, isOneBallot, removeReceipt, type Step, type Visit } from '../visit.ts'
+import { actions, folded, paragraph, reasonLine } from './parts.ts'
 import { type Verdict, verdictOf } from './receipt.ts'
 
 /** The network's answer about the ballot. Neither field is set until the answer arrives. */
@@ -31,11 +31,10 @@ const findings = new WeakMap<Step, Finding>()
 export function doneScreen(visit: Visit, arrival: Arrival): Screen {
   const texts = visit.texts()
   const election = electionOf(visit)
-  const { name, closesAt } = election
+  const { name } = election
   const time = (at: number): string => writeTime(visit.language(), at)
   const { receipt } = arrival
   const voting = visit.enrolment?.voting()
-  const hasKey = voting?.code !== undefined
   const print = button(texts.print, () => window.print(), { class: 'secondary' })
   const save =
     receipt !== undefined &&
@@ -44,49 +43,46 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
   const counts = verdict === 'counts'
   const isVoting = counts && takesBallots(election)
   const canChange = isVoting && !isOneBallot(visit)
-  const isDone = counts && !hasDigits(visit)
+  const reminder = visit.digits?.reminder()
+  const isDone = counts && !reminder
   const title = isDone ? texts.done : texts[verdict ?? 'receipt']
   const open = error === undefined ? texts.checking : errorText(error, visit.common())
-  const help = verdict === undefined ? open : texts[isDone ? 'doneHelp' : (`${verdict}Help` as const)]
+  const help = verdict === undefined ? open : texts[counts ? 'doneHelp' : (`${verdict}Help` as const)]
   // After a cancellation, read the election again, because it may have a corrected copy.
   const toStart = verdict === 'cancelled' ? visit.restart : (): void => visit.go({ name: 'start' })
   return {
     title,
     body: [
-      element('div', { class: isDone && 'done' }, element('h1', {}, title), element('p', {}, help)),
-      (counts || verdict === undefined) && visit.digits?.reminder(),
-      verdict === 'replaced' && element('p', {}, texts.replacedWrong),
+      element('div', { class: isDone && 'done' }, element('h1', {}, title), paragraph(help)),
+      (counts || verdict === undefined) && reminder,
+      verdict === 'replaced' && paragraph(texts.replacedWrong),
       reasonLine(visit, election.cancelled?.reason),
       verdict !== undefined && element('h2', {}, texts.receipt),
-      counts && element('p', { class: 'unprinted' }, texts.receiptWhy),
+      isDone && element('p', { class: 'unprinted' }, texts.receiptWhy),
       facts([
         [texts.election, foreign(name)],
         [texts.arrived, time(arrival.time)],
         [texts.tracker, element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, arrival.tracker)],
       ]),
       element('p', { class: 'printed' }, texts.check, ': ', element('span', { dir: 'ltr' }, pageAddress())),
-      element('div', { class: 'actions' }, save, print),
-      isVoting && element('h2', {}, texts.later),
-      canChange &&
-        element('p', {}, hasKey ? texts.againUntilEnd : texts.changeUntil({ time: time(closesAt) })),
-      canChange && element('p', {}, texts.againIsSeen),
-      isVoting && element('p', {}, texts.resultAfter),
-      element(
-        'details',
-        {},
-        element('summary', {}, texts.shared),
-        isUnderWay(election) && voting?.keyWarning,
-        isUnderWay(election) && element('p', {}, texts.linkStays),
-        element('p', {}, texts.sharedHelp),
-        element(
-          'p',
-          {},
-          button(texts.remove, () => remove(visit), { class: 'secondary' }),
+      actions(save, print),
+      isVoting &&
+        folded(
+          texts.later,
+          canChange && paragraph(texts.againUntilEnd),
+          canChange && paragraph(texts.againIsSeen),
+          paragraph(texts.resultAfter),
         ),
+      folded(
+        texts.shared,
+        isUnderWay(election) && voting?.keyWarning,
+        isUnderWay(election) && paragraph(texts.linkStays),
+        paragraph(texts.sharedHelp),
+        paragraph(button(texts.remove, () => remove(visit), { class: 'secondary' })),
       ),
       // Offer a button that leads to the start screen, because Safari returns to this screen when the voter
       // opens the page's address again.
-      element('p', {}, button(texts.toStart, toStart, { class: 'plain' })),
+      paragraph(button(texts.toStart, toStart, { class: 'plain' })),
     ],
   }
 }

@@ -1,5 +1,6 @@
 /** Warns a voter shortly before voting closes. */
-import { element } from '../../parts/element.ts'
+
+import { notice } from '../../parts/notices.ts'
 import { writeTime } from '../../parts/times.ts'
 import { electionOf, type Visit } from '../visit.ts'
 
@@ -14,9 +15,5 @@ export function endsSoon(visit: Visit): HTMLElement | undefined {
   const { closesAt, series } = electionOf(visit)
   // The chair closes a motion by hand, so its planned closing would mislead.
   if (series?.kind === 'meeting' || closesAt - Date.now() > SOON_MS) return undefined
-  return element(
-    'p',
-    { class: 'panel' },
-    visit.texts().endsSoon({ time: writeTime(visit.language(), closesAt) }),
-  )
+  return notice('know', visit.texts().endsSoon({ time: writeTime(visit.language(), closesAt) }))
 }

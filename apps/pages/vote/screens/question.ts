@@ -12,7 +12,9 @@ import { linked } from '../../parts/prose.ts'
 import { type Choice, excessOf, isSingle, isSkipped, NO_CHOICE } from '../choices.ts'
 import { type Asking, type Kind, rowsOf } from '../kinds/kind.ts'
 import { electionOf, forgetBallot, type Say, type Step, type Visit } from '../visit.ts'
+import { rulesAndSecurity } from './custody.ts'
 import { endsSoon } from './ending.ts'
+import { actions, strong } from './parts.ts'
 
 type QuestionStep = Extract<Step, { readonly name: 'question' }>
 
@@ -32,31 +34,29 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
   const { questions } = electionOf(visit)
   const question = questions[step.place]!
   const { blank, min, max } = question
+  const number = questions.length > 1 && texts.place({ place: step.place + 1, all: questions.length })
   const heading = element(
     'h1',
     {},
-    element('span', { class: 'place' }, texts.place({ place: step.place + 1, all: questions.length })),
-    ' ',
+    number && element('span', { class: 'place' }, number, ' '),
     linked(question.question),
   )
   const wrong = mistake?.say(texts)
   const kind = visit.kinds?.of(question)
   const asking = askingOf(visit, step, mistake !== undefined)
   const clear = button(texts.clear, () => takeBack(visit, step), { id: 'clear', class: 'plain' })
-  const rules = visit.rules?.of(step.place)
-  const about = [rules && 'rules', 'range', wrong && 'mistake'].filter(Boolean).join(' ')
+  const task = kind?.hint(question) ?? visit.rules?.task(step.place) ?? texts.range(rangeValues(min, max))
   const answerRow = (answer: string, place: number): HTMLElement => {
     const cost = visit.rules?.cost(step.place, place)
     return row(visit, step, place, cost ? element('span', {}, foreign(answer), cost) : foreign(answer))
   }
   const fieldset = element(
     'fieldset',
-    { 'aria-describedby': about },
+    { 'aria-describedby': wrong ? 'range mistake' : 'range' },
     element('legend', {}, heading),
-    rules,
+    element('div', { id: 'range' }, strong(task), visit.rules?.sides(step.place)),
     ...(visit.appearance?.notes(step.place) ?? []),
     visit.notices?.withdrawals(step.place),
-    element('p', { id: 'range', class: 'hint' }, kind?.hint(question) ?? texts.range(rangeValues(min, max))),
     wrong !== undefined && element('p', { id: 'mistake', class: 'mistake' }, wrong),
     ...(kind?.controls?.(asking) ?? rowsOf(asking, answerRow)),
     ...(blank
@@ -69,17 +69,19 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
     visit.rules?.sum(step.place, NO_CHOICE) !== undefined && element('p', { id: 'sum' }),
     ...(kind?.below?.(asking) ?? []),
     kind !== undefined || isSingle(question) ? clear : element('p', { id: 'count', class: 'quiet' }),
-    element(
-      'div',
-      { class: 'actions' },
+    actions(
       element('button', {}, texts.next),
       button(texts.back, () => history.back(), { class: 'plain' }),
     ),
+    mistake === undefined && endsSoon(visit),
+    visit.rules?.counting(step.place),
+    question.kind === 'numbers' && rulesAndSecurity(visit),
+    visit.appearance?.progress(step.place),
   )
   visit.notices?.mark(step.place, fields)
   show(visit, step, fields)
-  const title = `${question.question} – ${texts.place({ place: step.place + 1, all: questions.length })}`
-  if (mistake === undefined || wrong === undefined) return { title, body: [endsSoon(visit), fields] }
+  const title = number ? `${question.question} – ${number}` : question.question
+  if (mistake === undefined || wrong === undefined) return { title, body: [fields] }
   const summary = mistakeSummary(texts.mistakes, [{ text: wrong, field: mistake.field }])
   return { title: visit.common().errorTitle({ title }), body: [summary, fields], focus: MISTAKES }
 }
@@ -173,8 +175,7 @@ function show(visit: Visit, step: QuestionStep, root: ParentNode): void {
 }
 
 function countText(visit: Visit, { max }: Question, { answers }: Choice): string {
-  const texts = visit.texts()
-  return answers.length === max ? texts.allChosen({ max }) : texts.chosen({ count: answers.length, max })
+  return visit.texts().chosen({ count: answers.length, max })
 }
 
 function takeBack(visit: Visit, step: QuestionStep): void {

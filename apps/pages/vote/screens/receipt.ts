@@ -11,6 +11,7 @@ import { searchVotes } from '../search.ts'
 import { typoIn, typoText } from '../typing.ts'
 import { isOneBallot, type Say, type Visit } from '../visit.ts'
 import { admit, codeField, codeLabel } from './code.ts'
+import { actions, lead, paragraph } from './parts.ts'
 
 /** An error message, and the field that it belongs to. */
 interface Wrong {
@@ -34,12 +35,7 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
       visit.frame.say(texts.checking)
       return act()
     }
-    return form(
-      check,
-      ...content,
-      progress,
-      element('div', { class: 'actions' }, element('button', {}, label)),
-    )
+    return form(check, ...content, progress, actions(element('button', {}, label)))
   }
   const file = element('input', { id: 'receipt-file', type: 'file' })
   const receiptMistake = mistakeAt('receipt-text')
@@ -61,8 +57,7 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
     text !== undefined &&
       wrong !== undefined &&
       mistakeSummary(texts.mistakes, [{ text, field: wrong.field }]),
-    element('h1', {}, texts.checkBallot),
-    element('p', {}, texts.checkBallotHelp),
+    element('h1', {}, texts.check),
     own !== undefined && part(texts.onThisDevice, () => checkReceipt(visit, own)),
     element('h2', {}, texts.byReceipt),
     part(
@@ -82,8 +77,7 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
       ...codeField(visit, codeLabel(visit, { class: 'field' }), hint, mistakeAt('code')),
     ),
   ]
-  const title =
-    wrong === undefined ? texts.checkBallot : visit.common().errorTitle({ title: texts.checkBallot })
+  const title = wrong === undefined ? texts.check : visit.common().errorTitle({ title: texts.check })
   return { title, body, focus: wrong && MISTAKES }
 }
 
@@ -155,11 +149,9 @@ function answer(visit: Visit, kind: Answer): Screen {
   return {
     title: texts[kind],
     body: [
-      element('p', { class: 'lead' }, texts[`${kind}Help`]),
-      kind === 'replaced' && element('p', {}, texts.replacedWrong),
-      element(
-        'div',
-        { class: 'actions' },
+      lead(texts[`${kind}Help`]),
+      kind === 'replaced' && paragraph(texts.replacedWrong),
+      actions(
         button(texts.checkAnother, () => visit.replace({ name: 'receipt' }), { class: 'secondary' }),
         canVote && button(texts.voteAgain, () => visit.go({ name: 'code' }), { class: 'plain' }),
         button(texts.toStart, visit.restart, { class: 'plain' }),

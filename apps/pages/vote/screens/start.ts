@@ -1,10 +1,13 @@
 /**
  * The first screens: the list of elections, and an election's start screen, which says when and how to vote.
  */
+
+import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election, ListedElection } from '../../../../client/pages.ts'
 import { statusOf, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
+import { notice } from '../../parts/notices.ts'
 import { errorDetails, errorText } from '../../parts/problem.ts'
 import { prose } from '../../parts/prose.ts'
 import { writeTime } from '../../parts/times.ts'
@@ -12,7 +15,8 @@ import { type OwnBallot, UNKNOWN_OWNER } from '../receipts.ts'
 import { plainCode } from '../typing.ts'
 import { electionOf, emptyMemory, isOneBallot, ownBallot, type Visit } from '../visit.ts'
 import { admit } from './code.ts'
-import { lead, panel, paragraph, reasonLine, resultsOf } from './parts.ts'
+import { rulesAndSecurity } from './custody.ts'
+import { actions, lead, paragraph, reasonLine, resultsOf, strong } from './parts.ts'
 
 /**
  * Returns the screen that is shown while the client loads. It already asks for the letter, unless the site
@@ -31,10 +35,8 @@ export function failureScreen({ texts, common, begin }: Visit, error: unknown, a
   return {
     title: texts().failed,
     body: [
-      element('p', { class: 'lead' }, errorText(error, common())),
-      element(
-        'div',
-        { class: 'actions' },
+      lead(errorText(error, common())),
+      actions(
         button(common().tryAgain, again),
         button(texts().toStart, () => begin(), { class: 'plain' }),
       ),
@@ -61,7 +63,7 @@ export function listScreen(visit: Visit): Screen {
   return elections.length === 0
     ? {
         title: texts().noVote,
-        body: [element('p', { class: 'lead' }, texts().noVoteHelp), otherLinks(visit)],
+        body: [lead(texts().noVoteHelp), otherLinks(visit)],
       }
     : {
         title: texts().chooseVote,
@@ -79,10 +81,19 @@ export function startScreen(visit: Visit): Screen {
   const isEnrolling = !hasOtherLink(visit)
   const state =
     (isEnrolling ? enrolment?.start() : undefined) ?? notices?.waiting(election) ?? stateOf(visit, election)
-  const changes = notices?.changes(election) ?? []
+  const again = ownBallot(visit)?.arrived === undefined && notices?.voteAgain(election)
   return {
     title: name,
-    body: [heading, ...changes, about, visit.rules?.quorum(), ...state, enrolment?.end(), otherLinks(visit)],
+    // The description can have any length, so it follows the main button.
+    body: [
+      heading,
+      again && notice('act', again),
+      ...state,
+      about,
+      enrolment?.end(),
+      rulesAndSecurity(visit),
+      otherLinks(visit),
+    ],
   }
 }
 
@@ -91,14 +102,14 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
   const time = (at: number): string => writeTime(visit.language(), at)
   const { uuid, opensAt, closesAt, reason, cancelled } = election
   const more = (text: string): HTMLElement =>
-    element('div', { class: 'actions' }, element('a', { class: 'button', href: resultsOf(uuid) }, text))
+    actions(element('a', { class: 'button', href: resultsOf(uuid) }, text))
   switch (statusOf(election)) {
     case 'draft':
     case 'frozen':
       return [
         lead(texts.notOpenYet),
-        element('p', {}, texts.opensAt({ time: time(opensAt) })),
-        element('p', {}, texts.keepCode),
+        paragraph(texts.opensAt({ time: time(opensAt) })),
+        paragraph(texts.keepCode),
       ]
     case 'open':
       return openState(visit, time(closesAt))
@@ -109,7 +120,7 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
     case 'tallied':
       return [
         lead(texts.ended),
-        element('p', {}, texts.endedAt({ time: time(closesAt) })),
+        paragraph(texts.endedAt({ time: time(closesAt) })),
         more(texts.toResult),
         otherVote(visit),
       ]
@@ -118,8 +129,8 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
     case 'decrypting':
       return [
         lead(texts.ended),
-        element('p', {}, texts.endedAt({ time: time(closesAt) })),
-        element('p', {}, texts.resultLater),
+        paragraph(texts.endedAt({ time: time(closesAt) })),
+        paragraph(texts.resultLater),
         more(texts.toTurnout),
       ]
   }
@@ -133,16 +144,12 @@ function otherVote(visit: Visit): HTMLElement {
     history.pushState(history.state, '')
     return visit.begin()
   }
-  return element('p', {}, button(visit.texts().otherVote, leave, { class: 'plain' }))
+  return paragraph(button(visit.texts().otherVote, leave, { class: 'plain' }))
 }
 
 function openState(visit: Visit, until: string): readonly Child[] {
   const texts = visit.texts()
-  const {
-    need = texts.needLetter,
-    code,
-    more,
-  } = (hasOtherLink(visit) ? undefined : visit.enrolment?.voting()) ?? {}
+  const { need, code, more } = (hasOtherLink(visit) ? undefined : visit.enrolment?.voting()) ?? {}
   // Show stored ballots as the voter's own only if the link from a letter identifies the voter. Otherwise
   // they may belong to someone who used the device earlier.
   const own = visit.memory.isFromLink ? ownBallot(visit) : undefined
@@ -158,18 +165,16 @@ function openState(visit: Visit, until: string): readonly Child[] {
     ...(own === undefined ? unclaimedPanels(visit) : ownPanels(visit, own)),
     visit.memory.isInterrupted === true &&
       ownBallot(visit)?.sent === undefined &&
-      panel(
-        ownBallot(visit)?.arrived === undefined && element('p', {}, element('strong', {}, texts.notYet)),
-        element('p', {}, texts.interrupted),
+      notice(
+        'act',
+        ownBallot(visit)?.arrived === undefined && strong(texts.notYet),
+        paragraph(texts.interrupted),
       ),
-    element('p', { class: 'lead' }, texts.until({ time: until })),
-    !hasOtherLink(visit) && element('p', {}, need),
-    element('p', {}, texts.againUntilEnd),
+    paragraph(joinSentences([texts.until({ time: until }), visit.notices?.deadline(electionOf(visit))])),
+    need && paragraph(need),
     code !== undefined &&
       element('p', { id: 'progress', class: 'waiting', hidden: true }, texts.checkingCode),
-    element(
-      'div',
-      { class: 'actions' },
+    actions(
       hasVoted && button(texts.showReceipt, () => visit.go({ name: 'done' })),
       !(hasVoted && isOneBallot(visit)) &&
         button(hasVoted ? texts.change : texts.start, begin, {
@@ -178,6 +183,7 @@ function openState(visit: Visit, until: string): readonly Child[] {
         }),
       (hasVoted || code !== undefined) && button(texts.otherCode, beginAfresh, { class: 'plain' }),
     ),
+    need === undefined && !hasOtherLink(visit) && !hasVoted && paragraph(texts.needLetter),
     more,
   ]
 }
@@ -200,15 +206,15 @@ function keyInstead(visit: Visit): HTMLElement {
     visit.owner = undefined
     return visit.begin(electionOf(visit).uuid)
   }
-  return panel(element('p', {}, otherLink), element('p', {}, button(useKey, forgetLink, { id: 'own-key' })))
+  return notice('act', paragraph(otherLink), paragraph(button(useKey, forgetLink, { id: 'own-key' })))
 }
 
 /** Shows the state of the ballots that this voter cast on this device. */
 function ownPanels({ texts, digits }: Visit, { sent, arrived }: OwnBallot): readonly Child[] {
   const { notArrived, notArrivedHelp, votedHere } = texts()
   return [
-    sent !== undefined && panel(element('h2', {}, notArrived), element('p', {}, notArrivedHelp)),
-    arrived !== undefined && panel(element('p', {}, votedHere)),
+    sent !== undefined && notice('act', element('h2', {}, notArrived), paragraph(notArrivedHelp)),
+    arrived !== undefined && notice('know', paragraph(votedHere)),
     arrived !== undefined && digits?.reminder(),
   ]
 }
@@ -224,9 +230,9 @@ function unclaimedPanels(visit: Visit): readonly Child[] {
     visit.go({ name: 'done' })
   }
   return [
-    stored?.sent !== undefined && panel(element('p', {}, notArrivedHere)),
+    stored?.sent !== undefined && notice('act', paragraph(notArrivedHere)),
     stored?.arrived !== undefined &&
-      panel(element('p', {}, somebodyVoted), element('p', {}, button(thatWasMe, claim, { class: 'plain' }))),
+      notice('know', paragraph(somebodyVoted), paragraph(button(thatWasMe, claim, { class: 'plain' }))),
   ]
 }
 

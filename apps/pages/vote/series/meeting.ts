@@ -1,8 +1,8 @@
 /** Makes the page follow a meeting: to each motion when it opens, and to the verdict when it is counted. */
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { hasResult, takesBallots } from '../../../../core/ledger/record/status.ts'
+import { notice } from '../../parts/notices.ts'
 import { errorText } from '../../parts/problem.ts'
-import { panel } from '../screens/parts.ts'
 import { nextPaper, type Turn, type VerdictOf, type Way } from './state.ts'
 import { enter, forgetCode, leave, refresh } from './steps.ts'
 
@@ -61,7 +61,7 @@ async function addVerdict(
   turn.verdicts.set(election.uuid, () => [])
   const draw = await verdicts
     .then((verdictOf) => verdictOf(election))
-    .catch((error: unknown) => () => [panel(errorText(error, common()))])
+    .catch((error: unknown) => () => [notice('know', errorText(error, common()))])
   turn.verdicts.set(election.uuid, draw)
   refresh(way, turn)
   const shown = document.querySelector<HTMLElement>(`#paper-${election.uuid} .verdict`)

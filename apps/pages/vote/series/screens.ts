@@ -1,16 +1,19 @@
 /** The screens of a series: its start, the overview with all receipts, and the frame of each ballot paper. */
+
+import { joinSentences } from '../../../../client/format/index.ts'
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { hasResult, isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type Child, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { Screen } from '../../parts/frame.ts'
+import { notice } from '../../parts/notices.ts'
 import { errorText } from '../../parts/problem.ts'
 import { prose } from '../../parts/prose.ts'
 import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
-import { actions, lead, panel, paragraph, reasonLine, resultsOf } from '../screens/parts.ts'
+import { actions, folded, lead, paragraph, reasonLine, resultsOf, strong } from '../screens/parts.ts'
 import { otherLinks } from '../screens/start.ts'
-import { electionOf, hasDigits, removeReceipt } from '../visit.ts'
+import { electionOf, removeReceipt } from '../visit.ts'
 import { canVote, isDue, nextPaper, type Turn, type Way } from './state.ts'
 import { enter, forgetCode, leave } from './steps.ts'
 
@@ -23,11 +26,11 @@ export function seriesStart({ visit, texts, name, isMeeting, first, turn }: Way)
     title: name,
     body: [
       element('h1', {}, foreign(name)),
-      visit.memory.isInterrupted === true && panel(interrupted),
+      visit.memory.isInterrupted === true && notice('know', interrupted),
       lead(isOver ? texts().meetingOver : how),
       isOver && reasonLine(visit, first.cancelled?.reason),
-      paragraph(needLetter, ' ', texts().resume),
       actions(button(start, begin, { id: 'start' })),
+      paragraph(joinSentences([needLetter, texts().resume])),
       otherLinks(visit),
     ],
   }
@@ -45,18 +48,24 @@ export function framed(way: Way, turn: Turn, screen: Screen): Screen {
     leave(way, turn)
   }
   const place = !way.isMeeting && element('span', { class: 'place' }, texts().paper(placeOf(turn, uuid)))
-  const about = [description !== '' && prose(description), visit.rules?.quorum()]
   const exit =
     step.name === 'casting'
       ? visit.memory.casting?.kind === 'unknown' &&
         button(texts().overview, () => visit.guide?.restart(), PLAIN)
-      : button(texts().skip, skip, { id: 'skip', ...PLAIN })
+      : button(way.isMeeting ? texts().overview : texts().skip, skip, { id: 'skip', ...PLAIN })
   return {
     ...screen,
     title: `${screen.title} – ${name}`,
     above: [
-      element('p', { class: 'paper' }, place, ' ', element('strong', {}, foreign(name))),
-      ...(isFirst ? about : []),
+      // A motion's name would repeat its question.
+      element(
+        'p',
+        { class: 'paper' },
+        place,
+        ' ',
+        element('strong', {}, foreign(way.isMeeting ? way.name : name)),
+      ),
+      isFirst && description !== '' && prose(description),
     ],
     body: [...screen.body, exit && paragraph(exit)],
   }
@@ -74,7 +83,9 @@ export function overviewScreen(way: Way, turn: Turn): Screen {
   const [common, texts] = [visit.texts(), way.texts()]
   const { papers = [], code, unready, trouble } = turn
   const allCount = !isMeeting && unready === 0 && papers.every((paper) => ownCounts(way, paper))
-  const isDone = allCount && !hasDigits(visit)
+  const cast = papers.filter(({ status }) => status.tracker !== undefined)
+  const reminder = visit.digits?.reminder(cast.map(({ election }) => election))
+  const isDone = allCount && !reminder
   const heading = isDone ? common.done : texts.yourPapers
   const finish = (): void => {
     forgetCode(way, turn)
@@ -95,15 +106,19 @@ export function overviewScreen(way: Way, turn: Turn): Screen {
       trouble !== undefined &&
         element('p', { class: 'mistakes', role: 'alert' }, errorText(trouble, visit.common())),
       ...(isMeeting ? meetingState(way, turn) : papersState(way, turn)),
-      papers.some(({ status }) => status.tracker !== undefined) && visit.digits?.reminder(),
+      reminder,
       ...(isMeeting ? latestFirst(papers) : papers).map((paper) => paperSection(way, turn, paper)),
-      hasReceipts && element('p', { class: 'unprinted' }, common.receiptWhy),
-      papers.some((paper) => canVote(paper) && !isDue(paper)) && paragraph(common.againIsSeen),
       code === undefined && paragraph(texts.forgotten),
       actions(
         code !== undefined && button(texts.finish, finish, { id: 'finish', class: 'secondary' }),
         hasReceipts && button(common.print, () => window.print(), { id: 'print', class: 'secondary' }),
       ),
+      cast.length > 0 &&
+        folded(
+          common.later,
+          paragraph(common.receiptWhy),
+          cast.some(canVote) && paragraph(common.againIsSeen),
+        ),
       sharedDevice(way, turn, hasReceipts),
       code === undefined && paragraph(button(common.toStart, () => visit.begin(way.id), PLAIN)),
     ],
@@ -128,7 +143,7 @@ function papersState(way: Way, turn: Turn): readonly Child[] {
   const label = next && texts.next(placeOf(turn, next.election.uuid))
   return [
     count > 0 && lead(texts.due({ count })),
-    turn.unready > 0 && panel(texts.unready),
+    turn.unready > 0 && notice('know', texts.unready),
     next && label && actions(button(label, () => enter(way, turn, next), { id: 'next-paper' })),
   ]
 }
@@ -164,24 +179,26 @@ function paperSection(way: Way, turn: Turn, paper: OwnPaper): HTMLElement {
     receipt !== undefined && act('save', texts.saveReceipt, () => save(receipt)),
     hasResult(paper.election) && element('li', {}, result),
   ]
+  const again = paper.status.tracker === undefined && visit.notices?.voteAgain(paper.election)
+  const changes = visit.notices?.changes(paper.election) ?? []
   const number = element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, tracker)
   return element(
     'section',
     { id: `paper-${uuid}`, class: 'paper' },
     element('h2', { id: `name-${uuid}` }, place, ' ', foreign(name)),
     ...(turn.verdicts.get(uuid)?.() ?? []),
-    ...(visit.notices?.changes(paper.election) ?? []),
+    again && strong(again),
     ...(isVoid(paper.election) ? [] : statusLines(way, paper)),
     ...electionLines(way, paper),
     tracker !== undefined && paragraph(element('span', { class: 'place' }, texts.tracker), ' ', number),
     links.some(Boolean) && element('ul', { class: 'links' }, ...links),
+    changes.some(Boolean) && folded(texts.rules, ...changes),
   )
 }
 
 function statusLines(way: Way, paper: OwnPaper): readonly Child[] {
   const [common, texts] = [way.visit.texts(), way.texts()]
   const { election, status } = paper
-  const strong = (text: string): HTMLElement => paragraph(element('strong', {}, text))
   if (status.whyInvalid !== undefined) return [strong(common.invalid[status.whyInvalid])]
   if (!status.isOnRoll) return [strong(texts.notListed)]
   if (status.isStruckOff) return [strong(common.struckOff), paragraph(common.struckOffWrong)]
@@ -205,11 +222,11 @@ function electionLines({ visit, isMeeting }: Way, paper: OwnPaper): readonly Chi
     ]
   if (election.awaitsOpening) return [paragraph(texts.notOpenYet)]
   if (isUpcoming(election)) return [paragraph(texts.opensAt(time(opensAt)))]
-  const until = isDue(paper) ? texts.until : texts.changeUntil
-  if (takesBallots(election)) return [!isMeeting && canVote(paper) && paragraph(until(time(closesAt)))]
+  const until = joinSentences([texts.until(time(closesAt)), visit.notices?.deadline(election)])
+  if (takesBallots(election)) return [!isMeeting && canVote(paper) && paragraph(until)]
   return (
     visit.notices?.waiting(election) ?? [
-      !hasResult(election) && paragraph(texts.ended, ' ', texts.resultLater),
+      !hasResult(election) && paragraph(joinSentences([texts.ended, texts.resultLater])),
     ]
   )
 }
@@ -223,10 +240,8 @@ function sharedDevice(way: Way, turn: Turn, hasReceipts: boolean): HTMLElement {
     forgetCode(way, turn)
     return visit.begin(way.id)
   }
-  return element(
-    'details',
-    {},
-    element('summary', {}, shared),
+  return folded(
+    shared,
     paragraph(linkStays),
     hasReceipts && paragraph(sharedHelp),
     hasReceipts && paragraph(button(way.texts().remove, remove, { class: 'secondary' })),

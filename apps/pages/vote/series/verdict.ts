@@ -1,5 +1,5 @@
 /** Draws the verdict of a motion in a few lines. The observers' page has the whole result. */
-import { createFormat } from '../../../../client/format/index.ts'
+import { createFormat, joinSentences } from '../../../../client/format/index.ts'
 import { recordBehind, recordFigures } from '../../../../client/index.ts'
 import type { Voter } from '../../../../client/pages.ts'
 import { decide, ENGLISH_VERDICTS, type QuestionView, resultView } from '../../../../client/verdict/index.ts'
@@ -25,7 +25,7 @@ export async function loadVerdicts(visit: Visit, voter: Pick<Voter, 'result'>): 
       const lines = view.questions.flatMap((question) =>
         linesOf(question, election.name, decision.columns.length - 1),
       )
-      const turnout = element('p', { class: 'quiet' }, view.turnout.join(' '))
+      const turnout = element('p', { class: 'quiet' }, joinSentences(view.turnout))
       return [element('div', { class: 'panel verdict' }, ...lines, turnout)]
     }
   }
@@ -40,8 +40,8 @@ function linesOf(
   const rows = table?.rows.map((row) => element('li', {}, foreign(row.name), ': ', row.cells[total]))
   return [
     question !== name && paragraph(foreign(question)),
-    headline.length > 0 && element('p', { class: 'lead' }, element('strong', {}, headline.join(' '))),
-    reasons.length > 0 && paragraph(reasons.join(' ')),
+    headline.length > 0 && element('p', { class: 'lead' }, element('strong', {}, joinSentences(headline))),
+    reasons.length > 0 && paragraph(joinSentences(reasons)),
     rows && element('ul', {}, ...rows),
   ]
 }

@@ -6,7 +6,8 @@ import { button, element, form } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { MISTAKES, type Mistake, mistakeSummary } from '../../../parts/problem.ts'
 import { codeField } from '../../screens/code.ts'
-import { actions, lead, paragraph } from '../../screens/parts.ts'
+import { rulesAndSecurity } from '../../screens/custody.ts'
+import { actions, folded, paragraph } from '../../screens/parts.ts'
 import { plainCode } from '../../typing.ts'
 import { emptyMemory } from '../../visit.ts'
 import { keyInFile } from '../key-file.ts'
@@ -29,12 +30,10 @@ export function saveScreen(state: State, key: Key): Screen {
     title: texts.saveStep,
     body: [
       element('h1', { class: 'unprinted' }, texts.saveStep),
-      element('div', { class: 'unprinted' }, lead(texts.forgets), paragraph(texts.saveHelp)),
+      element('p', { class: 'unprinted' }, texts.forgets),
       ...copyControls(state, key),
-      element(
-        'details',
-        { class: 'unprinted' },
-        element('summary', {}, texts.writeDown),
+      folded(
+        texts.writeDown,
         paragraph(texts.writeDownHelp),
         // The code cannot be selected, because a copy in the clipboard would pass the check and then get lost.
         element('p', { class: 'exact lead unselectable', dir: 'ltr', translate: 'no' }, key.code),
@@ -44,6 +43,8 @@ export function saveScreen(state: State, key: Key): Screen {
       enrolledAs(state, key, texts.keyOf),
       ...usedLetter(state, key),
       actions(button(visit.texts().next, next, { id: 'to-check' })),
+      key.letter && rulesAndSecurity(visit),
+      folded(visit.texts().shared, paragraph(texts.saveHelp), !key.letter && paragraph(texts.logOut)),
     ],
   }
 }
@@ -61,7 +62,6 @@ export function checkCopyScreen(state: State, key: Key, mistake?: () => Mistake)
     body: [
       wrong && mistakeSummary(visit.texts().mistakes, [wrong]),
       element('h1', {}, texts.checkCopy),
-      lead(texts.checkCopyHelp),
       element('label', { for: FILE, class: 'field' }, texts.chooseCopy),
       wrong?.field === FILE && element('p', { class: 'mistake' }, wrong.text),
       paragraph(file),

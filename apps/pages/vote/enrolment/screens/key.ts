@@ -2,11 +2,15 @@
  * Draws the screen that shows an enrolled voter's key. The screen explains where the key is stored, how to
  * make a copy, and how to remove the key.
  */
+
+import { joinSentences } from '../../../../../client/format/index.ts'
 import { isUpcoming } from '../../../../../core/ledger/record/status.ts'
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
+import { notice } from '../../../parts/notices.ts'
 import { writeTime } from '../../../parts/times.ts'
-import { actions, paragraph } from '../../screens/parts.ts'
+import { rulesAndSecurity } from '../../screens/custody.ts'
+import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
 import { emptyMemory } from '../../visit.ts'
 import { linkOf, saveKey } from '../key-file.ts'
 import type { Key } from '../keys.ts'
@@ -25,44 +29,33 @@ export function keyScreen(state: State, key: Key): Screen {
   const { opensAt } = election
   const isBefore = isUpcoming(election)
   const isFinished = state.hasJustEnrolled === true && key.isCopied === true
-  const [title, help] = isFinished ? [texts.enrolled, texts.enrolledHelp] : [texts.deviceKey, texts.ifYou]
+  const title = isFinished ? texts.enrolled : texts.deviceKey
+  const lines =
+    isFinished && isBefore
+      ? [texts.enrolledHelp({ time: writeTime(visit.language(), opensAt) }), texts.lookLater]
+      : [texts.keyHere, key.isCopied === true && texts.copyChecked]
+  const [buttons, printout] = copyControls(state, key)
   return {
     title,
     body: [
       element('h1', {}, title),
       enrolledAs(state, key, texts.enrolledAs),
       isBefore && copyReminder(state, key),
-      isBefore && !isFinished && element('p', { class: 'lead unprinted' }, texts.somebodyEnrolled),
-      isBefore &&
-        element('p', { class: 'lead unprinted' }, help({ time: writeTime(visit.language(), opensAt) })),
-      isBefore && element('p', { class: 'unprinted' }, texts.lookLater),
-      element('p', { class: 'unprinted' }, key.hidesWhoVotes ? texts.hidden : texts.seen),
+      element('p', { class: 'unprinted' }, joinSentences(lines)),
       ...usedLetter(state, key),
-      element('h2', {}, texts.key),
-      element('p', { class: 'unprinted' }, texts.keyHere),
-      element('p', { class: 'unprinted' }, key.isCopied === true ? texts.copyChecked : texts.forgets),
-      ...copyControls(state, key),
-      element(
-        'details',
-        { class: 'unprinted' },
-        element('summary', {}, texts.move),
+      !isFinished && buttons,
+      printout,
+      folded(
+        texts.move,
         paragraph(texts.moveHelp),
         qrCode(linkOf(key), texts.key),
         code(key),
+        isFinished && buttons,
       ),
-      element(
-        'details',
-        { class: 'unprinted' },
-        element('summary', {}, texts.shared),
-        paragraph(texts.removeHelp),
-        element('p', {}, removeButton(state)),
-      ),
+      folded(visit.texts().shared, paragraph(texts.removeHelp), paragraph(removeButton(state))),
       remains(state, { hides: key.hidesWhoVotes, logIn: key.letter === undefined }),
-      element(
-        'p',
-        {},
-        button(visit.texts().toStart, () => visit.go({ name: 'start' }), { class: 'plain' }),
-      ),
+      rulesAndSecurity(visit),
+      paragraph(button(visit.texts().toStart, () => visit.go({ name: 'start' }), { class: 'plain' })),
     ],
   }
 }
@@ -77,25 +70,24 @@ export function enrolledAs(state: State, { nonce }: Key, nameLabel: string): Chi
     element('p', { class: 'lead' }, label, ': ', element('strong', { dir: 'auto', translate: 'no' }, value))
   const lines =
     person === 'unconfirmed'
-      ? [element('p', { class: 'lead' }, texts.nameUnconfirmed)]
+      ? [lead(texts.nameUnconfirmed)]
       : [
           element('p', { dir: 'auto', translate: 'no' }, state.election.name),
           fact(nameLabel, person.name),
           fact(texts.votes, person.votes),
-          element('p', {}, texts.otherName),
+          paragraph(texts.otherName),
         ]
   const again = button(texts.enrolAgain, () => enrolAgain(state, nonce), { class: 'secondary' })
-  return element('div', { class: 'unprinted' }, ...lines, element('p', {}, again))
+  return element('div', { class: 'unprinted' }, ...lines, paragraph(again))
 }
 
 /** Returns the notices to show to a voter who has exchanged a letter for the key. */
 export function usedLetter({ visit, texts }: State, { letter }: Key): readonly Child[] {
   if (letter === undefined) return []
   const { closesAt, wasExchanged, earlier } = letter
-  const paragraph = (text: string): HTMLElement => element('p', { class: 'unprinted' }, text)
   return [
-    wasExchanged && earlier.length === 0 && paragraph(texts().letterBefore),
-    Date.now() < closesAt && paragraph(texts().letterDone({ time: writeTime(visit.language(), closesAt) })),
+    wasExchanged && earlier.length === 0 && notice('act', texts().letterBefore),
+    Date.now() < closesAt && background(texts().letterDone({ time: writeTime(visit.language(), closesAt) })),
   ]
 }
 
@@ -115,12 +107,8 @@ export function copyControls(state: State, key: Key): readonly Child[] {
 export function copyReminder({ visit, texts }: State, { isCopied }: Key): Child {
   if (isCopied === true) return false
   const go = (): void => visit.go({ name: 'enrolment', view: 'save' })
-  return element(
-    'div',
-    { class: 'panel unprinted' },
-    paragraph(texts().noCopy),
-    paragraph(button(texts().makeCopy, go, { id: 'make-copy' })),
-  )
+  const make = button(texts().makeCopy, go, { id: 'make-copy' })
+  return element('div', { class: 'unprinted' }, notice('act', paragraph(texts().noCopy), make))
 }
 
 /** Returns the section that appears only in print. */
@@ -130,11 +118,11 @@ function printed({ visit, election, texts }: State, key: Key): HTMLElement {
     'div',
     { class: 'printed' },
     element('p', { class: 'lead' }, foreign(election.name)),
-    element('p', {}, visit.texts().opensAt({ time: writeTime(visit.language(), election.opensAt) })),
-    element('p', {}, paperHelp),
+    paragraph(visit.texts().opensAt({ time: writeTime(visit.language(), election.opensAt) })),
+    paragraph(paperHelp),
     qrCode(linkOf(key), texts().key),
-    element('p', {}, address, ': ', element('span', { dir: 'ltr' }, location.origin + location.pathname)),
-    element('p', {}, texts().code, ': ', element('span', { class: 'exact', dir: 'ltr' }, key.code)),
+    paragraph(address, ': ', element('span', { dir: 'ltr' }, location.origin + location.pathname)),
+    paragraph(texts().code, ': ', element('span', { class: 'exact', dir: 'ltr' }, key.code)),
   )
 }
 
@@ -148,7 +136,7 @@ export function showKey(state: State): HTMLElement {
     state.hasJustEnrolled = false
     state.visit.go({ name: 'enrolment', view: 'key' })
   }
-  return element('div', { class: 'actions' }, button(state.texts().showKey, show, { class: 'secondary' }))
+  return actions(button(state.texts().showKey, show, { class: 'secondary' }))
 }
 
 /** Returns the button that removes the key. */

@@ -2,21 +2,21 @@
  * Draws the screens for exchanging a letter for a key. They show the deadline, ask for the letter's code, and
  * report the progress.
  */
+
+import { joinSentences } from '../../../../../client/format/index.ts'
 import { button, type Child, element, form } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { codeOf, errorDetails, errorText, MISTAKES, mistakeSummary } from '../../../parts/problem.ts'
 import { writeTime } from '../../../parts/times.ts'
 import { codeField, codeLabel } from '../../screens/code.ts'
-import { custodyPlace } from '../../screens/custody.ts'
+import { custodyWarning, rulesAndSecurity } from '../../screens/custody.ts'
+import { actions, background, lead, paragraph } from '../../screens/parts.ts'
 import { typoIn, typoText } from '../../typing.ts'
 import { emptyMemory } from '../../visit.ts'
 import { exchangeLetter, lookAtLetters, prepareLetter, reserveOpening } from '../letters.ts'
 import { clientOf, redrawStart, type State } from '../state.ts'
 
 const FIELD = 'code'
-
-const lead = (text: string): HTMLElement => element('p', { class: 'lead' }, text)
-const paragraph = (text: string): HTMLElement => element('p', {}, text)
 
 /** Returns the content of the start screen for voters with letters. */
 export function lettersOf(state: State): readonly Child[] {
@@ -31,11 +31,7 @@ export function lettersOf(state: State): readonly Child[] {
     case 'unknown':
       return [
         lead(errorText(letters.error, visit.common())),
-        element(
-          'div',
-          { class: 'actions' },
-          button(texts.tryAgain, () => lookAtLetters(state), { id: 'ask' }),
-        ),
+        actions(button(visit.common().tryAgain, () => lookAtLetters(state), { id: 'ask' })),
         errorDetails(letters.error, visit.common()),
       ]
     case 'void':
@@ -50,10 +46,9 @@ export function lettersOf(state: State): readonly Child[] {
       return [
         lead(texts.letterUntil({ time: time(letters.closesAt) })),
         paragraph(texts.letterWhy),
-        paragraph(texts.whichBrowser),
-        element(
-          'div',
-          { class: 'actions' },
+        paragraph(texts.usualBrowser),
+        background(texts.whichBrowser, texts.hidden),
+        actions(
           button(texts.exchange, () => visit.go({ name: 'enrolment', view: 'letter' }), { id: 'exchange' }),
         ),
       ]
@@ -83,14 +78,13 @@ export function letterScreen(state: State, mistake?: () => string): Screen {
           visit.memory.isFromLink ? codeFromLink : codeHint,
           wrong,
         ),
-        custodyPlace(visit),
-        element(
-          'div',
-          { class: 'actions' },
+        custodyWarning(visit),
+        actions(
           element('button', {}, state.texts().exchange),
           button(back, () => history.back(), { class: 'plain' }),
         ),
       ),
+      rulesAndSecurity(visit),
     ],
   }
 }
@@ -139,7 +133,7 @@ export async function mistakeOf({ visit, election }: State, error: unknown): Pro
     const { notExchangeable, ifSameCall, ifSameLater } = visit.texts()
     const advice =
       later === undefined ? ifSameCall : ifSameLater({ time: writeTime(visit.language(), later) })
-    return `${notExchangeable} ${advice}`
+    return joinSentences([notExchangeable, advice])
   }
 }
 
@@ -156,7 +150,7 @@ function failed({ visit, texts }: State, error: unknown, again: () => Promise<vo
     title: texts().notExchanged,
     body: [
       lead(errorText(error, visit.common())),
-      element('div', { class: 'actions' }, button(texts().tryAgain, again)),
+      actions(button(visit.common().tryAgain, again)),
       errorDetails(error, visit.common()),
     ],
   }

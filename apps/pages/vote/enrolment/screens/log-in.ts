@@ -2,6 +2,7 @@
 import { button, element, foreign } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { errorDetails } from '../../../parts/problem.ts'
+import { actions, lead, paragraph } from '../../screens/parts.ts'
 import { handIn } from '../log-in.ts'
 import { type Arrival, keyOf, type State } from '../state.ts'
 
@@ -24,12 +25,10 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
   return {
     title: code === 'unconfirmed' ? texts.unfinished : texts.refused,
     body: [
-      element('p', { class: 'lead' }, texts.refusals[isKnown ? code : 'malformed']),
-      contact !== undefined && element('p', {}, texts.contact, ': ', foreign(contact)),
-      element(
-        'div',
-        { class: 'actions' },
-        token !== undefined && button(texts.tryAgain, () => handIn(state, { token })),
+      lead(texts.refusals[isKnown ? code : 'malformed']),
+      contact !== undefined && paragraph(texts.contact, ': ', foreign(contact)),
+      actions(
+        token !== undefined && button(visit.common().tryAgain, () => handIn(state, { token })),
         button(visit.texts().toStart, () => visit.begin(state.election.uuid), {
           class: token === undefined ? false : 'plain',
         }),

@@ -5,6 +5,7 @@
 import { button, element, form } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { errorText, MISTAKES, mistakeSummary } from '../../../parts/problem.ts'
+import { actions, lead, paragraph } from '../../screens/parts.ts'
 import type { Key } from '../keys.ts'
 import { qrCode } from '../qr.ts'
 import { clientOf, type State } from '../state.ts'
@@ -14,7 +15,7 @@ const FIELD = 'station'
 /** Returns the button that opens the screen for voting on paper. */
 export function paperInstead({ visit, texts }: State): HTMLElement {
   const go = (): void => visit.go({ name: 'enrolment', view: 'paper' })
-  return element('p', {}, button(texts().paper, go, { class: 'plain' }))
+  return paragraph(button(texts().paper, go, { class: 'plain' }))
 }
 
 /** Asks which polling station the voter is at, and shows a code that is valid only for that station. */
@@ -52,16 +53,14 @@ export function paperScreen(state: State, key: Key, mistake?: () => string): Scr
     body: [
       wrong !== undefined && mistakeSummary(visit.texts().mistakes, [{ text: wrong, field: FIELD }]),
       element('h1', {}, texts.paper),
-      element('p', {}, texts.paperWhy),
+      paragraph(texts.paperWhy),
       form(
         show,
         element('label', { for: FIELD, class: 'field' }, texts.station),
         element('p', { id: 'station-hint', class: 'hint' }, texts.stationHint),
         wrong !== undefined && element('p', { id: 'station-mistake', class: 'mistake' }, wrong),
         station,
-        element(
-          'div',
-          { class: 'actions' },
+        actions(
           element('button', {}, texts.makeCode),
           button(visit.texts().back, () => history.back(), { class: 'plain' }),
         ),
@@ -76,16 +75,12 @@ function codeScreen(state: State, station: string, code: string): Screen {
   return {
     title: texts.paperCode,
     body: [
-      element('p', { class: 'lead' }, texts.paperCodeHelp),
-      element('p', {}, texts.station, ': ', element('span', { dir: 'auto', translate: 'no' }, station)),
+      lead(texts.paperCodeHelp),
+      paragraph(texts.station, ': ', element('span', { dir: 'auto', translate: 'no' }, station)),
       qrCode(code, texts.paperCode),
       element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, code),
-      element('p', {}, texts.paperCodeNot),
-      element(
-        'p',
-        {},
-        button(visit.texts().toStart, () => visit.begin(state.election.uuid), { class: 'plain' }),
-      ),
+      paragraph(texts.paperCodeNot),
+      paragraph(button(visit.texts().toStart, () => visit.begin(state.election.uuid), { class: 'plain' })),
     ],
   }
 }

@@ -3,6 +3,7 @@
  * enrolled, or is on the roll.
  */
 
+import { joinSentences } from '../../../../../client/format/index.ts'
 import {
   isBeforeClosing,
   isBeforeCount,
@@ -12,9 +13,11 @@ import {
 } from '../../../../../core/ledger/record/status.ts'
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
+import { notice } from '../../../parts/notices.ts'
 import { codeOf, errorDetails, errorText } from '../../../parts/problem.ts'
 import { writeTime } from '../../../parts/times.ts'
-import { custodyPlace } from '../../screens/custody.ts'
+import { custodyWarning } from '../../screens/custody.ts'
+import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
 import { emptyMemory } from '../../visit.ts'
 import type { Key } from '../keys.ts'
 import { askDesks, isOpen, leave } from '../log-in.ts'
@@ -25,11 +28,6 @@ import { paperInstead } from './paper.ts'
 import { remains } from './remains.ts'
 import { readyText } from './voting.ts'
 
-const lead = (text: string): HTMLElement => element('p', { class: 'lead' }, text)
-const paragraph = (text: string): HTMLElement => element('p', {}, text)
-const actions = (...buttons: readonly Child[]): HTMLElement =>
-  element('div', { class: 'actions' }, ...buttons)
-
 /** Returns the content of the start screen, or undefined if the page should show its usual content. */
 export function startOf(state: State): readonly Child[] | undefined {
   const { election, status, exchange, desks } = state
@@ -37,8 +35,7 @@ export function startOf(state: State): readonly Child[] | undefined {
   if (state.earlierKey !== undefined && isBeforeClosing(election) && !isDraft(election))
     return [
       ...earlierOffer(state, state.earlierKey),
-      isEnrolled(key) &&
-        element('details', {}, element('summary', {}, state.texts().notEarlierKey), ...onRoll(state, key)),
+      isEnrolled(key) && folded(state.texts().notEarlierKey, ...onRoll(state, key)),
       takesBallots(election) && otherCode(state),
     ]
   switch (statusOf(election)) {
@@ -65,7 +62,7 @@ export function startOf(state: State): readonly Child[] | undefined {
 /** Adds a note for a voter who tries the link in a key's copy, and would otherwise only be asked to enrol. */
 function withLinkNote(state: State, content: readonly Child[] | undefined): readonly Child[] | undefined {
   if (content === undefined || !state.visit.memory.isFromLink || state.exchange !== undefined) return content
-  return [element('div', { class: 'panel' }, paragraph(state.texts().earlyLink)), ...content]
+  return [notice('know', paragraph(state.texts().earlyLink)), ...content]
 }
 
 /**
@@ -89,7 +86,7 @@ function earlierOffer({ visit, election, keys, texts }: State, earlier: Key): re
     await visit.begin(election.uuid)
   }
   return [
-    element('div', { class: 'panel' }, element('h2', {}, earlierKey), paragraph(earlierKeyHelp)),
+    notice('know', element('h2', {}, earlierKey), paragraph(earlierKeyHelp)),
     actions(button(useEarlierKey, use, { id: 'earlier-key', class: 'secondary' })),
   ]
 }
@@ -98,7 +95,7 @@ function earlierOffer({ visit, election, keys, texts }: State, earlier: Key): re
 export function endOf(state: State): Child {
   const isOver = !isBeforeCount(state.election)
   if (!isOver || keyOf(state) === undefined) return undefined
-  return element('div', { class: 'panel' }, paragraph(state.texts().useless), removeButton(state))
+  return notice('know', paragraph(state.texts().useless), removeButton(state))
 }
 
 const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<State['status']>): boolean =>
@@ -145,7 +142,7 @@ function deskContent(state: State): readonly Child[] | undefined {
       return [
         lead(texts.away),
         paragraph(texts.awayHelp),
-        actions(button(texts.tryAgain, () => askDesks(state), { id: 'ask' })),
+        actions(button(visit.common().tryAgain, () => askDesks(state), { id: 'ask' })),
       ]
     case 'there': {
       const { opensAt, closesAt } = desks.notice
@@ -158,13 +155,13 @@ function deskContent(state: State): readonly Child[] | undefined {
 /** Returns the explanation and the button for logging in. */
 function logIn(
   state: State,
-  { notice }: Extract<Desks, { readonly kind: 'there' }>,
+  { notice: { provider, contact } }: Extract<Desks, { readonly kind: 'there' }>,
   until: string,
 ): readonly Child[] {
   const { visit, prepared, failure } = state
   const texts = state.texts()
   if (prepared === undefined) {
-    const again = actions(button(texts.tryAgain, () => askDesks(state), { id: 'ask' }))
+    const again = actions(button(visit.common().tryAgain, () => askDesks(state), { id: 'ask' }))
     return failure === undefined
       ? [element('p', { class: 'waiting' }, texts.asking)]
       : [lead(errorText(failure, visit.common())), again, errorDetails(failure, visit.common())]
@@ -177,22 +174,16 @@ function logIn(
   const hides = prepared.hidesWhoVotes
   return [
     (usableKey(state) !== undefined || keyOf(state)?.isUnanswered === true) &&
-      element(
-        'div',
-        { class: 'panel' },
-        element('h2', {}, texts.unfinished),
-        paragraph(texts.unfinishedHelp),
-      ),
+      notice('know', element('h2', {}, texts.unfinished)),
     lead(texts.until({ time: until })),
-    paragraph(texts.why),
-    paragraph(texts.whichBrowser),
-    paragraph(hides ? texts.hidden : texts.seen),
-    custodyPlace(visit),
-    element('p', {}, texts.provider, ': ', foreign(notice.provider)),
+    paragraph(joinSentences([texts.why, texts.usualBrowser])),
+    background(texts.whichBrowser, texts.logOut),
+    custodyWarning(visit),
+    paragraph(texts.provider, ': ', foreign(provider)),
     element('p', { id: 'not-stored', class: 'mistake', hidden: true }, texts.notStored),
     actions(button(texts.logIn, go, { id: 'log-in' })),
-    notice.contact !== undefined && element('p', {}, texts.contact, ': ', foreign(notice.contact)),
-    element('details', {}, element('summary', {}, texts.lostDevice), paragraph(texts.lostDeviceHelp)),
+    contact !== undefined && paragraph(texts.contact, ': ', foreign(contact)),
+    folded(texts.lostDevice, paragraph(texts.lostDeviceHelp)),
     remains(state, { hides }),
   ]
 }
@@ -200,7 +191,7 @@ function logIn(
 /** Returns a collapsed section for the few voters who have a letter instead of a log-in. */
 function letterInstead({ letters, texts }: State, content: () => readonly Child[]): Child {
   if (letters === undefined || !['early', 'open', 'unknown'].includes(letters.kind)) return undefined
-  return element('details', {}, element('summary', {}, texts().haveLetter), ...content())
+  return folded(texts().haveLetter, ...content())
 }
 
 /** Returns the help text that is shown after enrolment has ended, if this device has no key. */
@@ -229,26 +220,26 @@ function withoutKey(state: State): readonly Child[] | undefined {
 function enrolled(state: State, key: Key): readonly Child[] {
   const { visit, election, isVoid, exchange } = state
   const texts = state.texts()
-  const panel = (heading: string, help: string): HTMLElement =>
-    element('div', { class: 'panel' }, element('h2', {}, heading), paragraph(help))
+  const warning = (heading: string, help: string): HTMLElement =>
+    notice('act', element('h2', {}, heading), paragraph(help))
   const { letter } = key
   if (isVoid === true)
     return letter === undefined
-      ? [panel(texts.void, texts.voidHelp), ...(enrolling(state) ?? [])]
-      : [panel(texts.void, texts.letterVoidKey), ...lettersOf(state)]
+      ? [warning(texts.void, texts.voidHelp), ...(enrolling(state) ?? [])]
+      : [warning(texts.void, texts.letterVoidKey), ...lettersOf(state)]
   if (letter !== undefined && letter.receipt === undefined)
-    return [panel(texts.notExchanged, texts.exchangeAgain), ...lettersOf(state)]
+    return [warning(texts.notExchanged, texts.exchangeAgain), ...lettersOf(state)]
   // A device stores one key per election, so exchanging a letter would overwrite the current key.
   const removeKeyOffer = (): readonly Child[] => [
-    element('p', {}, element('strong', {}, texts.onlyCopy)),
-    element('p', {}, removeButton(state)),
+    paragraph(element('strong', {}, texts.onlyCopy)),
+    paragraph(removeButton(state)),
   ]
   return [
     lead(texts.somebodyEnrolled),
     copyReminder(state, key),
     paragraph(texts.ifYou({ time: writeTime(visit.language(), election.opensAt) })),
     paragraph(texts.lookLater),
-    paragraph(key.hidesWhoVotes ? texts.hidden : texts.seen),
+    remains(state, { hides: key.hidesWhoVotes, logIn: letter === undefined }),
     ...usedLetter(state, key),
     showKey(state),
     element(
@@ -291,9 +282,9 @@ function onRoll(state: State, key: Key): readonly Child[] {
   const receipt = JSON.stringify(content, undefined, 2)
   const save = (): void => saveFile(fileName(election.name, `-${texts.receiptFile}.json`), receipt)
   return [
-    element('div', { class: 'panel' }, element('h2', {}, texts.notOnRoll), paragraph(texts.complain)),
-    actions(button(texts.saveReceipt, save)),
-    contact !== undefined && element('p', {}, texts.contact, ': ', foreign(contact)),
+    notice('know', element('h2', {}, texts.notOnRoll), paragraph(texts.complain)),
+    actions(button(visit.texts().saveReceipt, save)),
+    contact !== undefined && paragraph(texts.contact, ': ', foreign(contact)),
     paragraph(letter === undefined ? texts.notOnRollOther : texts.letterOther),
   ]
 }

@@ -4,6 +4,7 @@
  */
 
 import { element } from '../../../parts/element.ts'
+import { folded, paragraph } from '../../screens/parts.ts'
 import { emptyMemory } from '../../visit.ts'
 import { keyInFile } from '../key-file.ts'
 import type { Key } from '../keys.ts'
@@ -34,7 +35,7 @@ export function votingOf(state: State): Voting {
       need: readyText(state, key),
       code: key.code,
       more: element('div', {}, showKey(state), paperInstead(state)),
-      keyWarning: element('div', {}, element('p', {}, texts.keyHere), showKey(state)),
+      keyWarning: element('div', {}, paragraph(texts.keyHere), showKey(state)),
     }
   const take = async (): Promise<void> => {
     const code = await keyInFile(file.files?.[0], election.uuid)
@@ -48,10 +49,8 @@ export function votingOf(state: State): Voting {
     visit.go({ name: 'code' })
   }
   const file = element('input', { id: 'key-file', type: 'file', onchange: () => void take() })
-  const more = element(
-    'details',
-    {},
-    element('summary', {}, texts.useFile),
+  const more = folded(
+    texts.useFile,
     element('label', { for: 'key-file', class: 'field' }, texts.keyField),
     element('p', { id: 'no-key', class: 'mistake', hidden: true }, texts.noKey),
     file,
@@ -59,6 +58,6 @@ export function votingOf(state: State): Voting {
   return {
     need: state.exchange === undefined ? texts.bring : texts.letterOverHelp,
     more,
-    keyWarning: element('p', {}, texts.fileStays),
+    keyWarning: paragraph(texts.fileStays),
   }
 }

@@ -1,0 +1,21 @@
+/** Notices on a screen. A screen states them with their ranks, and the frame puts them in their places. */
+import { type Notice, placeNotices } from '../../../client/format/index.ts'
+import { type Child, element } from './element.ts'
+
+type Rank = Notice<unknown>['rank']
+
+/** Draws a notice. A screen with `background` needs the folded section `#security`. */
+export function notice(rank: Rank, ...content: readonly Child[]): HTMLElement {
+  return element('div', { class: rank !== 'background' && 'panel', 'data-rank': rank }, ...content)
+}
+
+/** Leaves the most urgent notice in place, moves the others below the main button, and folds background. */
+export function arrangeNotices(): void {
+  const shown = (selector: string): readonly HTMLElement[] => [
+    ...document.querySelectorAll<HTMLElement>(`main ${selector}:not(details *)`),
+  ]
+  const notices = shown('[data-rank]').map((content) => ({ rank: content.dataset.rank as Rank, content }))
+  const { others, background } = placeNotices(notices, ['voter'])
+  shown('.actions')[0]?.after(...others.map(({ content }) => content))
+  document.querySelector('#security > summary')?.after(...background.map(({ content }) => content))
+}

@@ -182,7 +182,8 @@ function help(office: Site['office'], election: Election | undefined, language: 
   const telephone = election?.telephone ?? office?.telephone
   const link = (href: string, text: string): HTMLElement =>
     element('p', {}, element('a', { href, dir: 'ltr' }, text))
-  const call = election?.provisions?.returnCodes
+  const hasNumbers = election?.provisions?.returnCodes
+  const call = hasNumbers
     ? element('p', {}, texts.useLetter)
     : telephone && link(`tel:${telephone.replace(/[^+\d]/g, '')}`, telephone)
   if (!call && !office) return undefined
@@ -192,6 +193,6 @@ function help(office: Site['office'], election: Election | undefined, language: 
     element('h2', { id: 'help' }, texts.help),
     call,
     office && element('p', { dir: 'auto', translate: 'no' }, office.name),
-    office?.email && link(`mailto:${office.email}`, office.email),
+    !hasNumbers && office?.email && link(`mailto:${office.email}`, office.email),
   )
 }

@@ -27,11 +27,6 @@ export function isSingle({ max }: Question): boolean {
   return max === 1
 }
 
-/** Whether the question can be left unanswered. */
-export function canSkip({ min }: Question): boolean {
-  return min === 0
-}
-
 /** Whether nothing is chosen, not even a blank vote. */
 export function isSkipped({ answers, isBlank }: Choice): boolean {
   return answers.length === 0 && !isBlank

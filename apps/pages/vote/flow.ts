@@ -126,7 +126,6 @@ async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise
   visit.step = opening
   frame.setLetterhead(undefined)
   frame.setWarning(undefined)
-  frame.setHelp(undefined)
   frame.show(() => openingScreen(visit))
   try {
     const voter = await visit.voter()

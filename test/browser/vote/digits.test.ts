@@ -29,7 +29,7 @@ const PLANS: readonly Plan[] = [
 
 const COMPARE = 'Compare these check numbers with your letter'
 const NONE = 'No check numbers have come'
-const CALL = /may count with other choices.*Call the office before the vote ends/s
+const CALL = /may count with other choices.*Call the telephone number in your letter before the vote ends/s
 const SUBMIT = /\/submit\//
 /** The lines of the letter for the choices of {@link toCheck}. */
 const MEANT = [['Yes'], ['Park', 'One cross in all']]

@@ -73,7 +73,6 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
       element('button', {}, texts.next),
       button(texts.back, () => history.back(), { class: 'plain' }),
     ),
-    mistake === undefined && endsSoon(visit),
     visit.rules?.counting(step.place),
     question.kind === 'numbers' && rulesAndSecurity(visit),
     visit.appearance?.progress(step.place),
@@ -81,7 +80,7 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
   visit.notices?.mark(step.place, fields)
   show(visit, step, fields)
   const title = number ? `${question.question} – ${number}` : question.question
-  if (mistake === undefined || wrong === undefined) return { title, body: [fields] }
+  if (mistake === undefined || wrong === undefined) return { title, body: [endsSoon(visit), fields] }
   const summary = mistakeSummary(texts.mistakes, [{ text: wrong, field: mistake.field }])
   return { title: visit.common().errorTitle({ title }), body: [summary, fields], focus: MISTAKES }
 }

@@ -16,6 +16,8 @@ export interface WorkState {
   /** When the state was last updated, in milliseconds since 1970. */
   readonly since: number
   readonly error?: unknown
+  /** The hash of the plan that the work signs, if any. */
+  readonly plan?: string | undefined
   /** How much of the work is done, from 0 to 1, if known. */
   readonly share?: number
   /** The warnings that the work has produced for the clerk. */
@@ -31,11 +33,11 @@ export class Work {
    * Starts the background work for the page whose address is `place`, unless that work is already running.
    * Then waits briefly for the work to finish.
    */
-  async begin(place: string, run: (reporter: Reporter) => Promise<unknown>): Promise<void> {
+  async begin(place: string, run: (reporter: Reporter) => Promise<unknown>, plan?: string): Promise<void> {
     if (this.at(place)?.state === 'running') return
     const warnings: Warning[] = []
     const set = (standing: Omit<WorkState, 'since' | 'warnings'>): void => {
-      this.#standings.set(place, { ...standing, since: Date.now(), warnings })
+      this.#standings.set(place, { ...standing, since: Date.now(), warnings, plan })
     }
     set({ state: 'running' })
     const reporter: Reporter = {

@@ -49,16 +49,26 @@ export async function signingPage<P extends Plan>(
   const { plan, next } = signing
   const shown = form?.text(PLAN_FIELD)
   if (!form || !shown) return screenOf(request, signing, {})
+  // A double click sends the form twice. The second request then leads to the outcome of the first.
+  const isRepeated = (): boolean => {
+    const last = work.at(next)
+    return last?.plan === shown && (last.state === 'running' || last.since > request.now)
+  }
+  if (isRepeated()) return { goTo: next }
   if (shown !== hashOfPlan(plan)) return screenOf(request, signing, { '': texts.signing.changed })
   const opened = await unlocked(request, plan.office, form)
   if ('errors' in opened) return screenOf(request, signing, opened.errors)
+  if (isRepeated()) return { goTo: next }
   if (work.at(next)?.state === 'running') return screenOf(request, signing, { '': texts.signing.busy })
   const key = { ...opened.key, office: plan.office, path: keyPath(folder, plan.office) }
-  await work.begin(next, (reporter) =>
-    network!.whileSending(reporter, async (connection) => {
-      const session = await openSession(connection, key, { timeoutS: FINALITY_TIMEOUT_S, reporter })
-      await signing.sign(approve(plan, shown), session)
-    }),
+  await work.begin(
+    next,
+    (reporter) =>
+      network!.whileSending(reporter, async (connection) => {
+        const session = await openSession(connection, key, { timeoutS: FINALITY_TIMEOUT_S, reporter })
+        await signing.sign(approve(plan, shown), session)
+      }),
+    shown,
   )
   return { goTo: next }
 }

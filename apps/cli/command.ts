@@ -99,6 +99,14 @@ export class Command extends Base {
       .addOption(new Option('--stop-with-stdin', 'stop when standard input ends').hideHelp())
   }
 
+  yes(text = 'do it without asking'): this {
+    return this.option('--yes', text)
+  }
+
+  question(text: string): this {
+    return this.number('--question <n>', text, { min: 1, max: 64 })
+  }
+
   timeout(): this {
     const range = { min: 1, max: TIMEOUT_S_MAX, preset: FINALITY_TIMEOUT_S }
     return this.number('--timeout <seconds>', 'how long to wait until it is final', range)

@@ -1,11 +1,11 @@
 /** Connects a command to the network that its options name, and opens the key of its office. */
 
-import type { CertifiedGenesis, ClientDependencies, Trust } from '../../client/index.ts'
+import type { ClientDependencies, Trust } from '../../client/index.ts'
 import { isWebSocket, withoutWebSockets } from '../../network/multiaddrs.ts'
 import { openHome, type PublicHome, readHome } from '../../node/home/home.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { type Connection, genesisPeers, type NetworkOptions, trustOf, withClient } from '../office/network.ts'
-import { openSession, type Session, type SigningKey, type SigningOffice } from '../office/offices.ts'
+import { openSession, type Session, type SigningOffice } from '../office/offices.ts'
 import type { Prompter } from './prompter.ts'
 /**
  * Reads the genesis file and the peers' addresses for the network that the options identify. If the options
@@ -69,13 +69,12 @@ export async function withOffice<T>(
   office: SigningOffice,
   options: OfficeOptions,
   prompter: Prompter,
-  use: (session: Session, signingKey: SigningKey, genesis: CertifiedGenesis) => Promise<T>,
+  use: (session: Session) => Promise<T>,
 ): Promise<T> {
   // Decrypt the key first, so that a wrong passphrase is reported before any peer is contacted.
   const privateKey = await loadKey(options.key, office, prompter.passphrase(options.key))
   return withNetwork(options, prompter, async (connection) => {
     const key = { office, privateKey, path: options.key }
-    const session = await openSession(connection, key, { timeoutS: options.timeout, reporter: prompter })
-    return use(session, session.key, session.genesis)
+    return use(await openSession(connection, key, { timeoutS: options.timeout, reporter: prompter }))
   })
 }

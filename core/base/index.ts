@@ -21,6 +21,7 @@ export {
 } from './bytes.ts'
 export { changed } from './changed.ts'
 export { csvLine, plainCell } from './csv.ts'
+export { groupBy } from './group-by.ts'
 export { isoTime } from './iso-time.ts'
 export { lazily } from './lazily.ts'
 export { type Present, present } from './present.ts'

@@ -6,7 +6,7 @@
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate as others } from 'node:timers/promises'
-import { arrayOf, decodeBallotFile, encodeBallotFile } from '../../apps/cli/load/ballot-file.ts'
+import { decodeBallotFile, encodeBallotFile } from '../../apps/cli/load/ballot-file.ts'
 import { replaceFileBy } from '../../apps/office/files.ts'
 import { assert, equalBytes } from '../../core/base/index.ts'
 import { choiceElectionOf } from '../../core/ledger/index.ts'
@@ -16,6 +16,7 @@ import type { Daemons } from '../bench/daemons.ts'
 import { offer } from '../bench/made-network.ts'
 import { progress } from '../bench/report.ts'
 import { quickBallots } from '../support/election/quick-ballots.ts'
+import { arrayOf } from '../support/programs/ballot-list.ts'
 
 /** Ballots that are made before other work of this process, such as answers to peers. */
 const AT_ONCE = 500

@@ -16,7 +16,7 @@ export function defineChange(program: Command): void {
       .networkWithKey("a registrar's private key")
       .description(description)
       .argument('<uuid>', ID)
-      .option('--yes', 'do it without asking')
+      .yes()
       .timeout()
   const asking = (name: string, description: string): Command =>
     signing(name, description).option(
@@ -36,7 +36,7 @@ export function defineChange(program: Command): void {
     .runs(async () => (await import('./ask.ts')).runClosing)
   asking('withdraw', 'give notice that a candidate or a list has withdrawn')
     .argument('<name>', 'the candidate or list, as on the ballot')
-    .number('--question <n>', 'the number of the question, if several have this name', { min: 1, max: 64 })
+    .question('the number of the question, if several have this name')
     .examples('psephos change withdraw UUID "Ada Roe" --reason "Own wish" --key registrar.key --home DIR')
     .runs(async () => (await import('./ask.ts')).runWithdraw)
   defineVoterChanges(change)

@@ -21,7 +21,7 @@ export function defineVoterChanges(change: Command): void {
         '--reason <text>',
         `the public reason, without names: "${reason}"; leave it out to join a request`,
       )
-      .option('--yes', 'do it without asking')
+      .yes()
       .timeout()
       .examples(`psephos change ${name} UUID "Ada Roe" --reason "${reason}" ${FILES}`)
   about('replace', 'revoke a lost or stolen code with its ballot, and give the voter a spare', 'Lost').runs(

@@ -60,13 +60,10 @@ function defineCount(program: Command): void {
     .option('--places <columns>', 'the columns that name answers, from first to last place', moreNames)
     .option('--leave-out <columns>', 'columns that are no part of a ballot', moreNames)
     .option('--copies <column>', 'the column that says how many equal ballots a row stands for', moreNames)
-    .number('--question <n>', 'the question of an archive, if several are ranked or graded', {
-      min: 1,
-      max: 64,
-    })
+    .question('the question of an archive, if several are ranked or graded')
     .option('--sheet <name>', 'the sheet of a workbook')
     .option('--encoding <name>', 'the encoding of a text file, such as windows-1252')
-    .option('--yes', 'count without asking whether the file was understood')
+    .yes('count without asking whether the file was understood')
     .explain(HELP)
     .examples(
       'psephos count board.csv --method instant-runoff',
@@ -86,10 +83,7 @@ function definePrint(program: Command): void {
     .description('write the ballots of a ranked or graded question, each on a page of its own')
     .argument('<file>', 'a .bel archive of an election with a result')
     .requiredOption('--out <file>', 'an HTML file, which any browser prints')
-    .number('--question <n>', 'the number of the question, if several are ranked or graded', {
-      min: 1,
-      max: 64,
-    })
+    .question('the number of the question, if several are ranked or graded')
     .explain(PRINT_HELP)
     .examples(
       'psephos export UUID --out election.bel --home ./town/node-1',

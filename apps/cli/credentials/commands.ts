@@ -37,7 +37,7 @@ export function defineCredentials(program: Command): void {
       max: 100_000,
     })
     .option('--reserve <uuid>', 'the exchange in reserve, for which the same letters shall be valid')
-    .option('--yes', 'do it without asking whether the list was understood')
+    .yes('do it without asking whether the list was understood')
     .explain(`
 The list needs names, or numbers or e-mail addresses instead. Headings in many languages are known. The
 voters' numbers of votes come only from a column whose heading says so, such as weight or Stimmen, or from
@@ -70,7 +70,7 @@ The command sends nothing, so it can run on a machine without a network.`)
     .listOfPeople()
     .requiredOption('--election <uuid>', 'the corrected copy')
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
-    .option('--yes', 'do it without asking whether the list was understood')
+    .yes('do it without asking whether the list was understood')
     .explain(`
 If the cancelled election or its copy has return codes, all voters get new codes and need new letters. A page
 that has seen a voter's check numbers could otherwise show them again for another choice.`)
@@ -96,7 +96,7 @@ function defineTickets(credentials: Command): void {
     .option('--skip <uuid...>', 'exchanges that are full, and get no letters')
     .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
     .addOption(votersPage(LINKS))
-    .option('--yes', 'do it without asking whether the list was understood')
+    .yes('do it without asking whether the list was understood')
     .explain(`
 Each voter gets a letter for one exchange: that for the voter's number of votes or, if there are several, one
 of them by chance. The same letter is valid for the exchange in reserve. Voters exchange their letters while
@@ -199,7 +199,7 @@ ${pairs(Object.entries(FIELDS).map(([name, what]) => [`  {${name}}`, what]))}`)
     .description('delete the private credentials and letters in a directory, after the letters are posted')
     .argument('<dir>', 'the directory that `credentials generate` wrote')
     .option('--keep-register', 'keep register.csv, which you need to strike off voters who vote on paper')
-    .option('--yes', 'do it without asking')
+    .yes()
     .explain(`
 The command first says what will be lost, and asks. It keeps the public roll and all files that psephos did
 not write.

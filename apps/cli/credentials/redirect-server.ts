@@ -4,7 +4,8 @@
  * reference to the command. Browsers never send fragments to servers, so the reference appears in no log.
  */
 import { randomBytes } from 'node:crypto'
-import { createServer, type Server, type ServerResponse } from 'node:http'
+import { once } from 'node:events'
+import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { guardHttp } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -87,7 +88,9 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
     wake()
   })
   guardHttp(server)
-  await listening(server, port)
+  await once(server.listen(port, '127.0.0.1'), 'listening').catch((error: Error) => {
+    throw new OfficeError('port-taken', `port ${port} cannot be used: ${error.message}`, error)
+  })
   return {
     address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`,
     nonce,
@@ -103,15 +106,6 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
       server.closeAllConnections()
     },
   }
-}
-
-function listening(server: Server, port: number): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', (error) => {
-      reject(new OfficeError('port-taken', `port ${port} cannot be used: ${error.message}`, error))
-    })
-    server.listen(port, '127.0.0.1', resolve)
-  })
 }
 
 function answer(response: ServerResponse, status: number, type: string, text: string, policy = ''): void {

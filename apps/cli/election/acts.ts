@@ -1,9 +1,9 @@
-/** Implements `psephos election draft` for administrators, and `psephos election paper` for registrars. */
+/** Implements `psephos election draft`. */
 
 import { isoTime } from '../../../core/base/index.ts'
 import { allTrustees } from '../../../core/ledger/index.ts'
-import { type ListedExchange, listedExchanges } from '../../office/exchange/view.ts'
-import { clockTime, localTime } from '../../office/local-time.ts'
+import { draftedTable, listedExchanges } from '../../office/exchange/view.ts'
+import { localTime } from '../../office/local-time.ts'
 import { oneLine, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { printerAdvice } from '../roll/return-key.ts'
@@ -40,7 +40,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
       ...(hasExchange
         ? electorates.flatMap(({ name, exchanges: own = [] }) => [
             `Exchanges of ${oneLine(name)}:`,
-            tableOf(own),
+            draftedTable(own),
             '',
           ])
         : []),
@@ -60,7 +60,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
       `Election ${draft.uuid} is drafted with its exchanges (final at height ${height}).`,
       `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,
       '',
-      tableOf(views),
+      draftedTable(views),
       '',
       `Their trustees make the keys by themselves. Make sure that they are running: ${trustees.join(', ')}.`,
       'Each exchange needs its own roll before it opens, with the tickets of the voters who logged in. ' +
@@ -92,21 +92,4 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
     ...advice,
   )
   context.end({ ok: true, election: draft.uuid, height, ...times, ...(weights && { weights }) })
-}
-
-/** Draws a table of the exchanges that were drafted with an election. */
-function tableOf(exchanges: readonly ListedExchange[]): string {
-  return table([
-    ['exchange', 'weight', 'group', 'opens', 'closes'],
-    ...exchanges.map(({ uuid, weight, group, groups, isReserve, ...at }) => {
-      const reserveMark = isReserve ? ' (in reserve)' : ''
-      return [
-        `${uuid}${reserveMark}`,
-        weight,
-        `${group + 1} of ${groups}`,
-        clockTime(Date.parse(at.opensAt)),
-        clockTime(Date.parse(at.closesAt)),
-      ]
-    }),
-  ])
 }

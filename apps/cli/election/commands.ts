@@ -16,7 +16,7 @@ export function defineElection(program: Command): void {
     .option('--voters <file>', 'the list of voters; warns if their weights could reveal how people voted')
     .listOfPeople()
     .option('--dry-run', 'only show the election in words')
-    .option('--yes', 'do it without asking')
+    .yes()
     .timeout()
     .explain(DRAFT_HELP)
     .runs(async () => (await import('./acts.ts')).runDraft)
@@ -26,7 +26,7 @@ export function defineElection(program: Command): void {
     .description('withdraw a draft until its roll is accepted, as its administrator')
     .argument('<uuid>', 'the election, or the id of a poll or series for all its elections')
     .requiredOption('--reason <text>', 'the public reason')
-    .option('--yes', 'do it without asking')
+    .yes()
     .timeout()
     .examples('psephos election withdraw UUID --reason "Wrong date" --key administrator.key --home DIR')
     .runs(async () => (await import('./correct.ts')).runWithdraw)
@@ -69,10 +69,7 @@ export function defineElection(program: Command): void {
       'also write a new file: a table (.csv, .xlsx), rankings (.blt) or a budget (.pb)',
     )
     .option('--ballots', 'with --save NAME.csv: write the rankings or grades instead of the table')
-    .number('--question <n>', 'the question whose ballots or budget are saved, if several fit', {
-      min: 1,
-      max: 64,
-    })
+    .question('the question whose ballots or budget are saved, if several fit')
     .examples('psephos election result UUID --save result.xlsx --home ./town/node-1')
     .runs(async () => (await import('./read.ts')).runResult)
   election
@@ -81,7 +78,7 @@ export function defineElection(program: Command): void {
     .description('state the count of the paper ballots after the closing, as a registrar')
     .argument('<uuid>')
     .argument('<file>', 'JSON: {"ballots": 312, "result": [[200, 100]]}')
-    .option('--yes', 'do it without asking')
+    .yes()
     .timeout()
     .explain(PAPER_HELP)
     .runs(async () => (await import('./paper.ts')).runPaper)

@@ -131,7 +131,7 @@ export async function runCopy(
     context.end({
       ok: true,
       file: out,
-      ...(poll === undefined ? { corrects: originalOf(reads[0]!.record) } : { poll: id }),
+      ...(poll === undefined ? { corrects: originalOf(record) } : { poll: id }),
     })
   })
 }

@@ -15,7 +15,7 @@ import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
 import { agreedTotals, type ElectionRecord, isSeriesId, statusOf } from '../../../core/ledger/index.ts'
 import { changedFields, changedLines, courseFields, statusText } from '../../office/changes/course.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
+import { isFailure, OfficeError } from '../../office/error.ts'
 import { organiserField } from '../../office/letters/organiser.ts'
 import { sheetsField } from '../../office/letters/sheets.ts'
 import type { NetworkOptions } from '../../office/network.ts'
@@ -130,10 +130,10 @@ export async function runResult(id: string, options: ResultOptions, context: Con
       context.say(pollResultText(poll, genesis), ...(saved === undefined ? [] : ['', saved]))
       return context.end({ ok: true, ...pollResultJson(poll) })
     }
-    const read = await asResult(client.result(id))
-    if (!read.ok && read.error.code === 'not-tallied')
+    const { record, result, height, time } = await client.result(id).catch(async (error: unknown) => {
+      if (!isFailure(error, 'not-tallied')) throw error
       throw new OfficeError('not-tallied', whyNoResult(await client.election(id)))
-    const { record, result, height, time } = orFail(read)
+    })
     const genesis = await client.genesis()
     const paper = agreedTotals(record)
     const beside = paperText(record)

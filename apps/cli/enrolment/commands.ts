@@ -128,7 +128,7 @@ roll, and the others sign it: psephos roll publish --help.`)
 function defineForget(enrolment: Command): void {
   configured(enrolment.command('forget'))
     .description('delete the entries of a stopped desk, after the deadline for complaints')
-    .option('--yes', 'do it without asking')
+    .yes()
     .explain(`
 Delete the exported evidence and the registers, too: they say who has enrolled, and without an exchange also
 who has voted.`)

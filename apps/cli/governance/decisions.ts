@@ -4,7 +4,15 @@
  */
 
 import { type CertifiedGenesis, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
-import { durationText, equalBytes, listText, quorum, toHex, unreachable } from '../../../core/base/index.ts'
+import {
+  durationText,
+  equalBytes,
+  groupBy,
+  listText,
+  quorum,
+  toHex,
+  unreachable,
+} from '../../../core/base/index.ts'
 import {
   type Amendment,
   type Conviction,
@@ -144,12 +152,7 @@ function measureText(measure: Measure, state: GovernanceState): string {
  * if it joins or leaves several offices.
  */
 function officesText(changes: readonly OfficeChange[], state: GovernanceState): string {
-  const groups = new Map<string, OfficeChange[]>()
-  for (const change of changes) {
-    const who = whoText(change, state)
-    groups.set(who, [...(groups.get(who) ?? []), change])
-  }
-  return [...groups]
+  return [...groupBy(changes, (change) => whoText(change, state))]
     .map(([who, own]) => `${who} as ${listText(own.map(({ office }) => office))}${reasonText(own, state)}`)
     .join('; ')
 }

@@ -39,10 +39,6 @@ export interface BallotList {
   slice(from: number, to?: number): BallotList
 }
 
-export function arrayOf(list: BallotList): readonly OfferedTransaction[] {
-  return Array.from({ length: list.length }, (_, index) => list.at(index)!)
-}
-
 export interface PreparedBallots extends Purpose {
   /** Encoded transactions with their accelerators, as views of the file's bytes. */
   readonly ballots: BallotList

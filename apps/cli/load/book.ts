@@ -198,9 +198,7 @@ export interface Percentiles {
 }
 
 export function percentilesOf(durations: readonly number[]): Percentiles {
-  const ascending = Float64Array.from(durations).sort()
-  const at = (share: number): number | null =>
-    ascending.length === 0 ? null : percentileOf(ascending, share)
+  const at = (share: number): number | null => (durations.length === 0 ? null : percentile(durations, share))
   return { p50: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) }
 }
 
@@ -209,10 +207,7 @@ export function percentilesOf(durations: readonly number[]): Percentiles {
  * or equal to at least 95% of the values.
  */
 export function percentile(values: readonly number[], share: number): number {
-  return percentileOf(Float64Array.from(values).sort(), share)
-}
-
-function percentileOf(ascending: Float64Array, share: number): number {
+  const ascending = Float64Array.from(values).sort()
   const place = Math.ceil(share * ascending.length) - 1
   return ascending[Math.min(ascending.length - 1, Math.max(0, place))] ?? Number.NaN
 }

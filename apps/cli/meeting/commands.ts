@@ -3,7 +3,6 @@ import type { Command } from '../command.ts'
 
 const ID = ['<id>', 'the id of the meeting'] as const
 const NUMBER = ['<number>', 'the number of the motion'] as const
-const YES = ['--yes', 'do it without asking'] as const
 const MOTIONS = ['--motions <file>', 'the motions.json that `meeting prepare` wrote'] as const
 const REGISTRAR = "a registrar's private key"
 const ADMINISTRATOR = "the administrator's private key"
@@ -32,7 +31,7 @@ function defineSetup(meeting: Command): void {
     .networkWithKey(ADMINISTRATOR)
     .description('publish a meeting, whose list of members then gets codes like any election')
     .argument('<file>', 'the meeting as YAML or JSON')
-    .option(...YES)
+    .yes()
     .timeout()
     .explain(`
 The file needs the first three fields:
@@ -72,7 +71,7 @@ function defineWording(meeting: Command): void {
     .option('--quorum <share>', 'such as "at least 1/2 of eligible voters"')
     .option('--answers <text...>', 'the candidates, or other words for Yes, No and Abstain')
     .number('--seats <n>', 'elect so many of the answers', { min: 1, max: 1000 })
-    .option(...YES)
+    .yes()
     .timeout()
     .examples(
       'psephos meeting word ID "Raise the dues?" --majority "at least 2/3 of valid votes" --key KEY --home HOME',
@@ -89,7 +88,7 @@ function defineActs(meeting: Command): void {
       .description(description)
       .argument(...ID)
       .argument(...NUMBER)
-      .option(...YES)
+      .yes()
       .timeout()
       .explain('\nIt takes effect when as many registrars have run it as the roll of the meeting needed.')
       .examples(`psephos meeting ${name} ID 1 ${more}--key registrar.key ${NETWORK}`)

@@ -66,7 +66,7 @@ export function defineRepair(program: Command): void {
     .summary('repair damaged or lost data')
     .description('show what is damaged or lost in a home, and repair it without forgetting what was signed')
     .requiredOption('--home <dir>', "the node's home directory; no daemon may run in it")
-    .option('--yes', 'do it without asking')
+    .yes()
     .number(
       '--signed-up-to <height>',
       'sign nothing up to this height, whatever the data says: for a home from an old backup',

@@ -23,7 +23,7 @@ both.`)
     .option('--telephone <number>', 'its telephone number')
     .option('--email <address>', 'its e-mail address')
     .option('--enrolment <address...>', 'web addresses of the enrolment desks at which voters log in')
-    .option('--yes', 'replace files without asking')
+    .yes('replace files without asking')
     .explain(`
 Besides the pages, the directory gets their headers for the usual servers: .htaccess for Apache, _headers for
 Netlify and Cloudflare Pages, and nginx.conf to include. They keep foreign code away from voters, so check

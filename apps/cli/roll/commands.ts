@@ -122,7 +122,7 @@ The other registrars must then sign again.`)
     .option('--despite-register', 'use a register that is not the one with which you signed the roll')
     .option('--station <name>', 'the polling station that took the codes, as the voters typed it')
     .listOfPeople()
-    .option('--yes', 'do it without asking')
+    .yes()
     .timeout()
     .explain(`
 Voters can be struck off from the time when the election is ready until it closes. This cannot be undone. A
@@ -182,7 +182,7 @@ function signing(command: Command): Command {
     .option(...REGISTER)
     .option(...OLD_REGISTER)
     .choice(...MISSING)
-    .option('--yes', 'sign without asking')
+    .yes('sign without asking')
     .listOfPeople()
     .option(...DESPITE_EXCHANGE)
     .option(...WITHOUT_ABANDONED)

@@ -16,7 +16,7 @@ export function defineSetup(program: Command): void {
     .option('--http-listen <host:port>', 'where to serve health and metrics, such as 127.0.0.1:9700')
     .choice('--service <kind>', 'what runs the node', ['systemd', 'background', 'none'])
     .passphrase('for the keys (default: a new random one)')
-    .option('--yes', 'do not ask after the preview')
+    .yes('do not ask after the preview')
     .optionsGroup('The network:')
     .option('--network <name>', 'found, alone: the name of the new network')
     .number('--notice <blocks>', 'found, alone: blocks until a decision applies (default: 3600; alone 60)', {
@@ -67,7 +67,7 @@ export function defineSetup(program: Command): void {
       preset: ADMISSION_S,
     })
     .passphrase('of the keys, if setup has not stored it')
-    .option('--yes', 'do not ask after the preview')
+    .yes('do not ask after the preview')
     .timeout()
     .explain(ADMIT_HELP)
     .examples('psephos admit reply.json --home ./node')

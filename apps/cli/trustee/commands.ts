@@ -71,7 +71,7 @@ function defineAllow(trustee: Command): void {
     .description('allow the trustee to decrypt a tally about which it asks, or list those tallies')
     .argument('[election]', 'the id of the election')
     .requiredOption('--home <dir>', "the trustee's home, which may also be a validator's")
-    .option('--yes', 'do it without asking')
+    .yes()
     .explain(`
 The trustee asks in two cases: if fewer voters have voted than trusteeMinVoters in node.yaml says, and if the
 election had closed before this home was restored from a backup. Before you allow anything, the command shows

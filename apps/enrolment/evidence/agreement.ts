@@ -1,6 +1,6 @@
 /** Finds the enrolment terms and the identity provider's keys on which most evidence files agree. */
 import type { JWK } from 'jose'
-import { isoTime } from '../../../core/base/index.ts'
+import { groupBy, isoTime } from '../../../core/base/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { termsText } from '../entries/terms.ts'
 import { FILE_KEYS_MAX, FILE_NOTES_MAX } from '../limits.ts'
@@ -64,8 +64,7 @@ export function commonKeys(heads: readonly EvidenceHead[]): {
   const own = heads.map(
     ({ providerKeys }) => new ProviderKeys(providerKeys.slice(0, FILE_KEYS_MAX).filter(isWellFormed)).all,
   )
-  const copies = new Map<string, JWK[]>()
-  for (const key of own.flat()) copies.set(keyId(key), [...(copies.get(keyId(key)) ?? []), key])
+  const copies = groupBy(own.flat(), keyId)
   const isCommon = (same: readonly JWK[]): boolean => 2 * same.length > heads.length
   const noteOn = ({ kid = 'without a name' }: JWK): string =>
     `it has a key of the identity provider that most desks have never seen (${quoted(kid)}), ` +

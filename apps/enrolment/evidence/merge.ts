@@ -100,15 +100,6 @@ export interface MergedChoices {
 
 const FILES_DIFFER = 'it has signed files with different entries after the end, so none of its files counts'
 
-/** Merges evidence files that {@link writeEvidence} wrote. */
-export async function mergeEvidence(
-  paths: readonly string[],
-  voters: VoterList,
-  steps: MergeSteps = {},
-): Promise<Merged> {
-  return (await mergeChoices(paths, [], voters, steps)).merged
-}
-
 /**
  * Merges the files in `paths`. `otherPaths` lists additional signed files, which are not merged but are
  * passed to {@link countsOf}.

@@ -159,21 +159,16 @@ async function fetchBoard(
 ): Promise<CertifiedExport> {
   const signal = reporter.signal()
   const tell = slowProgress(reporter)
-  const exported = asResult(
-    client.exportTo(uuid, sink, {
-      signal,
-      onProgress: ({ events, of, bytes }) =>
-        tell(() => `export: ${events} of ${of} events, ${Math.round(bytes / 1e6)} MB`, events / of),
-      onBusy: () =>
-        reporter.progress('export: the peers are busy with other archives; asking again in a moment'),
-    }),
-  )
-  return orFail(
-    await exported.catch((error: unknown) => {
-      if (!signal.aborted) throw error
-      throw interrupted()
-    }),
-  )
+  const exported = client.exportTo(uuid, sink, {
+    signal,
+    onProgress: ({ events, of, bytes }) =>
+      tell(() => `export: ${events} of ${of} events, ${Math.round(bytes / 1e6)} MB`, events / of),
+    onBusy: () =>
+      reporter.progress('export: the peers are busy with other archives; asking again in a moment'),
+  })
+  return exported.catch((error: unknown) => {
+    throw signal.aborted && !isFailure(error) ? interrupted() : error
+  })
 }
 
 function whoseLeftOut({ paper, changes }: ElectionRecord): string {

@@ -165,10 +165,9 @@ export async function signChange(
   { act, requests }: Approved<ChangePlan>,
   session: Session,
 ): Promise<readonly ChangeStatus[]> {
-  const { key, timeoutS } = session
-  if (act !== 'draft-withdrawal') return signRequests(session, requests, key, timeoutS, act === 'retraction')
+  if (act !== 'draft-withdrawal') return signRequests(session, requests, act === 'retraction')
   const records = requests.map(({ record }) => record)
-  await withdrawDrafts(session, records, requests[0]!.request.reason, key, timeoutS)
+  await withdrawDrafts(session, records, requests[0]!.request.reason)
   return []
 }
 

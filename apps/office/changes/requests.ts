@@ -21,8 +21,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { isFailure, OfficeError, usageError } from '../error.ts'
 import { PROMPT_REQUEST_MS, REQUEST_MS } from '../limits.ts'
-import type { Connection } from '../network.ts'
-import type { SigningKey } from '../offices.ts'
+import type { Session, SigningKey } from '../offices.ts'
 import { oneLine } from '../text.ts'
 import { send } from '../transact.ts'
 import {
@@ -40,7 +39,6 @@ export interface ProposedChange {
   readonly change: PlanChange
 }
 
-type Network = Pick<Connection, 'client' | 'trust'>
 export type Signer = Pick<SigningKey, 'publicKey'>
 
 /**
@@ -90,10 +88,8 @@ function newRequest({ record, change }: ProposedChange, reason: string, now: num
  * impossible.
  */
 export async function signRequests(
-  network: Network,
+  { client, trust, key, timeoutS }: Session,
   signings: readonly RequestedChange[],
-  key: SigningKey,
-  timeoutS: number,
   isRetraction = false,
 ): Promise<readonly ChangeStatus[]> {
   for (const signing of signings)
@@ -110,9 +106,9 @@ export async function signRequests(
     .filter((signing) => !isDone(signing))
     .map(({ record: { draft }, request }) => {
       const body = { uuid: draft.uuid, registrar: key.publicKey, request, isRetraction }
-      return signTransaction(network.trust.networkId, { kind: 'change', ...body }, key.privateKey)
+      return signTransaction(trust.networkId, { kind: 'change', ...body }, key.privateKey)
     })
-  if (transactions.length > 0) await send(network, transactions).catch((error) => partly(error, signings))
+  if (transactions.length > 0) await send({ client }, transactions).catch((error) => partly(error, signings))
   const outcomes: ChangeStatus[] = []
   for (const { record: before, request } of signings) {
     // The count can begin, or another request can make the same change, before the signature is in a block.
@@ -124,7 +120,7 @@ export async function signRequests(
           .slice(madeChanges(before).length)
           .some((one) => isSameChange(one.request.change, request.change)))
     const isSettled = (record: ElectionRecord): boolean => isDone({ record, request }) || isOvertaken(record)
-    const { record, time } = await network.client.waitFor(before.draft.uuid, isSettled, timeoutS * 1000)
+    const { record, time } = await client.waitFor(before.draft.uuid, isSettled, timeoutS * 1000)
     outcomes.push(outcomeOf({ record, request }, time))
   }
   return outcomes
@@ -148,11 +144,9 @@ export function requireWithdrawable(record: ElectionRecord, { publicKey }: Signe
 
 /** Withdraws drafts as their administrator, and waits until that is final. */
 export async function withdrawDrafts(
-  network: Network,
+  { client, trust, key, timeoutS }: Session,
   records: readonly ElectionRecord[],
   reason: string,
-  key: SigningKey,
-  timeoutS: number,
 ): Promise<void> {
   const body = {
     kind: 'draftWithdrawal',
@@ -161,13 +155,13 @@ export async function withdrawDrafts(
   } as const
   for (const record of records) requireWithdrawable(record, key)
   const signed = records.map(({ draft }) =>
-    signTransaction(network.trust.networkId, { ...body, uuid: draft.uuid }, key.privateKey),
+    signTransaction(trust.networkId, { ...body, uuid: draft.uuid }, key.privateKey),
   )
-  await send(network, signed).catch((error) => partly(error, records))
+  await send({ client }, signed).catch((error) => partly(error, records))
   const isSettled = (record: ElectionRecord): boolean =>
     statusOf(record) === 'cancelled' || record.roll !== undefined
   for (const { draft } of records) {
-    const { record } = await network.client.waitFor(draft.uuid, isSettled, timeoutS * 1000)
+    const { record } = await client.waitFor(draft.uuid, isSettled, timeoutS * 1000)
     if (!isVoid(record))
       partly(refused(record, 'the registrars accepted its roll first, so only they can cancel it'), records)
   }

@@ -94,20 +94,11 @@ export interface ExchangeSurroundings {
 }
 
 /**
- * Plans the exchanges of an election. Refuses a schedule that leaves too little time for trustees to shuffle,
- * or for registrars to sign the election's roll. The default times also leave room for trustees to miss their
- * turns, unless the election opens too soon for that.
+ * Plans the exchanges of elections that open and close together. All their exchanges get the same times.
+ * Refuses a schedule that leaves too little time for trustees to shuffle, or for registrars to sign an
+ * election's roll. The default times also leave room for trustees to miss their turns, unless the elections
+ * open too soon for that.
  */
-export function planExchange(
-  exchange: ExchangeFields,
-  election: ElectionDraft,
-  surroundings: ExchangeSurroundings,
-): Result<ExchangePlan, PlanRefusal> {
-  const plans = planExchanges([{ election, exchange }], surroundings)
-  return plans.ok ? ok(plans.value[0]!) : plans
-}
-
-/** Plans the exchanges of elections that open and close together. All their exchanges get the same times. */
 export function planExchanges(
   elections: readonly ElectionWithExchange[],
   surroundings: ExchangeSurroundings,

@@ -44,12 +44,8 @@ export function standingView({ read, ...exchange }: CertifiedExchange): ListedEx
   readonly ballots: number
 } {
   const { draft, phase, roll, voted } = read.record
-  const { uuid, opensAt, closesAt } = draft
-  const times = { opensAt: isoTime(opensAt), closesAt: isoTime(closesAt) }
   return {
-    uuid,
-    ...exchangeView(exchange),
-    ...times,
+    ...listed(draft, exchange),
     phase,
     status: statusOf(read.record),
     tickets: roll?.voters ?? 0,
@@ -59,23 +55,26 @@ export function standingView({ read, ...exchange }: CertifiedExchange): ListedEx
 
 export function exchangesTable(exchanges: readonly CertifiedExchange[]): string {
   return table([
-    ['exchange', 'weight', 'group', 'opens', 'closes', 'phase', 'tickets', 'ballots'],
+    [...HEADINGS, 'phase', 'tickets', 'ballots'],
     ...exchanges.map((one) => {
-      const { uuid, group, groups, opensAt, closesAt, status, tickets, ballots } = standingView(one)
+      const view = standingView(one)
       const isNeeded = !exchanges.some((first) => isReserveOf(one, first) && hasResult(first.read.record))
-      const reserveMark = one.isReserve ? ' (in reserve)' : ''
-      return [
-        `${uuid}${reserveMark}`,
-        toInteger(one.weight),
-        `${group + 1} of ${groups}`,
-        clockTime(Date.parse(opensAt)),
-        clockTime(Date.parse(closesAt)),
-        isNeeded ? status : 'not needed',
-        tickets,
-        ballots,
-      ]
+      return [...cellsOf(view), isNeeded ? view.status : 'not needed', view.tickets, view.ballots]
     }),
   ])
+}
+
+/** Draws a table of the exchanges that were drafted with an election. */
+export function draftedTable(exchanges: readonly ListedExchange[]): string {
+  return table([HEADINGS, ...exchanges.map(cellsOf)])
+}
+
+const HEADINGS = ['exchange', 'weight', 'group', 'opens', 'closes']
+
+function cellsOf(exchange: ListedExchange): readonly (string | number)[] {
+  const { uuid, isReserve, weight, group, groups, opensAt, closesAt } = exchange
+  const times = [opensAt, closesAt].map((time) => clockTime(Date.parse(time)))
+  return [isReserve ? `${uuid} (in reserve)` : uuid, weight, `${group + 1} of ${groups}`, ...times]
 }
 
 /** An exchange in the list of an election's exchanges. */
@@ -87,9 +86,12 @@ export interface ListedExchange extends ExchangeView {
 
 /** Picks out the drafts that are exchanges, and returns a summary of each. */
 export function listedExchanges(drafts: readonly ElectionDraft[]): readonly ListedExchange[] {
-  return drafts.flatMap(({ uuid, questions, opensAt, closesAt }) => {
-    const exchange = exchangeIn(questions)
-    if (exchange === undefined) return []
-    return [{ uuid, ...exchangeView(exchange), opensAt: isoTime(opensAt), closesAt: isoTime(closesAt) }]
+  return drafts.flatMap((draft) => {
+    const exchange = exchangeIn(draft.questions)
+    return exchange === undefined ? [] : [listed(draft, exchange)]
   })
+}
+
+function listed({ uuid, opensAt, closesAt }: ElectionDraft, exchange: Exchange): ListedExchange {
+  return { uuid, ...exchangeView(exchange), opensAt: isoTime(opensAt), closesAt: isoTime(closesAt) }
 }

@@ -69,7 +69,7 @@ export async function signWording(
   session: Session,
 ): Promise<Motion> {
   const { number, wording, reason } = content
-  const { key, timeoutS } = session
+  const { key } = session
   const draft = motionDraft(meeting, wording)
   requireSitting(meeting)
   if (!equalBytes(key.publicKey, meeting.roster.record.administrator))
@@ -78,7 +78,7 @@ export async function signWording(
       'only the administrator who drafted a meeting words its motions',
     )
   const unsigned = meeting.motions.filter(({ stage }) => stage === 'unsigned').map(({ record }) => record)
-  if (unsigned.length > 0) await withdrawDrafts(session, unsigned, reason, key, timeoutS)
+  if (unsigned.length > 0) await withdrawDrafts(session, unsigned, reason)
   const [read] = await sendDrafts(session, [draft])
   return { ...read!, number, stage: 'unsigned' }
 }
@@ -193,7 +193,7 @@ async function requestOnMotion(
   record: ElectionRecord,
   kind: MotionChange,
 ): Promise<ChangeStatus> {
-  const { key, timeoutS } = session
+  const { key } = session
   const { time } = meeting.roster
   const fault = faultOfChange(record, { kind }, time)
   if (fault !== undefined) throw new OfficeError('change-invalid', fault)
@@ -202,7 +202,7 @@ async function requestOnMotion(
   // The expiry is a full minute, so that registrars who press at the same moment make the same request.
   const expiresAt = time - (time % 60_000) + MOTION_REQUEST_MS
   const request = known ?? { change: { kind }, reason: checkedReason(reason), expiresAt }
-  return (await signRequests(session, [{ record, request }], key, timeoutS))[0]!
+  return (await signRequests(session, [{ record, request }]))[0]!
 }
 
 function requireSitting({ roster: { record } }: Proceedings): void {

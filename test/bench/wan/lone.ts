@@ -3,13 +3,13 @@
  * certified block there.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import { arrayOf } from '../../../apps/cli/load/ballot-file.ts'
 import { follow } from '../../../apps/cli/load/follow.ts'
 import { steadyClock } from '../../../apps/cli/load/load.ts'
 import { reachTakers, type Taker } from '../../../apps/cli/load/offer.ts'
 import type { Connection } from '../../../apps/office/network.ts'
 import { assert, equalBytes } from '../../../core/base/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
+import { arrayOf } from '../../support/programs/ballot-list.ts'
 import { atNode, type Place, TELLING } from './at-node.ts'
 
 export interface LoneOptions extends Place {

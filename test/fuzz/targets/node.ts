@@ -4,19 +4,14 @@
  */
 
 import { readDemoElection } from '../../../apps/cli/demo/questions.ts'
-import {
-  arrayOf,
-  decodeBallotFile,
-  encodeBallotFile,
-  type Purpose,
-} from '../../../apps/cli/load/ballot-file.ts'
+import { decodeBallotFile, encodeBallotFile, type Purpose } from '../../../apps/cli/load/ballot-file.ts'
 import { readReport } from '../../../apps/cli/operating/report.ts'
 import { reportText } from '../../../apps/cli/operating/report-text.ts'
 import { parseAnswers } from '../../../apps/cli/voting/vote.ts'
 import { readDraft, readTime } from '../../../apps/office/drafts/draft-file.ts'
 import { readTrustees, type TrusteeFields } from '../../../apps/office/drafts/draft-trustees.ts'
 import { withoutExchange } from '../../../apps/office/drafts/exchange-field.ts'
-import { planExchange } from '../../../apps/office/drafts/exchange-plan.ts'
+import { planExchanges } from '../../../apps/office/drafts/exchange-plan.ts'
 import { identifiedDrafts, readPollDraft } from '../../../apps/office/drafts/poll-file.ts'
 import { OfficeError } from '../../../apps/office/error.ts'
 import { decodeInvitation, encodeInvitation } from '../../../apps/office/founding/invitation.ts'
@@ -54,6 +49,7 @@ import {
 } from '../../support/ledger/ledger-builders.ts'
 import { anInstitution, anOffice } from '../../support/node/founders.ts'
 import { aRunningNetwork } from '../../support/node/node-network.ts'
+import { arrayOf } from '../../support/programs/ballot-list.ts'
 import { vectors } from '../recordings.ts'
 import { declared, declaredLater, ofBytes, ofJson, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
@@ -303,7 +299,7 @@ export function commandFiles(): readonly Target[] {
     ofJson(
       {
         name: 'draft file with an exchange',
-        covers: 'apps/office/drafts/exchange-plan.ts planExchange',
+        covers: 'apps/office/drafts/exchange-plan.ts planExchanges',
         samples: [
           { exchange: true },
           { exchange: { opensAt: '+2d', closesAt: '+3d', voters: 240, reserve: { opensAt: '+4d' } } },
@@ -316,7 +312,10 @@ export function commandFiles(): readonly Target[] {
         const { now } = surroundings
         const opensAt = now + 864_000_000
         const election = aDraft({ opensAt, closesAt: opensAt + 1 })
-        return planExchange(read.value.exchange, election, { now, parameters: genesis.parameters })
+        return planExchanges([{ election, exchange: read.value.exchange }], {
+          now,
+          parameters: genesis.parameters,
+        })
       },
     ),
     ofText(

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
-import { type Merged, mergeEvidence } from '../../../apps/enrolment/evidence/merge.ts'
+import type { Merged } from '../../../apps/enrolment/evidence/merge.ts'
 import { type CastState, readCastStates } from '../../../apps/enrolment/serving/ballot-submitter.ts'
 import { readFacts } from '../../../apps/enrolment/serving/facts.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
@@ -23,6 +23,7 @@ import { aHub, aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import { aDeskKey, anEnrolmentDesk, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
 import { anIdentityProvider, type IdentityProvider } from '../../support/enrolment/identity-provider.ts'
+import { mergeEvidence } from '../../support/enrolment/merge.ts'
 import {
   aChainWithExchanges,
   anExchangeDraft,

@@ -112,7 +112,7 @@ export function closeAndCount(desk: DeskWithTexts, uuid: string, reporter: Repor
     const { record } = await client.election(uuid)
     if (isUnderWay(record)) {
       const requests = planRequests([{ record, change: { kind: 'close' } }], desk.texts.practice.title, key)
-      await signRequests(session, requests, key, timeoutS)
+      await signRequests(session, requests)
     }
     await client.waitFor(uuid, hasResult, timeoutS * 1000)
   })

@@ -1,6 +1,7 @@
 /** The requests that lack signatures, and the page on which a registrar signs one or retracts. */
 
 import { type ChangeWords, changeText } from '../../../../client/changes/index.ts'
+import { groupBy } from '../../../../core/base/index.ts'
 import { isVoterChange } from '../../../../core/ledger/index.ts'
 import { planCosigning, planRetraction } from '../../../office/changes/plan.ts'
 import { registrarIndex } from '../../../office/changes/requests.ts'
@@ -38,12 +39,7 @@ export const requestPage: Page = electionPage({
 
 /** Returns each signed request by its id, with its state in every election that has it. */
 export function requestsIn({ all }: Scope, now: number): ReadonlyMap<string, readonly ChangeStatus[]> {
-  const byId = new Map<string, readonly ChangeStatus[]>()
-  for (const one of [...waitingRequests(all, now), ...dormantRequests(all)]) {
-    const id = requestId(one.request)
-    byId.set(id, [...(byId.get(id) ?? []), one])
-  }
-  return byId
+  return groupBy([...waitingRequests(all, now), ...dormantRequests(all)], ({ request }) => requestId(request))
 }
 
 /** Returns the elections in which this clerk can sign a request, or retract from it. */

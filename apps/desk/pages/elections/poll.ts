@@ -3,6 +3,7 @@
  * of elections, and a page that links to each group's tasks.
  */
 
+import { groupBy } from '../../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionStatus,
@@ -69,12 +70,8 @@ export function entriesOf(
   elections: readonly ElectionSummary[],
   members: ReadonlySet<string>,
 ): readonly ListedElection[] {
-  const byId = new Map<string, ElectionSummary[]>()
-  for (const election of elections) {
-    // The prefix keeps a poll apart from an ordinary election whose uuid equals the poll's id.
-    const key = members.has(election.uuid) ? `poll ${pollIdIn(election.uuid)}` : election.uuid
-    byId.set(key, [...(byId.get(key) ?? []), election])
-  }
+  // The prefix keeps a poll apart from an ordinary election whose uuid equals the poll's id.
+  const byId = groupBy(elections, ({ uuid }) => (members.has(uuid) ? `poll ${pollIdIn(uuid)}` : uuid))
   return [...byId.values()].map((all): ListedElection => {
     const first = all.toSorted((a, b) => ORDER[statusOf(a)] - ORDER[statusOf(b)])[0]!
     if (all.length === 1) return { id: first.uuid, name: first.name, first, groups: [] }

@@ -2,12 +2,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { BALLOTS_PER_ORDER, MAX_PREPARED_BALLOTS } from '../../../../apps/cli/limits.ts'
-import {
-  arrayOf,
-  decodeBallotFile,
-  encodeBallotFile,
-  type Purpose,
-} from '../../../../apps/cli/load/ballot-file.ts'
+import { decodeBallotFile, encodeBallotFile, type Purpose } from '../../../../apps/cli/load/ballot-file.ts'
 import { makeBallots, purposeOf } from '../../../../apps/cli/load/prepare.ts'
 import { writeNewFileOf } from '../../../../apps/office/files.ts'
 import { randomChoice } from '../../../../apps/office/voters/random-choice.ts'
@@ -39,6 +34,7 @@ import {
   seededRandom,
 } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../../support/ledger/mixing-builders.ts'
+import { arrayOf } from '../../../support/programs/ballot-list.ts'
 
 const chain = aChain()
 const uuid = anOpenElection(chain)

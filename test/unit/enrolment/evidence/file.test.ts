@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { fingerprintOf, readHead } from '../../../../apps/enrolment/evidence/file.ts'
-import { type Merged, mergeEvidence, verifyEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
+import { type Merged, verifyEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
 import {
   LONE_FILE_TRIES_MAX,
   MALFORMED_LINES_MAX,
@@ -25,6 +25,7 @@ import {
   sharedEnrolment,
   THREE_VOTERS,
 } from '../../../support/enrolment/evidence-files.ts'
+import { mergeEvidence } from '../../../support/enrolment/merge.ts'
 import { DESKS, type TestEnrolment } from '../../../support/enrolment/merged-desks.ts'
 
 const VOTERS = unwrap(readVoterList(utf8('name,email\nAda,ada@x.example\nEve,eve@x.example\n')))

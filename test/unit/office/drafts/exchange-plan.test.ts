@@ -10,9 +10,9 @@ import { withoutExchange } from '../../../../apps/office/drafts/exchange-field.t
 import {
   type ExchangePlan,
   type ExchangeSurroundings,
-  planExchange,
+  planExchanges,
 } from '../../../../apps/office/drafts/exchange-plan.ts'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { ok, toHex, unwrap } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import { newSafeguards } from '../../../../core/ledger/drafts/safeguards.ts'
@@ -37,7 +37,12 @@ const plan = (field: unknown, more: Partial<ExchangeSurroundings> = {}, opensAt 
   const read = withoutExchange({ exchange: field })
   if (!read.ok) return read
   const election = { ...ELECTION, opensAt, closesAt: opensAt + DAY }
-  return planExchange(read.value.exchange!, election, { now: NOW, parameters, ...more })
+  const plans = planExchanges([{ election, exchange: read.value.exchange! }], {
+    now: NOW,
+    parameters,
+    ...more,
+  })
+  return plans.ok ? ok(plans.value[0]!) : plans
 }
 const faultOf = (result: ReturnType<typeof plan>): string => (result.ok ? 'none' : result.error.detail)
 

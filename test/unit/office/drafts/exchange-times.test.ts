@@ -23,7 +23,9 @@ function anElection(opensAt: number): ElectionDraft {
 }
 
 function planned(fields: ExchangeFields, election: ElectionDraft) {
-  const plan = unwrap(plans.planExchange({ voters: VOTERS, ...fields }, election, AROUND))
+  const plan = unwrap(
+    plans.planExchanges([{ election, exchange: { voters: VOTERS, ...fields } }], AROUND),
+  )[0]!
   const warning = exchangeProblems(plan, 'UTC').find(({ code }) => code === 'tight-exchange')?.advice
   return { plan, warning, roomMs: election.opensAt - (plan.reserve ?? plan.first).closesAt }
 }

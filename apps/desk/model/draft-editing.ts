@@ -47,12 +47,12 @@ export function suggestedFor(draft: DraftContent, voters = 0): TypedFields {
   }
 }
 
-/** Lets each option that still has its `earlier` suggestion follow the draft's dates and voters. */
+/** Lets each option that is on and still has its `earlier` suggestion follow the draft's dates and voters. */
 export function withSuggested(draft: DraftContent, earlier: TypedFields, voters?: number): DraftContent {
   const suggested = suggestedFor(draft, voters)
   // A corrected election keeps the spare letters of its original.
   const keys = ['latestClosing', 'earliestClosing', ...(draft.corrects ? [] : (['spares'] as const))] as const
-  const following = keys.filter((key) => draft[key] === earlier[key])
+  const following = keys.filter((key) => draft[key] !== undefined && draft[key] === earlier[key])
   return { ...draft, ...Object.fromEntries(following.map((key) => [key, suggested[key]])) }
 }
 

@@ -16,11 +16,12 @@ export class Keyring {
     this.#openMs = openMs
   }
 
-  /** When the last open key locks, in milliseconds since 1970. Undefined if all keys are locked. */
+  /** When the last open key locks, also in a separate keyring. Undefined if all keys are locked. */
   get until(): number | undefined {
     // Timers stand still while a computer sleeps, so the clock decides, too.
     for (const [office, { until }] of this.#open) if (Date.now() >= until) this.#open.delete(office)
-    return this.#open.size === 0 ? undefined : Math.max(...[...this.#open.values()].map(({ until }) => until))
+    const times = [...this.#open.values(), ...this.#separate].flatMap(({ until }) => until ?? [])
+    return times.length === 0 ? undefined : Math.max(...times)
   }
 
   /** Returns the key of an office; undefined if it is locked. The keys of a practice are never locked. */

@@ -89,7 +89,8 @@ export async function loadElection(
       journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX),
     isPutAway: papers ? (await placesLeft(folder)).length === 0 : await isPutAway(folder),
     paper: await paperStatus(desk, uuid, recordsOf(published)),
-    allowsPaper: isYes(draft.votingOnPaper) || journal.votingOnPaper === true,
+    allowsPaper:
+      isYes(draft.votingOnPaper) || journal.votingOnPaper === true || Boolean(journal.letters?.paperPlace),
     codeSets: Object.keys(journal.codeSets ?? {}),
     ...(await readFollowUps(desk, published)),
     attendance: await attendanceUntil(folder),

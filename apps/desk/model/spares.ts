@@ -1,6 +1,6 @@
 /** Loads the register of voters from the files that this desk has made or kept. */
 import { join } from 'node:path'
-import { fromHex, toHex } from '../../../core/base/index.ts'
+import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -71,8 +71,8 @@ export async function knownRegisters(election: Published, all: string): Promise<
 export async function oldFilesOf(
   { network }: Pick<Desk, 'network'>,
   election: Published,
+  copy: Parameters<typeof keepsCodes>[1] | undefined = ownRecord(election),
 ): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes'> | undefined> {
-  const copy = ownRecord(election)
   const corrects = copy && companionOf(copy).corrects
   if (corrects === undefined) return undefined
   const { value } = await network!.election(corrects)
@@ -82,6 +82,19 @@ export async function oldFilesOf(
   const oldCodes = join(oldRegister, '..')
   const hasCodes = keepsCodes(value.record, copy!) && (await exists(join(oldCodes, 'credentials.csv')))
   return { oldRegister, ...(hasCodes && { oldCodes }) }
+}
+
+/** Whether a copy can keep its original's letters. This desk cannot see whether another one still has the codes. */
+export async function mayKeepLetters(
+  desk: Desk,
+  election: Published,
+  registrar: Uint8Array | undefined,
+  original: ElectionRecord,
+  copy: Parameters<typeof keepsCodes>[1],
+): Promise<boolean> {
+  if (original.roll === undefined) return false
+  if (!registrar || !equalBytes(registrar, original.roll.registrar)) return keepsCodes(original, copy)
+  return (await oldFilesOf(desk, election, copy))?.oldCodes !== undefined
 }
 
 /** A long register takes seconds to read, and a mailing's page asks for it every second. */

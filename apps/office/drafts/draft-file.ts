@@ -120,7 +120,7 @@ export function readDraft(
   if (!trustees.ok) return trustees
   if (file.timeZone !== undefined && !canShowTimesIn(file.timeZone))
     return refuse('draft-invalid', '"timeZone": there is no such zone; write for example Europe/Athens')
-  const { description, translations } = publishedTexts(file)
+  const { description, translations } = publishedTexts(file, json)
   const draft: ElectionDraft = {
     uuid: file.uuid ?? newUuid(),
     name: file.name,

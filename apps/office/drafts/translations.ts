@@ -56,14 +56,38 @@ export function checkTelephone(text: string | undefined, draft: DraftField): voi
   if (text && !telephoneIn(text)) draft.at('telephone').note('telephone-invalid')
 }
 
-/** Adds the telephone number to the description and to its translations. */
-export function publishedTexts({ description, telephone = '', translations }: Described): Described {
+/** The fields of a draft file that lead to texts for voters, apart from the description. */
+const TEXT_FIELDS = [
+  'name',
+  'organiser',
+  'questions',
+  'question',
+  'answers',
+  'lists',
+  'candidates',
+  'statement',
+  'document',
+]
+
+function hasText(json: unknown, text: string): boolean {
+  if (typeof json !== 'object' || json === null) return json === text
+  return Object.entries(json).some(
+    ([key, part]) => (Array.isArray(json) || TEXT_FIELDS.includes(key)) && hasText(part, text),
+  )
+}
+
+/** Adds the telephone number to the description and to its translations. `json` is the whole draft file. */
+export function publishedTexts(
+  { description, telephone = '', translations }: Described,
+  json: unknown,
+): Described {
   const number = telephoneIn(telephone)
   if (number === undefined) return { description, translations }
   const whole = withTelephone(description, number)
   const languages = Object.entries(translations ?? {}).map(([language, pairs]) => {
     const { [description]: own, ...others } = pairs
-    return [language, { ...others, ...(own && { [whole]: withTelephone(own, number) }) }]
+    const kept = hasText(json, description) ? pairs : others
+    return [language, { ...kept, ...(own && { [whole]: withTelephone(own, number) }) }]
   })
   return { description: whole, translations: translations && Object.fromEntries(languages) }
 }
@@ -219,7 +243,7 @@ function isLanguage(tag: string): boolean {
  */
 export async function saveTranslations(json: unknown, home: string): Promise<string | undefined> {
   const parsed = DESCRIBED.safeParse(json)
-  const translations = parsed.success ? publishedTexts(parsed.data).translations : undefined
+  const translations = parsed.success ? publishedTexts(parsed.data, json).translations : undefined
   if (translations === undefined) return undefined
   const { file, name } = certifyTranslations('', translations)
   const directory = join(home, 'translations')

@@ -24,7 +24,7 @@ import type { Voter } from '../voters/voter-list.ts'
 import { loadVoterRegister, type VoterRegister } from '../voters/voter-register.ts'
 import type { VotersFile } from '../voters/voters-in.ts'
 import { lookalikesIn, singleRegister } from './added.ts'
-import { newSpares } from './lines.ts'
+import { fittingSpares, newSpares } from './lines.ts'
 
 /** The registrar's files of the election that a copy corrects. */
 export interface OldFiles {
@@ -130,7 +130,7 @@ export interface CopiedCodes {
  * Whether a copy may keep the codes of its original. With return codes it may not: a page that has seen a
  * voter's check numbers could show them again for another choice.
  */
-export function keepsCodes(original: ElectionRecord, copy: ElectionRecord): boolean {
+export function keepsCodes(original: ElectionRecord, copy: Parameters<typeof provisionsOf>[0]): boolean {
   return !provisionsOf(original).returnCodes && !provisionsOf(copy).returnCodes
 }
 
@@ -157,7 +157,7 @@ export async function copyCodes(
   )
   const { spares: most = 0, returnCodes = false } = provisionsOf(record)
   const keepsSpares = oldCodes !== undefined && former.spares.length > 0
-  const unused = keepsSpares ? former.unusedSpares.slice(0, most) : []
+  const unused = keepsSpares ? fittingSpares(voters, former.unusedSpares).slice(0, most) : []
   const current = new Map<Voter, Uint8Array | undefined>([
     ...[...formerPeople(voters, former)].map(
       ([voter, person]) => [voter, former.currentCode(person)] as const,

@@ -4,6 +4,7 @@
  */
 import { toHex } from '../../../core/base/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { usageError } from '../error.ts'
 import type { Person } from '../voters/directory.ts'
@@ -32,6 +33,21 @@ export function isPerson(line: Person): boolean {
   return !LINE.test(line.name)
 }
 
+/** Leaves out the spares with which a roll would have too many entries or votes. */
+export function fittingSpares<T extends Pick<Voter, 'weight'>>(
+  voters: readonly Voter[],
+  spares: readonly T[],
+): readonly T[] {
+  let room = voters.reduce((left, { weight }) => left - weight, MAX_TOTAL_WEIGHT)
+  const fitting: T[] = []
+  for (const spare of spares) {
+    if (spare.weight > room || voters.length + fitting.length >= MAX_VOTERS) continue
+    room -= spare.weight
+    fitting.push(spare)
+  }
+  return fitting
+}
+
 /** Makes the lines of spares. Each weight gets one, the commonest first; the rest go in proportion. */
 export function newSpares(voters: readonly Voter[], count = 0): readonly Voter[] {
   if (count === 0) return []
@@ -43,7 +59,8 @@ export function newSpares(voters: readonly Voter[], count = 0): readonly Voter[]
   const length = count - kinds.length
   const rest = Array.from({ length }, (_, i) => all[Math.floor(((i + 0.5) * all.length) / length)]!)
   const secret = toHex(systemRandom(16))
-  return [...kinds.map(([weight]) => weight), ...rest].map((weight, i) => ({
+  const wanted = [...kinds.map(([weight]) => weight), ...rest].map((weight) => ({ weight }))
+  return fittingSpares(voters, wanted).map(({ weight }, i) => ({
     name: `[spare ${i + 1} weight ${weight} key ${secret}]`,
     weight,
   }))

@@ -70,3 +70,14 @@ export async function aCopyOf(scene: DeskScene, from: string): Promise<Editor> {
   await scene.browser.send('new', fields)
   return editorOf(scene, fields.election!)
 }
+
+/** Saves one step of a draft with these changes. */
+export async function saveStep(
+  { browser }: DeskScene,
+  election: string,
+  step: string,
+  typed: object,
+): Promise<Reply> {
+  const { text } = await browser.open(`draft?election=${election}&step=${step}`)
+  return browser.send('draft', { ...allFields(text), ...typed, does: 'save' })
+}

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
-import { aDraft, aTrustee, keyOf, privateKeyOf } from '../ledger/ledger-builders.ts'
+import { aDraft, aTrustee, extend, keyOf, privateKeyOf, recordOf, signed } from '../ledger/ledger-builders.ts'
 import { type Browser, type DeskScene, PASSPHRASE, type SceneOptions } from './desk.ts'
 
 /** The options for the desk of the second registrar. */
@@ -73,4 +73,12 @@ export async function commandsOf({
     const network = ['--genesis', join(folder, 'genesis.json'), '--peer', peer]
     return runCommand(['roll', ...args, ...network, ...(args[0] === 'check' ? [] : ['--key', key])])
   }
+}
+
+/** Signs the first published roll as another registrar. */
+export function cosign({ chain }: DeskScene, uuid: string, name: string): void {
+  const rollHash = recordOf(chain, uuid).rolls[0]!.hash
+  extend(chain, [
+    signed(chain.networkId, { kind: 'rollSignature', uuid, registrar: keyOf(name), rollHash }, name),
+  ])
 }

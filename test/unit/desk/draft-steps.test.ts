@@ -4,10 +4,11 @@ import { suggestedFor, withSuggested } from '../../../apps/desk/model/draft-edit
 import { splitTelephone } from '../../../client/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { companionOf, MAX_VOTERS, provisionsOf } from '../../../core/ledger/index.ts'
-import { atADesk, type Browser, type Reply } from '../../support/desk/desk.ts'
+import { atADesk, type Browser, PASSPHRASE as passphrase, type Reply } from '../../support/desk/desk.ts'
 import { DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
-import { allFields, anEditor, editorOf } from '../../support/desk/draft-editor.ts'
+import { allFields, anEditor, editorOf, saveStep } from '../../support/desk/draft-editor.ts'
 import { visibleWords, WORDS_MAX } from '../../support/desk/page-rules.ts'
+import { bringList } from '../../support/desk/registrar.ts'
 import { keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 type Typed = Readonly<Record<string, string>>
@@ -126,4 +127,24 @@ describe('the steps of a draft', () => {
       },
       { protocolVersion: 3 },
     ))
+
+  it('leave out the spares for which a weighted list has no room @long', () =>
+    atADesk(async (s) => {
+      const { election, publish } = await anEditor(s)
+      await bringList(s.browser, election, 'Name,Weight\nAda,1500000000\nBen,700000000\nCy,1000\nDi,1000\n')
+      await publish()
+      await s.browser.send('codes', { election, passphrase })
+      const published = recordOf(s.chain, election).rolls.length
+      assert.equal(published, 1)
+    }))
+
+  it('keep spares off when the access changes', () =>
+    atADesk(async (s) => {
+      const { election, stored } = await anEditor(s)
+      await saveStep(s, election, 'letters', { 'has-spares': '' })
+      assert.equal(stored().spares, undefined, 'setup')
+      await saveStep(s, election, 'voters', { access: 'log-in' })
+      await saveStep(s, election, 'voters', { access: 'letters' })
+      assert.equal(stored().spares, undefined)
+    }))
 })

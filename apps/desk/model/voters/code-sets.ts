@@ -7,17 +7,19 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { Turns, toHex } from '../../../../core/base/index.ts'
+import { Turns } from '../../../../core/base/index.ts'
 import { moveDurably } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readText } from '../../../office/files.ts'
 import { ROLL_BYTES_MAX } from '../../../office/limits.ts'
-import { readRoll } from '../../../office/voters/roll.ts'
+import { tableOf } from '../../../office/voters/credentials.ts'
 import { isRollOf } from '../../../office/voters/roll-forms.ts'
 import type { ElectionFolder, Journal, StoredList } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import { versionOf } from '../../store/json-file.ts'
-import { useAddresses } from './newer-addresses.ts'
+import { rollHash } from '../../store/roll-hash.ts'
+import { votersOf } from './list.ts'
+import { useAddresses, useMailAddresses } from './newer-addresses.ts'
 
 /**
  * How many digits of a roll's hash go into the directory name of a set of codes. The hash is shortened
@@ -30,7 +32,8 @@ const turns = new Turns()
 
 /**
  * Makes `voters` the election's list of voters. Existing codes stay linked to the list from which they were
- * made, but get the new addresses, because their roll can still be accepted.
+ * made, because their roll can still be accepted. Their postal addresses can be overwritten only once, so
+ * that waits for {@link settleCodes}, which runs before the settings of the letters are saved.
  */
 export function useList(folder: ElectionFolder, voters: StoredList): Promise<void> {
   return turns.take(async () => {
@@ -38,7 +41,8 @@ export function useList(folder: ElectionFolder, voters: StoredList): Promise<voi
     const hash = await hashInUse(folder)
     if (hash !== undefined && earlier !== undefined) await noteSet(folder, hash, earlier)
     const { codeSets = {} } = await folder.journal.read()
-    for (const set of Object.keys(codeSets)) await useAddresses(folder, await placeOf(folder, set), voters)
+    for (const set of Object.keys(codeSets))
+      await useMailAddresses(folder, await placeOf(folder, set), tableOf(await votersOf(folder, voters)))
     await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
   })
 }
@@ -84,8 +88,8 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
     const stored = await folder.journal.read()
     const { newerVoters } = settle(stored) === stored ? stored : await folder.journal.change(settle)
     if (set === undefined) return
-    // Released desks have not copied the addresses when they imported the list.
-    if (newerVoters !== undefined) await useAddresses(folder, await placeOf(folder, set), newerVoters)
+    if (newerVoters !== undefined)
+      await useAddresses(folder, await placeOf(folder, set), tableOf(await votersOf(folder, newerVoters)))
     await switchTo(folder, set)
     const { codeSets = {} } = await folder.journal.read()
     for (const hash of Object.keys(codeSets))
@@ -147,7 +151,7 @@ async function setAside(folder: ElectionFolder, voters: StoredList): Promise<voi
 
 async function hashInUse(folder: ElectionFolder): Promise<string | undefined> {
   const roll = await folder.roll()
-  return roll && toHex((await readRoll(roll)).hash)
+  return roll && rollHash(roll)
 }
 
 /** Records which list of voters a set of codes was made from, unless that is already recorded. */

@@ -1,25 +1,36 @@
 /** Makes voting codes, and publishes their roll. Until a roll is accepted, a new list of voters replaces both. */
 import { readdir, rm } from 'node:fs/promises'
-import { dirname, join, relative, sep } from 'node:path'
+import { join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
-import { companionOf, memberUuids, provisionsOf } from '../../../../core/ledger/index.ts'
+import { sha256Hex } from '../../../../core/crypto/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  membershipOf,
+  memberUuids,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
 import { createDirectory } from '../../../../node/file-system.ts'
 import { warn } from '../../../office/message.ts'
 import type { Session } from '../../../office/offices.ts'
+import type { Plan } from '../../../office/plan.ts'
 import { generatePapers } from '../../../office/series/codes.ts'
 import { REGISTERS_FILE } from '../../../office/series/registers.ts'
-import { copyCodes } from '../../../office/spares/copy.ts'
+import { copyCodes, correctedList, originalRegister } from '../../../office/spares/copy.ts'
 import { generateCredentials, tableOf } from '../../../office/voters/credentials.ts'
+import { personKey } from '../../../office/voters/directory.ts'
+import { withFindings } from '../../../office/voters/findings.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
 import type { VotersFile } from '../../../office/voters/voters-in.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { Desk } from '../desk.ts'
-import { noteRolls } from '../members.ts'
+import { noteRolls, ownRecord } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import { oldFilesOf } from '../spares.ts'
 import { keepCodes, useCodes } from './code-sets.ts'
 import { votersOf } from './list.ts'
+import { inheritAddresses } from './newer-addresses.ts'
 import { signOwnRolls } from './rolls.ts'
 
 /** Whether the codes in use were made from this list. */
@@ -28,6 +39,29 @@ export function hasCodesFor({ journal, situation: { files } }: DeskElection, vot
     files.roll !== undefined &&
     versionOf(journal.codeSets?.[files.roll] ?? journal.voters) === versionOf(voters)
   )
+}
+
+/** Returns how many people get a code, and the doubts about them. A copy repeats its original's changes of voters. */
+export function planCodes(
+  desk: Desk,
+  election: DeskElection,
+  voters: StoredList,
+): Promise<Pick<Plan, 'problems'> & { count: number; keepsCodes: boolean; people?: string }> {
+  return withFindings(desk.work.reporter, async (findings) => {
+    const old = await oldFilesOf(desk, election)
+    if (old === undefined) return { count: voters.voters, keepsCodes: false }
+    const { client } = await desk.network!.connection()
+    const former = await originalRegister(client, ownRecord(election)!, old)
+    const listed = (await votersOf(election.folder, voters)).voters
+    const list = correctedList(listed, former, findings.under('corrected-list'))
+    const people = sha256Hex(JSON.stringify(list.map((one) => [personKey(one), `${one.weight}`])))
+    return { count: list.length, keepsCodes: old.oldCodes !== undefined, people }
+  })
+}
+
+/** Returns the hashes of the rolls that the clerk's page knows. */
+export function publishedRolls({ members }: DeskElection): readonly Uint8Array[] {
+  return members.flatMap(({ record }) => record.rolls.map(({ hash }) => hash))
 }
 
 /** Makes codes for `voters` unless an interrupted run has made them. Then publishes and signs their rolls. */
@@ -59,7 +93,7 @@ export async function publishCodes(
     await noteRolls(folder, await hashIn(folder.credentials), hashes)
   }
   const file = join(folder.credentials, papers ? REGISTERS_FILE : 'roll.json')
-  await signOwnRolls(desk, session, uuid, file, { publishes: true })
+  await signOwnRolls(desk, session, uuid, file, { publishes: true }, publishedRolls(election))
 }
 
 async function generate(
@@ -79,20 +113,24 @@ async function generate(
     listOnly: true,
     ...(page.length > 0 && { page: page.slice(0, 1) }),
   }
-  // The clerk has seen the warnings about the list when importing it.
+  // The clerk has seen the warnings about the list when importing it, or in the plan.
   const quiet = { ...reporter, warn: () => {} }
   if (papers !== undefined) return generatePapers(papers, tableOf(await read()), options, quiet)
   const old = await oldFilesOf(desk, election)
   const { record } = members[0]!
   const { spares = 0, returnCodes = false } = provisionsOf(record)
+  const originals = await originalsOf(desk, client, record)
+  if (originals.length > 0)
+    await folder.journal.change((journal) => ({ ...journal, needsLetters: old?.oldCodes === undefined }))
   if (old === undefined)
     return generateCredentials(tableOf(await read()), { ...options, spares, returnCodes }, quiet)
-  const { newLetters } = await copyCodes(client, await read(), { ...options, ...old }, reporter)
+  const list = await read()
+  const { newLetters } = await copyCodes(client, list, { ...options, ...old }, quiet)
+  await inheritAddresses(folder, out, list.voters, originals)
   if (old.oldCodes === undefined) return folder.journal.change((journal) => ({ ...journal, printed: [] }))
   const names = newLetters.join(', ')
   warn(reporter, ({ spares: t }) => (names === '' ? t.oldLetters : t.newLetters({ names })))
-  const [holder] = relative(dirname(folder.path), old.oldCodes).split(sep)
-  const codesFrom = await originOf(new ElectionFolder(desk.folder, holder!))
+  const codesFrom = await originOf(originals.at(-1)!)
   // The batches that were printed for the cancelled election serve the copy, too.
   const before = await new ElectionFolder(desk.folder, companionOf(record).corrects!).journal.read()
   return folder.journal.change((journal) => ({
@@ -100,6 +138,19 @@ async function generate(
     codesFrom,
     printed: names === '' ? before.printed : [],
   }))
+}
+
+/** Returns the folders of the elections that a copy corrects, directly or through other copies, oldest first. */
+async function originalsOf(
+  desk: Desk,
+  client: Session['client'],
+  copy: ElectionRecord,
+): Promise<readonly ElectionFolder[]> {
+  const { corrects } = companionOf(copy)
+  if (corrects === undefined) return []
+  const { record } = await client.election(corrects)
+  const folder = new ElectionFolder(desk.folder, membershipOf(record)?.id ?? corrects)
+  return [...(await originalsOf(desk, client, record)), folder]
 }
 
 /** Returns the election or series for which a folder's codes were first made. */

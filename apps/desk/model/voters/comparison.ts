@@ -4,7 +4,6 @@ import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { isRoster } from '../../../../core/ledger/index.ts'
-import { isYes } from '../../../office/drafts/provisions.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { readInput, replaceFile } from '../../../office/files.ts'
 import type { Parts } from '../../../office/handover.ts'
@@ -33,6 +32,8 @@ import { votersOf } from './list.ts'
 
 /** An empty part that says that people also vote on paper. The record does not say so. */
 const ON_PAPER = 'voting-on-paper'
+/** An empty part that says that no old letter is valid in a corrected copy. */
+export const NEW_LETTERS = 'new-letters'
 
 /** Returns the names of the files that the other registrars compare. */
 export function partNames({ papers }: DeskElection): readonly string[] {
@@ -47,7 +48,8 @@ export function readPart({ folder }: DeskElection, name: string): Promise<Uint8A
 export async function partsOf(election: DeskElection): Promise<Parts> {
   const parts: Record<string, Uint8Array> = {}
   for (const name of partNames(election)) parts[name] = await readPart(election, name)
-  if (isYes((await election.folder.draft.read()).votingOnPaper)) parts[ON_PAPER] = new Uint8Array()
+  if (election.situation.files.allowsPaper) parts[ON_PAPER] = new Uint8Array()
+  if (election.journal.needsLetters) parts[NEW_LETTERS] = new Uint8Array()
   const { record } = election.members[0]!
   if (isRoster(record)) parts[MOTIONS_FILE] = utf8(await motionsText(record, election.folder.credentials))
   return parts
@@ -164,5 +166,9 @@ async function keep(
     motionRollsIn(motions, record, MOTIONS_FILE, roll)
     await saveMotions(folder, motions, roll.hash)
   }
-  if (ON_PAPER in parts) await folder.journal.change((journal) => ({ ...journal, votingOnPaper: true }))
+  await folder.journal.change((journal) => ({
+    ...journal,
+    ...(ON_PAPER in parts && { votingOnPaper: true }),
+    needsLetters: NEW_LETTERS in parts || undefined,
+  }))
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { type Result, toHex } from '../../../../core/base/index.ts'
 import { sha256, sha256Hex } from '../../../../core/crypto/index.ts'
 import { exists } from '../../../../node/home/home.ts'
+import { ofFile } from '../../../office/error.ts'
 import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files.ts'
 import { lastRead } from '../../../office/last-read.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
@@ -122,8 +123,10 @@ export function differencesOf(before: readonly Voter[], after: readonly Voter[])
 }
 
 /** Reads a list that the clerk has accepted. */
-export function votersOf({ path }: ElectionFolder, { file, options }: StoredList): Promise<VotersFile> {
-  return readVoters(join(path, file), { ...options, isInUse: true })
+export async function votersOf({ path }: ElectionFolder, list: StoredList): Promise<VotersFile> {
+  const [file, options] = [join(path, list.file), { ...list.options, isInUse: true }]
+  if (list.bytes === undefined) return readVoters(file, options)
+  return { ...ofFile(file, readVoterList(list.bytes, options)), path: file }
 }
 
 /** Identifies a list by its content and by the options for reading it. */

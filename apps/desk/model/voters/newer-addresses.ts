@@ -6,38 +6,83 @@ import { exists } from '../../../../node/home/home.ts'
 import { readBytesAs } from '../../../office/files.ts'
 import { addressColumns, letterAddress } from '../../../office/letters/address.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
+import { readRecipients } from '../../../office/mail/recipients.ts'
 import { kindOf } from '../../../office/reading/headings.ts'
 import { writeTable } from '../../../office/spreadsheet.ts'
 import { tableOf, type VoterTable } from '../../../office/voters/credentials.ts'
 import { readHolders } from '../../../office/voters/credentials-file.ts'
+import { personKey } from '../../../office/voters/directory.ts'
 import { nameKey } from '../../../office/voters/names.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
-import type { ElectionFolder, StoredList } from '../../store/election.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { bookOf } from '../../store/mail.ts'
 import { votersOf } from './list.ts'
 
 type Named = Pick<Voter, 'name'>
 
 /**
- * Updates the voters' addresses in `directory` from `list`. Postal addresses go into `credentials.csv`.
+ * Updates the voters' addresses in `directory` from `table`. Postal addresses go into `credentials.csv`.
  * E-mail addresses go into `register-for-mails.csv`, because changing `register.csv` would break its seal.
  * Names, voter numbers, weights and codes stay the same. It is safe to repeat the call.
  */
 export async function useAddresses(
   folder: ElectionFolder,
   directory: string,
-  list: StoredList,
+  table: VoterTable,
 ): Promise<void> {
-  const table = tableOf(await votersOf(folder, list))
+  const path = join(directory, 'credentials.csv')
+  await rewrite(folder, path, path, table)
+  await useMailAddresses(folder, directory, table)
+}
+
+/** Updates only the e-mail addresses. Nothing is left of an earlier call. */
+export function useMailAddresses(
+  folder: ElectionFolder,
+  directory: string,
+  table: VoterTable,
+): Promise<void> {
+  const to = join(directory, 'register-for-mails.csv')
+  return rewrite(folder, join(directory, 'register.csv'), to, { ...table, otherColumns: [] })
+}
+
+async function rewrite(folder: ElectionFolder, from: string, to: string, table: VoterTable): Promise<void> {
+  if (!(await exists(from))) return
   // The name of this temporary file is chosen so that a leftover copy is deleted together with the codes.
   const draft = `${folder.credentials}.new-addresses.csv`
-  const rewrite = async (from: string, to: string, newer: VoterTable): Promise<void> => {
-    if (!(await exists(join(directory, from)))) return
-    await rm(draft, { force: true })
-    await writeMerged(join(directory, from), newer, draft)
-    await moveDurably(draft, join(directory, to))
+  await rm(draft, { force: true })
+  await writeMerged(from, table, draft)
+  await moveDurably(draft, to)
+}
+
+/**
+ * Gives a copy's codes in `directory` the addresses that the clerk has corrected for its `originals`, oldest
+ * first. An address that the clerk has changed in the copy's own `list` stays.
+ */
+export async function inheritAddresses(
+  folder: ElectionFolder,
+  directory: string,
+  list: readonly Voter[],
+  originals: readonly ElectionFolder[],
+): Promise<void> {
+  const lineOf = (voter: Voter): string => JSON.stringify([personKey(voter), voter.others ?? []])
+  const lines = new Set(list.map(lineOf))
+  for (const original of originals) {
+    const { voters, newerVoters } = await original.journal.read()
+    if (!voters || !newerVoters || !(await exists(join(original.path, newerVoters.file)))) continue
+    const newer = tableOf(await votersOf(original, newerVoters))
+    const matches = matchesOf((await votersOf(original, voters)).voters, newer.voters)
+    const due = [...matches].flatMap(([before, after]) => (lines.has(lineOf(before)) ? [after] : []))
+    if (due.length > 0) await useAddresses(folder, directory, { ...newer, voters: due })
   }
-  await rewrite('credentials.csv', 'credentials.csv', table)
-  await rewrite('register.csv', 'register-for-mails.csv', { ...table, otherColumns: [] })
+  const last = originals.at(-1)!
+  const { addresses } = await bookOf(last).read()
+  if (addresses.size === 0) return
+  const former = await readRecipients(last.credentials)
+  const corrected = new Map(former.map((one) => [personKey(one), addresses.get(one.voter)]))
+  for (const one of await readRecipients(directory)) {
+    const address = corrected.get(personKey(one))
+    if (address !== undefined) await bookOf(folder).note({ what: 'address', voter: one.voter, address })
+  }
 }
 
 /**

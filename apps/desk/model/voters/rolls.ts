@@ -3,6 +3,8 @@
  * codes are random and exchanges take long to verify. So the clerk approves the source from which they follow.
  */
 import { custodyOf } from '../../../../client/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
+import { OfficeError } from '../../../office/error.ts'
 import { warn } from '../../../office/message.ts'
 import type { Session } from '../../../office/offices.ts'
 import { approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
@@ -30,17 +32,27 @@ export async function planFrom<Source>(
   }
 }
 
-/** Checks and signs the rolls that were made from an approved source. Doubts about them become warnings. */
+/**
+ * Checks and signs the rolls that were made from an approved source. Doubts about them become warnings.
+ * Making them takes time, so it fails if the network has by now another roll than the `known` ones.
+ */
 export async function signOwnRolls(
   { folder }: Desk,
   session: Session,
   id: string,
   file: string,
   input: RollInput,
+  known?: readonly Uint8Array[],
 ): Promise<void> {
   const { client, key, reporter } = session
   const own = { registrar: key.publicKey, signer: { key: keyPath(folder, 'registrar'), signingKey: key } }
   const plan = await planRolls(client, id, file, { ...input, ...own }, reporter)
+  for (const { record, roll } of plan.rolls)
+    if (known && record.rolls.some(({ hash }) => ![roll.hash, ...known].some((one) => equalBytes(one, hash))))
+      throw new OfficeError(
+        'plan-changed',
+        'nothing was signed, because another roll was published meanwhile',
+      )
   const shown = ['short-exchange', ...custodyProblems(plan.custody).map(({ code }) => code)]
   for (const { code, message } of plan.problems) if (!shown.includes(code)) warn(reporter, message)
   await signRolls(approve(plan, hashOfPlan(plan)), session)

@@ -1,6 +1,6 @@
 /** The last step of a draft, in which the clerk reviews it and publishes it. */
 
-import { isBeforeCount, provisionsOf } from '../../../../core/ledger/index.ts'
+import { isBeforeCount } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { PublicationPlan } from '../../../office/drafts/plan.ts'
 import { listed, userText } from '../../../office/html.ts'
@@ -9,6 +9,7 @@ import { nameKey } from '../../../office/voters/names.ts'
 import { draftProblems, lacksEligible } from '../../model/draft.ts'
 import { planDraft, sendDraft } from '../../model/publication.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { mayKeepLetters } from '../../model/spares.ts'
 import { surroundingsOf } from '../../model/surroundings.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
@@ -58,7 +59,7 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
     return { title, body: [steps, paragraph(t.refused), reasonHtml(texts, reason, exact)] }
   }
   const next = stepLink(uuid, 'review')
-  const summary = [steps, workReport(request, next), await planHtml(request, uuid, draft, plan.value)]
+  const summary = [steps, workReport(request, next), await planHtml(request, election, draft, plan.value)]
   if (situation.administrator === undefined)
     return {
       title,
@@ -92,11 +93,13 @@ function onward({ uuid, journal, situation }: DeskElection): Redirect {
 }
 
 async function planHtml(
-  { texts, now }: PageRequest,
-  uuid: string,
+  request: PageRequest,
+  election: DeskElection,
   content: DraftContent,
   plan: PublicationPlan,
 ): Promise<Content> {
+  const { texts, now } = request
+  const { uuid, situation } = election
   const { papers, poll, original } = plan
   const draft = plan.content.drafts[0]!
   const first = { ...draft, draft }
@@ -112,7 +115,7 @@ async function planHtml(
   ]
   const differences = original && differencesHtml(texts, original, first)
   const areKept =
-    original?.roll !== undefined && ![original, first].some((one) => provisionsOf(one).returnCodes)
+    original !== undefined && (await mayKeepLetters(request, election, situation.registrar, original, first))
   const hasProfiles = content.questions.flatMap(profilesOf).some((one) => one.statement || one.picture)
   return [
     differences?.content,

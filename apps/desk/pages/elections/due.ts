@@ -8,6 +8,7 @@ import { publicText, votersTexts } from '../../languages.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import type { Task } from '../../model/tasks/index.ts'
 import { groupOf } from '../../model/tasks/requests.ts'
+import { ElectionFolder } from '../../store/election.ts'
 import { changeWords } from '../changes/parts.ts'
 import {
   actions,
@@ -104,11 +105,14 @@ async function messageOf(
   const { time } = formatOf(own)
   const words = { ...(await changeWords(own, record)), name: String }
   const kind = asked?.change.kind
+  // A corrected ballot paper has a folder of its own.
+  const { needsLetters } = await new ElectionFolder(request.folder, record.draft.uuid).journal.read()
   const lines = [
     kind === 'move' || members.every(({ record: one }) => isVoid(one)) ? name : record.draft.name,
     ...(kind === undefined ? [t.correctedText, t.from({ time: time(openingOf(record)) })] : []),
     ...(kind === 'withdraw' ? withdrawalLines(record, words) : courseLines(record, words)),
     ...(kind === 'cancel' ? [] : [t.until({ time: time(closingOf(record)) })]),
+    ...(kind === undefined && needsLetters ? [own.publish.letters({ areKept: false })] : []),
   ]
   return publicText(request, own, lines.join('\n'))
 }

@@ -120,7 +120,7 @@ export async function takeSettings(
     }),
     ...sheetsField(network!.trust.networkId, recordsOf(election)),
     ...organiser,
-    votingOnPaper: (await folder.draft.read()).votingOnPaper,
+    votingOnPaper: journal.votingOnPaper ?? (await folder.draft.read()).votingOnPaper,
     paperPlace: letters.paperPlace,
   })
   await folder.journal.change((now) => ({ ...now, letters }))

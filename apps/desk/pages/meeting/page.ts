@@ -233,7 +233,7 @@ async function submit(request: PageRequest, meeting: Proceedings, form: Form): P
       await signMotion(approve(plan, form.text(PLAN_FIELD)), session)
     })
   const { keyring } = seatIn(request, meeting)
-  if (does === 'lock') keyring.lock()
+  if (does === 'lock') request.keyring.lock()
   if (does === 'unlock') {
     const before = Object.keys(await meetingKeys(request, meeting)).length
     const after = Object.keys(await meetingKeys(request, meeting, form.exact('passphrase'))).length

@@ -3,12 +3,13 @@
  * file for the other registrars. The roll contains no names.
  */
 
+import { companionOf } from '../../../../core/ledger/index.ts'
 import type { Session } from '../../../office/offices.ts'
+import { ownRecord } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { oldFilesOf } from '../../model/spares.ts'
 import { foreignRolls, mayMakeCodes, type Task, tasksOf } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
-import { hasCodesFor, publishCodes } from '../../model/voters/codes.ts'
+import { hasCodesFor, planCodes, publishCodes, publishedRolls } from '../../model/voters/codes.ts'
 import { partNames, partsOf, readPart } from '../../model/voters/comparison.ts'
 import { digestOf } from '../../model/voters/list.ts'
 import { makerOf } from '../../model/voters/maker.ts'
@@ -119,22 +120,26 @@ export async function codesSigning(
   offered?: StoredList,
 ): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, folder, journal, situation, members } = election
+  const { uuid, folder, journal, situation } = election
   const t = texts.codes
   const voters = offered ?? journal.voters!
-  const count = voters.voters
-  const keepsCodes = (await oldFilesOf(request, election))?.oldCodes !== undefined
+  const { problems: doubts, ...codes } = await planCodes(request, election, voters)
+  const { count, keepsCodes } = codes
+  const record = ownRecord(election)
+  const needsLetters = !keepsCodes && record !== undefined && companionOf(record).corrects !== undefined
   const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story, t.make({ count })]
   const [rival] = foreignRolls(situation)
-  const published = members.map(({ record }) => record.rolls.map(({ hash }) => hash))
-  const source = { list: await digestOf(folder, voters), keepsCodes, published }
+  const source = { list: await digestOf(folder, voters), codes, published: publishedRolls(election) }
   const problems = problemsOf({
     'rival-roll': rival !== undefined && t.rival({ name: situation.nameOf(rival.publisher) }),
   })
   const signing = {
     title: t.title,
-    plan: await planFrom(request, election, source, problems),
-    summary: paragraph(offered ? t.replaces : story),
+    plan: await planFrom(request, election, source, [...problems, ...doubts]),
+    summary: [
+      paragraph(offered ? t.replaces : story),
+      needsLetters && paragraph(texts.publish.letters({ areKept: false })),
+    ],
     more: !offered && details(texts.voters.title, tableLinks(texts, uuid)),
     button: hasCodesFor(election, voters) ? t.goOn : begin,
     path: offered ? 'voters' : 'codes',

@@ -14,6 +14,7 @@ import {
   comparedIn,
   compareParts,
   comparingOf,
+  NEW_LETTERS,
   partNames,
   signCompared,
 } from '../../model/voters/comparison.ts'
@@ -76,7 +77,10 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
     {
       title: texts.enrolment.signTitle,
       plan: await planFrom(request, election, source, [...doubts, ...problems]),
-      summary: lead(t.matches({ count: all.people.length })),
+      summary: [
+        lead(t.matches({ count: all.people.length })),
+        NEW_LETTERS in compared.parts && paragraph(texts.publish.letters({ areKept: false })),
+      ],
       more: details(t.limits, [paragraph(t.limitsStory), list(t.limitsList)]),
       signers: standing.signers,
       button: texts.enrolment.signTitle,

@@ -40,7 +40,7 @@ export async function rollSigningPage<P extends Plan>(
   const rolls = [...members, ...exchanges].flatMap((one) => singleMember(one).rolls)
   const hasSigned = rolls.some((roll) => roll.signers.some((key) => registrar && equalBytes(key, registrar)))
   const { summary, more, isShownWhole } = await electionSummary(request, election, {
-    hasSeenBallot: files.hasDraft || hasSigned,
+    hasSeenBallot: (files.hasDraft && election.journal.publisher !== undefined) || hasSigned,
   })
   if (!isShownWhole) return { title, body: [summary, more] }
   const { record } = members[0]!

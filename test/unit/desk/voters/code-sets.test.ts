@@ -4,14 +4,18 @@ import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { acceptedCodes, settleCodes } from '../../../../apps/desk/model/voters/code-sets.ts'
+import { inheritAddresses } from '../../../../apps/desk/model/voters/newer-addresses.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { versionOf } from '../../../../apps/desk/store/json-file.ts'
 import { PLACES } from '../../../../apps/desk/store/places.ts'
 import { readLetters } from '../../../../apps/office/letters/letters.ts'
 import { readRecipients } from '../../../../apps/office/mail/recipients.ts'
+import { tableOf, writeIssued } from '../../../../apps/office/voters/credentials.ts'
 import { readCredentials } from '../../../../apps/office/voters/credentials-file.ts'
+import { issueHere } from '../../../../apps/office/voters/issue.ts'
 import { readRoll } from '../../../../apps/office/voters/roll.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
+import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { rollEntries } from '../../../../core/election/index.ts'
 import { splitRoll, type Transaction } from '../../../../core/ledger/index.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
@@ -22,7 +26,8 @@ import {
   PASSPHRASE,
   PASSPHRASE as passphrase,
 } from '../../../support/desk/desk.ts'
-import { aDeskDraft, bringList } from '../../../support/desk/registrar.ts'
+import { formFields } from '../../../support/desk/desk-drafts.ts'
+import { aDeskDraft, bringList, cosign } from '../../../support/desk/registrar.ts'
 import {
   aDraft,
   aPreparation,
@@ -308,10 +313,8 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
           new ElectionFolder({ path: folder } as never, election),
           toHex(roll.hash),
         )
-        assert.match(
-          await readFile(join(accepted.folder.credentials, 'credentials.csv'), 'utf8'),
-          /New A.*Old B/s,
-        )
+        assert.equal((await readRecipients(accepted.folder.credentials))[0]!.address, 'a@new.org')
+        assert.doesNotMatch((await browser.open(`letters-file?election=${election}&batch=1`)).text, /Old A/)
         assert.deepEqual(await files(), before)
       },
       { registrars: 3 },
@@ -415,5 +418,61 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         assert.match((await later.open(`voters?election=${election}`)).text, /Cy.*Ben.*Ada/s)
       },
       { registrars: 3, registrar: 'registrar 3' },
+    ))
+
+  it('leaves no address of a replaced list in the letters @long', () =>
+    atADesk(
+      async (s) => {
+        const draft = aDeskDraft({
+          registrars: [1, 2, 3].map((i) => keyOf(`registrar ${i}`)),
+          registrarThreshold: 3,
+        })
+        const election = draft.uuid
+        extend(s.chain, [aPreparation(s.chain.networkId, draft, aRoll(3)).draft])
+        const head = 'Name,Number,Address\nAda,11,1 High St\nBen,12,2 High St\n'
+        const [one, two] = ['John Smith,13,3 Elm St\n', 'John Smith,99,9 Oak St\n']
+        await bringList(s.browser, election, head + one)
+        await s.browser.send('codes', { election, passphrase })
+        cosign(s, election, 'registrar 2')
+        let browser = await s.restart()
+        await bringList(browser, election, head + two)
+        await bringList(browser, election, head + one + two)
+        cosign(s, election, 'registrar 3')
+        browser = await s.restart()
+        const settings = formFields((await browser.open(`letters?election=${election}`)).text)
+        await browser.send('letters', { ...settings, language: 'en', page: 'https://vote.example/' })
+        const { text } = await browser.open(`letters-file?election=${election}&letter=2`)
+        assert.equal(/3 Elm St|9 Oak St/.exec(text)?.[0], '3 Elm St')
+      },
+      { registrars: 3 },
+    ))
+
+  it('leaves the corrected addresses to a corrected copy, unless its own list changes them @long', () =>
+    atADesk(
+      async ({ chain, browser, folder }) => {
+        const election = drafted(chain)
+        const [original, copy] = [election, 'C'.repeat(14)].map(
+          (id) => new ElectionFolder({ path: folder } as never, id),
+        ) as [ElectionFolder, ElectionFolder]
+        await bringList(browser, election, OLD)
+        await browser.send('codes', { election, passphrase })
+        const roll = await readRoll((await original.roll())!)
+        await bringList(browser, election, NEW)
+        publishRollAs(chain, election, rollEntries(roll), 'registrar 2', 'registrar 3')
+        await browser.send('codes', { election, passphrase })
+        const table = tableOf(unwrap(readVoterList(utf8(OLD.replace('c@old.org,Old C', 'c@own.org,Own C')))))
+        const { credentials } = await writeIssued(
+          copy.credentials,
+          table,
+          issueHere({ uuid: copy.uuid, count: 3 }),
+        )
+        await inheritAddresses(copy, copy.credentials, table.voters, [original])
+        assert.match(await readFile(credentials, 'utf8'), /New A.*Old B.*Own C/s)
+        assert.deepEqual(
+          (await readRecipients(copy.credentials)).map(({ address }) => address),
+          ['a@new.org', 'b@old.org', 'c@own.org'],
+        )
+      },
+      { registrars: 3 },
     ))
 })

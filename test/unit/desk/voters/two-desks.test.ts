@@ -1,10 +1,14 @@
 /** Two registrars agree who makes the codes, and pass one file. */
 import { strict as assert } from 'node:assert'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { readRoll } from '../../../../apps/office/voters/roll.ts'
 import type { Transaction } from '../../../../core/ledger/index.ts'
 import { atADesk, type DeskScene, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
-import { aDeskDraft, bringList, SECOND, seenIn } from '../../../support/desk/registrar.ts'
+import { formFields } from '../../../support/desk/desk-drafts.ts'
+import { anEditor } from '../../../support/desk/draft-editor.ts'
+import { visibleHtml } from '../../../support/desk/page-rules.ts'
+import { aDeskDraft, bringList, cosign, SECOND, seenIn } from '../../../support/desk/registrar.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../../support/desk/signing.ts'
 import { signingForm } from '../../../support/desk/signing-form.ts'
 import { aPreparation, aRoll, extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
@@ -72,5 +76,50 @@ describe('the desks of two registrars', () => {
         seen: seenIn((await bring('Di')).text),
       })
       await assertStaleSignsNothing(scene, preview, () => bring('Eve'))
+    }))
+
+  it('unfold a ballot that the desk has drafted but not published', () =>
+    atADesk(async (s) => {
+      const { election } = await anEditor(s)
+      const questions = [{ question: 'Sell the park?', answers: ['Yes', 'No'], min: 1, max: 1, blank: false }]
+      extend(s.chain, [
+        aPreparation(s.chain.networkId, aDeskDraft({ uuid: election, questions }), aRoll(3)).draft,
+      ])
+      const browser = await s.restart()
+      await bringList(browser, election, 'name\nAda\nBen\nCy\n')
+      assert.match(visibleHtml((await browser.open(`codes?election=${election}`)).text), /Sell the park/)
+    }))
+
+  it('publish no rival of a roll that arrives while the codes are made', () =>
+    atADesk(async (s) => {
+      const draft = aDeskDraft()
+      const election = draft.uuid
+      const prepared = aPreparation(s.chain.networkId, draft, aRoll(3))
+      extend(s.chain, [prepared.draft])
+      await bringList(s.browser, election, 'name\nAda\nBen\nCy\n')
+      const preview = await s.browser.post('codes', { election })
+      const timer = setInterval(() => {
+        if (!readdirSync(join(s.folder, 'elections', election)).some((one) => one.startsWith('credentials')))
+          return
+        clearInterval(timer)
+        extend(s.chain, prepared.chunks)
+      }, 1)
+      await s.browser.sign(preview).finally(() => clearInterval(timer))
+      assert.match((await s.browser.open(`compare?election=${election}`)).text, /type="file"/)
+      assert.equal(recordOf(s.chain, election).rolls.length, 1)
+    }, SECOND))
+
+  it('print the place for paper votes that a clerk without the draft types @long', () =>
+    atADesk(async (s) => {
+      await prepare(s)
+      await s.browser.send('codes', { election, passphrase })
+      cosign(s, election, 'registrar 2')
+      const browser = await s.restart()
+      const settings = formFields((await browser.open(`letters?election=${election}`)).text)
+      await browser.send('letters', { ...settings, page: 'https://vote.example/', paperPlace: 'Room 12' })
+      assert.match(
+        (await browser.open(`letters-file?election=${election}&letter=0`)).text,
+        /vote on paper.*Room 12/s,
+      )
     }))
 })

@@ -62,4 +62,11 @@ describe('the telephone number of a draft', () => {
     assert.deepEqual(splitTelephone(description), { description })
     assert.deepEqual(withoutTelephone({ de: { Text: 'Other' } }, 'Text', '123456'), { de: {} })
   })
+
+  it('leaves its translation to a question that equals the description', () => {
+    const draft = unwrap(
+      readDraft({ ...FILE, questions: [{ ...YES_NO, question: FILE.description }] }, AROUND),
+    )
+    assert.equal(companionOf({ ...draft, draft }).translations?.de?.[FILE.description], 'Lesen Sie das.')
+  })
 })

@@ -138,7 +138,7 @@ describe('the steps of a draft', () => {
       assert.equal(published, 1)
     }))
 
-  it('keep spares off when the access changes', () =>
+  it('keep spares off when the access changes @long', () =>
     atADesk(async (s) => {
       const { election, stored } = await anEditor(s)
       await saveStep(s, election, 'letters', { 'has-spares': '' })

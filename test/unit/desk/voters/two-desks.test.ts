@@ -78,7 +78,7 @@ describe('the desks of two registrars', () => {
       await assertStaleSignsNothing(scene, preview, () => bring('Eve'))
     }))
 
-  it('unfold a ballot that the desk has drafted but not published', () =>
+  it('unfold a ballot that the desk has drafted but not published @long', () =>
     atADesk(async (s) => {
       const { election } = await anEditor(s)
       const questions = [{ question: 'Sell the park?', answers: ['Yes', 'No'], min: 1, max: 1, blank: false }]
@@ -90,7 +90,7 @@ describe('the desks of two registrars', () => {
       assert.match(visibleHtml((await browser.open(`codes?election=${election}`)).text), /Sell the park/)
     }))
 
-  it('publish no rival of a roll that arrives while the codes are made', () =>
+  it('publish no rival of a roll that arrives while the codes are made @long', () =>
     atADesk(async (s) => {
       const draft = aDeskDraft()
       const election = draft.uuid

@@ -12,6 +12,7 @@ import {
   closingOf,
   companionOf,
   type ElectionRecord,
+  provisionsOf,
   type WithCompanion,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
@@ -36,7 +37,14 @@ const TIME_PATH = /^(?:opensAt|closesAt|provisions\.closing\.(?:earliest|latest)
 export function differencesOf(original: ElectionRecord, copy: WithCompanion): readonly Difference[] {
   const withdrawn = withdrawalsOf(original).map((one) => withdrawnName(one, original.draft))
   const before = { ...signedFields(original), closesAt: closingOf(original), withdrawn }
-  return compare([], before, { ...signedFields(copy), withdrawn: [] })
+  // A limit that equals the planned closing gives no power, and only repeats a difference of the closing.
+  const idle = (['earliest', 'latest'] as const)
+    .filter((limit) =>
+      [original, copy].every((one) => provisionsOf(one).closing?.[limit] === one.draft.closesAt),
+    )
+    .map((limit) => `provisions.closing.${limit}`)
+  const all = compare([], before, { ...signedFields(copy), withdrawn: [] })
+  return all.filter(({ path }) => !idle.includes(path.join('.')))
 }
 
 /** Writes the old and the new value of a difference. */

@@ -65,10 +65,11 @@ describe('the plan of a publication', () => {
 })
 
 describe('the differences of a corrected copy', () => {
-  async function placesOf(more: object): Promise<readonly string[]> {
-    const [original, copy] = [await planOf(), await planOf({ uuid: 'CopyCopyCopyCo', ...more })].map(
-      ({ content }) => draftBody(content.drafts[0]!, new Uint8Array(32)),
-    )
+  async function placesOf(more: object, both: object = {}): Promise<readonly string[]> {
+    const [original, copy] = [
+      await planOf(both),
+      await planOf({ uuid: 'CopyCopyCopyCo', ...both, ...more }),
+    ].map(({ content }) => draftBody(content.drafts[0]!, new Uint8Array(32)))
     return differencesOf(original as unknown as ElectionRecord, copy!).map(({ path }) => path.join('.'))
   }
 
@@ -85,4 +86,12 @@ describe('the differences of a corrected copy', () => {
     ['a claimed name', { administrator: 'Mayor' }, ['administratorName']],
   ] as const)
     it(`are exact if ${what} differs`, async () => assert.deepEqual(await placesOf(more), places))
+
+  it('name an earliest end only if one election can end early', async () => {
+    const both = { latestClosing: '2027-03-13 18:00' }
+    assert.deepEqual(await placesOf({ closesAt: '2027-03-12 19:00' }, both), ['closesAt'])
+    assert.ok(
+      (await placesOf({ earliestClosing: '2027-03-11 18:00' }, both)).includes('provisions.closing.earliest'),
+    )
+  })
 })

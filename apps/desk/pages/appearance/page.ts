@@ -1,5 +1,6 @@
 /** The pages for the town's profile, and for the organiser's name, logo and colour in one draft. */
 import { accentsOf } from '../../../../client/drawing/index.ts'
+import { joinSentences } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { DraftField } from '../../../office/drafts/problems.ts'
 import { checkTelephone } from '../../../office/drafts/translations.ts'
@@ -100,7 +101,7 @@ async function screenOf(
     ),
   ]
   const body = [
-    paragraph(draft ? t.story : `${t.story} ${t.forNew}`),
+    paragraph(joinSentences([t.story, !draft && t.forNew])),
     !hasRules && paragraph(t.needsUpgrade),
     organiser && sheet(organiserHtml(organiser, pictureIn(files.get(`logo ${logo}`)))),
     postForm(draft ? 'draft-look' : 'look', fields, uploading(texts)),

@@ -1,5 +1,6 @@
 /** Draws the form of each step of a draft, and reads the submitted form. */
 import { randomUUID } from 'node:crypto'
+import { joinSentences } from '../../../../client/format/index.ts'
 import { present } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
@@ -100,7 +101,7 @@ export function draftFrom(form: Form, before: DraftContent, context: Context): D
 
 function detailFields(texts: Texts, { draft, errors, hasRules, files }: DraftView): Content {
   const t = texts.draft
-  const hint = `${t.descriptionHint} ${texts.look.markdownHint}`
+  const hint = joinSentences([t.descriptionHint, texts.look.markdownHint])
   return [
     field({ name: 'name', label: t.name, hint: t.nameHint, value: draft.name }, errors),
     field({ name: 'description', label: t.description, hint, value: draft.description, lines: 4 }, errors),
@@ -160,7 +161,9 @@ function listFields(texts: Texts, { draft, errors, hasRules, voters }: DraftView
   const t = texts.draft
   const importing = [
     voters === undefined ? paragraph(t.importNow) : facts([[texts.voters.count, voters]]),
-    actions(button(texts.elections.tasks.voters, 'voters', 'secondary')),
+    actions(
+      button(voters === undefined ? texts.elections.tasks.voters : texts.voters.title, 'voters', 'secondary'),
+    ),
   ]
   return [
     (draft.electorates ?? draft.paperHeads)

@@ -1,5 +1,6 @@
 /** Draws the questions and rules of a draft, and the warnings about it. */
 
+import { joinSentences } from '../../../../client/format/index.ts'
 import { amountText, quorumLines, type RuleWords, ruleLines } from '../../../../client/rules/index.ts'
 import type { Profile } from '../../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
@@ -82,7 +83,7 @@ function statedSeats({ rules }: RuleWords, question: AnyQuestion): readonly stri
 }
 
 function sentences(lines: readonly string[]): Html | undefined {
-  return lines.length === 0 ? undefined : paragraph(html`<bdi>${lineHtml(lines.join(' '))}</bdi>`)
+  return lines.length === 0 ? undefined : paragraph(html`<bdi>${lineHtml(joinSentences(lines))}</bdi>`)
 }
 
 /** Says how voters answer a question: by choosing, ranking or grading. */

@@ -1,6 +1,6 @@
 /** The frame of every page: navigation, urgent notices and the heading. */
 
-import { placeNotices } from '../../../../client/format/index.ts'
+import { joinSentences, placeNotices } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { languageOf } from '../../languages.ts'
@@ -137,7 +137,7 @@ function silenceOf({ texts, silentSince, now, place }: Layout, timeZone?: string
     ? t.silentSince({ time: formatOf({ ...texts, timeZone }).recentTime(silentSince, now) })
     : t.silent
   return block({ role: 'status' }, [
-    panel(`${silence} ${texts.lockedOut}`, { id: 'silence', hidden: silentSince === undefined }),
+    panel(joinSentences([silence, texts.lockedOut]), { id: 'silence', hidden: silentSince === undefined }),
     panel(withLink(t.answersAgain, place, texts.lookAgain), { id: 'answers', hidden: true }),
   ])
 }

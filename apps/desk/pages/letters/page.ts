@@ -35,6 +35,7 @@ import {
   withLink,
 } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -130,7 +131,7 @@ async function screenOf(
       outdated,
       paragraph(t.story),
       hasDigits(situation) && paragraph(texts.digits.letters.bothSides),
-      paragraph(t.zone({ zone: election.timeZone })),
+      paragraph(t.zone({ zone: formatOf(texts).zone(election.timeZone) })),
       paragraph(linkButton(linkTo('letter-text', { election: uuid }), t.text.title, 'secondary')),
       (await changedRegisterOf(election)) && paragraph(texts.spares.leftOut),
       batches(request, election, ready?.voters.length ?? journal.voters?.voters ?? 0),

@@ -3,7 +3,7 @@ import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { reservePorts } from '../e2e/ports.ts'
 import { HERE, MAIN } from '../e2e/processes.ts'
-import { aStartedTown, someOffices, type Town } from '../e2e/town.ts'
+import { aStartedTown, type Offices, someOffices, type Town } from '../e2e/town.ts'
 import { aLiar, type Liar } from './liar.ts'
 
 /** A running town, and the web address of each node's pages. */
@@ -11,21 +11,32 @@ export interface PagesTown extends Town {
   readonly pages: readonly string[]
 }
 
-/**
- * Makes a network, gives each node the setting `pages`, and starts all of them. `seen` can put other
- * addresses in the place of the other nodes'. The pages name these enrolment desks. `options` are more
- * options of `psephos testnet`. By default a single node runs in this process, and several run in their own.
- */
+type Seen = (page: string, place: number) => string | Promise<string>
+
+/** Makes a network with more `options` of `psephos testnet`, and starts it like {@link startWithPages}. */
 export async function aTownWithPages(
   directory: string,
   validators = 4,
-  seen: (page: string, place: number) => string | Promise<string> = (page) => page,
+  seen?: Seen,
   enrolment?: readonly string[],
   options: readonly string[] = [],
-  program: string = validators === 1 ? HERE : MAIN,
+  program?: string,
 ): Promise<PagesTown> {
-  const offices = await someOffices(directory, validators, options)
-  const pages = (await freePorts(validators)).map((port) => `http://127.0.0.1:${port}/`)
+  return startWithPages(await someOffices(directory, validators, options), seen, enrolment, program)
+}
+
+/**
+ * Gives each node the setting `pages`, and starts all of them. `seen` can put other addresses in the place of
+ * the other nodes'. The pages name these enrolment desks. By default a single node runs in this process, and
+ * several run in their own.
+ */
+export async function startWithPages(
+  offices: Offices,
+  seen: Seen = (page) => page,
+  enrolment?: readonly string[],
+  program: string = offices.homes.length === 1 ? HERE : MAIN,
+): Promise<PagesTown> {
+  const pages = (await freePorts(offices.homes.length)).map((port) => `http://127.0.0.1:${port}/`)
   const hosts = await Promise.all(pages.map(seen))
   for (const [place, home] of offices.homes.entries()) {
     const others = hosts.filter((_, other) => other !== place)

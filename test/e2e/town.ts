@@ -59,7 +59,7 @@ export async function someOffices(
   directory: string,
   validators: number,
   options: readonly string[] = [],
-  run: RunOptions = {},
+  { registrarNames, ...run }: RunOptions & { readonly registrarNames?: readonly string[] } = {},
 ): Promise<Offices> {
   const made = await psephosJson<{
     genesis: string
@@ -67,6 +67,14 @@ export async function someOffices(
     registrars: string[]
     nodes: { home: string; address: string; http: string }[]
   }>([...(await testnet(directory, validators)), '--registrars', '2', ...options], run)
+  if (registrarNames !== undefined) {
+    const named = readFileSync(made.genesis, 'utf8').replace(
+      /registrar-(\d)/g,
+      (_, n) => registrarNames[n - 1]!,
+    )
+    for (const folder of [directory, ...made.nodes.map(({ home }) => home)])
+      writeFileSync(join(folder, 'genesis.json'), named)
+  }
   const file = new Uint8Array(readFileSync(made.genesis))
   const trust = { genesis: unwrap(parseGenesis(file)), networkId: networkIdOf(file) }
   const transport = await createLibp2pTransport({

@@ -9,6 +9,7 @@ import { MAX_VOTERS } from '../../core/ledger/limits.ts'
 import { away } from './away.ts'
 import { type CityOptions, city } from './city/city.ts'
 import { KILLS } from './city/count.ts'
+import { council } from './council.ts'
 import { days } from './days.ts'
 import { hosts, WAYS } from './hosts/hosts.ts'
 import { logIn } from './log-in.ts'
@@ -42,6 +43,11 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     what: '2,320 voters, two registrars at two desks, letters, 200 e-mails, 40 voters on paper',
     options: ['scale'],
     hold: ({ scale }) => town(scale),
+  },
+  council: {
+    what: "40 voters, a correction, a stolen code, an extension and paper; counts the two clerks' effort",
+    options: ['validators', 'out'],
+    hold: council,
   },
   away: {
     what: 'the network goes away while people vote, and comes back',
@@ -120,7 +126,7 @@ const OPTIONS: Readonly<Record<keyof Options, string>> = {
   scale: '--scale N        a part of the voters or days, such as 0.1. Default: 1',
   minutes: '--minutes N      how long the network is away (default: 3) or people vote (60); at most 600',
   validators: '--validators N   daemons of the network. Default: 4',
-  out: '--out DIR        keeps what people read, such as the report or the archive',
+  out: '--out DIR        keeps what people read, such as the report, the archive or the screens',
   cache: '--cache DIR      keeps the ballots, so that the next run need not make them',
   prepare: '--prepare        only makes the ballots for --cache',
   way: '--way WAY        found: all four begin together; alone: three join later. Default: both',

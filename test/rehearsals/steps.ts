@@ -51,12 +51,15 @@ export async function openHandover(clerk: Clerk, file: string, button: string | 
   await clerk.clickWithKey(button)
 }
 
-/** Waits for the effect of another desk's act. A desk reuses the network's answers for a moment. */
+/** Waits as long as a desk reuses the network's answers, and so could miss another desk's act. */
+export const untilFresh = (): Promise<void> => wait(READING_FRESH_MS)
+
+/** Waits for the effect of another desk's act. */
 export async function reloadUntil({ page }: Clerk, text: string | RegExp): Promise<void> {
   await page.waitForLoadState()
   await until(`the desk shows ${text}`, async () => {
     if ((await page.getByText(text).filter({ visible: true }).count()) > 0) return true
-    await wait(READING_FRESH_MS)
+    await untilFresh()
     await page.reload()
     return undefined
   })
@@ -64,8 +67,7 @@ export async function reloadUntil({ page }: Clerk, text: string | RegExp): Promi
 
 /** Opens the tasks of an election, or of a group of a poll. */
 export async function toTasks(clerk: Clerk, name: string, group?: string): Promise<void> {
-  // The desk reuses the network's answers for this long, and would miss what others have just done.
-  await wait(READING_FRESH_MS)
+  await untilFresh()
   await clerk.click('Elections')
   await clerk.click(name)
   if (group !== undefined) await clerk.click(group)
@@ -96,9 +98,14 @@ export async function makeCodes(clerk: Clerk): Promise<void> {
 }
 
 /** Goes from the second registrar's tasks to the comparison with the first one's file, and signs the roll. */
-export async function compareAndSign(clerk: Clerk, file: string): Promise<void> {
+export async function compareAndSign(
+  clerk: Clerk,
+  file: string,
+  check?: (clerk: Clerk) => Promise<void>,
+): Promise<void> {
   await clerk.click('Next: Compare the list of voters')
   await openHandover(clerk, file, 'Open and compare')
+  await check?.(clerk)
   await clerk.sign(/^Sign the list$/)
   await clerk.sees('You have signed the list')
 }
@@ -174,9 +181,10 @@ export async function countPaper(
 ): Promise<void> {
   await clerk.click('Next: Count the paper ballots')
   for (const person of ['first', 'second']) {
+    await clerk.page.getByRole('button', { name: `The ${person} person is done` }).waitFor()
     await clerk.type(/^Paper ballots in the box/, `${ballots}`)
+    for (const field of await clerk.page.getByLabel(/invalid ballots$|^Blank$/i).all()) await field.fill('0')
     for (const [answer, number] of Object.entries(votes)) await clerk.type(answer, `${number}`)
-    for (const field of await clerk.page.getByLabel(/invalid ballots$/i).all()) await field.fill('0')
     await clerk.click(`The ${person} person is done`)
   }
   await clerk.sign(`Sign the totals of ${ballots} paper ballot`)

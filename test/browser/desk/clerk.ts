@@ -29,6 +29,8 @@ export interface Clerk {
   click(name: string | RegExp): Promise<void>
   type(label: string | RegExp, text: string): Promise<void>
   sees(text: string | RegExp): Promise<void>
+  /** Checks the page like `click`, but presses nothing. */
+  look(): Promise<void>
   /** Opens a fold, unless it is open. */
   unfold(title: string | RegExp): Promise<void>
   /** Presses a button that needs the key. Types the passphrase first if the button's form asks for it. */
@@ -78,8 +80,7 @@ export async function aClerk(
     effort.clicks++
     const target = page.getByRole('button', { name }).or(page.getByRole('link', { name })).first()
     await target.waitFor()
-    await inspect?.(page)
-    if (!isInHurry) assert.deepEqual(await newFaultsOf(page), [], `${page.url()}: faults that axe finds`)
+    await clerk.look()
     return target
   }
   const clerk: Clerk = {
@@ -93,6 +94,10 @@ export async function aClerk(
       await shown(page.getByLabel(label)).fill(text)
     },
     sees: (text) => shown(page.getByText(text)).waitFor(),
+    look: async () => {
+      await inspect?.(page)
+      if (!isInHurry) assert.deepEqual(await newFaultsOf(page), [], `${page.url()}: faults that axe finds`)
+    },
     unfold: async (title) => {
       const summary = shown(page.locator('summary', { hasText: title }))
       if ((await summary.locator('..').getAttribute('open')) !== null) return

@@ -1,45 +1,59 @@
 /** A desk that has its network and keys, for stories that begin after that. `desk.test.ts` has the way there. */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { type RunningDesk, startDesk } from '../../../apps/desk/index.ts'
 import { saveOfficeKey } from '../../../apps/office/keys.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { publicKeyOf, sha256 } from '../../../core/crypto/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import type { PagesTown } from '../town.ts'
-import { PASSPHRASE } from './clerk.ts'
+import { close, openDesk, PASSPHRASE } from './clerk.ts'
 
-/** Starts a desk in this process, with these key files of the town. Its keys are cheap to unlock. */
+type OpenDesk = Pick<RunningDesk, 'url' | 'stop'>
+type Start = (options: { readonly folder: string }) => Promise<OpenDesk>
+
+/** Starts a desk in a process of its own. */
+export const deskProcess: Start = async ({ folder }) => {
+  const { url, desk } = await openDesk(folder)
+  return { url, stop: () => close(desk) }
+}
+
+/** Starts a desk with these key files of the town. Its keys are cheap to unlock. */
 export async function aSettledDesk(
   town: PagesTown,
   folder: string,
   keys: readonly string[],
-): Promise<RunningDesk> {
+  start: Start = startDesk,
+): Promise<OpenDesk> {
   const backups: Record<string, string> = {}
   for (const file of keys) {
     const office = file === town.administratorKey ? 'administrator' : 'registrar'
     const path = join(folder, 'keys', office, `${office}.key`)
     mkdirSync(dirname(path), { recursive: true })
     const protection = { passphrase: PASSPHRASE, scryptN: MIN_SCRYPT_N }
-    await saveOfficeKey(
-      path,
-      await loadKey(file, office),
-      { office, name: basename(file, '.key') },
-      protection,
-    )
+    const key = await loadKey(file, office)
+    const { name } = town.trust.genesis[`${office}s`].find(({ publicKey }) =>
+      equalBytes(publicKey, publicKeyOf(key)),
+    )!
+    await saveOfficeKey(path, key, { office, name }, protection)
     backups[office] = toHex(sha256(readFileSync(path)))
   }
   cpSync(town.genesis, join(folder, 'genesis.json'))
   const settings = { version: 1, peers: town.pages, page: town.pages.slice(0, 1), backups }
   writeFileSync(join(folder, 'desk.json'), JSON.stringify(settings))
-  return startDesk({ folder })
+  return start({ folder })
 }
 
 /** Starts the desks of both registrars. The first registrar is also the administrator. */
-export function twoDesks(town: PagesTown): Promise<readonly [RunningDesk, RunningDesk]> {
+export function twoDesks(town: PagesTown, start?: Start): Promise<readonly [OpenDesk, OpenDesk]> {
   return Promise.all([
-    aSettledDesk(town, join(town.directory, 'first-desk'), [town.administratorKey, town.registrarKeys[0]]),
-    aSettledDesk(town, join(town.directory, 'second-desk'), [town.registrarKeys[1]]),
+    aSettledDesk(
+      town,
+      join(town.directory, 'first-desk'),
+      [town.administratorKey, town.registrarKeys[0]],
+      start,
+    ),
+    aSettledDesk(town, join(town.directory, 'second-desk'), [town.registrarKeys[1]], start),
   ])
 }

@@ -1,0 +1,163 @@
+/** The town of the scenario `council`, and how its two clerks and its voters find their way. */
+import assert from 'node:assert/strict'
+import { join } from 'node:path'
+import type { Browser, Page } from 'playwright-core'
+import type { ElectionRecord } from '../../core/ledger/index.ts'
+import { startChromium } from '../browser/chromium.ts'
+import { aContext, type SkipPagesTo, skippingPages } from '../browser/clock.ts'
+import { aClerk, atTasks, type Clerk } from '../browser/desk/clerk.ts'
+import { deskProcess, twoDesks } from '../browser/desk/settled.ts'
+import { type PagesTown, startWithPages } from '../browser/town.ts'
+import { someOffices } from '../e2e/town.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+import { Screens, TELEPHONE } from './screens.ts'
+import { PAGE_MS, reloadUntil, untilFresh } from './steps.ts'
+
+export const NAME = 'Millbrook council election'
+
+export interface CouncilOptions {
+  /** With one validator, it and the desks run in this process. */
+  readonly validators: number
+  readonly out?: string | undefined
+}
+
+export interface Scene {
+  readonly town: PagesTown
+  readonly browser: Browser
+  /** The administrator, who is also the first registrar. */
+  readonly pat: Clerk
+  /** The second registrar. */
+  readonly sam: Clerk
+  readonly screens: Screens
+  readonly skipTo: SkipPagesTo
+}
+
+/** Calls `use` in a running town. Fails afterwards if a screen has broken a rule. */
+export function withScene(
+  { validators, out }: CouncilOptions,
+  use: (scene: Scene) => Promise<void>,
+): Promise<void> {
+  return withDirectoryAndClock(async (directory, skipTo) => {
+    const names = { registrarNames: ['Pat Lane', 'Sam Reed'] }
+    const town = await startWithPages(
+      await someOffices(join(directory, 'town'), validators, ['--name', 'Millbrook'], names),
+    )
+    const browser = await startChromium()
+    const desks = await twoDesks(town, validators === 1 ? undefined : deskProcess)
+    const screens = new Screens(out)
+    const clerkAt = async (url: string): Promise<Clerk> => {
+      const clerk = await aClerk(browser, url, true, (page) => screens.atDesk(page))
+      clerk.page.setDefaultTimeout(PAGE_MS)
+      await clerk.page.waitForURL(/\/elections$/)
+      screens.follow(clerk.page)
+      return clerk
+    }
+    try {
+      const [pat, sam] = [await clerkAt(desks[0].url), await clerkAt(desks[1].url)]
+      await use({ town, browser, pat, sam, screens, skipTo: skippingPages(browser, skipTo) })
+      screens.faults.push(...pat.complaints, ...sam.complaints)
+    } catch (cause) {
+      const pages = browser.contexts().flatMap((context) => context.pages())
+      const texts = await Promise.all(pages.map((page) => page.locator('body').innerText()))
+      throw new Error(
+        `a step failed while the windows showed:\n${[...texts, ...screens.faults].join('\n-----\n')}`,
+        { cause },
+      )
+    } finally {
+      await browser.close()
+      for (const desk of desks) await desk.stop()
+      await town.close()
+    }
+    assert.deepEqual(screens.faults, [])
+  })
+}
+
+/** Returns the sums of both clerks' counts. */
+export function countsOf({ pat, sam }: Scene): Clerk['counts'] {
+  const sum = (key: keyof Clerk['counts']): number => pat.counts[key] + sam.counts[key]
+  return { passphrases: sum('passphrases'), signatures: sum('signatures'), files: sum('files') }
+}
+
+/** Checks the effort of `work`. The keys must be locked before it, and each clerk unlocks them once. */
+export async function sitting<T>(
+  scene: Scene,
+  { signatures, files }: Omit<Clerk['counts'], 'passphrases'>,
+  work: () => Promise<T>,
+): Promise<T> {
+  const before = countsOf(scene)
+  const outcome = await work()
+  assert.deepEqual(countsOf(scene), {
+    passphrases: before.passphrases + 2,
+    signatures: before.signatures + signatures,
+    files: before.files + files,
+  })
+  return outcome
+}
+
+/** Opens the task list by the shortest way, and checks that it names `due` among the things that wait. */
+export async function findDue(clerk: Clerk, due: string | RegExp): Promise<void> {
+  const { page } = clerk
+  const back = 'All tasks of this election'
+  await untilFresh()
+  if (page.url().includes('/election?')) await page.reload()
+  else if (await page.getByRole('link', { name: back }).isVisible()) await clerk.click(back)
+  else for (const name of ['Elections', NAME]) await clerk.click(name)
+  await atTasks(clerk)
+  // On a busy machine, the desk's question can time out. The page then says how old its facts are.
+  if (await page.getByText(/^This page shows the/).isVisible()) await reloadUntil(clerk, due)
+  assert.doesNotMatch(await page.locator('main').innerText(), /nothing to do/)
+  await page.locator('#due').getByText(due).first().waitFor()
+  await clerk.look()
+}
+
+/** Presses the button of a task that must be waiting. */
+export async function doTask(clerk: Clerk, task: string): Promise<void> {
+  await findDue(clerk, task)
+  await clerk.click(task)
+}
+
+/** Pat completes the open form of a change, and both registrars sign. */
+export async function agreeOn({ pat, sam }: Scene, reason: string): Promise<void> {
+  await pat.type('Reason', reason)
+  await pat.click('Continue')
+  await pat.sign('Sign this change')
+  await pat.sees('Requested, but not yet in force')
+  await pat.look()
+  await doTask(sam, 'Decide on a requested change')
+  await sam.sees(reason)
+  await sam.sign('Sign this change')
+  await sam.sees('Changes after publication')
+}
+
+export async function recordOnce(
+  { town }: Scene,
+  uuid: string,
+  isReached: (record: ElectionRecord) => boolean,
+): Promise<ElectionRecord> {
+  return (await town.client.waitFor(uuid, isReached, MAX_WAIT_MS)).record
+}
+
+/** Opens a letter's link on a new, small telephone. */
+export async function scan({ browser }: Scene, link: string): Promise<Page> {
+  const page = await (await aContext(browser, { viewport: TELEPHONE, locale: 'en-GB' })).newPage()
+  page.setDefaultTimeout(PAGE_MS)
+  await page.goto(link)
+  return page
+}
+
+/** Presses buttons on a telephone, and checks the screen before each. */
+export async function press({ screens }: Scene, page: Page, ...names: readonly string[]): Promise<void> {
+  for (const name of names) {
+    await page.getByRole('button', { name }).waitFor()
+    await screens.onTelephone(page)
+    await page.getByRole('button', { name }).click()
+  }
+}
+
+/** Waits for a text on a telephone, checks the screen, and closes its window. */
+export async function leaveAt({ screens }: Scene, page: Page, text: string | RegExp): Promise<void> {
+  await page.locator('main').getByText(text).first().waitFor()
+  await screens.onTelephone(page)
+  await page.context().close()
+}

@@ -1,10 +1,9 @@
 /**
- * Serves the pages' static files, which are compressed in advance. A file's content is not sent if the
+ * Serves the pages' static files, which are compressed only once. A file's content is not sent if the
  * browser already has it cached.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { promisify } from 'node:util'
-import { gzip } from 'node:zlib'
+import { gzipSync } from 'node:zlib'
 import type { SiteFile } from './files.ts'
 
 /** A file with its `gzip` content, for clients that do not accept Brotli. */
@@ -12,18 +11,19 @@ export interface ReadyFile extends SiteFile {
   readonly gzip?: Uint8Array | undefined
 }
 
-/** Compresses files in advance. */
-export async function readyFiles(
-  files: ReadonlyMap<string, SiteFile>,
-): Promise<ReadonlyMap<string, ReadyFile>> {
-  const ready = [...files].map(async ([name, file]) => {
-    const compressed = await promisify(gzip)(file.content, { level: 9 })
-    return [
-      name,
-      { ...file, gzip: compressed.length < file.content.length ? compressed : undefined },
-    ] as const
-  })
-  return new Map(await Promise.all(ready))
+/** Gives each file a `gzip` content, which is made when a client first needs it. Nearly all accept Brotli. */
+export function readyFiles(files: ReadonlyMap<string, SiteFile>): ReadonlyMap<string, ReadyFile> {
+  const ready = (file: SiteFile): ReadyFile => {
+    let compressed: Uint8Array | undefined
+    return {
+      ...file,
+      get gzip() {
+        compressed ??= gzipSync(file.content, { level: 9 })
+        return compressed.length < file.content.length ? compressed : undefined
+      },
+    }
+  }
+  return new Map([...files].map(([name, file]) => [name, ready(file)]))
 }
 
 /** Answers a request for a file. */
@@ -40,7 +40,7 @@ export function sendFile(
   const taken = encodingsOf(request.headers['accept-encoding'])
   const [encoding, content] =
     (file.brotli && taken.has('br') && (['br', file.brotli] as const)) ||
-    (file.gzip && taken.has('gzip') && (['gzip', file.gzip] as const)) ||
+    (taken.has('gzip') && file.gzip && (['gzip', file.gzip] as const)) ||
     ([undefined, file.content] as const)
   response.writeHead(status, {
     ...common,

@@ -41,7 +41,7 @@ async function start({ directory, settings, networkId, genesis, pages }: ThreadO
       ...(office && { office }),
       ...(enrolment && { enrolment }),
     }
-    const files = await readyFiles(await siteFiles({ site, genesis, address, directory: pages }))
+    const files = readyFiles(await siteFiles({ site, genesis, address, directory: pages }))
     return { files, headers: siteHeaders({ site, address }) }
   }
   const { ask, take } = createAsker(tell)

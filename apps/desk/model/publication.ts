@@ -70,6 +70,8 @@ export async function sendDraft(
   await setPublishing(true)
   // Another window could edit the draft until now. The folder must keep the draft that is published.
   await folder.draft.change(() => draft)
+  // A desk that stops after sending does not come back here.
+  await keepTranslations(plan, desk.folder.path)
   try {
     await signPublication(plan, session)
   } catch (error) {
@@ -80,5 +82,4 @@ export async function sendDraft(
       isFailure(error, 'election-exists') && (await asResult(session.client.election(folder.uuid))).ok
     if (!isThere) throw error
   }
-  await keepTranslations(plan, '.')
 }

@@ -47,7 +47,7 @@ export async function signPublication(
   return final
 }
 
-/** Saves the translations that an older network cannot hold into a node's home, and returns their paths. */
+/** Saves the translations that an older network cannot hold under `home`, and returns their paths. */
 export async function keepTranslations(
   { content, papers, json }: PublicationPlan,
   home: string,

@@ -1,5 +1,7 @@
 /** The steps of a draft, their suggestions, the town's profile and translations. */
 import { strict as assert } from 'node:assert'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { suggestedFor, withSuggested } from '../../../apps/desk/model/draft-editing.ts'
 import { splitTelephone } from '../../../client/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
@@ -108,6 +110,18 @@ describe('the steps of a draft', () => {
         de: { Yes: 'Ja' },
       })
     }))
+
+  it("leave translations that an older network cannot hold in the desk's folder", () =>
+    atADesk(
+      async (scene) => {
+        const editor = await anEditor(scene)
+        await press(scene.browser, await editor.press('translate-de'), 'save', { translation0: 'Brücke' })
+        await editor.publish()
+        const directory = join(scene.folder, 'translations')
+        assert.match(readFileSync(join(directory, readdirSync(directory)[0]!), 'utf8'), /Brücke/)
+      },
+      { protocolVersion: 3 },
+    ))
 
   it("begin with the town's profile, and without options that an older network lacks", () =>
     atADesk(

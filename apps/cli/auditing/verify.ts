@@ -71,8 +71,11 @@ async function verifyAll(
 }
 
 async function verifyOne(uuid: string, options: VerifyOptions, context: Context): Promise<Verified> {
-  const { certified, genesis, urn, audit, problem } = await withNetwork(options, context, ({ client }) =>
-    verifyElection(client, uuid, options, context),
+  const { certified, genesis, urn, audit, problem } = await verifyElection(
+    (use) => withNetwork(options, context, use),
+    uuid,
+    options,
+    context,
   )
   const { height, time, record } = certified
   const { phase, board } = record

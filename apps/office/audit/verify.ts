@@ -40,19 +40,21 @@ export interface VerifiedElection {
   readonly problem: string | undefined
 }
 
+/** `withClient` lends a connection only for the download, because the audit can take hours. */
 export function verifyElection(
-  client: Client,
+  withClient: <T>(use: (connection: { readonly client: Client }) => Promise<T>) => Promise<T>,
   uuid: string,
   options: VerifyOptions,
   reporter: Reporter,
 ): Promise<VerifiedElection> {
   return withTemporaryFile(async (file) => {
-    reporter.progress('fetching the record of the election, and the head that certifies it')
-    const certified = await fetchArchive(client, uuid, file, reporter)
-    const read = await asResult(client.urn({ ...certified, archive: sourceOfShared(file.shared()) }))
-    if (!read.ok && read.error.code === 'urn-wrong') throw auditFailure(read.error.detail)
-    const urn = orFail(read)
-    const genesis = await client.genesis()
+    const { certified, genesis, urn } = await withClient(async ({ client }) => {
+      reporter.progress('fetching the record of the election, and the head that certifies it')
+      const certified = await fetchArchive(client, uuid, file, reporter)
+      const read = await asResult(client.urn({ ...certified, archive: sourceOfShared(file.shared()) }))
+      if (!read.ok && read.error.code === 'urn-wrong') throw auditFailure(read.error.detail)
+      return { certified, urn: orFail(read), genesis: await client.genesis() }
+    })
     const { bytes, record, height } = certified
     reporter.progress(`${bytes} bytes, certified at height ${height}; verifying`)
     const threads = startAuditThreads(bytes, options.threads)

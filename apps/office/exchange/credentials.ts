@@ -75,7 +75,12 @@ export async function exchangedRoll(
     const { draft, roll } = exchange.read.record
     const position = wanted.length === 1 ? '' : ` (${i + 1} of ${wanted.length})`
     reporter.progress(`exchange ${draft.uuid}${position}`)
-    const { certified, audit, problem } = await verifyElection(client, draft.uuid, options, reporter)
+    const { certified, audit, problem } = await verifyElection(
+      (use) => use({ client }),
+      draft.uuid,
+      options,
+      reporter,
+    )
     const { credentials: exchanged } = audit.report
     if (problem !== undefined) throw auditFailure(`exchange ${draft.uuid}: ${problem}`)
     if (exchanged === undefined) throw auditFailure(`exchange ${draft.uuid} has no result`)

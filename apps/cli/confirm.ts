@@ -1,7 +1,13 @@
 /** Shows a plan at the terminal, and gets the user's approval. */
 import { type Approved, approve, hashOfPlan, type Plan } from '../office/plan.ts'
 import { problemLine } from '../office/problem.ts'
+import { isAboutCustody } from '../office/records/custody.ts'
 import type { Prompter } from './prompter.ts'
+
+/** Prints a plan's problems, except those that commands print in their text about who can decrypt. */
+export function warnOfProblems(prompter: Prompter, { problems }: Pick<Plan, 'problems'>): void {
+  for (const problem of problems) if (!isAboutCustody(problem)) prompter.warn(problemLine(problem))
+}
 
 /**
  * Prints the plan's problems and `lines`, and asks. Returns undefined if the user declines. Without a terminal,
@@ -14,7 +20,7 @@ export async function confirmPlan<P extends Plan>(
   question: 'agrees' | 'confirms' = 'confirms',
 ): Promise<Approved<P> | undefined> {
   const shown = hashOfPlan(plan)
-  for (const problem of plan.problems) prompter.warn(problemLine(problem))
+  warnOfProblems(prompter, plan)
   const isWanted = await (question === 'agrees'
     ? prompter.agrees(lines.join('\n'))
     : prompter.confirms(lines))

@@ -14,9 +14,8 @@ import { outcomeJson, outcomeLines, requestLines } from '../../office/changes/te
 import { OfficeError } from '../../office/error.ts'
 import type { Session, SigningKey } from '../../office/offices.ts'
 import type { Approved } from '../../office/plan.ts'
-import { problemLine } from '../../office/problem.ts'
 import { count, indent } from '../../office/text.ts'
-import { confirmPlan } from '../confirm.ts'
+import { confirmPlan, warnOfProblems } from '../confirm.ts'
 import type { Context } from '../context.ts'
 
 /** The result of a command, as `--json` prints it. */
@@ -35,7 +34,7 @@ export async function confirmAndSign(
   context: Context,
 ): Promise<Reported> {
   if (plan.requests.length === 0) {
-    for (const problem of plan.problems) context.warn(problemLine(problem))
+    warnOfProblems(context, plan)
     context.say('Nothing is left to sign.')
     const made = plan.fulfilled.map((one) => outcomeOf(one))
     return report(made, session.genesis, context)

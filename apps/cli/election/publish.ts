@@ -22,7 +22,6 @@ import { readBytesAs } from '../../office/files.ts'
 import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
 import type { Session } from '../../office/offices.ts'
-import { problemLine } from '../../office/problem.ts'
 import { readStructured } from '../../office/reading/structured.ts'
 import { custodyText } from '../../office/records/custody.ts'
 import { versionIn } from '../../office/risks.ts'
@@ -31,7 +30,7 @@ import { oneLine } from '../../office/text.ts'
 import { warnOfWeights } from '../../office/voters/roll.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
 import type { WeightReport } from '../../office/voters/weight-report.ts'
-import { confirmPlan } from '../confirm.ts'
+import { confirmPlan, warnOfProblems } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { confirmAllotment, confirmVoters } from '../voters.ts'
@@ -68,7 +67,7 @@ export async function publishFile(
       context.warn(line)
     const lines = planLines(plan, timeZoneOf(json) ?? machineTimeZone())
     if (options.dryRun === true) {
-      for (const problem of plan.problems) context.warn(problemLine(problem))
+      warnOfProblems(context, plan)
       for (const line of lines) context.progress(line)
       return undefined
     }

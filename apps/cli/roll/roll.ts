@@ -8,11 +8,10 @@ import { OfficeError, usageError } from '../../office/error.ts'
 import { namesOf } from '../../office/names.ts'
 import type { NetworkOptions } from '../../office/network.ts'
 import { type Approved, approve, hashOfPlan } from '../../office/plan.ts'
-import { problemLine } from '../../office/problem.ts'
-import { custodyProblems, custodyText } from '../../office/records/custody.ts'
+import { custodyText } from '../../office/records/custody.ts'
 import { fetchPapers } from '../../office/series/papers.ts'
 import { awaitsReturnKey } from '../../office/voters/return-key.ts'
-import { withoutSpares } from '../../office/voters/roll.ts'
+import { readRoll, withoutSpares } from '../../office/voters/roll.ts'
 import {
   type CheckedRoll,
   checkRoll,
@@ -22,6 +21,7 @@ import {
   signRolls,
 } from '../../office/voters/roll-signing.ts'
 import { standingOf } from '../../office/voters/roll-transactions.ts'
+import { warnOfProblems } from '../confirm.ts'
 import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { reportPapers } from '../series/registrar.ts'
@@ -38,11 +38,12 @@ export async function runCheck(
     if ((options.home ?? options.genesis ?? options.peer) !== undefined)
       throw usageError('say with --election UUID which election of the network the roll is for')
     const checked = await checkRoll(file, { ...options, list: await listInUse(options, context) }, context)
-    for (const problem of checked.problems) context.warn(problemLine(problem))
+    warnOfProblems(context, checked)
     return context.end(saySound(file, { ...checked, isExchanged: false }, list, context))
   }
+  const content = isSeriesId(election) ? undefined : await readRoll(file)
   await withNetwork(options, context, async ({ client }) => {
-    const plan = await showRolls(client, election, file, options, context)
+    const plan = await showRolls(client, election, file, { ...options, content }, context)
     if (isSeriesId(election)) return reportPapers(election, plan, context)
     const { record, roll, isExchanged } = plan.rolls[0]!
     const status = standingOf(record, roll)
@@ -123,9 +124,10 @@ export async function runSign(
   keepHeapSmall()
   if (isSeriesId(id) && options.voters === undefined && !options.publishes)
     throw usageError('only your own list of voters shows who must get which ballot paper; add --voters FILE')
+  const content = isSeriesId(id) ? undefined : await readRoll(file)
   await withOffice('registrar', options, context, async (session) => {
     const own = { registrar: session.key.publicKey, signer: { key: options.key, signingKey: session.key } }
-    const plan = await showRolls(session.client, id, file, { ...options, ...own }, context)
+    const plan = await showRolls(session.client, id, file, { ...options, ...own, content }, context)
     const rolls = await signRolls(await confirmRolls(plan, context), session)
     if (isSeriesId(id)) reportPapers(id, { ...plan, rolls }, context)
     else report(rolls[0]!, options.voters, context)
@@ -201,9 +203,7 @@ async function showRolls(
   if (list && isSeriesId(id)) await confirmAllotment((await fetchPapers(client, id)).series, list, context)
   const plan = await planRolls(client, id, file, { ...options, list }, context)
   for (const line of plan.rolls.flatMap(({ terms }) => terms)) context.progress(line)
-  // The text about who can decrypt has these problems in more detail.
-  const told = custodyProblems(plan.custody).map(({ code }) => code)
-  for (const problem of plan.problems) if (!told.includes(problem.code)) context.warn(problemLine(problem))
+  warnOfProblems(context, plan)
   return plan
 }
 

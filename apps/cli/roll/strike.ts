@@ -14,6 +14,7 @@ import {
   readPaperVoters,
   scannedVoters,
 } from '../../office/voters/paper-voters.ts'
+import { readScans } from '../../office/voters/scans.ts'
 import {
   checkRegisters,
   planStrikes,
@@ -47,12 +48,18 @@ interface Electorate {
   readonly doubts: readonly string[]
 }
 
-export function runStrike(id: string, file: string, options: StrikeOptions, context: Context): Promise<void> {
-  return withOffice('registrar', options, context, (session) =>
+export async function runStrike(
+  id: string,
+  file: string,
+  options: StrikeOptions,
+  context: Context,
+): Promise<void> {
+  const findVoters = await confirmPaperList(id, file, options, context)
+  await withOffice('registrar', options, context, (session) =>
     withElectorate(session, id, options, async ({ boxes, registers, added, doubts }) => {
       const count = added.filter(({ isSeen }) => !isSeen).length
       if (count > 0) warn(context, (t) => t.spares.unseen({ count }))
-      const voters = await confirmPaperVoters(id, file, registers, { ...options, added }, context)
+      const voters = await findVoters(registers, { ...options, added })
       for (const { name, registered = name, lines } of voters)
         if (lines !== undefined)
           context.warn(
@@ -110,18 +117,23 @@ async function withElectorate(
   await use({ boxes: [{ read }], registers, added, doubts: await check(read, registers) })
 }
 
-/** Returns the voters in a polling station's file. Throws if the user says that it was misread. */
-export async function confirmPaperVoters(
+/**
+ * Reads a polling station's file without the network, and returns a function that finds its voters in the
+ * registers. Throws if the user says that it was misread.
+ */
+export async function confirmPaperList(
   uuid: string,
   file: string,
-  registers: readonly string[],
   { station, ...options }: ListOptions,
   prompter: Pick<Context, 'confirms' | 'warn'>,
-): Promise<readonly PaperVoter[]> {
-  if (station !== undefined) return scannedVoters(uuid, file, registers, { ...options, station })
+): Promise<(registers: readonly string[], known: PaperOptions) => Promise<readonly PaperVoter[]>> {
+  if (station !== undefined) {
+    const scans = await readScans(file, { uuid, station })
+    return (registers, known) => scannedVoters(uuid, scans, registers, known)
+  }
   // This list gives nobody a code, so the warnings about shared numbers and addresses do not apply.
   const list = await confirmVoters(file, options, { ...prompter, warn: () => {} })
-  return readPaperVoters(uuid, list, registers, options, prompter)
+  return (registers, known) => readPaperVoters(uuid, list, registers, known, prompter)
 }
 
 const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'

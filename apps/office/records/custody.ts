@@ -16,17 +16,18 @@ export function custodyProblems({ alone, outsideSuffice, loneValidator }: Custod
   const names = alone.map(({ name }) => oneLine(name)).join(', ')
   const problems: readonly (Problem | false)[] = [
     alone.length > 0 && { code: 'lone-trustee', message: (t) => t.custody.alone({ names }) },
-    outsideSuffice && {
-      code: 'outside-trustees',
-      message: (t) => t.custody.outside,
-      advice: 'ask the administrator who holds the keys of the outside trustees',
-    },
+    outsideSuffice && { code: 'outside-trustees', message: (t) => t.custody.outside },
     loneValidator !== undefined && {
       code: 'lone-validator',
       message: (t) => t.custody.lone({ name: oneLine(loneValidator) }),
     },
   ]
   return problems.filter((problem) => problem !== false)
+}
+
+/** Whether {@link custodyText} describes this problem. */
+export function isAboutCustody({ code }: Problem): boolean {
+  return ['lone-trustee', 'outside-trustees', 'lone-validator'].includes(code)
 }
 
 /** Tells a voter who can decrypt. If the network does not answer, says so and lets the voter continue. */

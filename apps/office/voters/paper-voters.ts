@@ -26,7 +26,7 @@ import {
   readingDoubtsOf,
 } from './paper-list.ts'
 import { CREDENTIAL_BYTES, type Registered, readRegister } from './register.ts'
-import { readScans } from './scans.ts'
+import type { Scan } from './scans.ts'
 import { readVoterList, type Voter } from './voter-list.ts'
 import type { VotersFile } from './voters-in.ts'
 
@@ -74,14 +74,13 @@ export interface PaperOptions {
   readonly added?: readonly Registered[]
 }
 
-/** Reads a file that has only the paper codes that `station` has scanned. Returns each voter once. */
+/** Looks up scanned paper codes in the registers. Returns each voter once. */
 export async function scannedVoters(
   uuid: string,
-  file: string,
+  scans: readonly Scan[],
   registers: readonly string[],
-  { station, ...options }: PaperOptions & { readonly station: string },
+  options: PaperOptions,
 ): Promise<readonly PaperVoter[]> {
-  const scans = await readScans(file, { uuid, station })
   const holderOf = holdersAmong(await readRegisters(uuid, registers, options))
   return eachOnce(
     scans.map(({ line, credential }) => [

@@ -36,6 +36,8 @@ import { despiteCopies, publishRoll, signRoll, standingOf } from './roll-transac
 import type { WeightReport } from './weight-report.ts'
 
 export interface RollInput extends ListInput, ListedExchangeOptions {
+  /** The content of `roll.json`, if the caller has read it before connecting. */
+  readonly content?: RollFile | undefined
   /** The registrar who will sign. Without one, the rolls are only checked. */
   readonly registrar?: Uint8Array | undefined
   /** Whether to publish the rolls, too. Otherwise, another registrar must have published them. */
@@ -81,7 +83,13 @@ export function planRolls(
   const { publishes = false } = input
   return withFindings(reporter, async (findings) => {
     const check = async (uuid: string, path: string, own: ListInput): Promise<CheckedRoll> =>
-      checkFor(client, uuid, { ...(await readRoll(path)), file }, { ...input, ...own, id }, findings)
+      checkFor(
+        client,
+        uuid,
+        { ...(input.content ?? (await readRoll(path))), file },
+        { ...input, ...own, id },
+        findings,
+      )
     const papers =
       isSeriesId(id) && (await comparePapers(await fetchPapers(client, id), file, input, check, findings))
     const rolls = papers ? papers.rolls : [await check(id, file, input)]

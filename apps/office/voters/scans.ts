@@ -18,7 +18,7 @@ const NO_CODE =
 const JOINED = 'a code shares this line with other text; keep the code, on a line of its own'
 
 /** The credential in a scanned code, and the code's line number. */
-interface Scan {
+export interface Scan {
   readonly line: number
   readonly credential: Uint8Array
 }

@@ -92,6 +92,24 @@ async function vote({ run, file }: Town): Promise<string> {
   return receipt
 }
 
+describe('the commands of psephos roll', () => {
+  it('read their file before the key and the network', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [file, other] = [join(directory, 'mistyped'), join(directory, 'other')]
+      const signing = [VOTERS_UUID, file, '--key', other]
+      for (const args of [
+        ['check', file, '--election', VOTERS_UUID],
+        ['publish', ...signing],
+        ['sign', ...signing],
+        ['strike', ...signing],
+        ['strike', ...signing, '--station', '1'],
+      ]) {
+        const { stderr } = await runCommand(['roll', ...args, '--genesis', other])
+        assert.match(stderr, /^error: file-not-found: .*mistyped/m)
+      }
+    }))
+})
+
 describe('psephos roll strike', () => {
   it('strikes off by name once enough registrars did, and the voter is told @long', () =>
     inTown(async (town) => {

@@ -98,6 +98,7 @@ describe('the names of parties: a draft with names that are not its own', () => 
         await key('administrator 1'),
       )
       assert.match(stderr, /alone could read every ballot: outside trustee “Notary”/)
+      assert.equal(stderr.match(/alone could read every ballot/g)?.length, 1)
     })
   })
 

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import { confirmPaperVoters } from '../../../../apps/cli/roll/strike.ts'
+import { confirmPaperList } from '../../../../apps/cli/roll/strike.ts'
 import { enrolmentLine, readEnrolments } from '../../../../apps/office/voters/enrolments-file.ts'
 import { readRegister } from '../../../../apps/office/voters/register.ts'
 import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
@@ -101,7 +101,8 @@ async function registered(bytes: Buffer, file: string): Promise<readonly string[
 
 async function scanned(bytes: Buffer, file: string): Promise<readonly string[]> {
   await writeFile(file, bytes)
-  const voters = await confirmPaperVoters(UUID, file, [], { station: '1' }, DESK)
+  const findVoters = await confirmPaperList(UUID, file, { station: '1' }, DESK)
+  const voters = await findVoters([], {})
   return voters.map(({ credential }) => toHex(credential))
 }
 

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { confirmPaperVoters } from '../../../../apps/cli/roll/strike.ts'
+import { confirmPaperList } from '../../../../apps/cli/roll/strike.ts'
 import type { PaperVoter } from '../../../../apps/office/voters/paper-voters.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import {
@@ -27,7 +27,13 @@ const read = (lines: readonly string[], station?: string): Promise<readonly Pape
   inTemporaryDirectory(async (directory) => {
     const file = join(directory, 'codes.txt')
     await writeFile(file, lines.map((line) => `${line}\n`).join(''))
-    return confirmPaperVoters(UUID, file, [], { station }, { confirms: async () => true, warn: assert.fail })
+    const findVoters = await confirmPaperList(
+      UUID,
+      file,
+      { station },
+      { confirms: async () => true, warn: assert.fail },
+    )
+    return findVoters([], {})
   })
 
 describe('a list of voters on paper with codes of telephones', () => {

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { confirmPaperVoters } from '../../../../apps/cli/roll/strike.ts'
+import { confirmPaperList } from '../../../../apps/cli/roll/strike.ts'
 import { orFail } from '../../../../apps/office/error.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/voters/paper-list.ts'
 import type { PaperVoter } from '../../../../apps/office/voters/paper-voters.ts'
@@ -51,7 +51,8 @@ function read(list: string, files: Files): Promise<readonly PaperVoter[]> {
     }
     const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
     const prompter = { confirms: async () => true, warn: assert.fail }
-    return confirmPaperVoters(UUID, path('../list.csv'), [path('register.csv')], options, prompter)
+    const findVoters = await confirmPaperList(UUID, path('../list.csv'), {}, prompter)
+    return findVoters([path('register.csv')], options)
   })
 }
 

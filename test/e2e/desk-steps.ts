@@ -99,19 +99,14 @@ export const STEPS: readonly Step[] = [
     },
     page: ({ written }) => `draft?election=${written}`,
     check: async (scene, { text }) => {
-      assert.match(text, /This publishes 2 elections/)
+      assert.match(text, /Publish these 2 elections/)
       assert.equal((await json(scene, scene.written, 'draft.json')).name, WRITTEN.name)
     },
   },
   {
     name: 'an election for several groups is published',
     act: (browser, { written }) =>
-      browser.send('publish', {
-        election: written,
-        name: WRITTEN.name,
-        passphrase: PASSPHRASE,
-        proofreader: 'Ben',
-      }),
+      browser.send('publish', { election: written, passphrase: PASSPHRASE, proofreader: 'Ben' }),
     page: ({ written }) => `election?election=${written}`,
     check: async ({ chain }, { text }) => {
       assert.match(text, /2 groups answer the same questions/)

@@ -6,7 +6,7 @@ import { startDesk } from '../../apps/desk/index.ts'
 import type { Custody } from '../../client/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aBrowser, type Browser, PASSPHRASE } from '../support/desk/desk.ts'
-import { aDraftAtTheDesk, WRITTEN } from '../support/desk/desk-drafts.ts'
+import { aDraftAtTheDesk } from '../support/desk/desk-drafts.ts'
 import { reservePorts } from './ports.ts'
 import { isAlive, MAIN, psephosJson, requireBuild, until } from './processes.ts'
 
@@ -55,12 +55,7 @@ describe('a network that begins alone @long', () => {
         assert.doesNotMatch(await shows(browser, 'network', /city and bar|city, bar/), ALONE)
         assert.deepEqual((await settingsIn(folder)).peers, [city.page, bar.page])
         const election = await aDraftAtTheDesk(browser)
-        await browser.send('publish', {
-          election,
-          name: WRITTEN.name,
-          passphrase: PASSPHRASE,
-          proofreader: 'Ben',
-        })
+        await browser.send('publish', { election, passphrase: PASSPHRASE, proofreader: 'Ben' })
         const { custody } = await psephosJson<{ custody: Custody }>([
           'election',
           'show',

@@ -53,8 +53,8 @@ describe('a network that begins alone @long', () => {
           return headers.get('content-security-policy')?.includes(new URL(bar.page).origin) || undefined
         })
         assert.doesNotMatch(await shows(browser, 'network', /city and bar|city, bar/), ALONE)
-        assert.deepEqual((await settingsIn(folder)).peers, [city.page, bar.page])
         const election = await aDraftAtTheDesk(browser)
+        assert.deepEqual((await settingsIn(folder)).peers, [city.page, bar.page])
         await browser.send('publish', { election, passphrase: PASSPHRASE, proofreader: 'Ben' })
         const { custody } = await psephosJson<{ custody: Custody }>([
           'election',

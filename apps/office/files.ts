@@ -110,11 +110,7 @@ export async function replaceFileBy<T>(
 
 /** Fails if the file exists. Commands run this check before they do anything that cannot be undone. */
 export async function requireFree(path: string): Promise<void> {
-  const isTaken = await stat(path).then(
-    () => true,
-    () => false,
-  )
-  if (isTaken) throw fileExists(path)
+  if (await stat(path).catch(() => undefined)) throw fileExists(path)
 }
 
 export async function writeNewFile(path: string, content: Uint8Array | string, mode: number): Promise<void> {

@@ -1,8 +1,9 @@
 /** Implements `psephos credentials copy`. */
-import { registerIn } from '../../office/mail/recipients.ts'
+
 import type { NetworkOptions } from '../../office/network.ts'
 import { copyCodes } from '../../office/spares/copy.ts'
 import type { CredentialsOptions } from '../../office/voters/credentials.ts'
+import { registerIn } from '../../office/voters/credentials-file.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { confirmVoters } from '../voters.ts'

@@ -1,6 +1,5 @@
 /** Fetches the Belenios archives of elections. A quorum has certified the last event of each archive. */
 
-import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import {
   type ArchiveSink,
@@ -11,6 +10,7 @@ import {
 } from '../../../client/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import { type ElectionRecord, isRoster, statusOf } from '../../../core/ledger/index.ts'
+import { exists } from '../../../node/home/home.ts'
 import { fetchPublished, savePublished } from '../appearance/published.ts'
 import { statusText } from '../changes/course.ts'
 import { isFailure, OfficeError, orFail } from '../error.ts'
@@ -93,10 +93,7 @@ export async function exportArchives(
  * must extend it (T25).
  */
 async function exportTo(client: Client, uuid: string, out: string, reporter: Reporter): Promise<Exported> {
-  const isUpdate = await stat(out).then(
-    () => true,
-    () => false,
-  )
+  const isUpdate = await exists(out)
   const { record, bytes } = await replaceFileBy(out, async (draft) => {
     const exported = await fetchArchive(client, uuid, draft, reporter)
     if (isUpdate) checkExtends(out, draft.path, exported.record)

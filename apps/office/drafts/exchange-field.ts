@@ -20,10 +20,7 @@ const FIELD = z.union([
 ])
 
 /** Opening and closing times as they are written in the file, not yet parsed. */
-export interface WrittenTimes {
-  readonly opensAt?: string | undefined
-  readonly closesAt?: string | undefined
-}
+export type WrittenTimes = Readonly<z.infer<typeof TIMES>>
 
 /** The number of voters and their weights, as the draft file states them. */
 interface Sizes {

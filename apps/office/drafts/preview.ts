@@ -1,6 +1,7 @@
 /** Shows a draft as voters will see it, so that the administrator can check it before it becomes final. */
 
 import { ENGLISH_CHANGES, originLines, provisionLines } from '../../../client/changes/index.ts'
+import { PLAIN_ENGLISH, tieRules } from '../../../client/counting/index.ts'
 import { readDescription } from '../../../client/index.ts'
 import { amountText, ENGLISH_RULES, quorumLines, ruleLines } from '../../../client/rules/index.ts'
 import type { Method } from '../../../core/election/counting/index.ts'
@@ -17,7 +18,6 @@ import {
 } from '../../../core/ledger/index.ts'
 import { bookletIn, organiserLines, profileLines, questionNotes } from '../appearance/text.ts'
 import { localTimeText } from '../local-time.ts'
-import { tieLines } from '../records/ties.ts'
 import { count, oneLine } from '../text.ts'
 
 /** Returns the rules in a draft's companion, if it has any. */
@@ -190,4 +190,9 @@ export function durationText(ms: number): string {
   ] as const
   const shown = parts.filter(([amount]) => amount > 0).map(([amount, unit]) => count(amount, unit))
   return shown.length === 0 ? 'less than a minute' : shown.join(' ')
+}
+
+/** Returns a question's tie-breaking rules as indented lines, to print below the question. */
+export function tieLines(question: AnyQuestion): readonly string[] {
+  return tieRules(question, PLAIN_ENGLISH).map((line) => `   ${oneLine(line)}`)
 }

@@ -3,7 +3,6 @@
  * contains no private credentials. Private credentials are read only for e-mails with voting codes.
  */
 
-import { access } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
 import { present, toHex } from '../../../core/base/index.ts'
@@ -14,7 +13,7 @@ import { readBytesAs } from '../files.ts'
 import { lastRead } from '../last-read.ts'
 import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
 import { textOf } from '../message.ts'
-import { credentialsIn, type Holder, readCredentials } from '../voters/credentials-file.ts'
+import { credentialsIn, type Holder, readCredentials, registerIn } from '../voters/credentials-file.ts'
 import type { Person } from '../voters/directory.ts'
 import { readRegister } from '../voters/register.ts'
 import { returnSecretsIn } from '../voters/return-secret.ts'
@@ -25,15 +24,6 @@ export interface Recipient extends Person {
   readonly voter: string
   /** The voter's e-mail address; undefined if the list has no valid one. */
   readonly address?: string
-}
-
-/** Returns the path of the register in a directory that `credentials generate` has written. */
-export function registerIn(directory: string): Promise<string> {
-  const workbook = join(directory, 'register.xlsx')
-  return access(workbook).then(
-    () => workbook,
-    () => join(directory, 'register.csv'),
-  )
 }
 
 /** Caches the recipients, because a page polls the progress of a mailing every second. */

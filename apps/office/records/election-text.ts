@@ -38,7 +38,14 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { changedFields, changedLines, openingText, statusText } from '../changes/course.ts'
-import { answerLines, provisionsPreview, quorumPreview, rulePreview, ruleText } from '../drafts/preview.ts'
+import {
+  answerLines,
+  provisionsPreview,
+  quorumPreview,
+  rulePreview,
+  ruleText,
+  tieLines,
+} from '../drafts/preview.ts'
 import { exchangesTable, exchangeText, exchangeView, standingView } from '../exchange/view.ts'
 import { localTime, machineTimeZone } from '../local-time.ts'
 import { namesOf } from '../names.ts'
@@ -46,7 +53,6 @@ import { requestsJson, requestsText } from '../requests/text.ts'
 import { count, indent, oneLine, pairs, table, toIntegers } from '../text.ts'
 import { paperText, paperView } from './paper-text.ts'
 import { resultFields, verdictLines } from './result-text.ts'
-import { tieLines } from './ties.ts'
 
 /** Says how many voters have voted, and how many electronic ballots count. */
 function turnout(record: ElectionRecord, decision: Decision): string {

@@ -4,7 +4,7 @@
  * so columns are found by their headings. If there is no heading row, the first two columns are the name and
  * the credential.
  */
-import { access } from 'node:fs/promises'
+
 import { join } from 'node:path'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { isCredential } from '../../../core/election/index.ts'
@@ -133,12 +133,18 @@ export function readCredentials(bytes: Uint8Array): Result<readonly Holder[], Cr
 }
 
 /** Returns the path of the private credentials file in a directory that `credentials generate` wrote. */
-export async function credentialsIn(directory: string): Promise<string> {
-  const workbook = join(directory, 'credentials.xlsx')
-  return access(workbook).then(
-    () => workbook,
-    () => join(directory, 'credentials.csv'),
-  )
+export function credentialsIn(directory: string): Promise<string> {
+  return tableIn(directory, 'credentials')
+}
+
+/** Returns the path of the register in such a directory. */
+export function registerIn(directory: string): Promise<string> {
+  return tableIn(directory, 'register')
+}
+
+async function tableIn(directory: string, name: string): Promise<string> {
+  const workbook = join(directory, `${name}.xlsx`)
+  return (await exists(workbook)) ? workbook : join(directory, `${name}.csv`)
 }
 
 /** Returns the private codes of the voters and the spares in a directory. */

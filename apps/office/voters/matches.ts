@@ -6,6 +6,7 @@
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { groupBy } from '../../../core/base/index.ts'
 import type { Reporter } from '../reporter.ts'
 import { writeTable } from '../spreadsheet.ts'
 import { TABLE_FORMATS, type TableFormat } from '../table-format.ts'
@@ -65,11 +66,7 @@ export async function writeMatches(
  * clerk has then collected them into that file.
  */
 export function warnOfSharedFiles(matches: readonly Match[], reporter: Pick<Reporter, 'warn'>): void {
-  const files = new Map<string, Match[]>()
-  for (const match of matches) {
-    if (!files.has(match.file)) files.set(match.file, [])
-    files.get(match.file)!.push(match)
-  }
+  const files = groupBy(matches, ({ file }) => file)
   if (files.size < 2) return
   for (const [file, voters] of files) {
     if (voters.length < 2) continue

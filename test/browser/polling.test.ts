@@ -7,13 +7,12 @@ import assert from 'node:assert/strict'
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
-import type { RunningDesk } from '../../apps/desk/index.ts'
 import { requireBuild } from '../e2e/processes.ts'
 import type { Prepared } from '../e2e/town.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { PASSPHRASE } from './desk/clerk.ts'
 import { newFaultsOf } from './desk/kinds.ts'
-import { aSettledDesk } from './desk/settled.ts'
+import { aSettledDesk, type OpenDesk } from './desk/settled.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
 import { aTownWithPages, type PagesTown } from './town.ts'
 
@@ -21,7 +20,7 @@ import { aTownWithPages, type PagesTown } from './town.ts'
  * Opens the desk of a registrar, with the files that the commands have made. Only the first registrar has the
  * voting codes.
  */
-function aDesk(town: PagesTown, registrar: 0 | 1, { uuid, letters }: Prepared): Promise<RunningDesk> {
+function aDesk(town: PagesTown, registrar: 0 | 1, { uuid, letters }: Prepared): Promise<OpenDesk> {
   const folder = join(town.directory, `desk-${registrar + 1}`)
   if (registrar === 0)
     cpSync(join(letters[0]!, '../..'), join(folder, 'elections', uuid, 'credentials'), { recursive: true })
@@ -29,7 +28,7 @@ function aDesk(town: PagesTown, registrar: 0 | 1, { uuid, letters }: Prepared): 
 }
 
 /** Opens the election at a desk. A busy machine can have an abandoned one, too. */
-async function open(browser: Browser, { url }: RunningDesk): Promise<Page> {
+async function open(browser: Browser, { url }: OpenDesk): Promise<Page> {
   const page = await (await browser.newContext()).newPage()
   page.setDefaultTimeout(60_000)
   await page.goto(url)
@@ -65,7 +64,7 @@ describe('two registrars while people vote', () => {
     anHourAgo(async (directory, skipTo) => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       const browser = await startChromium()
-      const desks: RunningDesk[] = []
+      const desks: OpenDesk[] = []
       try {
         const election = await openAtPresent(town, skipTo, 5)
         const { uuid, credentials } = election

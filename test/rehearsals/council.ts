@@ -83,9 +83,7 @@ export function council(options: CouncilOptions): Promise<void> {
     const { passphrases, signatures, files } = countsOf(scene)
     assert.ok(passphrases <= 6 && files <= 3)
     say(`${signatures} signatures took ${passphrases} passphrase entries and ${files} files`)
-    say(
-      `${scene.screens.count} screens; the words of the steps and signing pages, and in brackets their whole text:`,
-    )
+    say(`${scene.screens.count} screens; words of steps and signing pages (and of their whole text):`)
     for (const [name, [words, all]] of scene.screens.words) say(`${name}: ${words} (${all})`)
     process.stdout.write(`\n${notice}\n`)
   })

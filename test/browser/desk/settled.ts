@@ -10,7 +10,7 @@ import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import type { PagesTown } from '../town.ts'
 import { close, openDesk, PASSPHRASE } from './clerk.ts'
 
-type OpenDesk = Pick<RunningDesk, 'url' | 'stop'>
+export type OpenDesk = Pick<RunningDesk, 'url' | 'stop'>
 type Start = (options: { readonly folder: string }) => Promise<OpenDesk>
 
 /** Starts a desk in a process of its own. */

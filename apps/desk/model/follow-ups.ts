@@ -1,28 +1,49 @@
 /** Keeps track of what clerks must do after an act: hand out a spare letter, or tell the voters. */
-import { requestsOf } from '../../office/requests/requests.ts'
+
+import { type ElectionRecord, isBeforeCount } from '../../../core/ledger/index.ts'
+import { lastSpareLetters, requestsOf } from '../../office/requests/requests.ts'
+import { keepsCodes } from '../../office/spares/copy.ts'
+import { ElectionFolder } from '../store/election.ts'
 import { followUpsFile } from '../store/follow-ups.ts'
 import type { Desk } from './desk.ts'
-import type { Published } from './members.ts'
-import { spareLettersOf } from './spares.ts'
+import { originalsOf, ownRecord, type Published, recordsOf, resolveElection } from './members.ts'
+import { type SpareLetter, spareLettersOf } from './spares.ts'
 import { groupOf } from './tasks/requests.ts'
 import { type DeskFiles, requestsIn, type Situation } from './tasks/task.ts'
 
 export async function readFollowUps(
-  { folder, now }: Desk,
+  desk: Desk,
   election: Published,
-): Promise<Pick<DeskFiles, 'followedUp' | 'spareLetters'>> {
+): Promise<Pick<DeskFiles, 'followedUp' | 'spareLetters' | 'inherited'>> {
+  const { folder, network, now } = desk
+  const originals = await originalsWithSameCodes(desk, ownRecord(election))
+  const inherited = originals.flatMap((record) => lastSpareLetters(record, now))
   const followedUp: Record<string, readonly string[]> = {}
-  let needsNames = false
-  for (const { record } of election.members) {
-    const { done } = await followUpsFile(folder, record.draft.uuid).read()
-    followedUp[record.draft.uuid] = done
-    needsNames ||= requestsOf([record], now).some(
-      (one) => one.follows === 'spare-letter' && !done.includes(one.id),
-    )
+  for (const { draft } of [...recordsOf(election), ...originals])
+    followedUp[draft.uuid] = (await followUpsFile(folder, draft.uuid).read()).done
+  const due = [...requestsOf(recordsOf(election), now), ...inherited].filter(
+    ({ id, record, follows }) => follows === 'spare-letter' && !followedUp[record.draft.uuid]!.includes(id),
+  )
+  const spareLetters = new Map<string, SpareLetter>()
+  for (const record of new Set(due.map((one) => one.record))) {
+    const home = originals.includes(record)
+      ? await resolveElection(network!, new ElectionFolder(folder, record.draft.uuid))
+      : election
+    // A damaged register must not hide the task. The page of the spare codes reports the fault.
+    for (const [id, letter] of await spareLettersOf(home).catch(() => [])) spareLetters.set(id, letter)
   }
-  // A damaged register must not hide the task. The page of the spare codes reports the fault.
-  const spareLetters = needsNames ? await spareLettersOf(election).catch(() => undefined) : undefined
-  return { followedUp, spareLetters }
+  return { followedUp, spareLetters, inherited }
+}
+
+/** Returns the corrected elections whose letters can still vote in a copy. */
+async function originalsWithSameCodes(
+  { network }: Desk,
+  copy: ElectionRecord | undefined,
+): Promise<readonly ElectionRecord[]> {
+  if (copy === undefined || !isBeforeCount(copy)) return []
+  const originals = await originalsOf(network!, copy)
+  const end = originals.findIndex((one) => !keepsCodes(one, copy))
+  return end < 0 ? originals : originals.slice(0, end)
 }
 
 /** Marks a follow-up as done at this desk. Ignores an act that is not made yet. */

@@ -6,6 +6,7 @@ import { concatAll, equalBytes, present, toHex } from '../../../core/base/index.
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
   closingOf,
+  companionOf,
   type ElectionRecord,
   type ElectionStatus,
   isRoster,
@@ -79,6 +80,16 @@ export function ownRecord({ kind, slowest }: Members): ElectionRecord | undefine
 
 export function recordsOf({ members }: Members): readonly ElectionRecord[] {
   return members.map(({ record }) => record)
+}
+
+/** Returns the election that a copy corrects, then the one which that corrects, and so on. */
+export async function originalsOf(
+  network: NetworkCache,
+  copy: ElectionRecord,
+): Promise<readonly ElectionRecord[]> {
+  const { corrects } = companionOf(copy)
+  const original = corrects && (await network.election(corrects)).value?.record
+  return original ? [original, ...(await originalsOf(network, original))] : []
 }
 
 /** Reads the ballot papers with this id. The reading has no value unless all of them are drafted. */

@@ -141,7 +141,10 @@ export async function spareLettersOf(election: Published): Promise<ReadonlyMap<s
 }
 
 /** Returns the id under which an election's voters change. Ballot papers and their copies share one. */
-export async function votersHomeOf({ network }: Desk, record: ElectionRecord): Promise<string> {
+export async function votersHomeOf(
+  { network }: Pick<Desk, 'network'>,
+  record: ElectionRecord,
+): Promise<string> {
   return (
     (await paperOf(record, async (uuid) => (await network!.election(uuid)).value))?.id ?? record.draft.uuid
   )

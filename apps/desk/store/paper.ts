@@ -18,6 +18,10 @@ const VOTER = z.object({
   source: z.string().optional(),
   /** Whether `credential` is a ticket from the register of an exchange. Never true for a scanned code. */
   isTicket: z.boolean().optional(),
+  /** The uuids of the corrected ballot papers that took strikes when this line was signed. */
+  copies: z.array(z.string()).readonly().optional(),
+  /** The uuids of the corrected ballot papers that the strike leaves out, so that the voter can vote again. */
+  except: z.array(z.string()).readonly().optional(),
 })
 
 /** If there are several ballot papers, `papers` names those on which an electronic ballot counts. */
@@ -37,6 +41,8 @@ const PAPER_FILE = z.looseObject({
   twice: z.array(DOUBLE_VOTER).optional(),
   /** The uuids of the corrected copies that need no further ticks from before the correction. */
   copies: z.array(z.string()).optional(),
+  /** For each copy in which earlier paper ballots count, the number of voters that its original has named. */
+  carried: z.record(z.string(), z.number()).optional(),
   /** The network's counters of strikes when the clerk said that the undecided ones are mistakes. */
   dismissed: z.string().optional(),
 })

@@ -8,6 +8,7 @@ import {
   closingOf,
   companionOf,
   type ElectionRecord,
+  faultOfChange,
   hasCountBegun,
   isBeforeCount,
   isDraft,
@@ -51,6 +52,30 @@ export function requestsOf(records: readonly ElectionRecord[], now: number): rea
     ])
     .filter((request) => request !== undefined)
     .filter((request) => request.missing > 0 || (request.follows !== undefined && isCurrent(request, now)))
+}
+
+/** Returns the acts whose spare letters were valid when an election was cancelled. Its copy can keep them. */
+export function lastSpareLetters(record: ElectionRecord, now: number): readonly SignatureRequest[] {
+  return changes(record, now).filter(
+    (one) => one.missing === 0 && one.follows === 'spare-letter' && !isRevoked(one),
+  )
+}
+
+/** Returns a move that only some ballot papers have made, as an unsigned request for one that still can. */
+export function unfinishedMove(papers: readonly ElectionRecord[], now: number): SignatureRequest | undefined {
+  const moves = requestsOf(papers, now).filter(({ asked }) => asked?.change.kind === 'move')
+  for (const made of moves.filter(({ missing }) => missing === 0))
+    for (const record of papers) {
+      const change = { kind: 'move', from: closingOf(record), to: closingOf(made.record) } as const
+      const isBehind = madeChanges(made.record).some(
+        ({ request }) => request.change.kind === 'move' && request.change.from === change.from,
+      )
+      const isAsked = moves.some((one) => one.record === record && one.missing > 0)
+      if (!isBehind || isAsked || faultOfChange(record, change, now) !== undefined) continue
+      const asked = { ...made.asked!, change, expiresAt: change.to }
+      return { ...made, record, asked, ...signaturesOf(record, [], requestDeadline(asked, [record])) }
+    }
+  return undefined
 }
 
 /** Returns the time from which an act can no longer be signed in all these elections. Totals have none. */
@@ -152,11 +177,18 @@ function followUpOf(record: ElectionRecord, change: PlanChange): SignatureReques
 }
 
 /** Whether a made act still matters to voters, and no later act has replaced it. */
-function isCurrent({ record, asked }: SignatureRequest, now: number): boolean {
+function isCurrent(made: SignatureRequest, now: number): boolean {
+  const { record, asked } = made
   const change = asked?.change
   if (change?.kind === 'cancel') return record.course?.successor === undefined && now < closingOf(record)
   if (!isBeforeCount(record)) return false
   if (change?.kind === 'move')
     return asked === madeChanges(record).findLast(({ request }) => request.change.kind === 'move')?.request
-  return change === undefined || !('spare' in change) || revocationOf(record, change.spare) === undefined
+  return !isRevoked(made)
+}
+
+function isRevoked({ record, asked }: SignatureRequest): boolean {
+  return (
+    asked !== undefined && 'spare' in asked.change && revocationOf(record, asked.change.spare) !== undefined
+  )
 }

@@ -61,6 +61,8 @@ export interface PaperVoter {
    * own list of voters.
    */
   readonly isUnconfirmed?: boolean
+  /** The uuids of the ballot papers that the voter is not struck off. */
+  readonly except?: readonly string[] | undefined
 }
 
 /** Options for reading a list of the voters who voted on paper. */

@@ -11,6 +11,7 @@ import { asResult, type CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../core/election/internal.ts'
 import {
+  companionOf,
   currentCredential,
   type ElectionRecord,
   hasResult,
@@ -58,6 +59,10 @@ export interface StrikePlan extends Plan<readonly Strikes[]> {
   readonly records: readonly ElectionRecord[]
 }
 
+export function isDraftOfCopy(record: ElectionRecord): boolean {
+  return isDraft(record) && companionOf(record).corrects !== undefined
+}
+
 /** Plans to strike voters off in each box that has them and is still open. */
 export async function planStrikes(
   connection: Pick<Connection, 'client'>,
@@ -75,15 +80,17 @@ export async function planStrikes(
   const theirs = boxes.filter(
     (box) => !box.credentials || voters.some((one) => credentialIn(box, one.credential)),
   )
-  const open = theirs.filter(({ read }) => isBeforeCount(read.record))
+  const open = theirs.filter(({ read }) => isBeforeCount(read.record) && !isDraftOfCopy(read.record))
   for (const { read } of open.length > 0 ? open : theirs) requireOpen(read.record)
   const problems: Problem[] = []
   for (const box of boxes) {
     const [paper, names] = [oneLine(box.read.record.draft.name), box.unmatched?.join(', ')]
     if (names)
       problems.push({ code: 'people-unmatched', message: (t) => t.papers.unmatched({ paper, names }) })
-    if (theirs.includes(box) && !open.includes(box))
-      problems.push({ code: 'paper-closed', message: (t) => t.papers.closed({ paper }) })
+    if (!theirs.includes(box) || open.includes(box)) continue
+    if (isDraft(box.read.record))
+      problems.push({ code: 'paper-not-ready', message: (t) => t.papers.notReady({ paper }) })
+    else problems.push({ code: 'paper-closed', message: (t) => t.papers.closed({ paper }) })
   }
   const content = await Promise.all(open.map((box) => splitByKind(connection, box, voters, reporter)))
   const records = open.map(({ read }) => read.record)
@@ -190,7 +197,7 @@ async function splitByKind(
   for (const [i, voter] of voters.entries()) {
     const { name, others = [], isCode } = voter
     const first = credentialIn(box, voter.credential)
-    if (first === undefined) continue
+    if (first === undefined || voter.except?.includes(uuid)) continue
     // A scanned code is always a credential, even if the same public key is also another voter's ticket.
     if (isCode || box.credentials || exchanges.length + others.length === 0) {
       credentials.push({ voter, key: first })

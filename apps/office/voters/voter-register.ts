@@ -208,6 +208,8 @@ function statusesAfter(changes: readonly VoterChangeRow[]): ReadonlyMap<string, 
   const statuses = new Map<string, VoterStatus>()
   for (const { kind, person, spare, state } of changes) {
     if (person === undefined || state === 'waiting') continue
+    // The rows are in the order of the ballot papers, not of time. A removal is always a person's last change.
+    if (statuses.get(personKey(person))?.revoked === 'removed') continue
     const status: VoterStatus = {
       ...(kind !== 'add' && { revoked: kind === 'remove' ? 'removed' : 'replaced' }),
       ...(state === 'made' && present({ letter: spare })),

@@ -31,6 +31,7 @@ export async function lateIn(
   return doubtful.filter((voter) =>
     boxes.some((box, i) => {
       const key = credentialIn(box, fromHex(voter.credential)!)
+      if (voter.except?.includes(box.read.record.draft.uuid)) return false
       return key !== undefined && !isAmong(struck[i]!, { ...voter, credential: toHex(key) })
     }),
   )
@@ -60,7 +61,7 @@ export async function lookForTwice(desk: Desk, election: DeskElection, reporter:
     const { uuid, name } = box.read.record.draft
     const own = late.flatMap((voter) => {
       const credential = credentialIn(box, fromHex(voter.credential)!)
-      return credential === undefined ? [] : [{ ...voter, credential, voter }]
+      return credential === undefined || voter.except?.includes(uuid) ? [] : [{ ...voter, credential, voter }]
     })
     const found = new Set(await votedTwice(client, uuid, own, reporter))
     for (const { voter } of own.filter((one) => found.has(one))) {

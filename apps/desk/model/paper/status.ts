@@ -6,14 +6,14 @@ import {
   closingOf,
   companionOf,
   type ElectionRecord,
-  isSeriesId,
   isVoid,
   takesStrikes,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
+import { paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
+import { namedIn, uncopiedVoters } from './copies.ts'
 import { waitingIn } from './ticks.ts'
 
 /**
@@ -23,8 +23,9 @@ import { waitingIn } from './ticks.ts'
  * - `unclear`: the clerk looks up the unclear names of a list.
  * - `awaits-me`: this registrar opens another's file.
  * - `awaits-others`: this registrar has signed, and passes the file on.
+ * - `lacking`: the clerk ticks off or imports the voters whom others had struck off before a correction.
  */
-export type PaperStep = 'uncopied' | 'unsent' | 'unclear' | 'awaits-me' | 'awaits-others'
+export type PaperStep = 'uncopied' | 'unsent' | 'unclear' | 'awaits-me' | 'awaits-others' | 'lacking'
 
 export interface PaperStatus {
   /** Undefined if nothing is outstanding, or if it is too late. */
@@ -52,60 +53,34 @@ export async function paperStatus(
   const [waiting, sent] = [waitingIn(file).length, file.sent.length]
   const own = { waiting, sent, isChecked: file.twice !== undefined }
   if (open.length === 0) return { ...own, step: undefined, atRisk: 0, deadline: undefined }
-  const undecided = file.dismissed === countersOf(records) ? 0 : Math.max(...open.map(undecidedStrikes))
+  const isDismissed = file.dismissed === countersOf(records)
+  const undecided = isDismissed ? 0 : Math.max(...open.map(undecidedStrikes))
   const isAwaited = open.some((record) => undecidedStrikes(record) > 0 && sent < namedIn(record))
-  const uncopied = (await uncopiedTicks(desk, id, records)).length
+  const { ticks, unclear, named } = await uncopiedVoters(desk, id, records)
+  const uncopied = Math.max(ticks.length + unclear.length, ...Object.values(named))
+  const gaps = open.map((record) => (file.carried?.[record.draft.uuid] ?? 0) - namedIn(record))
+  const lacking = isDismissed ? 0 : Math.max(...gaps)
   const counts: readonly (readonly [PaperStep, number])[] = [
     ['uncopied', uncopied],
     ['unsent', waiting],
     [isAwaited ? 'awaits-me' : 'awaits-others', undecided],
     ['unclear', file.unclear.length],
+    ['lacking', lacking],
   ]
   return {
     ...own,
     step: counts.find(([, count]) => count > 0)?.[0],
     // The ticks here can be the same people that another registrar has named.
-    atRisk: Math.max(uncopied, undecided, isAwaited ? waiting : waiting + undecided) || file.unclear.length,
+    atRisk:
+      Math.max(uncopied, lacking, undecided, isAwaited ? waiting : waiting + undecided) ||
+      file.unclear.length,
     deadline: Math.min(...open.map((record) => record.course?.heldUntil ?? closingOf(record))),
   }
-}
-
-function namedIn({ paper, tickets }: ElectionRecord): number {
-  return (paper?.named ?? 0) + (tickets?.named ?? 0)
 }
 
 /** Returns a text that changes whenever a registrar names a further voter. */
 export function countersOf(records: readonly ElectionRecord[]): string {
   return records.map(namedIn).join()
-}
-
-/** Returns the uuids of the corrected copies that take strikes. */
-export function copiesAmong(records: readonly ElectionRecord[]): readonly string[] {
-  return records
-    .filter((one) => takesStrikes(one) && companionOf(one).corrects)
-    .map(({ draft }) => draft.uuid)
-}
-
-/** Returns the ticks from before a correction, until the clerk has decided on them. A copy has no strikes. */
-export async function uncopiedTicks(
-  desk: Pick<Desk, 'folder' | 'network'>,
-  id: string,
-  records: readonly ElectionRecord[],
-): Promise<readonly KnownVoter[]> {
-  const { sent, copies = [] } = await paperFileOf(new ElectionFolder(desk.folder, id)).read()
-  if (copiesAmong(records).every((uuid) => copies.includes(uuid))) return []
-  return isSeriesId(id) ? sent : earlierTicks(desk, records[0])
-}
-
-async function earlierTicks(
-  desk: Pick<Desk, 'folder' | 'network'>,
-  copy: ElectionRecord | undefined,
-): Promise<readonly KnownVoter[]> {
-  const uuid = copy && companionOf(copy).corrects
-  if (uuid === undefined) return []
-  const file = await paperFileOf(new ElectionFolder(desk.folder, uuid)).read()
-  const undecided = file.copies?.length ? undefined : (await desk.network!.election(uuid)).value?.record
-  return [...(await earlierTicks(desk, undecided)), ...file.sent, ...waitingIn(file)]
 }
 
 /**

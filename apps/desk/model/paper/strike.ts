@@ -1,18 +1,24 @@
 /** Strikes off the voters who are ticked off at this desk. An interrupted run can be repeated. */
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { takesStrikes } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, takesStrikes } from '../../../../core/ledger/index.ts'
 import type { Session } from '../../../office/offices.ts'
 import type { Approved } from '../../../office/plan.ts'
-import { planStrikes, requireAllStruck, type StrikePlan, signStrikes } from '../../../office/voters/strike.ts'
+import {
+  isDraftOfCopy,
+  planStrikes,
+  requireAllStruck,
+  type StrikePlan,
+  signStrikes,
+} from '../../../office/voters/strike.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { recordsOf } from '../members.ts'
+import { type Members, recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import { boxesOf } from './boxes.ts'
 import { uncheckedAmong } from './checked.ts'
+import { copiesAmong, missedBy, uncopiedVoters } from './copies.ts'
 import { paperPeopleOf } from './people.ts'
-import { copiesAmong } from './status.ts'
 import { struckOff, ticked, waitingIn } from './ticks.ts'
 
 export interface TicksPlan extends StrikePlan {
@@ -21,9 +27,15 @@ export interface TicksPlan extends StrikePlan {
   readonly unchecked: ReadonlySet<KnownVoter>
 }
 
+/** Returns the record that says how far voting on paper is. A copy's draft holds up no other ballot paper. */
+export function pollingRecord(election: Members): ElectionRecord | undefined {
+  const record = election.slowest?.record
+  return record && isDraftOfCopy(record) ? (recordsOf(election).find(takesStrikes) ?? record) : record
+}
+
 /** Whether the clerk can still strike off voters. */
-export function isStrikeable({ slowest, registrar }: DeskElection['situation']): boolean {
-  return registrar !== undefined && takesStrikes(slowest?.record)
+export function isStrikeable(situation: DeskElection['situation']): boolean {
+  return situation.registrar !== undefined && takesStrikes(pollingRecord(situation))
 }
 
 /** Plans the strikes; undefined if nobody can be struck off now. */
@@ -37,6 +49,7 @@ export async function planTicks({ network }: Desk, election: DeskElection): Prom
     credential: fromHex(tick.credential)!,
     isCode: tick.code !== undefined,
     isUnconfirmed: unchecked.has(tick),
+    except: tick.except,
   }))
   const plan = await planStrikes(await network!.connection(), await boxesOf(election), voters)
   const problems = [...plan.problems]
@@ -53,11 +66,9 @@ export async function signTicks(
   const struck = await signStrikes(plan, session)
   const leftOut = new Set(struck.flatMap((one) => one.leftOut).map(({ voter }) => toHex(voter.credential)))
   const done = plan.ticks.filter(({ credential }) => !leftOut.has(credential))
-  await paperFileOf(election.folder).change((before) => ({
-    ...struckOff(before, done),
-    // Ballot papers that were corrected before the first strike lack none.
-    ...(election.papers && before.sent.length === 0 && { copies: [...copiesAmong(recordsOf(election))] }),
-  }))
+  const copies = election.papers ? copiesAmong(recordsOf(election)) : []
+  const lines = done.map((line) => ({ ...line, ...(copies.length > 0 && { copies }) }))
+  await paperFileOf(election.folder).change((before) => struckOff(before, lines))
   requireAllStruck(struck)
 }
 
@@ -70,8 +81,14 @@ export async function untickUnchecked(election: DeskElection): Promise<void> {
   })
 }
 
-/** Ticks off again those voters from before a correction whose paper ballots still count. */
-export async function carryOver(election: DeskElection, earlier: readonly KnownVoter[]): Promise<void> {
+/** Decides on the paper voters from before a correction. If their ballots still count, ticks them off again. */
+export async function carryOver(desk: Desk, election: DeskElection, stillCount: boolean): Promise<void> {
+  const { ticks: earlier, ...uncopied } = await uncopiedVoters(desk, election.uuid, recordsOf(election))
+  const copies = Object.keys(uncopied.named)
+  const leavingOut = (line: KnownVoter): KnownVoter => {
+    const except = [...(line.except ?? []), ...missedBy(line, copies)]
+    return election.papers && except.length > 0 ? { ...line, except } : line
+  }
   const labelOf = ({ name, about }: KnownVoter): string => (about === '' ? name : `${name} (${about})`)
   // A corrected election has other credentials. A label that fits several people identifies none.
   const people = new Map<string, KnownVoter | undefined>()
@@ -80,8 +97,17 @@ export async function carryOver(election: DeskElection, earlier: readonly KnownV
   const found = earlier.flatMap((one) => people.get(labelOf(one)) ?? [])
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
   await paperFileOf(election.folder).change((before) => {
-    const file = { ...before, copies: [...copiesAmong(recordsOf(election))] }
-    if (election.papers && earlier.length > 0) return ticked({ ...file, sent: [] }, file.sent)
-    return { ...ticked(file, found), unclear: [...new Set([...file.unclear, ...unclear])] }
+    const decided = {
+      ...before,
+      sent: before.sent.map(leavingOut),
+      copies: [...(before.copies ?? []), ...copies],
+    }
+    if (!stillCount) return decided
+    const file = { ...decided, carried: { ...before.carried, ...uncopied.named } }
+    if (election.papers) return ticked(file, earlier)
+    return {
+      ...ticked(file, found),
+      unclear: [...new Set([...file.unclear, ...uncopied.unclear, ...unclear])],
+    }
   })
 }

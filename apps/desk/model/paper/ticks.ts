@@ -25,6 +25,18 @@ export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => b
   return ({ credential, isTicket }) => (isTicket ? named : all).has(credential)
 }
 
+/** Like {@link tickedIn}, but false if the tick leaves out the ballot paper `uuid`. Default: any paper. */
+export function fullyTickedIn(file: PaperFile, uuid?: string): (voter: KnownVoter) => boolean {
+  const isFull = ({ except = [] }: KnownVoter): boolean =>
+    uuid === undefined ? except.length === 0 : !except.includes(uuid)
+  return tickedIn({ ...file, waiting: file.waiting.filter(isFull), sent: file.sent.filter(isFull) })
+}
+
+/** Whether `line` strikes its voter off every ballot paper that `other` does. */
+function covers(line: KnownVoter | undefined, other: KnownVoter): boolean {
+  return line !== undefined && (line.except ?? []).every((uuid) => other.except?.includes(uuid))
+}
+
 /**
  * Returns a function that maps each line to an id for its voter. Lines with the same `credential` normally
  * get the same id. But a ticket and a scanned code count as two different voters, even if their `credential`
@@ -37,13 +49,13 @@ function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => stri
 
 /**
  * Returns one line for each voter who has yet to be struck off. Uses this desk's own line if there is one,
- * and otherwise the first imported line.
+ * and otherwise the first imported line that leaves out the fewest ballot papers.
  */
 export function waitingIn({ waiting }: PaperFile): readonly KnownVoter[] {
   const keyOf = voterKeyAmong(waiting)
   const voters = new Map<string, KnownVoter>()
   for (const line of waiting)
-    if (line.source === undefined || !voters.has(keyOf(line))) voters.set(keyOf(line), line)
+    if (line.source === undefined || !covers(voters.get(keyOf(line)), line)) voters.set(keyOf(line), line)
   return [...voters.values()]
 }
 
@@ -75,8 +87,8 @@ export function ticked(
   found: readonly string[] = [],
 ): PaperFile {
   const keyOf = voterKeyAmong([...file.sent, ...voters])
-  const struck = new Set(file.sent.map(keyOf))
-  const added = voters.filter((voter) => !struck.has(keyOf(voter))).map(stored)
+  const struck = new Map(file.sent.map((line) => [keyOf(line), line]))
+  const added = voters.filter((voter) => !covers(struck.get(keyOf(voter)), voter)).map(stored)
   const lines = new Map([...file.waiting, ...added].map((line) => [`${tickOf(line)} ${line.source}`, line]))
   return {
     ...file,
@@ -86,7 +98,7 @@ export function ticked(
 }
 
 /** Returns a copy of the voter with only the fields that `paper.json` stores. */
-function stored({ name, about, credential, code, source, isTicket }: KnownVoter): KnownVoter {
+function stored({ name, about, credential, code, source, isTicket, except }: KnownVoter): KnownVoter {
   return {
     name,
     about,
@@ -94,6 +106,7 @@ function stored({ name, about, credential, code, source, isTicket }: KnownVoter)
     ...(code !== undefined && { code }),
     ...(source !== undefined && { source }),
     ...(isTicket && { isTicket }),
+    ...(except !== undefined && except.length > 0 && { except }),
   }
 }
 
@@ -118,5 +131,6 @@ export function withoutSource(file: PaperFile, source: string): PaperFile {
 
 /** Records that these voters are struck off, by moving them from `waiting` to `sent`. */
 export function struckOff(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
-  return { ...unticked(file, voters.map(tickOf)), sent: [...file.sent, ...voters] }
+  const sent = new Map([...file.sent, ...voters].map((line) => [tickOf(line), line]))
+  return { ...unticked(file, voters.map(tickOf)), sent: [...sent.values()] }
 }

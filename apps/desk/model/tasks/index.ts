@@ -51,7 +51,10 @@ export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(
   if (isVoid(situation.slowest?.record)) return followUps
   const timeOf = (task: Task): number => deadlineOf(task, situation)?.at ?? 0
   const urgent = open
-    .filter(({ id }) => id === 'requests' || id === 'hold' || (id === 'paper' && situation.files.paper?.step))
+    .filter(
+      ({ id }) =>
+        ['requests', 'finish-move', 'hold'].includes(id) || (id === 'paper' && situation.files.paper?.step),
+    )
     .sort((a, b) => timeOf(a) - timeOf(b))
   const others = open.filter((task) => !urgent.includes(task) && !followUps.includes(task))
   const next = others.filter(({ state }) => state === 'todo').slice(0, 1)

@@ -1,5 +1,6 @@
 /** The tasks of signing a change, and the follow-ups of acts that are made. */
-import type { SignatureRequest } from '../../../office/requests/requests.ts'
+import { type SignatureRequest, unfinishedMove } from '../../../office/requests/requests.ts'
+import { recordsOf } from '../members.ts'
 import { done, isRegistrar, requestsIn, type Situation, signing, type Task, todo } from './task.ts'
 
 /** Returns one task for each change or follow-up, even if it concerns several ballot papers. */
@@ -10,7 +11,8 @@ export function requestTasks(situation: Situation): readonly Omit<Task, 'part'>[
     const key = `${task?.id} ${groupOf(request, situation)}`
     if (task !== undefined && tasks.get(key)?.state !== 'todo') tasks.set(key, task)
   }
-  return [...tasks.values()]
+  const request = isRegistrar(situation) && unfinishedMove(recordsOf(situation), situation.now)
+  return [...tasks.values(), ...(request ? [{ ...todo('finish-move'), request }] : [])]
 }
 
 /** Returns an id that the requests of one task share. One spare letter has a request on each ballot paper. */

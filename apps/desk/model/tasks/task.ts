@@ -61,6 +61,8 @@ export interface DeskFiles {
   readonly allowsPaper?: boolean
   /** For each election's uuid, the ids of the requests whose follow-up is done. */
   readonly followedUp?: Readonly<Record<string, readonly string[]>>
+  /** The acts of a copy's originals whose spare letters are still the voters' codes. */
+  readonly inherited?: readonly SignatureRequest[]
   /** The spare letters by request id. They are read only while one must be handed out. */
   readonly spareLetters?: ReadonlyMap<string, SpareLetter> | undefined
   /**
@@ -143,7 +145,9 @@ export function isRegistrar({ slowest, registrar }: Situation): boolean {
 export function requestsIn(situation: Situation, kind?: RequestKind): readonly SignatureRequest[] {
   const motions = situation.motions?.map(({ record }) => record) ?? []
   const all = requestsOf([...motions, ...recordsOf(situation)], situation.now)
-  return all.filter((one) => kind === undefined || (one.kind === kind && one.missing > 0))
+  return [...all, ...(situation.files.inherited ?? [])].filter(
+    (one) => kind === undefined || (one.kind === kind && one.missing > 0),
+  )
 }
 
 /** Returns the task of signing `requests`. Once this clerk has signed them all, it waits for the others. */

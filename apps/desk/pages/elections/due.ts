@@ -107,8 +107,11 @@ async function messageOf(
   const kind = asked?.change.kind
   // A corrected ballot paper has a folder of its own.
   const { needsLetters } = await new ElectionFolder(request.folder, record.draft.uuid).journal.read()
+  const live = members.map((one) => one.record).filter((one) => !isVoid(one))
+  const changed = kind === 'move' ? live.filter((one) => closingOf(one) === closingOf(record)) : [record]
+  const isForAll = live.length === 0 || (kind === 'move' && changed.length === live.length)
   const lines = [
-    kind === 'move' || members.every(({ record: one }) => isVoid(one)) ? name : record.draft.name,
+    ...(isForAll ? [name] : changed.map(({ draft }) => draft.name)),
     ...(kind === undefined ? [t.correctedText, t.from({ time: time(openingOf(record)) })] : []),
     ...(kind === 'withdraw' ? withdrawalLines(record, words) : courseLines(record, words)),
     ...(kind === 'cancel' ? [] : [t.until({ time: time(closingOf(record)) })]),

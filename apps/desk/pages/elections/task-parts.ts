@@ -1,6 +1,7 @@
 /** Links tasks to their pages, and draws their deadlines there and in the list of tasks. */
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
+import { actOf } from '../../model/changes/acts.ts'
 import type { Reading } from '../../model/network-cache.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { deadlineOf } from '../../model/tasks/deadlines.ts'
@@ -31,6 +32,11 @@ export function addressOf(
 ): string | undefined {
   if (request && id === 'requests' && state === 'todo')
     return linkTo('request', { election: uuid, request: request.id, does: 'sign' })
+  if (request?.asked && id === 'finish-move')
+    return linkTo('change', {
+      election: uuid,
+      act: actOf({ record: request.record, request: request.asked })!,
+    })
   if (request && id === 'signatures') {
     // Only a corrected ballot paper can still lack its roll, and it has tasks of its own.
     if (situation.acceptedRoll) return linkTo('election', { election: request.record.draft.uuid })

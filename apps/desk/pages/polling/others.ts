@@ -10,8 +10,10 @@ import { isHandover } from '../../../office/handover.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { readHolders } from '../../../office/voters/credentials-file.ts'
 import { CREDENTIAL_BYTES } from '../../../office/voters/register.ts'
+import { recordsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { checkLines, NAMES_SHOWN } from '../../model/paper/checked.ts'
+import { copiesAmong } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import { digestOf, sourcesIn, ticked } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
@@ -42,8 +44,16 @@ const STEP = 'strikes'
 /** Lists all voters that this registrar has struck off, so that a later file replaces each earlier one. */
 async function sentCsv({ folder }: DeskElection): Promise<Uint8Array> {
   const { sent } = await paperFileOf(folder).read()
-  const lines = sent.map(({ name, about, credential, code = '' }) => csvLine([name, about, credential, code]))
-  return utf8(`\ufeff${['name,about,credential,code', ...lines].join('\n')}\n`)
+  const more = sent.some(({ except }) => except) ? ['except'] : []
+  const rows = sent.map(({ name, about, credential, code = '', except = [] }) => [
+    name,
+    about,
+    credential,
+    code,
+    ...more.map(() => except.join(' ')),
+  ])
+  const lines = [['name', 'about', 'credential', 'code', ...more], ...rows].map((row) => csvLine(row))
+  return utf8(`\ufeff${lines.join('\n')}\n`)
 }
 
 /** Downloads the file without encryption, for registrars who use commands or an older desk. */
@@ -151,9 +161,12 @@ export async function takeOver(
   if (contradicting.length > 0)
     return { file: t.contradicts({ names: formatOf(texts).names(contradicting) }) }
   const source = sourceOf(file.name, voters)
+  const exceptions = new Map(voters.map(({ credential, except }) => [credential, except]))
+  const copies = election.papers ? copiesAmong(recordsOf(election)) : []
   const imported = checked.map((voter) => {
     const isTicket = voter.code === undefined && kinds.get(voter.credential) === 'ticket'
-    return { ...voter, source, isTicket }
+    const except = copies.filter((copy) => exceptions.get(voter.credential)?.includes(copy))
+    return { ...voter, source, isTicket, except }
   })
   await paperFileOf(folder).change((before) => ticked(before, imported))
   return {}
@@ -209,5 +222,6 @@ function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
     about: (columns.about ?? '').replace(/\s+/g, ' '),
     credential: credential.toLowerCase(),
     ...(columns.code ? { code: columns.code.replace(/\s+/g, '') } : {}),
+    ...(columns.except ? { except: columns.except.split(' ') } : {}),
   }))
 }

@@ -11,7 +11,7 @@ import { type Doubt, matchPaperList, readingDoubtsOf } from '../../../office/vot
 import type { VoterList } from '../../../office/voters/voter-list.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
-import { ticked, tickedIn } from '../../model/paper/ticks.ts'
+import { fullyTickedIn, ticked } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { storeList, viewList } from '../../model/voters/list.ts'
 import { versionOf } from '../../store/json-file.ts'
@@ -85,7 +85,7 @@ export async function previewScreen(
   const { offered } = paper
   const t = texts.paper
   const view = await viewList(folder, offered!)
-  const isTicked = tickedIn(paper)
+  const isTicked = fullyTickedIn(paper)
   const { voters, unclear, warnings } = matchesOf(electorate, view.list.ok ? view.list.value : undefined)
   const added = voters.filter((voter) => !isTicked(voter))
   const some = (all: readonly Part[]): Html => countedLines(all, NAMES_SHOWN)

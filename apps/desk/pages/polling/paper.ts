@@ -13,18 +13,12 @@ import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { doubtfulIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
+import { countersOf, type PaperStatus, type PaperStep, paperStatus } from '../../model/paper/status.ts'
+import { carryOver, pollingRecord } from '../../model/paper/strike.ts'
 import {
-  countersOf,
-  type PaperStatus,
-  type PaperStep,
-  paperStatus,
-  uncopiedTicks,
-} from '../../model/paper/status.ts'
-import { carryOver } from '../../model/paper/strike.ts'
-import {
+  fullyTickedIn,
   sourcesIn,
   ticked,
-  tickedIn,
   tickOf,
   unticked,
   waitingIn,
@@ -93,6 +87,7 @@ type View = (typeof VIEWS)[number]
 const VIEW_OF_STEP: Partial<Record<PaperStep, View>> = {
   'awaits-me': 'take-over',
   'awaits-others': 'handover',
+  lacking: 'tick',
 }
 
 async function screenOf(
@@ -102,11 +97,11 @@ async function screenOf(
   wanted: string | undefined = request.query.view,
 ): Promise<Screen> {
   const { texts, now } = request
-  const { uuid, reading, slowest, situation, folder } = election
+  const { uuid, reading, situation, folder } = election
   const { errors = {} } = outcome
   const t = texts.paper
   const common = { title: t.title, errors }
-  const record = slowest?.record
+  const record = pollingRecord(election)
   if (record === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
   if (isDraft(record) || isVoid(record))
     return { ...common, body: paragraph(texts.elections.obstacles['not-ready']) }
@@ -138,9 +133,14 @@ async function screenOf(
   }
   const offered = VIEWS.filter((one) => titles[one])
   const view = offered.find((one) => one === wanted) ?? (step && VIEW_OF_STEP[step]) ?? 'tick'
+  // Each registrar may have signed for voters that the other lacks, so files must pass both ways.
+  const swaps = status.sent > 0 && (step === 'awaits-me' || step === 'awaits-others')
   const links = offered
     .filter((one) => one !== view)
-    .map((one) => link(linkTo('paper', { election: uuid, view: one }), `${titles[one]}`))
+    .map((one) => {
+      const [to, text] = [linkTo('paper', { election: uuid, view: one }), `${titles[one]}`]
+      return swaps && one !== 'tick' ? linkButton(to, text, 'secondary') : link(to, text)
+    })
   const dismissal = [
     hidden('counters', countersOf(recordsOf(election))),
     button(t.dismiss, 'dismiss', 'secondary'),
@@ -164,7 +164,7 @@ async function screenOf(
 function riskNotice(
   texts: Texts,
   { situation }: DeskElection,
-  { step, atRisk, deadline }: PaperStatus,
+  { step, atRisk, deadline, sent }: PaperStatus,
 ): DeskNotice {
   const { record } = situation.slowest!
   const format = formatOf(texts)
@@ -177,7 +177,7 @@ function riskNotice(
     paragraph(html`<strong>${texts.paper.atRisk({ count: atRisk })}</strong>`),
     paragraph(
       texts.paper.turn({
-        turn,
+        turn: turn === 'file' && sent > 0 ? 'swap' : turn,
         names: format.names(others.map(situation.nameOf)),
         time: format.time(deadline),
       }),
@@ -319,9 +319,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   if (does.startsWith('untick') && request.work.at(goTo)?.state === 'running') return { goTo }
   if (does === 'untick') await paper.change((file) => unticked(file, [form.text('voter')]))
   else if (does === 'untick-file') await paper.change((file) => withoutSource(file, form.text('source')))
-  else if (does === 'carry')
-    await carryOver(election, await uncopiedTicks(request, uuid, recordsOf(election)))
-  else if (does === 'no-carry') await carryOver(election, [])
+  else if (does === 'carry' || does === 'no-carry') await carryOver(request, election, does === 'carry')
   else if (does === 'dismiss') await paper.change((file) => ({ ...file, dismissed: form.text('counters') }))
   else if (does === 'drop') await paper.change((file) => ticked(file, [], [form.text('unclear')]))
   else if (form.text('voter') !== '') {
@@ -359,7 +357,7 @@ async function find(
   const others = absentHtml(request, absent, name)
   if (found.length === 0) return others === undefined ? { errors: { name: t.nobody } } : { found: others }
   const file = await paperFileOf(folder).read()
-  const isTicked = tickedIn(file)
+  const isTicked = fullyTickedIn(file)
   // If a voter is ticked off only in another registrar's file, let the clerk tick the voter off here too. The
   // imported tick would vanish if the clerk removed that file.
   const files = sourcesIn(file)

@@ -3,7 +3,7 @@
 import { isNumbers } from '../../../../core/election/index.ts'
 import { type ElectionRecord, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/html.ts'
+import { type Html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { takesPaperRankings } from '../../../office/records/paper-figures.ts'
 import { requestDeadline } from '../../../office/requests/requests.ts'
@@ -13,8 +13,9 @@ import type { DeskElection } from '../../model/situation.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, heading, list, paragraph } from '../frame/components.ts'
+import { actions, facts, heading, list, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
+import { formatOf } from '../frame/format.ts'
 import { type Signing, signingPage } from '../frame/signing.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { nameHtml } from './look-up.ts'
@@ -43,6 +44,10 @@ async function signing(request: PageRequest, election: DeskElection, form?: Form
     return { ...common, body: [list(names, 'numbers'), trustForm(texts, election)] }
   // The network does not say who has named whom, so only the first signer knows who must follow.
   const isFirst = records.every((one) => undecidedStrikes(one) === 0) && !ticks.some(({ source }) => source)
+  const { registrars, registrarThreshold: count } = records[0]!.draft
+  const deadline = requestDeadline('strikes', records)!
+  const format = formatOf(texts)
+  const signers = userText(format.names(registrars.map(election.situation.nameOf)))
   const page: Signing<TicksPlan> = {
     ...common,
     plan,
@@ -50,9 +55,14 @@ async function signing(request: PageRequest, election: DeskElection, form?: Form
       paragraph(t.strikeStory),
       list(names, 'numbers'),
       records.map((one) => rankingsHtml(texts, one)).find(Boolean),
+      !isFirst &&
+        facts([
+          [t.signers({ count }), signers],
+          [texts.signing.deadline, format.time(deadline)],
+        ]),
     ],
     more: unclear.length > 0 && paragraph(t.unclearLeft({ count: unclear.length })),
-    signatures: isFirst ? signaturesOf(records[0]!, [], requestDeadline('strikes', records)) : undefined,
+    signatures: isFirst ? signaturesOf(records[0]!, [], deadline) : undefined,
     button: t.strike({ count: ticks.length }),
     path: 'strike',
     fields: { ...fields, ...(trust === 'yes' && { trust }) },

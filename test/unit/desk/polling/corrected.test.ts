@@ -1,7 +1,9 @@
-/** Voters who were struck off before their election or ballot paper was corrected. */
+/** What the desk keeps track of when elections are corrected, or ballot papers and registrars get out of step. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
+import { paperFileOf } from '../../../../apps/desk/store/paper.ts'
 import { isoTime } from '../../../../core/base/index.ts'
+import { signTransaction } from '../../../../core/ledger/index.ts'
 import {
   openPapers,
   type PapersScene,
@@ -9,10 +11,17 @@ import {
   WARD_LIST,
   withPapers,
 } from '../../../support/desk/ballot-papers.ts'
-import { PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
+import { type Browser, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
 import { LIST, withSpares } from '../../../support/desk/spares.ts'
-import { aPreparation, aRoll, extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
+import {
+  aPreparation,
+  aRoll,
+  extend,
+  keyOf,
+  privateKeyOf,
+  recordOf,
+} from '../../../support/ledger/ledger-builders.ts'
 
 /** Makes the codes at the desk, and lets the second registrar sign them. */
 async function makeCodes(scene: PapersScene, election: string, list: string): Promise<void> {
@@ -26,17 +35,74 @@ async function makeCodes(scene: PapersScene, election: string, list: string): Pr
   succeeded(await scene.as('registrar 2', 'roll', 'sign', election, ...files, '--voters', voters))
 }
 
-async function strikeCy(scene: PapersScene, election: string): Promise<void> {
+async function tickCy(scene: PapersScene, election: string): Promise<Browser> {
   const browser = await scene.restart()
   const { text } = await browser.send('paper', { election, does: 'find', name: 'Cy' })
   await browser.send('paper', { election, voter: /name="voter" value="(\w+)"/.exec(text)![1]! })
-  assert.match(await strike(browser, election), /You have signed for 1 voter/)
+  return browser
+}
+
+async function strikeCy(scene: PapersScene, election: string): Promise<void> {
+  assert.match(await strike(await tickCy(scene, election), election), /You have signed for 1 voter/)
+}
+
+async function see(scene: PapersScene, page: string, election: string): Promise<string> {
+  return (await (await scene.restart()).open(`${page}?election=${election}`)).text
+}
+
+function registerOf({ folder, id }: PapersScene, election: string): readonly string[] {
+  return [
+    '--register',
+    join(folder, 'elections', election, 'credentials', election === id ? 'registers.zip' : 'register.csv'),
+  ]
+}
+
+async function change(scene: PapersScene, ...args: readonly string[]): Promise<void> {
+  for (const one of [1, 2])
+    succeeded(await scene.as(`registrar ${one}`, 'change', ...args, '--reason', 'Mistake', '--yes'))
+}
+
+async function strikeElsewhere(scene: PapersScene, election: string, name: string): Promise<void> {
+  const list = await scene.save('station.csv', `Name\n${name}\n`)
+  succeeded(
+    await scene.as('registrar 2', 'roll', 'strike', election, list, '--yes', ...registerOf(scene, election)),
+  )
+}
+
+/** Corrects the first ballot paper, and returns the uuid of the copy. That has its roll, but no key. */
+async function correctMayor(scene: PapersScene): Promise<string> {
+  const { uuid: corrects, name, questions } = scene.records()[0]!.draft
+  await change(scene, 'cancel', corrects)
+  const times = { opensAt: isoTime(Date.now() + 900_000), closesAt: isoTime(Date.now() + 1_500_000) }
+  const file = await scene.save(
+    'copy.json',
+    JSON.stringify({ name, questions, corrects, spares: 2, ...times }),
+  )
+  const drafted = await scene.as('administrator 1', 'election', 'draft', file, '--json')
+  const copy: string = JSON.parse(succeeded(drafted)).election
+  await makeCodes(scene, copy, WARD_LIST)
+  return copy
+}
+
+function makeKey({ chain }: PapersScene, copy: string): void {
+  extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
+}
+
+function withOpenPapers(use: (scene: PapersScene) => Promise<void>): Promise<void> {
+  return withPapers(
+    async (scene) => {
+      await makeCodes(scene, scene.id, WARD_LIST)
+      openPapers(scene)
+      await use(scene)
+    },
+    { spares: 2, latestClosing: isoTime(Date.now() + 86_400_000) },
+  )
 }
 
 /** Answers the desk's question, signs, and returns how many voters are named in the copy. */
 async function answer(scene: PapersScene, election: string, copy: string, does: string): Promise<number> {
   const { chain } = scene
-  extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
+  makeKey(scene, copy)
   const browser = await scene.restart()
   assert.match((await browser.open(`paper?election=${election}`)).text, /1 paper voter can.*value="carry"/s)
   await browser.send('paper', { election, does })
@@ -57,23 +123,111 @@ describe('a paper voter from before a correction', () => {
       }))
 
   it('is struck off the copy of one ballot paper @long', () =>
-    withPapers(
-      async (scene) => {
-        await makeCodes(scene, scene.id, WARD_LIST)
-        openPapers(scene)
-        await strikeCy(scene, scene.id)
-        const { uuid: corrects, name, questions } = scene.records()[0]!.draft
-        for (const one of [1, 2])
-          succeeded(
-            await scene.as(`registrar ${one}`, 'change', 'cancel', corrects, '--reason', 'Typo', '--yes'),
-          )
-        const times = { opensAt: isoTime(Date.now() + 900_000), closesAt: isoTime(Date.now() + 1_500_000) }
-        const file = await scene.save('copy.json', JSON.stringify({ name, questions, corrects, ...times }))
-        const drafted = await scene.as('administrator 1', 'election', 'draft', file, '--json')
-        const copy: string = JSON.parse(succeeded(drafted)).election
-        await makeCodes(scene, copy, WARD_LIST)
-        assert.equal(await answer(scene, scene.id, copy, 'carry'), 1)
-      },
-      { spares: 2 },
-    ))
+    withOpenPapers(async (scene) => {
+      await strikeCy(scene, scene.id)
+      assert.equal(await answer(scene, scene.id, await correctMayor(scene), 'carry'), 1)
+    }))
+
+  it('is struck off the open papers at once, and off the copy when it is ready @long', () =>
+    withOpenPapers(async (scene) => {
+      const copy = await correctMayor(scene)
+      await strikeCy(scene, scene.id)
+      assert.equal(scene.records()[2]!.paper?.named, 1)
+      assert.equal(await answer(scene, scene.id, copy, 'carry'), 1)
+    }))
+
+  it('who must vote again is struck off the copy only by a new tick @long', () =>
+    withOpenPapers(async (scene) => {
+      const { id: election, chain } = scene
+      await strikeCy(scene, election)
+      const copy = await correctMayor(scene)
+      assert.equal(await answer(scene, election, copy, 'no-carry'), 0)
+      const file = Buffer.from(await see(scene, 'paper-file', election))
+      // Act as a desk that has not signed for this voter yet.
+      await paperFileOf({ path: join(scene.folder, 'elections', election) }).change((all) => ({
+        ...all,
+        sent: [],
+      }))
+      const browser = await scene.restart()
+      await browser.send('paper', { election, does: 'take-over', file })
+      assert.match(await strike(browser, election), /You have signed for 1 voter/)
+      assert.equal(recordOf(chain, copy).paper, undefined)
+      await strikeCy(scene, election)
+      assert.equal(recordOf(chain, copy).paper?.named, 1)
+    }))
+})
+
+describe('a corrected copy', () => {
+  it('keeps a spare letter, unclear names and the strikes of others as tasks @long', () =>
+    withSpares(async (scene) => {
+      const { uuid, folder } = scene
+      await makeCodes(scene, uuid, LIST)
+      scene.open()
+      await change(scene, 'replace', uuid, 'Ada', ...registerOf(scene, uuid))
+      await strikeElsewhere(scene, uuid, 'Cy')
+      await paperFileOf({ path: join(folder, 'elections', uuid) }).change((all) => ({
+        ...all,
+        unclear: ['Zed'],
+      }))
+      const copy = await scene.correct()
+      await makeCodes(scene, copy, LIST)
+      await answer(scene, copy, copy, 'carry')
+      assert.match(await see(scene, 'paper', copy), /Zed/)
+      await (await scene.restart()).send('paper', { election: copy, does: 'drop', unclear: 'Zed' })
+      assert.match(await see(scene, 'election', copy), /counted twice.*Give spare letter 1 to .*Ada/s)
+    }))
+
+  it('does not bring back a voter who is removed after a replacement @long', () =>
+    withOpenPapers(async (scene) => {
+      const { id: election } = scene
+      await change(scene, 'replace', election, 'Cy', ...registerOf(scene, election))
+      const copy = await correctMayor(scene)
+      makeKey(scene, copy)
+      await change(
+        scene,
+        'remove',
+        election,
+        'Cy',
+        ...registerOf(scene, election),
+        ...registerOf(scene, copy),
+      )
+      const { text } = await (await scene.restart()).send('paper', { election, does: 'find', name: 'Cy' })
+      assert.match(text, /have removed/)
+    }))
+})
+
+describe('an act that is partly made', () => {
+  it('asks registrars who struck off different voters to swap files @long', () =>
+    withOpenPapers(async (scene) => {
+      await strikeElsewhere(scene, scene.id, 'Ben')
+      const browser = await tickCy(scene, scene.id)
+      assert.match(
+        (await browser.open(`strike?election=${scene.id}`)).text,
+        /2 of these must sign.*registrar 2.*Sign by/s,
+      )
+      assert.match(await strike(browser, scene.id), /Send your file.*value="take-over".*view=handover/s)
+    }))
+
+  it('names only the extended ballot papers, and asks to extend the others @long', () =>
+    withOpenPapers(async (scene) => {
+      const { chain, id } = scene
+      const { uuid, closesAt: from } = scene.records()[0]!.draft
+      const request = {
+        change: { kind: 'move', from, to: from + 3_600_000 },
+        reason: 'Storm',
+        expiresAt: from,
+      } as const
+      const move = (uuid: string): void => {
+        for (const name of ['registrar 1', 'registrar 2']) {
+          const body = { kind: 'change', uuid, registrar: keyOf(name), request, isRetraction: false } as const
+          extend(chain, [signTransaction(chain.networkId, body, privateKeyOf(name))])
+        }
+      }
+      move(uuid)
+      assert.match(await see(scene, 'election', id), /act=move.*Mayor\s+The registrars moved/s)
+      for (const { draft } of scene.records().slice(1)) move(draft.uuid)
+      const page = await see(scene, 'election', id)
+      assert.match(page, /Town day\s+The registrars moved/)
+      assert.doesNotMatch(page, /other ballot papers, too/)
+    }))
 })

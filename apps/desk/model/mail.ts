@@ -10,7 +10,7 @@ import type { Desk } from './desk.ts'
 import type { DeskElection } from './situation.ts'
 import { changedRegisterOf } from './spares.ts'
 import { hasDigits } from './tasks/digits.ts'
-import { tasksOf } from './tasks/index.ts'
+import { findTask } from './tasks/index.ts'
 import type { Obstacle } from './tasks/task.ts'
 
 /** The data that the e-mail pages need about one election. */
@@ -37,7 +37,7 @@ export interface ElectionMail {
 export async function loadMail(desk: Desk, election: DeskElection): Promise<ElectionMail> {
   const { folder, journal, situation } = election
   // E-mails announce or contain the voting codes, so whatever blocks the letters also blocks e-mails.
-  const task = tasksOf(situation).find(({ id }) => id === 'letters')
+  const task = findTask(situation, 'letters')
   const record = await bookOf(folder).read()
   const { page, contact } = await desk.folder.settings.read()
   return {

@@ -20,6 +20,7 @@ import {
 import { type Refusal, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
+import { foundersOf } from '../../office/names.ts'
 import { type Connection, genesisPeers, openClient, withClient } from '../../office/network.ts'
 import type { Reporter } from '../../office/reporter.ts'
 import { MEETING_FRESH_MS, READING_FRESH_MS, READING_WAIT_MS, SILENT_WAIT_MS } from '../limits.ts'
@@ -118,6 +119,11 @@ export class NetworkCache {
       this.#follow(offices.next)
       return offices
     })
+  }
+
+  /** Returns the holders of the offices; the founders if the network has never answered. */
+  async knownOffices(): Promise<CertifiedGenesis> {
+    return (await this.offices()).value ?? foundersOf(this.trust)
   }
 
   /** Adds the addresses of validators that have joined, of the kind that this desk already uses. */

@@ -6,9 +6,8 @@ import { systemRandom } from '../../../node/random.ts'
 import { loadDraftFiles } from '../../office/appearance/load.ts'
 import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
 import type { PlanContext } from '../../office/drafts/plan.ts'
-import { foundersOf } from '../../office/names.ts'
 import { versionIn } from '../../office/risks.ts'
-import { heldOffices } from '../store/keys.ts'
+import { heldKey } from '../store/keys.ts'
 import type { Desk } from './desk.ts'
 
 /** Returns what the desk needs to read a draft as `psephos election draft` does. */
@@ -33,12 +32,12 @@ async function protocolVersion({ network }: Desk): Promise<number> {
 /** Returns what the office needs to plan a publication. A desk without an administrator can only preview it. */
 export async function planContext(desk: Desk, file: unknown, directory: string): Promise<PlanContext> {
   const network = desk.network!
-  const held = (await heldOffices(desk.folder)).find(({ office }) => office === 'administrator')
+  const held = await heldKey(desk.folder, 'administrator')
   return {
     ...(await surroundingsOf(desk)),
     networkId: network.trust.networkId,
-    administrator: (held ?? network.members.administrators[0]!).publicKey,
-    offices: (await network.offices()).value ?? foundersOf(network.trust),
+    administrator: held ?? network.members.administrators[0]!.publicKey,
+    offices: await network.knownOffices(),
     files: await loadDraftFiles(file, directory),
     findRecord: async (uuid) => (await network.election(uuid)).value?.record,
   }

@@ -29,10 +29,7 @@ const STANDINGS = ['differing', 'few', 'doubtful', 'agreed'] as const
 export type EnrolmentStatus = (typeof STANDINGS)[number]
 
 /** A roll to sign, for the election itself or for one of its exchanges. */
-export interface MadeRoll {
-  readonly election: string
-  readonly voters: number
-}
+export type MadeRoll = Counted['rolls'][number]
 
 export type Counted = Readonly<z.infer<typeof COUNTED>>
 export type FaultValues = NonNullable<Counted['faultValues']>[number]

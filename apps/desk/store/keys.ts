@@ -128,3 +128,8 @@ export function nameInNetwork(
   const holders = office === 'administrator' ? next.administrators : next.registrars
   return holders.find((party) => equalBytes(party.publicKey, publicKey))?.name
 }
+
+/** Returns the public key with which this desk holds an office, if it does. */
+export async function heldKey(folder: DeskFolder, office: DeskOffice): Promise<Uint8Array | undefined> {
+  return (await heldOffices(folder)).find((one) => one.office === office)?.publicKey
+}

@@ -20,6 +20,7 @@ import {
 } from '../../../office/changes/scope.ts'
 import type { RequestedChange } from '../../../office/changes/standing.ts'
 import type { Desk } from '../desk.ts'
+import { recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import type { Situation } from '../tasks/task.ts'
 
@@ -37,9 +38,8 @@ export const ACTS = {
 } as const
 export type Act = keyof typeof ACTS
 
-export async function scopeAt({ network }: Desk, { members }: DeskElection): Promise<Scope> {
-  const own = members.map(({ record }) => record)
-  return scopeOf((await network!.connection()).client, own)
+export async function scopeAt({ network }: Desk, election: DeskElection): Promise<Scope> {
+  return scopeOf((await network!.connection()).client, recordsOf(election))
 }
 
 /** Returns the act that a registrar's request amounts to; undefined if another page asks for it. */

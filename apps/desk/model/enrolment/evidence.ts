@@ -7,7 +7,7 @@
 import { randomUUID } from 'node:crypto'
 import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { calendarTime, equalBytes, fromHex, reasonOf, toHex } from '../../../../core/base/index.ts'
+import { calendarTime, fromHex, reasonOf, toHex } from '../../../../core/base/index.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
 import { moveDurably } from '../../../../node/file-system.ts'
 import { agreeingFiles } from '../../../enrolment/evidence/agreement.ts'
@@ -34,6 +34,7 @@ import {
 import { versionOf } from '../../store/json-file.ts'
 import type { DeskElection } from '../situation.ts'
 import { enrolledIn } from '../tasks/enrolment.ts'
+import { hasOwnKey } from '../tasks/task.ts'
 import { votersOf } from '../voters/list.ts'
 import { keepRegisters } from './registers.ts'
 import { standingOf } from './standing.ts'
@@ -368,8 +369,7 @@ export function expectedOf({ slowest, situation }: DeskElection, voters: StoredL
   for (const { draft, roll } of new Set([...enrolledIn(situation), ...living])) {
     if (roll === undefined) continue
     accepted.set(draft.uuid, toHex(roll.hash))
-    if (roll.signers.some((key) => situation.registrar && equalBytes(key, situation.registrar)))
-      signed.push(draft.uuid)
+    if (hasOwnKey(situation, roll.signers)) signed.push(draft.uuid)
   }
   return { voters, registrars, registrarName, open, accepted, signed, isPublished }
 }

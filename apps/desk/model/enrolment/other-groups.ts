@@ -3,7 +3,7 @@
  * network accepts the groups' rolls at different times. After one roll is accepted, a cheating enrolment desk
  * could export a file that moves a person from that group to another.
  */
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
@@ -12,6 +12,7 @@ import { type Registered, readRegister } from '../../../office/voters/register.t
 import { keptPath } from '../../store/election.ts'
 import { type Counted, type MadeRoll, matchingRolls, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../situation.ts'
+import { hasOwnKey } from '../tasks/task.ts'
 
 /** The result of comparing a roll with the rolls of other groups. */
 export interface Overlap {
@@ -49,8 +50,6 @@ export async function overlapOf(
   others: readonly ElectionRecord[],
 ): Promise<Overlap> {
   const { folder, situation } = election
-  const isMe = (key: Uint8Array): boolean =>
-    situation.registrar !== undefined && equalBytes(key, situation.registrar)
   const countedOn = async (uuid: string): Promise<readonly Registered[]> => {
     const made = counted.rolls.find((one) => one.election === uuid)
     return made === undefined ? [] : readRegister(uuid, registerPath(folder, counted, made))
@@ -58,9 +57,8 @@ export async function overlapOf(
   const elsewhere = new Set<string>()
   let isUnknown = false
   for (const { draft, roll: accepted, rolls } of others.filter((one) => !isVoid(one))) {
-    for (const { hash } of accepted === undefined
-      ? rolls.filter((one) => one.signers.some(isMe))
-      : [accepted]) {
+    const signed = accepted ? [accepted] : rolls.filter((one) => hasOwnKey(situation, one.signers))
+    for (const { hash } of signed) {
       const path = keptPath(folder, hash)
       if (await exists(path)) {
         // Skip the entries that are still in the other group according to the latest count of the evidence. A

@@ -4,19 +4,22 @@ import { missingNames } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { applies, hasCountBegun, isDraft, isVoid, missingPieces } from '../../../../core/ledger/index.ts'
 import type { SignedRoll } from '../members.ts'
+import { recordsOf } from '../members.ts'
 import { makerOf } from '../voters/maker.ts'
 import { hasDigits, hasOtherPrinter, isReturnKeyDue, printsDigits, withoutReturnKey } from './digits.ts'
 import { ENROLMENT, logsIn, mayPublishRoll, onlyWithCodes } from './enrolment.ts'
 import {
   blocked,
   done,
+  hasOwnKey,
+  isOwnKey,
   isRegistrar,
   passed,
   type Rule,
   requestsIn,
   type Situation,
   signing,
-  type Task,
+  type TaskStatus,
   todo,
   waiting,
 } from './task.ts'
@@ -49,22 +52,18 @@ const publish: Rule = ({ members, files, administrator }) => {
  * accepted, so the clerk might have to give up this desk's own roll in favour of one of these.
  */
 export function foreignRolls(situation: Situation): readonly SignedRoll[] {
-  const { registrar } = situation
   // Return codes work only with the printer's own codes.
-  if (registrar === undefined || printsDigits(situation)) return []
-  const rolls = situation.rolls.filter(
-    ({ publisher, isComplete }) => isComplete && !equalBytes(publisher, registrar),
-  )
-  const unsigned = rolls.filter(({ signers }) => !signers.some((one) => equalBytes(one, registrar)))
+  if (situation.registrar === undefined || printsDigits(situation)) return []
+  const rolls = situation.rolls.filter((roll) => roll.isComplete && !isOwnKey(situation, roll.publisher))
+  const unsigned = rolls.filter(({ signers }) => !hasOwnKey(situation, signers))
   return unsigned.length > 0 ? unsigned : rolls
 }
 
 /** Whether this clerk has signed a roll that another registrar has published. */
-export function hasSignedForeign({ rolls, acceptedRoll, registrar }: Situation): boolean {
-  if (acceptedRoll !== undefined || registrar === undefined) return false
-  return rolls.some(
-    (roll) =>
-      !equalBytes(roll.publisher, registrar) && roll.signers.some((one) => equalBytes(one, registrar)),
+export function hasSignedForeign(situation: Situation): boolean {
+  if (situation.acceptedRoll !== undefined) return false
+  return situation.rolls.some(
+    (roll) => !isOwnKey(situation, roll.publisher) && hasOwnKey(situation, roll.signers),
   )
 }
 
@@ -72,20 +71,18 @@ export function hasSignedForeign({ rolls, acceptedRoll, registrar }: Situation):
  * Whether another registrar has signed this clerk's roll, in which case the ledger does not let the clerk
  * replace that roll.
  */
-export function isCosigned({ members, registrar }: Situation): boolean {
-  if (registrar === undefined) return false
-  const rolls = members.flatMap(({ record }) => (applies('strictRolls', record) ? record.rolls : []))
-  return rolls.some(
-    (roll) =>
-      equalBytes(roll.registrar, registrar) && roll.signers.some((one) => !equalBytes(one, registrar)),
-  )
+export function isCosigned(situation: Situation): boolean {
+  return recordsOf(situation)
+    .flatMap((record) => (applies('strictRolls', record) ? record.rolls : []))
+    .filter((roll) => isOwnKey(situation, roll.registrar))
+    .some((roll) => roll.signers.some((key) => !isOwnKey(situation, key)))
 }
 
 /**
  * Returns the task of signing a roll. The task is optional if the clerk has already signed another
  * registrar's roll, because a new signature would withdraw the earlier signature.
  */
-function toSign(id: 'codes' | 'compare', situation: Situation): Omit<Task, 'part'> {
+function toSign(id: 'codes' | 'compare', situation: Situation): TaskStatus {
   return hasSignedForeign(situation)
     ? { ...todo(id), isOptional: true }
     : { ...todo(id), request: requestsIn(situation, 'roll')[0] }
@@ -138,7 +135,7 @@ export function mayReplaceRoll(situation: Situation): boolean {
 /** Whether another registrar is to make the codes, and this desk has not taken over. */
 function awaitsMaker(situation: Situation): boolean {
   const maker = makerOf(situation)
-  return maker !== undefined && situation.files.roll === undefined && !equalBytes(maker, situation.registrar!)
+  return maker !== undefined && situation.files.roll === undefined && !isOwnKey(situation, maker)
 }
 
 const voters: Rule = (situation) => {
@@ -150,14 +147,14 @@ const voters: Rule = (situation) => {
 }
 
 const codes: Rule = (situation) => {
-  const { slowest, files, registrar } = situation
+  const { slowest, files } = situation
   if (slowest === undefined) return blocked('codes', 'not-published')
   if (!isRegistrar(situation)) return codesOfOthers(situation)
   if (hasOthersCodes(situation)) return undefined
   if (hasOtherPrinter(situation)) return codesOfOthers(situation)
   if (hasCodesElsewhere(situation)) return blocked('codes', 'other-desk')
   const own = situation.rolls.find(({ hash, isComplete }) => isComplete && hash === files.roll)
-  if (own?.signers.some((one) => equalBytes(one, registrar!))) return done('codes')
+  if (hasOwnKey(situation, own?.signers)) return done('codes')
   if (situation.acceptedRoll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
   if (awaitsMaker(situation)) return codesOfOthers(situation)
   return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', situation)
@@ -167,7 +164,7 @@ const codes: Rule = (situation) => {
  * Returns the task of making voting codes, as shown to a clerk who cannot make them. The task waits until at
  * least one registrar has published a roll.
  */
-function codesOfOthers(situation: Situation): Omit<Task, 'part'> {
+function codesOfOthers(situation: Situation): TaskStatus {
   if (situation.rolls.some(({ isComplete }) => isComplete)) return done('codes')
   const [request] = requestsIn(situation, 'roll')
   if (request === undefined) return passed('codes')
@@ -177,8 +174,7 @@ function codesOfOthers(situation: Situation): Omit<Task, 'part'> {
 const compare: Rule = (situation) => {
   const [roll] = foreignRolls(situation)
   if (roll === undefined || !isRegistrar(situation)) return undefined
-  const hasSigned = roll.signers.some((one) => equalBytes(one, situation.registrar!))
-  if (hasSigned) return done('compare')
+  if (hasOwnKey(situation, roll.signers)) return done('compare')
   return situation.acceptedRoll === undefined ? toSign('compare', situation) : passed('compare')
 }
 

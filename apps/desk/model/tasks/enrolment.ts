@@ -18,7 +18,17 @@ import { requestsOf } from '../../../office/requests/requests.ts'
 import { recordsOf } from '../members.ts'
 import { awaitedForResult } from './after.ts'
 import { hasDigits } from './digits.ts'
-import { blocked, done, isRegistrar, type Rule, type Situation, signing, type Task, todo } from './task.ts'
+import {
+  blocked,
+  done,
+  isRegistrar,
+  type Rule,
+  type Situation,
+  signing,
+  type Task,
+  type TaskStatus,
+  todo,
+} from './task.ts'
 
 /** Whether voters log in instead of getting voting codes. */
 export function logsIn({ files, exchanges = [] }: Situation): boolean {
@@ -106,7 +116,7 @@ function signRolls(
   id: Task['id'],
   situation: Situation,
   elections: readonly ElectionWithCeremony[],
-): Omit<Task, 'part'> {
+): TaskStatus {
   const open = elections.map(({ record }) => record).filter(({ roll }) => roll === undefined)
   const requests = requestsOf(open, situation.now).filter(({ kind }) => kind === 'roll')
   return open.some(isVoid) ? todo(id) : signing(id, requests, situation)

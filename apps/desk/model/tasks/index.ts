@@ -60,3 +60,8 @@ export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(
   const next = others.filter(({ state }) => state === 'todo').slice(0, 1)
   return [...new Set([...urgent, ...followUps, ...next, ...others.filter(({ request }) => request)])]
 }
+
+/** Returns the first task with this id; undefined if this desk has none. */
+export function findTask(situation: Situation, id: Task['id']): Task | undefined {
+  return tasksOf(situation).find((task) => task.id === id)
+}

@@ -1,11 +1,11 @@
 /** The tasks of signing a change, and the follow-ups of acts that are made. */
 import { type SignatureRequest, unfinishedMove } from '../../../office/requests/requests.ts'
 import { recordsOf } from '../members.ts'
-import { done, isRegistrar, requestsIn, type Situation, signing, type Task, todo } from './task.ts'
+import { done, isRegistrar, requestsIn, type Situation, signing, type TaskStatus, todo } from './task.ts'
 
 /** Returns one task for each change or follow-up, even if it concerns several ballot papers. */
-export function requestTasks(situation: Situation): readonly Omit<Task, 'part'>[] {
-  const tasks = new Map<string, Omit<Task, 'part'>>()
+export function requestTasks(situation: Situation): readonly TaskStatus[] {
+  const tasks = new Map<string, TaskStatus>()
   for (const request of requestsIn(situation)) {
     const task = taskOf(request, situation)
     const key = `${task?.id} ${groupOf(request, situation)}`
@@ -20,7 +20,7 @@ export function groupOf({ id }: SignatureRequest, { files }: Situation): string 
   return files.spareLetters?.get(id)?.requests[0] ?? id
 }
 
-function taskOf(request: SignatureRequest, situation: Situation): Omit<Task, 'part'> | undefined {
+function taskOf(request: SignatureRequest, situation: Situation): TaskStatus | undefined {
   const { kind, id, record, missing, follows } = request
   const { files } = situation
   if (missing > 0) return kind === 'change' ? signing('requests', [request], situation) : undefined

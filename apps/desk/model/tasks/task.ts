@@ -120,17 +120,26 @@ export interface Task {
   }
 }
 
-/** Returns a task, or undefined if it does not concern this desk. */
-export type Rule = (situation: Situation) => Omit<Task, 'part'> | undefined
+/** A task before it is sorted into a part of the list. */
+export type TaskStatus = Omit<Task, 'part'>
 
-export const blocked = (id: TaskId, obstacle: Obstacle): Omit<Task, 'part'> => ({
-  id,
-  state: 'blocked',
-  obstacle,
-})
-export const done = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'done' })
-export const passed = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'passed' })
-export const todo = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'todo' })
+/** Returns a task, or undefined if it does not concern this desk. */
+export type Rule = (situation: Situation) => TaskStatus | undefined
+
+export const blocked = (id: TaskId, obstacle: Obstacle): TaskStatus => ({ id, state: 'blocked', obstacle })
+export const done = (id: TaskId): TaskStatus => ({ id, state: 'done' })
+export const passed = (id: TaskId): TaskStatus => ({ id, state: 'passed' })
+export const todo = (id: TaskId): TaskStatus => ({ id, state: 'todo' })
+
+/** Whether `key` is the public key of this desk's registrar. */
+export function isOwnKey({ registrar }: Situation, key: Uint8Array): boolean {
+  return registrar !== undefined && equalBytes(key, registrar)
+}
+
+/** Whether this desk's registrar is among `keys`. */
+export function hasOwnKey(situation: Situation, keys: readonly Uint8Array[] = []): boolean {
+  return keys.some((key) => isOwnKey(situation, key))
+}
 
 /**
  * Whether the clerk is one of the election's registrars. If the election is not published yet, it is enough
@@ -151,23 +160,15 @@ export function requestsIn(situation: Situation, kind?: RequestKind): readonly S
 }
 
 /** Returns the task of signing `requests`. Once this clerk has signed them all, it waits for the others. */
-export function signing(
-  id: TaskId,
-  requests: readonly SignatureRequest[],
-  situation: Situation,
-): Omit<Task, 'part'> {
+export function signing(id: TaskId, requests: readonly SignatureRequest[], situation: Situation): TaskStatus {
   const own = requests.find((one) => awaits(one, situation.registrar))
   if (own !== undefined) return { ...todo(id), request: own }
   return requests[0] === undefined ? done(id) : waiting(id, requests[0], situation)
 }
 
 /** Returns the task of waiting for the other registrars to sign. */
-export function waiting(
-  id: TaskId,
-  request: SignatureRequest,
-  { registrar, nameOf }: Situation,
-): Omit<Task, 'part'> {
-  const names = request.awaited.filter((key) => !registrar || !equalBytes(key, registrar)).map(nameOf)
+export function waiting(id: TaskId, request: SignatureRequest, situation: Situation): TaskStatus {
+  const names = request.awaited.filter((key) => !isOwnKey(situation, key)).map(situation.nameOf)
   const awaited = { names, needed: Math.min(names.length, request.missing), until: request.deadline ?? 0 }
   return { id, state: 'awaited', request, awaited }
 }

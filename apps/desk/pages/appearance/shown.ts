@@ -12,6 +12,7 @@ import type { NetworkCache } from '../../model/network-cache.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import { filesForForm } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { type Download, linkTo, type Page } from '../page.ts'
 import { pictureIn } from './parts.ts'
 
@@ -76,11 +77,6 @@ async function fetchLook(network: NetworkCache, record: ElectionRecord): Promise
   return { logo, booklet }
 }
 
-/** Offers a document only as a download, so that nothing in it runs with the rights of the desk's pages. */
-export function documentDownload(content: Uint8Array, question: number): Download {
-  return { content, type: 'application/pdf', saveAs: documentName(question) }
-}
-
 /** Serves the document of a published question, as the network has it. */
 export const documentPage: Page = {
   path: 'document',
@@ -90,4 +86,9 @@ export const documentPage: Page = {
     const content = await client.document(record, Number(question))
     return content ? documentDownload(content, Number(question)) : { goTo: linkTo('draft', { election }) }
   },
+}
+
+/** Offers a document only as a download, so that nothing in it runs with the rights of the desk's pages. */
+export function documentDownload(content: Uint8Array, question: number): Download {
+  return savedFile(documentName(question), content, 'pdf')
 }

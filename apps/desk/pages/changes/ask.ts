@@ -22,7 +22,7 @@ import type { DeskElection } from '../../model/situation.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import { actions, type Content, link, list, paragraph } from '../frame/components.ts'
-import { button, choices, electionForm, field, hidden } from '../frame/fields.ts'
+import { button, choices, electionForm, field, hidden, hiddenFields } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import {
@@ -103,8 +103,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const [missed] = act === 'withdraw' ? [] : plan.leftOut
   if (missed) return writing({ '': `${t.refused} (${missed.record.draft.name}: ${missed.why})` })
   const fields = Object.fromEntries(TYPED.map((name) => [name, form.text(name)]))
-  const typed = TYPED.map((name) => hidden(name, form.text(name)))
-  const more = electionForm('change', uuid, [typed, button(texts.back, 'edit', 'plain')])
+  const more = electionForm('change', uuid, [hiddenFields(fields), button(texts.back, 'edit', 'plain')])
   return changeSigningPage(request, election, { plan, path: 'change', fields, more }, form)
 }
 

@@ -21,6 +21,7 @@ import { electionPage } from '../elections/election-page.ts'
 import { electionSummary } from '../elections/summary.ts'
 import { type Form, withFields } from '../forms.ts'
 import { block, linkButton, paragraph } from '../frame/components.ts'
+import { quietAnswer } from '../frame/downloads.ts'
 import { problemText } from '../frame/problem.ts'
 import { workReport } from '../frame/working.ts'
 import {
@@ -185,11 +186,4 @@ async function amended({ texts }: PageRequest, { path }: ElectionFolder, posted:
   const uploaded = await withUploads(posted, texts, path)
   const { form, errors } = withPasted(uploaded.form, texts)
   return { form, errors: { ...uploaded.errors, ...errors } }
-}
-
-/**
- * Answers an autosave with the draft's new version. An answer without a version means that nothing was saved.
- */
-function quietAnswer(version?: string): PageResponse {
-  return { content: JSON.stringify({ version }), type: 'application/json' }
 }

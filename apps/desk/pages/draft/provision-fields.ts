@@ -11,7 +11,7 @@ import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
 import { suggestedFor } from '../../model/draft-editing.ts'
 import { surroundingsOf } from '../../model/surroundings.ts'
 import { type DraftContent, storedNumber, textIn } from '../../store/draft.ts'
-import { heldOffices } from '../../store/keys.ts'
+import { heldKey } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
 import { block, type Content, heading, list, paragraph, remark } from '../frame/components.ts'
 import { checkbox, errorAt, field, foldedFields, type Select, selectField } from '../frame/fields.ts'
@@ -98,11 +98,11 @@ export async function printersOf(
 ): Promise<ProvisionsView['printers']> {
   const all = (await surroundingsOf(request)).genesis.registrars.filter((one) => !isVacancy(one))
   const registrars = draft.registrars?.flatMap((name) => partyCalled(name, all) ?? []) ?? all
-  const own = (await heldOffices(request.folder)).find(({ office }) => office === 'registrar')
+  const own = await heldKey(request.folder, 'registrar')
   const chosen =
     partyCalled(textIn(draft.printer), registrars) ??
     (draft.registrars && registrars[0]) ??
-    registrars.find(({ publicKey }) => own && equalBytes(publicKey, own.publicKey))
+    registrars.find(({ publicKey }) => own && equalBytes(publicKey, own))
   return {
     chosen: chosen ? toHex(chosen.publicKey) : '',
     options: registrars.map(({ name, publicKey }) => ({ value: toHex(publicKey), text: name })),

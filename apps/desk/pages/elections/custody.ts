@@ -10,12 +10,11 @@ import { exchangeIn } from '../../../../core/election/internal.ts'
 import { loadTexts as countTexts } from '../../../locales/compiled/counting.ts'
 import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
 import { type Html, userText, visible } from '../../../office/html.ts'
-import { foundersOf } from '../../../office/names.ts'
 import { custodyHtml, lineHtml } from '../../../office/report/custody.ts'
 import { isolated } from '../../../office/report/words.ts'
 import { custodyWords } from '../../../pages/index.ts'
 import { heading, paragraph, stack } from '../frame/components.ts'
-import { formatOf } from '../frame/format.ts'
+import { formatOf, type LocalTexts } from '../frame/format.ts'
 import type { PageRequest } from '../page.ts'
 
 /**
@@ -25,7 +24,7 @@ import type { PageRequest } from '../page.ts'
 export async function custodySection(request: PageRequest, election: Drafted): Promise<Html> {
   const { network } = request
   const { tag } = request.texts
-  const offices = (await network!.offices()).value ?? foundersOf(network!.trust)
+  const offices = await network!.knownOffices()
   const texts = await custodyTexts(tag)
   return stack([
     heading(texts.title),
@@ -37,10 +36,10 @@ export async function custodySection(request: PageRequest, election: Drafted): P
 /** Returns the warning for a public text, if one institution alone has kept one of the elections' records. */
 export async function loneWarnings(
   { network }: PageRequest,
-  { tag }: PageRequest['texts'],
+  { tag }: LocalTexts,
   elections: readonly Drafted[],
 ): Promise<readonly string[]> {
-  const offices = (await network!.offices()).value ?? foundersOf(network!.trust)
+  const offices = await network!.knownOffices()
   const lone = elections.map((one) => custodyOf(one, offices).loneValidator).find(Boolean)
   if (lone === undefined) return []
   const { texts, name } = custodyWords(tag, await custodyTexts(tag))

@@ -12,12 +12,10 @@ import { linkTo, type Page, type PageRequest, type PageResponse, type Screen, ty
 import { detourOf } from '../series/routes.ts'
 import { pageDeadline } from './task-parts.ts'
 
-/** Handles a form. If the handler returns undefined, the browser loads the page again. */
-export type Action = (
-  request: PageRequest,
-  election: DeskElection,
-  form: Form,
-) => Promise<PageResponse | undefined>
+/** The answer to a form. If it is undefined, the browser loads the page again. */
+export type Handled = Promise<PageResponse | undefined>
+
+export type Action = (request: PageRequest, election: DeskElection, form: Form) => Handled
 
 export interface ElectionPage {
   readonly path: string

@@ -13,7 +13,7 @@ import {
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
-import { foundersOf, nameOf } from '../../../office/names.ts'
+import { nameOf } from '../../../office/names.ts'
 import { isMotion, requestsOf } from '../../../office/requests/requests.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
 import { publishedPoll } from '../../model/groups.ts'
@@ -172,7 +172,7 @@ async function authorsOf(
   all: readonly Listed[],
 ): Promise<ReadonlyMap<string, string>> {
   if (new Set(all.map(({ administrator }) => administrator)).size < 2) return new Map()
-  const offices = (await network.offices()).value ?? foundersOf(network.trust)
+  const offices = await network.knownOffices()
   return new Map(all.map((one) => [one.uuid, nameOf(offices, 'administrator', fromHex(one.administrator)!)]))
 }
 

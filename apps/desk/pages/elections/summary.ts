@@ -1,10 +1,10 @@
 /** Shows a published election to a registrar who is about to sign its list of voters. */
 
-import { equalBytes } from '../../../../core/base/index.ts'
 import { companionOf } from '../../../../core/ledger/index.ts'
 import { userText } from '../../../office/html.ts'
-import { foundersOf, nameOf } from '../../../office/names.ts'
+import { nameOf } from '../../../office/names.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { hasOwnKey } from '../../model/tasks/task.ts'
 import { publishedLook } from '../appearance/shown.ts'
 import { draftWords } from '../draft/preview.ts'
 import { type Content, details, type Fact, paragraph, stack } from '../frame/components.ts'
@@ -24,7 +24,7 @@ export async function electionSummary(
   const records = members.map(({ record }) => record)
   const first = records[0]!
   const looks = await Promise.all(records.map((record) => publishedLook(network!, record)))
-  const offices = (await network!.offices()).value ?? foundersOf(network!.trust)
+  const offices = await network!.knownOffices()
   const words = await draftWords(texts)
   const ballots = records.map((record, i) => ballotHtml(words, record, looks[i]))
   const origin: readonly Fact[] = [
@@ -37,13 +37,12 @@ export async function electionSummary(
     papers ? eachPaperHtml(texts, papers.series, ballots) : ballots,
     terms.filter((one, i) => terms.findIndex(({ text }) => text === one.text) === i),
   ]
-  const { registrar } = situation
   const copies = await Promise.all(
     records.map(async (record) => {
       const { corrects } = companionOf(record)
       const original = corrects && (await network!.election(corrects)).value?.record
       if (!original) return undefined
-      const isKnown = registrar && original.roll?.signers.some((key) => equalBytes(key, registrar))
+      const isKnown = hasOwnKey(situation, original.roll?.signers)
       return { ...differencesHtml(texts, original, record), isKnown }
     }),
   )

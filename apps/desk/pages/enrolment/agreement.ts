@@ -3,18 +3,21 @@
  * same evidence files.
  */
 
-import { equalBytes, fromHex, toHex } from '../../../../core/base/index.ts'
+import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { readInput } from '../../../office/files.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../../office/limits.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
+import { hasOwnKey, isOwnKey } from '../../model/tasks/task.ts'
 import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { actions, details, heading, link, list, paragraph, stack } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { button, choices, electionForm } from '../frame/fields.ts'
+import type { LocalTexts } from '../frame/format.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest } from '../page.ts'
 
 /** Serves a stored evidence file for download, so that the clerk can pass it to another clerk. */
@@ -25,7 +28,7 @@ export const evidencePage: Page = electionPage({
     const file = counted?.files?.find(({ fingerprint }) => fingerprint === request.query.file)
     if (file === undefined) return unknownElection(request)
     const content = await readInput(evidencePath(election.folder, file.name), ENROLMENTS_BYTES_MAX)
-    return { content, type: 'application/octet-stream', saveAs: `${file.fingerprint.slice(0, 8)}.evidence` }
+    return savedFile(`${file.fingerprint.slice(0, 8)}.evidence`, content)
   },
 })
 
@@ -49,16 +52,14 @@ export async function agreementOf(
   counted: Counted,
 ): Promise<Agreement> {
   const hashes = await rollHashes(folder, counted)
-  const isMe = (key: Uint8Array): boolean =>
-    situation.registrar !== undefined && equalBytes(key, situation.registrar)
   const signersIn = ({ draft, roll, rolls }: ElectionRecord, isSame: boolean): readonly Uint8Array[] =>
     (roll === undefined ? rolls : [roll])
       .filter(({ hash }) => (toHex(hash) === hashes.get(draft.uuid)) === isSame)
       .flatMap(({ signers }) => signers)
   const records = enrolledIn(situation)
   const open = records.filter((one) => one.roll === undefined && !isVoid(one))
-  const lacking = records.filter((record) => !signersIn(record, true).some(isMe))
-  const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isMe(key))
+  const lacking = records.filter((record) => !hasOwnKey(situation, signersIn(record, true)))
+  const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isOwnKey(situation, key))
   // If the list of voters has changed, the desk counts the evidence again before it signs, and might get
   // different rolls.
   const isListNew =
@@ -111,7 +112,7 @@ export function filesHtml(
 
 /** Draws the form that removes one registrar's evidence files. */
 export function removalHtml(
-  { enrolment: t }: PageRequest['texts'],
+  { enrolment: t }: LocalTexts,
   { uuid, slowest, situation }: DeskElection,
   { files }: Counted,
   errors: FieldErrors,

@@ -10,7 +10,7 @@ import type { Problem } from '../../../office/problem.ts'
 import { signExchanged } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { heldExchanges, livingExchanges } from '../../model/tasks/enrolment.ts'
-import { tasksOf } from '../../model/tasks/index.ts'
+import { findTask } from '../../model/tasks/index.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import { countedIn } from '../../store/enrolment.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -27,7 +27,7 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
   const { texts } = request
   const { situation, journal, members } = election
   const t = texts.enrolment
-  const task = tasksOf(situation).find(({ id }) => id === 'exchanged')
+  const task = findTask(situation, 'exchanged')
   if (task?.state !== 'todo') {
     const text = task?.obstacle === undefined ? t.signed : texts.elections.obstacles[task.obstacle]
     return { title: t.exchangedTitle, body: outcomeHtml(request, election, 'exchanged', text) }

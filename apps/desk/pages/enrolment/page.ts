@@ -28,7 +28,7 @@ import { enrolledIn } from '../../model/tasks/enrolment.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { type Counted, countedIn, missingPath, rollHashes } from '../../store/enrolment.ts'
-import { electionPage, unknownElection } from '../elections/election-page.ts'
+import { electionPage, type Handled, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
@@ -41,8 +41,9 @@ import {
   remark,
   stack,
 } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { button, choices, electionFileForm, electionForm, field, readyText } from '../frame/fields.ts'
-import { formatOf } from '../frame/format.ts'
+import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { reasonHtml } from '../frame/reason.ts'
 import { workReport } from '../frame/working.ts'
 import {
@@ -74,7 +75,7 @@ export const missingPage: Page = electionPage({
     const counted = await countedIn(election.folder)
     if (counted?.hasMissing !== true) return unknownElection(request)
     const content = await request.folder.read(VOTERS_BYTES_MAX, ...missingPath(election.folder, counted))
-    return { content, type: 'text/csv; charset=utf-8', saveAs: 'missing.csv' }
+    return savedFile('missing.csv', content, 'csv')
   },
 })
 
@@ -204,7 +205,7 @@ function isSignable({ standing, at, closesAt, rolls }: Counted, now: number): bo
 
 /** Names the registrars from whom an up-to-date evidence file is still needed. */
 function awaitedHtml(
-  texts: PageRequest['texts'],
+  texts: LocalTexts,
   { situation }: DeskElection,
   { awaited = [] }: Counted,
 ): Html | undefined {
@@ -255,11 +256,7 @@ function expectedNow(election: DeskElection): Expected | undefined {
   return voters !== undefined && takesFiles(election) ? expectedOf(election, voters) : undefined
 }
 
-async function remove(
-  request: PageRequest,
-  election: DeskElection,
-  form: Form,
-): Promise<PageResponse | undefined> {
+async function remove(request: PageRequest, election: DeskElection, form: Form): Handled {
   const expected = expectedNow(election)
   if (expected === undefined) return undefined
   const key = form.text('registrar')
@@ -270,11 +267,7 @@ async function remove(
   return undefined
 }
 
-async function bring(
-  request: PageRequest,
-  election: DeskElection,
-  form: Form,
-): Promise<PageResponse | undefined> {
+async function bring(request: PageRequest, election: DeskElection, form: Form): Handled {
   const expected = expectedNow(election)
   if (expected === undefined) return undefined
   const file = await form.file('evidence')

@@ -42,6 +42,10 @@ export function hidden(name: string, value: string): Html {
   return html`<input type="hidden" name="${name}" value="${typed(value)}">`
 }
 
+export function hiddenFields(values: Readonly<Record<string, string>>): Html {
+  return stack(Object.entries(values).map(([name, value]) => hidden(name, value)))
+}
+
 /** Draws a submit button. `does` is the name of the page action that handles the form. */
 export function button(text: Part, does?: string, kind?: 'secondary' | 'plain', more: Attributes = {}): Html {
   const attributes = { name: does && 'does', value: does, class: kind, ...more }

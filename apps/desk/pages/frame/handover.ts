@@ -1,12 +1,14 @@
 /** Saves and opens the encrypted file that a step passes from one registrar to the others. */
-import { equalBytes } from '../../../../core/base/index.ts'
+
 import { isFailure } from '../../../office/error.ts'
 import { type Handover, openHandover, type Parts, sealHandover } from '../../../office/handover.ts'
 import type { Html } from '../../../office/html.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { isOwnKey } from '../../model/tasks/task.ts'
 import type { Form } from '../forms.ts'
 import type { Download, FieldErrors, PageRequest } from '../page.ts'
 import { actions, paragraph } from './components.ts'
+import { savedFile } from './downloads.ts'
 import { button, electionForm } from './fields.ts'
 import { formatOf } from './format.ts'
 import { problemText } from './problem.ts'
@@ -22,8 +24,8 @@ export async function handoverForm(
   errors: FieldErrors = {},
 ): Promise<Html> {
   const { texts } = request
-  const { slowest, registrar, nameOf } = situation
-  const others = slowest!.record.draft.registrars.filter((key) => !registrar || !equalBytes(key, registrar))
+  const { slowest, nameOf } = situation
+  const others = slowest!.record.draft.registrars.filter((key) => !isOwnKey(situation, key))
   const names = formatOf(texts).names(others.map(nameOf))
   return electionForm(path, uuid, [
     paragraph(texts.handover.send({ names })),
@@ -43,7 +45,7 @@ export async function handoverDownload(
   const opened = await unlocked(request, 'registrar', form)
   if ('errors' in opened) return opened
   const content = sealHandover(parts, handoverOf(request, election, step), opened.key)
-  return { content, type: 'application/octet-stream', saveAs: `${step}-${election.uuid}.psephos` }
+  return savedFile(`${step}-${election.uuid}.psephos`, content)
 }
 
 /** Opens a file that came in a form with an `unlockField`. */

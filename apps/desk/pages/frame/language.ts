@@ -5,7 +5,7 @@ import { LANGUAGES } from '../../../locales/index.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { linkTo, type Page } from '../page.ts'
 import { stack } from './components.ts'
-import { button, hidden, postForm, select } from './fields.ts'
+import { button, hidden, hiddenFields, postForm, select } from './fields.ts'
 
 export const languagePage: Page = {
   path: 'language',
@@ -45,7 +45,7 @@ export function textLanguageForm(
   { page, id, query }: { page: string; id: string; query: Readonly<Record<string, string>> },
 ): Html {
   const content = stack([
-    Object.entries(query).map(([name, value]) => hidden(name, value)),
+    hiddenFields(query),
     html`<label for="text-language">${texts.textLanguage}</label>`,
     languageList('text-language', own),
     button(texts.choose, undefined, 'plain'),

@@ -9,11 +9,11 @@ import { openSession, type Session } from '../../../office/offices.ts'
 import { type Approved, approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
 import type { Signatures } from '../../../office/requests/signatures.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
-import { heldOffices, keyPath } from '../../store/keys.ts'
+import { heldKey, keyPath } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
 import type { FieldErrors, PageRequest, PageResponse, Screen } from '../page.ts'
 import { actions, type Content, facts, paragraph } from './components.ts'
-import { button, hidden, postForm } from './fields.ts'
+import { button, hiddenFields, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
 import { unlocked, unlockField } from './unlock.ts'
 
@@ -84,7 +84,7 @@ async function screenOf<P extends Plan>(
     paragraph(textOf(message, texts.tag), { 'data-code': code }),
   )
   const form = postForm(signing.path, [
-    Object.entries({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }).map(([name, value]) => hidden(name, value)),
+    hiddenFields({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }),
     await effectOf(request, signing),
     await unlockField(request, plan.office, errors),
     actions(button(signing.button)),
@@ -111,8 +111,8 @@ async function effectOf<P extends Plan>(
   const offices = (await network!.offices()).value
   const named = (keys: readonly Uint8Array[]): Part =>
     userText(format.names(keys.map((key) => offices?.nameOf('registrar', key) ?? toHex(key).slice(0, 16))))
-  const own = (await heldOffices(folder)).find(({ office }) => office === 'registrar')
-  const others = awaited.filter((key) => own === undefined || !equalBytes(key, own.publicKey))
+  const own = await heldKey(folder, 'registrar')
+  const others = awaited.filter((key) => own === undefined || !equalBytes(key, own))
   const count = missing - (awaited.length - others.length)
   const rows = facts([
     signed.length > 0 && [t.signed, named(signed)],

@@ -12,6 +12,7 @@ import { cardFileOf } from '../../../office/keys.ts'
 import { type HeldOffice, heldOffices, keyPath, nameInNetwork, OFFICES } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
 import { actions, type Content, link, linkButton, paragraph } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { button, choices, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { newKeyFields, takeNew } from '../keys/page.ts'
@@ -24,7 +25,7 @@ export const replyFilePage: Page = {
   show: async (request) => {
     const cards = await cardsOf(request)
     if (cards.length === 0) return { goTo: 'reply' }
-    return { content: encodeReply(cards), type: 'application/json', saveAs: 'reply.json' }
+    return savedFile('reply.json', encodeReply(cards), 'json')
   },
 }
 

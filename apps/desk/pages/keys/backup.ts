@@ -8,6 +8,7 @@ import { MAX_KEY_FILE_BYTES } from '../../../../node/keys/limits.ts'
 import { heldOffices, showBackup } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
 import { actions, link, linkButton, list, paragraph, withDetail } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { button, field, fileForm } from '../frame/fields.ts'
 import {
   type FieldErrors,
@@ -27,7 +28,7 @@ export const keyFilePage: Page = {
   show: async ({ folder, query }) => {
     const office = officeOf(query.office)
     const content = await folder.read(MAX_KEY_FILE_BYTES, join('keys', office, `${office}.key`))
-    return { content, type: 'application/octet-stream', saveAs: `${office}.key` }
+    return savedFile(`${office}.key`, content)
   },
 }
 

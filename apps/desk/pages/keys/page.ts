@@ -12,6 +12,7 @@ import {
   createKey,
   type DeskOffice,
   type HeldOffice,
+  heldKey,
   heldOffices,
   nameInNetwork,
   OFFICES,
@@ -19,7 +20,9 @@ import {
 } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
 import { actions, heading, linkButton, paragraph, remark, section, stack } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { button, field, fileForm, hidden, postForm } from '../frame/fields.ts'
+import type { LocalTexts } from '../frame/format.ts'
 import { codeOf } from '../frame/problem.ts'
 import {
   type FieldErrors,
@@ -41,11 +44,7 @@ export const cardPage: Page = {
   show: async ({ folder, query }) => {
     const office = officeOf(query.office)
     const card = cardFileOf(join('keys', office, `${office}.key`))
-    return {
-      content: await folder.read(MAX_CARD_BYTES, card),
-      type: 'application/json',
-      saveAs: `${office}.card.json`,
-    }
+    return savedFile(`${office}.card.json`, await folder.read(MAX_CARD_BYTES, card), 'json')
   },
 }
 
@@ -94,7 +93,7 @@ async function standingOf(
 const NEW = { autocomplete: 'new-password' } as const
 
 /** Draws the fields that {@link takeNew} reads. */
-export function newKeyFields({ keys: t }: PageRequest['texts'], errors: FieldErrors, form?: Form): Html {
+export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?: Form): Html {
   return stack([
     field(
       {
@@ -154,7 +153,7 @@ function getting({ texts }: PageRequest, office: DeskOffice, errors: FieldErrors
 
 async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
   const office = officeOf(form.text('office'))
-  if ((await heldOffices(request.folder)).some((one) => one.office === office)) return { goTo: 'keys' }
+  if (await heldKey(request.folder, office)) return { goTo: 'keys' }
   const errors = await (form.text('does') === 'take' ? takeFile : takeNew)(request, office, form)
   return Object.keys(errors).length > 0 ? getting(request, office, errors, form) : { goTo: 'backup' }
 }

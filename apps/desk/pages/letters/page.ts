@@ -15,11 +15,11 @@ import { nameKey } from '../../../office/voters/names.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { changedRegisterOf } from '../../model/spares.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
-import { tasksOf } from '../../model/tasks/index.ts'
+import { findTask } from '../../model/tasks/index.ts'
 import type { LetterSettings } from '../../store/election.ts'
 import { PLACES } from '../../store/places.ts'
 import { contactOf } from '../../store/profile.ts'
-import { electionPage, unknownElection } from '../elections/election-page.ts'
+import { electionPage, type Handled, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
   details,
@@ -34,6 +34,7 @@ import {
   withDetail,
   withLink,
 } from '../frame/components.ts'
+import { printable } from '../frame/downloads.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import {
@@ -47,7 +48,7 @@ import {
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { foundHtml, searchFields } from '../voters/search.ts'
 import { sharedCodesHtml } from '../voters/shared-codes.ts'
-import { ELECTION_FILE, lettersFile, lettersIfAny, lettersIn } from './ready.ts'
+import { ELECTION_FILE, lettersIfAny, lettersIn } from './ready.ts'
 import { settingsForm, takeSettings } from './settings.ts'
 import { sampleOf } from './text.ts'
 
@@ -72,7 +73,7 @@ export const lettersFilePage: Page = electionPage({
     if (!(from >= 0 && upTo <= ready.voters.length && from < upTo)) return unknownElection(request)
     const register = query.batch === undefined ? undefined : await changedRegisterOf(election)
     const isVoid = (code: string): boolean => register?.statusOfLetter(code).revoked !== undefined
-    return lettersFile(lettersOf(ready, { from, upTo }, work.reporter, isVoid), 'none')
+    return printable([...lettersOf(ready, { from, upTo }, work.reporter, isVoid)].join(''))
   },
 })
 
@@ -91,7 +92,7 @@ async function screenOf(
   const { texts, folder: desk } = request
   const { uuid, journal, situation, folder } = election
   const t = texts.letters
-  const task = tasksOf(situation).find(({ id }) => id === 'letters')
+  const task = findTask(situation, 'letters')
   const common = { title: t.title, errors }
   if (task === undefined || task.obstacle !== undefined)
     return {
@@ -194,11 +195,7 @@ async function markPrinted(_visit: PageRequest, { folder }: DeskElection, form: 
   })
 }
 
-async function saveSettings(
-  request: PageRequest,
-  election: DeskElection,
-  form: Form,
-): Promise<PageResponse | undefined> {
+async function saveSettings(request: PageRequest, election: DeskElection, form: Form): Handled {
   const errors = await takeSettings(request, election, form)
   return errors && screenOf(request, election, errors, { sent: form })
 }

@@ -10,7 +10,7 @@ import { keptLetters } from '../../model/letters.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import type { LetterSettings } from '../../store/election.ts'
-import type { Download, PageRequest } from '../page.ts'
+import type { PageRequest } from '../page.ts'
 
 /** The file with the election's data for the letters, as `psephos election show --json` prints it. */
 export const ELECTION_FILE = 'election.json'
@@ -69,15 +69,4 @@ export function letterKind({ page }: LetterSettings): LetterKind {
 /** Returns the key of the clerk's own text. A text fits only its language and its kind of letter. */
 export function textKey(letters: LetterSettings): string {
   return `${letters.language} ${letterKind(letters)}`
-}
-
-const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; form-action 'none'"
-
-/** Serves letters. Their HTML has a stricter policy of its own, which names their style sheet by its hash. */
-export function lettersFile(pieces: Iterable<string>, framedBy: 'none' | 'self'): Download {
-  return {
-    content: [...pieces].join(''),
-    type: 'text/html; charset=utf-8',
-    policy: `${POLICY}; frame-ancestors '${framedBy}'`,
-  }
 }

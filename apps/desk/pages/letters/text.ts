@@ -23,6 +23,7 @@ import {
   panelOf,
   remark,
 } from '../frame/components.ts'
+import { printable } from '../frame/downloads.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import {
   type Download,
@@ -33,7 +34,7 @@ import {
   type PageResponse,
 } from '../page.ts'
 import { TRIAL_CODE } from '../trial/draft.ts'
-import { letterKind, lettersFile, lettersIfAny, textKey } from './ready.ts'
+import { letterKind, lettersIfAny, textKey } from './ready.ts'
 
 const PATH = 'letter-text'
 
@@ -94,7 +95,10 @@ function placeField({ content }: ReadyLetters): Field {
 export function sampleOf({ letters: t }: Texts, { content, voters }: ReadyLetters): Download {
   const notice = { ...content.notice!, heading: t.text.sample, text: t.falseCode }
   const voter = { ...voters[0]!, credential: TRIAL_CODE }
-  return lettersFile([lettersHead({ ...content, notice }, 1), letter(content, voter), LETTERS_END], 'self')
+  return printable(
+    [lettersHead({ ...content, notice }, 1), letter(content, voter), LETTERS_END].join(''),
+    'self',
+  )
 }
 
 function screenOf(

@@ -37,13 +37,10 @@ function screenOf(request: PageRequest, mails: ElectionMail): Screen {
   const { texts, work } = request
   const { election, recipients, record, server } = mails
   const t = texts.mail
-  const common = {
-    title: t.title,
-  }
   const obstacle = obstacleText(request, mails)
-  if (obstacle !== undefined) return { ...common, body: paragraph(obstacle) }
+  if (obstacle !== undefined) return { title: t.title, body: paragraph(obstacle) }
   const without = recipients.filter(({ address }) => address === undefined)
-  if (without.length === recipients.length) return { ...common, body: paragraph(t.noAddresses) }
+  if (without.length === recipients.length) return { title: t.title, body: paragraph(t.noAddresses) }
   const standing = (mailing: Mailing): string => {
     const { settled, voters } = record.progressOf(mailing)
     if (work.at(placeOf(mails, mailing))?.state === 'running' || (voters > 0 && !record.isDone(mailing)))
@@ -52,7 +49,7 @@ function screenOf(request: PageRequest, mails: ElectionMail): Screen {
     return isInTime(mails, mailing) || !isEarly(mails) ? t.states.waiting : t.notYet
   }
   return {
-    ...common,
+    title: t.title,
     body: [
       outdatedListHtml(texts, election),
       paragraph(t.story),

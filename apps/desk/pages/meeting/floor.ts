@@ -21,7 +21,7 @@ import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { html, userText } from '../../../office/html.ts'
 import { type MotionAct, planMotion, requestsFor } from '../../../office/meeting/acts.ts'
 import { unusualTerms } from '../../../office/meeting/drafts.ts'
-import { foundersOf, namesOf } from '../../../office/names.ts'
+import { namesOf } from '../../../office/names.ts'
 import { hashOfPlan } from '../../../office/plan.ts'
 import { proseHtml } from '../../../office/report/drawing.ts'
 import type { RollFile } from '../../../office/voters/roll.ts'
@@ -81,7 +81,7 @@ export async function requestsHtml(
 ): Promise<Content> {
   const requests = openRequests(record, time)
   if (requests.length === 0) return undefined
-  const offices = (await network!.offices()).value ?? foundersOf(network!.trust)
+  const offices = await network!.knownOffices()
   return requests.map((pending) => {
     const {
       change: { kind },

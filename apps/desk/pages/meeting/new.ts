@@ -13,7 +13,7 @@ import { draftProblems } from '../../model/draft.ts'
 import { planContext, takesRules } from '../../model/surroundings.ts'
 import { NO_DRAFT } from '../../store/draft.ts'
 import { filesForForm } from '../../store/draft-files.ts'
-import { heldOffices } from '../../store/keys.ts'
+import { heldKey } from '../../store/keys.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { organiserHtml, pictureIn } from '../appearance/parts.ts'
 import { plannedLook } from '../appearance/shown.ts'
@@ -24,7 +24,7 @@ import { rulesHtml } from '../elections/rules.ts'
 import { ballotHtml, termsHtml } from '../elections/terms.ts'
 import { type Form, formOf, withFields } from '../forms.ts'
 import { actions, details, largePanel, paragraph, remark } from '../frame/components.ts'
-import { button, checkbox, field, hidden, postForm } from '../frame/fields.ts'
+import { button, checkbox, field, hidden, hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { problemHtml } from '../frame/problem.ts'
 import { PLAN_FIELD, type Signing, signingPage } from '../frame/signing.ts'
@@ -82,7 +82,7 @@ async function screenOf(request: PageRequest, form: Form, errors: FieldErrors = 
   const t = texts.meeting
   const frame = { title: t.new, back: ['elections', texts.elections.title] as const, errors }
   if (!(await takesRules(request))) return { ...frame, body: paragraph(t.needsUpgrade) }
-  if (!(await heldOffices(request.folder)).some(({ office }) => office === 'administrator'))
+  if (!(await heldKey(request.folder, 'administrator')))
     return { ...frame, body: paragraph(texts.elections.obstacles['not-administrator']) }
   const labels = {
     ...texts.provisions,
@@ -157,7 +157,6 @@ async function review(request: PageRequest, file: object, form: Form): Promise<P
   const record = { ...draft, draft, administrator: context.administrator }
   const typed = form.names.filter((name) => !['passphrase', 'username', PLAN_FIELD].includes(name))
   const fields = { ...Object.fromEntries(typed.map((name) => [name, form.text(name)])), at: `${now}` }
-  const kept = Object.entries(fields).map(([name, value]) => hidden(name, value))
   const signing: Signing<PublicationPlan> = {
     title: texts.draft.steps.review,
     plan,
@@ -169,7 +168,7 @@ async function review(request: PageRequest, file: object, form: Form): Promise<P
       ]),
     ],
     more: [
-      postForm('new-meeting', [kept, button(texts.back, 'back', 'secondary')]),
+      postForm('new-meeting', [hiddenFields(fields), button(texts.back, 'back', 'secondary')]),
       details(texts.publish.rules, await rulesHtml(request, [{ record }])),
     ],
     button: texts.meeting.publish,

@@ -24,6 +24,7 @@ import {
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import { actions, facts, linkButton, NEW_TAB, paragraph, stack, table } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
@@ -54,12 +55,7 @@ export const attendanceFilePage: Page = electionPage({
     const { query, folder: desk } = request
     if ((await attendanceUntil(election.folder)) === undefined) return unknownElection(request)
     const content = await desk.read(VOTERS_BYTES_MAX, 'elections', election.uuid, 'who-voted.xlsx')
-    if (query.print === undefined)
-      return {
-        content,
-        type: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
-        saveAs: 'who-voted.xlsx',
-      }
+    if (query.print === undefined) return savedFile('who-voted.xlsx', content, 'xlsx')
     return {
       content: await printed(request, election, content),
       type: 'text/html; charset=utf-8',

@@ -32,6 +32,7 @@ import {
   withDetailBelow,
   withLink,
 } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { button, electionFileForm, electionForm, field, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
@@ -59,11 +60,7 @@ async function sentCsv({ folder }: DeskElection): Promise<Uint8Array> {
 /** Downloads the file without encryption, for registrars who use commands or an older desk. */
 export const paperFilePage: Page = electionPage({
   path: 'paper-file',
-  show: async (_, election) => ({
-    content: await sentCsv(election),
-    type: 'text/csv; charset=utf-8',
-    saveAs: PLAIN_NAME,
-  }),
+  show: async (_, election) => savedFile(PLAIN_NAME, await sentCsv(election), 'csv'),
 })
 
 export async function saveFile(

@@ -19,6 +19,7 @@ import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Form } from '../forms.ts'
 import { actions, countedLines, details, facts, paragraph, stack, withDetail } from '../frame/components.ts'
 import { button, electionFileForm, electionForm, hidden } from '../frame/fields.ts'
+import type { LocalTexts } from '../frame/format.ts'
 import type { FieldErrors, PageRequest, Screen } from '../page.ts'
 import { optionsForm, optionsFrom } from '../voters/choices.ts'
 import { listFields, refused } from '../voters/page.ts'
@@ -45,7 +46,7 @@ function matchesOf(electorate: DeskElectorate, list: VoterList | undefined): Mat
   return { voters: [...voters], unclear, warnings: readingDoubtsOf(rows) }
 }
 
-function doubtText({ paper: t }: PageRequest['texts'], { name, doubt }: Matches['unclear'][number]): string {
+function doubtText({ paper: t }: LocalTexts, { name, doubt }: Matches['unclear'][number]): string {
   const texts = {
     unknown: t.noPerson,
     several: t.severalPeople,

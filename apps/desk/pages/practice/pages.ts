@@ -2,6 +2,7 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { sampleVoters } from '../../model/practice/town.ts'
 import { paragraph } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { PAGES } from '../index.ts'
 import type { Page } from '../page.ts'
 import { overviewPage } from './overview.ts'
@@ -18,11 +19,7 @@ export const PRACTICE_PAGES: readonly Page[] = [
   },
   {
     path: 'sample-voters',
-    show: async () => ({
-      content: sampleVoters(),
-      type: 'text/csv; charset=utf-8',
-      saveAs: 'practice-voters.csv',
-    }),
+    show: async () => savedFile('practice-voters.csv', sampleVoters(), 'csv'),
   },
 ]
 

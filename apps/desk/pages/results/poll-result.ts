@@ -10,6 +10,7 @@ import { ElectionFolder } from '../../store/election.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import { heading, linkButton, panelOf, paragraph } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
@@ -65,11 +66,7 @@ async function resultOf(request: PageRequest, id: string, poll: CertifiedPoll): 
   if (sum === undefined) return { title: t.ofAll, body: paragraph(t.notYet) }
   const figures = { ...sum, uuid: id, name: poll.name }
   if (query.file === 'table')
-    return {
-      content: await resultTable(texts, figures, gapsOf(texts, poll)),
-      type: 'application/octet-stream',
-      saveAs: 'result.xlsx',
-    }
+    return savedFile('result.xlsx', await resultTable(texts, figures, gapsOf(texts, poll)))
   const download = recountDownload(figures, query.file)
   if (download !== undefined) return download
   const { page } = await request.folder.settings.read()

@@ -23,7 +23,7 @@ import {
 import type { ElectionFolder } from '../../store/election.ts'
 import type { PlaceId } from '../../store/files.ts'
 import { PLACES } from '../../store/places.ts'
-import { electionPage, unknownElection } from '../elections/election-page.ts'
+import { electionPage, type Handled, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
@@ -36,6 +36,7 @@ import {
   subheading,
   withDetailBelow,
 } from '../frame/components.ts'
+import { printable, savedFile } from '../frame/downloads.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { workReport } from '../frame/working.ts'
@@ -73,17 +74,17 @@ export const keptPage: Page = electionPage({
     const files = await filesOf(request, election, record)
     const day = isoTime(closingOf(record)).slice(0, 10)
     if (query.file === 'all')
-      return {
-        content: zipWith((await readMeOf(request, election, record)).replaceAll('\n', '\r\n'), files),
-        type: 'application/zip',
-        saveAs: `election-${day}.zip`,
-      }
+      return savedFile(
+        `election-${day}.zip`,
+        zipWith((await readMeOf(request, election, record)).replaceAll('\n', '\r\n'), files),
+        'zip',
+      )
     const file = files.find(({ id }) => id === query.file)
     if (file === undefined) return unknownElection(request)
     const { content, name } = file
     return query.open === undefined || file.id !== 'report'
-      ? { content: piecesOf(content), type: 'application/octet-stream', saveAs: name }
-      : { content: piecesOf(content), type: 'text/html; charset=utf-8', policy: REPORT_POLICY }
+      ? savedFile(name, piecesOf(content))
+      : printable(piecesOf(content))
   },
 })
 
@@ -110,13 +111,6 @@ async function readMeOf(
   if (problem !== undefined) return [result.isNotSound, result.isNotSoundStory, problem].join('\n\n')
   return putAway.readMe({ election: record.draft.name, ended: formatOf(texts).time(closingOf(record)) })
 }
-
-/**
- * The content security policy that a report is served with. The report also embeds its own, stricter policy,
- * which allows only the report's stylesheet, identified by its hash.
- */
-export const REPORT_POLICY =
-  "default-src 'none'; style-src 'unsafe-inline'; img-src data:; form-action 'none'; frame-ancestors 'none'"
 
 async function* piecesOf(content: KeptFile['content']): AsyncGenerator<Uint8Array> {
   yield* content
@@ -288,11 +282,7 @@ async function remember({ folder }: DeskElection, changes: Partial<Afterwards>):
   await afterwardsFile(folder).change((after) => ({ ...after, ...changes }))
 }
 
-async function setContestDay(
-  request: PageRequest,
-  election: DeskElection,
-  form: Form,
-): Promise<PageResponse | undefined> {
+async function setContestDay(request: PageRequest, election: DeskElection, form: Form): Handled {
   const until = form.text('until')
   if (!/^\d{4}-\d\d-\d\d$/.test(until) || Number.isNaN(Date.parse(until)))
     return screenOf(request, election, { until: request.texts.afterwards.putAway.noDay })

@@ -8,6 +8,7 @@ import { ballotsBlt, ballotsCsv } from '../../../office/counting/write.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { budgetFile, isBudget } from '../../../office/records/budget-file.ts'
 import { link, list, paragraph, stack } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import type { PageResponse } from '../page.ts'
 
 interface RecountFile {
@@ -34,7 +35,7 @@ export function recountFilesHtml(
 export function recountDownload(figures: Figures, name: string | undefined): PageResponse | undefined {
   if (name === undefined) return undefined
   const file = recountFiles(figures).find((one) => one.name === name)
-  return file && { content: utf8(file.write()), type: 'application/octet-stream', saveAs: file.name }
+  return file && savedFile(file.name, utf8(file.write()))
 }
 
 function recountFiles(figures: Figures): readonly RecountFile[] {

@@ -13,7 +13,7 @@ import { ownRecord } from '../../model/members.ts'
 import { recountElection } from '../../model/recount.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
-import { tasksOf } from '../../model/tasks/index.ts'
+import { findTask } from '../../model/tasks/index.ts'
 import { type Afterwards, afterwardsFile, checkedFigures, isCurrent } from '../../store/afterwards.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -47,22 +47,19 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
   const { uuid, situation, folder } = election
   const t = texts.afterwards.result
   const record = ownRecord(election)
-  const common = {
-    title: t.title,
-  }
-  if (record === undefined) return { ...common, body: paragraph(whyNoRecord(request, election)) }
+  if (record === undefined) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
   if (record.result === undefined) {
-    const task = tasksOf(situation).find(({ id }) => id === 'result')
+    const task = findTask(situation, 'result')
     const why = task?.obstacle === undefined ? t.notYet : texts.elections.obstacles[task.obstacle]
     return {
-      ...common,
+      title: t.title,
       body: [paragraph(why), task && awaitedHtml(request, election, task)],
     }
   }
   const after = await afterwardsFile(folder).read()
   const { page } = await request.folder.settings.read()
   const own = await votersTexts(request, election.journal.letters)
-  const totals = tasksOf(situation).find(({ id }) => id === 'totals')
+  const totals = findTask(situation, 'totals')
   const agreed = agreedTotals(record)
   const struck = votersOnPaper(record)
   const figures = await checkedFigures(folder, record)
@@ -74,7 +71,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
   const notice = await noticeText(own, figures, formatOf(own).time(closingOf(record)), page[0])
   const warnings = await loneWarnings(request, own, election.members)
   return {
-    ...common,
+    title: t.title,
     body: [
       workReport(request, linkTo('result', { election: uuid })),
       isPaperMissing && panel(html`${whyMissing} ${totalsLink}`),
@@ -148,14 +145,19 @@ export function recordHtml(
   ])
 }
 
-async function submit(request: PageRequest, election: DeskElection): Promise<PageResponse> {
-  const { network, work } = request
-  const { uuid, folder } = election
-  const goTo = linkTo('result', { election: uuid })
-  if (ownRecord(election)?.result === undefined) return { goTo }
-  const recount = { folder, language: request.texts.tag, calls: await callsOf(election) }
-  await work.begin(goTo, (reporter) =>
-    network!.whileSending(reporter, (connection) => recountElection(recount, connection, reporter)),
+async function submit(request: PageRequest, election: DeskElection): Promise<undefined> {
+  if (ownRecord(election)?.result) await beginRecount(request, election, 'result', recountElection)
+}
+
+/** Starts a recount, as the background work of the page at `path`. */
+export async function beginRecount(
+  { network, work, texts }: PageRequest,
+  election: DeskElection,
+  path: string,
+  run: typeof recountElection,
+): Promise<undefined> {
+  const recount = { folder: election.folder, language: texts.tag, calls: await callsOf(election) }
+  await work.begin(linkTo(path, { election: election.uuid }), (reporter) =>
+    network!.whileSending(reporter, (connection) => run(recount, connection, reporter)),
   )
-  return { goTo }
 }

@@ -13,7 +13,7 @@ import { fateOf, lastTotals } from '../../../office/records/paper-standing.ts'
 import { rankedOf, type Step, totalsOf } from '../../model/paper/typed.ts'
 import { pilesIn } from '../../model/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { tasksOf } from '../../model/tasks/index.ts'
+import { findTask } from '../../model/tasks/index.ts'
 import type { Typed } from '../../store/totals.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { Form } from '../forms.ts'
@@ -28,6 +28,7 @@ import {
   stack,
 } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
+import type { LocalTexts } from '../frame/format.ts'
 import { type Signing, signingPage } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
 import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
@@ -43,7 +44,7 @@ export interface Counting {
 }
 
 /** Says how each ballot file was read. */
-export function broughtHtml({ paperTotals: t }: PageRequest['texts'], { sheet, typed }: Counting): Html {
+export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: Counting): Html {
   const panels = rankedOf(sheet).map(({ key, question }) => {
     const file = typed.files?.[key]
     if (file === undefined) return undefined
@@ -128,7 +129,7 @@ export function standing(request: PageRequest, election: DeskElection, counting:
     overruled: t.overruled,
     'over-roll': textOf((all) => all.totals['over-roll'], texts.tag),
   }
-  const task = tasksOf(situation).find(({ id }) => id === 'totals')
+  const task = findTask(situation, 'totals')
   const result = linkTo('result', { election: uuid })
   const toResult = paragraph(linkButton(result, texts.elections.tasks.result))
   return stack([

@@ -22,14 +22,15 @@ import {
 } from '../../model/paper/typed.ts'
 import { linesOf } from '../../model/paper/typed-lines.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
-import { tasksOf } from '../../model/tasks/index.ts'
+import { findTask } from '../../model/tasks/index.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type BroughtFile, type Fields, type Typed, typedFile } from '../../store/totals.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { electionPage, type Handled } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { Form } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
+import { quietAnswer } from '../frame/downloads.ts'
 import { workReport } from '../frame/working.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { fileKey, mistakesIn, typing } from './totals-form.ts'
@@ -45,7 +46,7 @@ export const totalsPage: Page = electionPage({
 async function countingOf({ folder, situation }: DeskElection): Promise<Counting | undefined> {
   const { registrar } = situation
   const record = ownRecord(situation)
-  const task = tasksOf(situation).find(({ id }) => id === 'totals')
+  const task = findTask(situation, 'totals')
   if (!record || !task || task.state === 'blocked' || !isRegistrar(situation)) return undefined
   const typed = await typedFile(folder).read()
   const stated = lastTotals(record, registrar!)
@@ -70,7 +71,7 @@ async function screenOf(
   const t = texts.paperTotals
   const counting = await countingOf(election)
   if (counting === undefined) {
-    const task = tasksOf(situation).find(({ id }) => id === 'totals')
+    const task = findTask(situation, 'totals')
     const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
     const why = election.slowest === undefined ? whyNoRecord(request, election) : other
     return {
@@ -138,15 +139,11 @@ async function quietly(_request: PageRequest, election: DeskElection, form: Form
       version = draftVersion(next)
       return next
     })
-  return { content: JSON.stringify({ version }), type: 'application/json' }
+  return quietAnswer(version)
 }
 
 /** Saves the form. Then reads its files if it has any, or ends the person's turn. */
-async function takeTyped(
-  request: PageRequest,
-  election: DeskElection,
-  form: Form,
-): Promise<PageResponse | undefined> {
+async function takeTyped(request: PageRequest, election: DeskElection, form: Form): Handled {
   const counting = await countingSeen(election, form)
   if (counting?.step !== 'first' && counting?.step !== 'second') return undefined
   const fields = fieldsOf(counting, form)
@@ -187,11 +184,7 @@ async function filesIn(
   return { refused, piles, files }
 }
 
-async function sign(
-  request: PageRequest,
-  election: DeskElection,
-  form: Form,
-): Promise<PageResponse | undefined> {
+async function sign(request: PageRequest, election: DeskElection, form: Form): Handled {
   const counting = await countingOf(election)
   return counting?.step === 'sign' ? signing(request, election, counting, form) : undefined
 }

@@ -11,7 +11,7 @@ import type { Html } from '../../../office/html.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits, printsDigits } from '../../model/tasks/digits.ts'
-import { tasksOf } from '../../model/tasks/index.ts'
+import { findTask } from '../../model/tasks/index.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { type Action, electionPage } from '../elections/election-page.ts'
 import { actions, heading, lead, linkButton, list, paragraph, stack } from '../frame/components.ts'
@@ -51,7 +51,7 @@ async function show({ texts }: PageRequest, election: DeskElection): Promise<Pag
   const { calls = 0 } = await afterwardsFile(folder).read()
   const running = recordsOf(election).filter(isBeforeClosing)
   const until = running.length > 0 && formatOf(texts).time(Math.min(...running.map(closingOf)))
-  const canTest = tasksOf(situation).some(({ id, state }) => id === 'return-key' && state === 'done')
+  const canTest = findTask(situation, 'return-key')?.state === 'done'
   return {
     title: t.title,
     body: [

@@ -6,7 +6,7 @@ import { isVoid } from '../../../../core/ledger/index.ts'
 import { planReturnKeys, signReturnKeys } from '../../../office/voters/return-key.ts'
 import { testTrustees } from '../../../office/voters/trustees-test.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { type Task, tasksOf } from '../../model/tasks/index.ts'
+import { findTask } from '../../model/tasks/index.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { Form } from '../forms.ts'
@@ -28,16 +28,12 @@ export const returnKeyPage: Page = electionPage({
   readsAnew: true,
 })
 
-function taskOf({ situation }: DeskElection): Task | undefined {
-  return tasksOf(situation).find(({ id }) => id === 'return-key')
-}
-
 async function show(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
   const { texts, now } = request
   const { uuid } = election
   const t = texts.digits.key
   const tasks = linkTo('election', { election: uuid })
-  const task = taskOf(election)
+  const task = findTask(election.situation, PATH)
   if (task === undefined) return { goTo: tasks }
   const place = linkTo(PATH, { election: uuid })
   const title = texts.elections.tasks['return-key']
@@ -87,7 +83,7 @@ function pagesOf({ journal: { letters } }: DeskElection): readonly string[] {
 /** Asks each trustee to prove that it has its part of the key. */
 async function test({ network, work }: PageRequest, election: DeskElection): Promise<undefined> {
   const { uuid, members } = election
-  if (taskOf(election)?.state !== 'done') return
+  if (findTask(election.situation, PATH)?.state !== 'done') return
   const keyed = members.filter(({ record }) => record.returnKey !== undefined && !isVoid(record))
   await work.begin(linkTo(PATH, { election: uuid }), async (reporter) => {
     const { client } = await network!.connection()

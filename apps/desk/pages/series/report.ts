@@ -3,14 +3,14 @@
 import { recountSeries, storedSeriesReport } from '../../model/recount.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
-import { electionPage } from '../elections/election-page.ts'
+import { electionPage, type Handled } from '../elections/election-page.ts'
 import { actions, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
+import { printable } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { workReport } from '../frame/working.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
-import { REPORT_POLICY } from '../results/put-away.ts'
-import { callsOf } from '../return-codes/calls.ts'
+import { beginRecount } from '../results/result.ts'
 
 const PATH = 'series-report'
 
@@ -20,8 +20,7 @@ async function show(request: PageRequest, { uuid, folder }: DeskElection): Promi
   const { texts, query } = request
   const t = texts.afterwards.result
   const written = await storedSeriesReport(folder)
-  if (written !== undefined && query.open !== undefined)
-    return { content: written.open(), type: 'text/html; charset=utf-8', policy: REPORT_POLICY }
+  if (written !== undefined && query.open !== undefined) return printable(written.open())
   const { calls = 0, callsInJointReport = 0 } = await afterwardsFile(folder).read()
   const isOutdated = written !== undefined && calls !== callsInJointReport
   return {
@@ -41,12 +40,6 @@ async function show(request: PageRequest, { uuid, folder }: DeskElection): Promi
   }
 }
 
-async function submit({ network, work, texts }: PageRequest, election: DeskElection): Promise<PageResponse> {
-  const { uuid, folder } = election
-  const recount = { folder, language: texts.tag, calls: await callsOf(election) }
-  const goTo = linkTo(PATH, { election: uuid })
-  await work.begin(goTo, (reporter) =>
-    network!.whileSending(reporter, (connection) => recountSeries(recount, connection, reporter)),
-  )
-  return { goTo }
+function submit(request: PageRequest, election: DeskElection): Handled {
+  return beginRecount(request, election, PATH, recountSeries)
 }

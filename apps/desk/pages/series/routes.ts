@@ -2,7 +2,7 @@
 
 import { singleMember } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { type TaskId, tasksOf } from '../../model/tasks/index.ts'
+import { findTask, type TaskId } from '../../model/tasks/index.ts'
 import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
 import { paperLinks, seriesOfPaper } from './parts.ts'
 
@@ -39,7 +39,7 @@ export function detourOf(
   const t = texts.elections
   const body = paperLinks(texts, papers, path, (record) => {
     const paper = members.find((one) => one.record === record)
-    const task = tasksOf({ ...situation, ...singleMember(paper) }).find(({ id }) => id === path)
+    const task = findTask({ ...situation, ...singleMember(paper) }, path)
     return task === undefined ? t.optional : t.states[task.state]
   })
   return { title: t.tasks.totals, body }

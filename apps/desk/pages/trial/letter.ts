@@ -18,7 +18,7 @@ import type { DraftContent } from '../../store/draft.ts'
 import type { Journal } from '../../store/election.ts'
 import { contactOf } from '../../store/profile.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { lettersFile } from '../letters/ready.ts'
+import { printable } from '../frame/downloads.ts'
 import type { Page, PageRequest } from '../page.ts'
 import { TRIAL_CODE, trialElection } from './draft.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
@@ -38,7 +38,7 @@ export const trialLetterPage: Page = electionPage({
     const voter = { name: texts.trial.voter, credential: TRIAL_CODE }
     const organiser = await loadOrganiser(ORGANISER.safeParse(draft.organiser).data, folder.path)
     const headed = { ...content, head: { ...organiser, date: letterDate(content.language, draft.timeZone) } }
-    return lettersFile([lettersHead(headed, 1), letter(headed, voter), LETTERS_END], 'self')
+    return printable([lettersHead(headed, 1), letter(headed, voter), LETTERS_END].join(''), 'self')
   },
 })
 

@@ -12,7 +12,7 @@ import { languageOf } from '../../languages.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { documentDownload, draftLook } from '../appearance/shown.ts'
 import { heading, linkButton, paragraph, section } from '../frame/components.ts'
-import { linkTo, type Page, type PageRequest } from '../page.ts'
+import { type Download, linkTo, type Page, type PageRequest } from '../page.ts'
 import { TRIAL_CODE, trialElection } from './draft.ts'
 
 /** The folder of the page, relative to the other pages of the desk. */
@@ -37,11 +37,8 @@ const POLICY = [
 
 export const votersTrialPage: Page = {
   path: VOTERS_PAGE,
-  show: async ({ texts }) => ({
-    content: documentOf(texts, html`<noscript>${paragraph(texts.trial.needsScript)}</noscript>`, 'voters.js'),
-    type: 'text/html; charset=utf-8',
-    policy: POLICY,
-  }),
+  show: async ({ texts }) =>
+    documentOf(texts, html`<noscript>${paragraph(texts.trial.needsScript)}</noscript>`, 'voters.js'),
 }
 
 /** A placeholder for the results page. The voters' page links to it, but a trial has no results. */
@@ -51,17 +48,13 @@ export const trialResultsPage: Page = {
     const { noResults, noResultsStory } = texts.trial
     const back = linkTo('./', election === undefined ? {} : { election })
     const content = [paragraph(noResultsStory), paragraph(linkButton(back, texts.back))]
-    return {
-      content: documentOf(texts, html`<main><h1>${noResults}</h1>${content}</main>`),
-      type: 'text/html; charset=utf-8',
-      policy: POLICY,
-    }
+    return documentOf(texts, html`<main><h1>${noResults}</h1>${content}</main>`)
   },
 }
 
-function documentOf(texts: Texts, body: Html, script?: string): string {
+function documentOf(texts: Texts, body: Html, script?: string): Download {
   const program = script && html`<script type="module" src="../${script}"></script>`
-  return html`<!DOCTYPE html>
+  const content = html`<!DOCTYPE html>
 <html${languageOf(texts)}>
 <head>
 <meta charset="utf-8">
@@ -77,6 +70,7 @@ ${body}
 </body>
 </html>
 `.text
+  return { content, type: 'text/html; charset=utf-8', policy: POLICY }
 }
 
 /** Serves the requested draft, or all drafts of this desk, to the voters' page. */

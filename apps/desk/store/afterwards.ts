@@ -87,7 +87,7 @@ export async function checkedFigures(folder: ElectionFolder, record: ElectionRec
  * Returns the last day on which the election can be contested. Unless the clerk has set that day, it is
  * `CONTEST_MS` after voting closes.
  */
-export function contestDay({ contestUntil }: Afterwards, record: ElectionRecord): string {
+export function contestDay({ contestUntil }: Partial<Afterwards>, record: ElectionRecord): string {
   return contestUntil ?? isoTime((record.course?.cancelledAt ?? closingOf(record)) + CONTEST_MS).slice(0, 10)
 }
 

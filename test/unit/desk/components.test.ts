@@ -12,7 +12,7 @@ import { keepPage } from '../../support/desk/kept-pages.ts'
 
 const { attributesOf, facts, list, paragraph, stack } = components
 
-type Name = Exclude<keyof typeof components | keyof typeof fields, 'NEW_TAB' | 'attributesOf'>
+type Name = Exclude<keyof typeof components | keyof typeof fields, Uppercase<string> | 'attributesOf'>
 
 /** Returns a page with an example of each component. Every text in it is `text`. */
 async function examplesPage(language: string, text: string): Promise<string> {
@@ -57,6 +57,7 @@ async function examplesPage(language: string, text: string): Promise<string> {
     electionForm: f.electionForm('keys', text, send),
     electionFileForm: f.electionFileForm('keys', text, send),
     hidden: f.hidden('seen', text),
+    hiddenFields: f.hiddenFields({ kept: text }),
     button: f.postForm('keys', c.actions(f.button(text, 'a', 'secondary'), f.button(text, 'b', 'plain'))),
     rowButton: f.postForm('keys', f.rowButton(text, `${text} 1`)),
     field: f.field({ name: 'name', label: text, hint: text, value: text, lines: 2 }, errors),

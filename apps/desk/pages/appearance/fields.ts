@@ -20,7 +20,7 @@ import { actions, link, quiet, stack } from '../frame/components.ts'
 import { button, checkbox, field, foldedFields, hidden, rowButton } from '../frame/fields.ts'
 import { problemText } from '../frame/problem.ts'
 import type { FieldErrors } from '../page.ts'
-import { PICTURE_TYPES, pictureHtml, pictureIn } from './parts.ts'
+import { PICTURE_FILE, pictureHtml, pictureIn } from './parts.ts'
 import { draftDocumentLink } from './shown.ts'
 
 export interface FilesView {
@@ -53,10 +53,7 @@ export function profileFields(
       errors,
     ),
     hidden(stored, picture),
-    field(
-      { name: `${stored}-file`, label, hint: t.pictureHint, type: 'file', more: { accept: PICTURE_TYPES } },
-      errors,
-    ),
+    field({ name: `${stored}-file`, label, hint: t.pictureHint, ...PICTURE_FILE }, errors),
     picture !== '' && button(`${label}: ${texts.draft.remove}`, `drop-${stored}`, 'plain'),
   ]
   return foldedFields(summary, content)
@@ -67,7 +64,7 @@ export function presentationFields(texts: Texts, i: number, view: FilesView): Ht
   const t = texts.look
   const { draft, errors } = view
   const name = `pictures-${i + 1}`
-  const more = { accept: PICTURE_TYPES, multiple: true }
+  const more = { ...PICTURE_FILE.more, multiple: true }
   const pictures = field({ name, label: t.picturesLabel, hint: t.picturesHint, type: 'file', more }, errors)
   return stack([
     foldedFields(t.pictures, pictures),

@@ -29,7 +29,7 @@ import {
   type Screen,
 } from '../page.ts'
 import { keepUpload } from './fields.ts'
-import { organiserHtml, PICTURE_TYPES, pictureIn, swatch, uploading } from './parts.ts'
+import { organiserHtml, PICTURE_FILE, pictureIn, swatch, uploading } from './parts.ts'
 
 interface LookView {
   readonly organiser?: DraftOrganiser | undefined
@@ -88,10 +88,7 @@ async function screenOf(
     ),
     html`<input type="color" data-picks="colour" aria-label="${t.pick}" hidden>`,
     hidden('logo', logo),
-    field(
-      { name: 'newLogo', label: t.logo, hint: t.pictureHint, type: 'file', more: { accept: PICTURE_TYPES } },
-      errors,
-    ),
+    field({ name: 'newLogo', label: t.logo, hint: t.pictureHint, ...PICTURE_FILE }, errors),
     town && townFields(texts, town, errors),
     draft && checkbox('forAll', t.forAll, isForAll),
     actions(

@@ -7,7 +7,7 @@ import { type Html, html, userText } from '../../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { type Attributes, paragraph } from '../frame/components.ts'
 
-export const PICTURE_TYPES = 'image/jpeg,image/png,image/webp'
+export const PICTURE_FILE = { type: 'file', more: { accept: 'image/jpeg,image/png,image/webp' } } as const
 
 /** The attributes of a form that is sent as soon as the clerk chooses a file (see `upload.ts`). */
 export function uploading({ look: t }: Texts): Attributes {

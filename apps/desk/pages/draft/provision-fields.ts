@@ -14,7 +14,7 @@ import { type DraftContent, storedNumber, textIn } from '../../store/draft.ts'
 import { heldKey } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
 import { block, type Content, heading, list, paragraph, remark } from '../frame/components.ts'
-import { checkbox, errorAt, field, foldedFields, type Select, selectField } from '../frame/fields.ts'
+import { COUNT, checkbox, errorAt, field, foldedFields, type Select, selectField } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import type { PageRequest } from '../page.ts'
@@ -45,7 +45,7 @@ export function provisionFields(texts: Texts, view: ProvisionsView): Content {
     timeFields(texts, { name, ...t[name], value: textIn(draft[`${name}Closing`]) }, errors)
   const count = (name: 'leastVoters' | 'spares', suggested: unknown): Html => {
     const value = textIn(draft[name] ?? suggested)
-    return field({ name, ...t[name], value, type: 'number', more: { class: 'short' } }, errors)
+    return field({ name, ...t[name], value, ...COUNT }, errors)
   }
   const place = paperPlaceField(texts, draft.paperPlace ?? '')
   const paper = tick('votingOnPaper', digits.onPaper, isYes(draft.votingOnPaper), place)

@@ -1,5 +1,6 @@
 /** Warns about opening and closing times that a draft may have, but that are often a mistake. */
 import { calendarTime } from '../../../../core/base/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isKeyGapLong } from '../../../office/key-gap.ts'
 import { isMidnight } from '../../../office/local-time.ts'
 import { readTime } from '../../../office/reading/times.ts'
@@ -13,14 +14,7 @@ const PREPARATION_DAYS = 10
  */
 const LETTER_DAYS = 4
 
-export type DraftWarning =
-  | 'weekend'
-  | 'night'
-  | 'clock-change'
-  | 'short'
-  | 'soon'
-  | 'letters-late'
-  | 'key-gap'
+export type DraftWarning = keyof Texts['draft']['warnings']
 
 /** Returns the warnings about a draft's times, the most serious first; none if a time is invalid. */
 export function warningsOf(

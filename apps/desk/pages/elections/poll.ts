@@ -6,6 +6,7 @@
 import { groupBy } from '../../../../core/base/index.ts'
 import {
   closingOf,
+  type ElectionRecord,
   type ElectionStatus,
   type ElectionSummary,
   hasResult,
@@ -84,7 +85,8 @@ export function entriesOf(
 }
 
 /** Says when voting begins, ends or ended, or that the election was abandoned. */
-export function statusText(texts: Texts, election: ElectionSummary): string {
+export function statusText(texts: Texts, known: ElectionSummary | ElectionRecord): string {
+  const election = 'draft' in known ? { ...known, ...known.draft } : known
   const { opensAt, course } = election
   const closesAt = closingOf(election)
   const t = texts.elections

@@ -104,7 +104,7 @@ async function screenOf(request: PageRequest, election: DeskElection): Promise<S
     back,
     body: [
       staleHtml(request, reading),
-      record && paragraph(statusText(texts, { ...record, ...record.draft })),
+      record && paragraph(statusText(texts, record)),
       due.length > 0 ? await dueHtml(request, election, due) : !series && paragraph(t.nothing),
       series !== undefined && paragraph(link(linkTo('election', { election: series }), texts.papers.toAll)),
       outdatedListHtml(texts, election),
@@ -116,8 +116,7 @@ async function screenOf(request: PageRequest, election: DeskElection): Promise<S
       record &&
         (isChangeable(record, now) || madeChanges(record).length > 0) &&
         paragraph(linkButton(changes, texts.plans.title, 'secondary')),
-      election.papers &&
-        paperLinks(texts, election.papers, 'election', (one) => statusText(texts, { ...one, ...one.draft })),
+      election.papers && paperLinks(texts, election.papers, 'election', (one) => statusText(texts, one)),
       draftLinks(texts, uuid, record),
     ],
   }
@@ -159,7 +158,7 @@ async function abandoned(
   return stack([
     statusOf(record) === 'cancelled' ? await courseHtml(request, record) : largePanel(why),
     await copyHtml(request, election, record),
-    papers && paperLinks(texts, papers, 'election', (one) => statusText(texts, { ...one, ...one.draft })),
+    papers && paperLinks(texts, papers, 'election', (one) => statusText(texts, one)),
     madeChanges(record).length > 0 &&
       paragraph(link(linkTo('changes', { election: uuid }), texts.plans.title)),
     situation.files.voters !== undefined &&

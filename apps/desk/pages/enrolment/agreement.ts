@@ -120,10 +120,7 @@ export function removalHtml(
   // If an earlier release of psephos counted the evidence, `files` is undefined. The form then lists all
   // registrars.
   const options = slowest!.record.draft.registrars
-    .map((key) => ({
-      value: toHex(key),
-      text: userText(situation.nameOf(key)),
-    }))
+    .map((key) => ({ value: toHex(key), text: userText(situation.nameOf(key)) }))
     .filter(({ value }) => files?.some(({ registrar }) => registrar === value) ?? true)
   const question = { name: 'registrar', legend: t.removeWhose, hint: t.removeHint, value: '', options }
   const fields = [choices(question, errors), actions(button(t.remove, 'remove', 'secondary'))]

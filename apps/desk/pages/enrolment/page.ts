@@ -32,6 +32,7 @@ import { electionPage, type Handled, unknownElection } from '../elections/electi
 import type { Form } from '../forms.ts'
 import {
   actions,
+  type Content,
   details,
   heading,
   lead,
@@ -43,7 +44,7 @@ import {
 } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, choices, electionFileForm, electionForm, field, readyText } from '../frame/fields.ts'
-import { formatOf, type LocalTexts } from '../frame/format.ts'
+import { formatOf } from '../frame/format.ts'
 import { reasonHtml } from '../frame/reason.ts'
 import { workReport } from '../frame/working.ts'
 import {
@@ -94,6 +95,7 @@ async function screenOf(
   }
   const counted = await countedIn(folder)
   const agreement = counted && (await agreementOf(election, counted))
+  const isOver = counted !== undefined && now > counted.closesAt
   const overlap = counted && agreement?.isToSign ? await overlapOfAll(election, counted) : undefined
   const warnings = [
     [t.twice, overlap?.twice],
@@ -123,13 +125,7 @@ async function screenOf(
           heading(t.bringTitle, { id: 'bring' }),
           paragraph(t.story),
           field({ name: 'evidence', label: t.file, hint: t.fileHint, type: 'file' }, errors),
-          actions(
-            button(
-              t.bring,
-              'bring',
-              counted !== undefined && now > counted.closesAt ? 'secondary' : undefined,
-            ),
-          ),
+          actions(button(t.bring, 'bring', isOver ? 'secondary' : undefined)),
         ]),
       counted && takesFiles(election) && removalHtml(texts, election, counted, errors),
     ],
@@ -204,15 +200,9 @@ function isSignable({ standing, at, closesAt, rolls }: Counted, now: number): bo
 }
 
 /** Names the registrars from whom an up-to-date evidence file is still needed. */
-function awaitedHtml(
-  texts: LocalTexts,
-  { situation }: DeskElection,
-  { awaited = [] }: Counted,
-): Html | undefined {
-  const names = awaited.map((key) => situation.nameOf(fromHex(key)!))
-  return names.length === 0
-    ? undefined
-    : paragraph(texts.enrolment.awaited({ names: formatOf(texts).names(names) }))
+function awaitedHtml(texts: Texts, { situation }: DeskElection, { awaited = [] }: Counted): Content {
+  const names = formatOf(texts).names(awaited.map((key) => situation.nameOf(fromHex(key)!)))
+  return awaited.length > 0 && paragraph(texts.enrolment.awaited({ names }))
 }
 
 /** Says what is missing, or leads to the signing page. */
@@ -222,7 +212,7 @@ function nextStep(
   counted: Counted,
   { isUnknown, twice }: Overlap,
   errors: FieldErrors,
-): Html | undefined {
+): Content {
   const { uuid } = election
   const { closesAt, at, rolls, standing } = counted
   const t = texts.enrolment

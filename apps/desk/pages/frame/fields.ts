@@ -73,6 +73,12 @@ export interface Field {
   readonly more?: Attributes
 }
 
+/** The kind of field for a small whole number. */
+export const COUNT = { type: 'number', more: { class: 'short' } } as const
+
+/** The attributes of a field for an id or an address, which the browser must not complete or correct. */
+export const VERBATIM: Attributes = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }
+
 /** Draws a field below its label, its hint and its error message. */
 export function field(
   { name, label, hint, value, type = 'text', lines = 1, more = {} }: Field,

@@ -11,7 +11,7 @@ import { readSite } from '../../../office/site.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import type { Form } from '../forms.ts'
 import { actions, paragraph } from '../frame/components.ts'
-import { button, field, fileForm } from '../frame/fields.ts'
+import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
 
 export const invitationPage: Page = {
@@ -23,7 +23,7 @@ export const invitationPage: Page = {
 
 function screenOf({ texts }: PageRequest, errors: FieldErrors = {}, id = ''): Screen {
   const t = texts.invitation
-  const more = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none', class: 'id' }
+  const more = { ...VERBATIM, class: 'id' }
   const hint = Object.keys(errors).length > 0 ? t.fileAgain : t.fileHint
   return {
     title: t.title,

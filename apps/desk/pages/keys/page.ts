@@ -90,7 +90,7 @@ async function standingOf(
 }
 
 /** Tells the browser not to fill in a stored passphrase. */
-const NEW = { autocomplete: 'new-password' } as const
+const NEW = { type: 'password', more: { autocomplete: 'new-password' } } as const
 
 /** Draws the fields that {@link takeNew} reads. */
 export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?: Form): Html {
@@ -104,17 +104,8 @@ export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?
       },
       errors,
     ),
-    field(
-      {
-        name: 'passphrase',
-        label: t.newPassphrase,
-        hint: t.newPassphraseHint,
-        type: 'password',
-        more: NEW,
-      },
-      errors,
-    ),
-    field({ name: 'again', label: t.again, type: 'password', more: NEW }, errors),
+    field({ name: 'passphrase', label: t.newPassphrase, hint: t.newPassphraseHint, ...NEW }, errors),
+    field({ name: 'again', label: t.again, ...NEW }, errors),
   ])
 }
 

@@ -18,7 +18,7 @@ import { versionOf } from '../../store/json-file.ts'
 import { paperPlaceField } from '../draft/provision-fields.ts'
 import { type Form, isOutdated } from '../forms.ts'
 import { actions } from '../frame/components.ts'
-import { button, checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
+import { button, checkbox, choices, electionForm, type Field, field, hidden } from '../frame/fields.ts'
 import type { FieldErrors, PageRequest } from '../page.ts'
 
 export function settingsForm(
@@ -31,6 +31,8 @@ export function settingsForm(
   const t = texts.letters
   const textOf = (name: Exclude<keyof LetterSettings, 'isPreprinted'>): string =>
     form?.text(name) ?? preset[name] ?? ''
+  const typed = (name: 'page' | 'contact' | 'sender' | 'date', kind?: Pick<Field, 'type' | 'more'>): Html =>
+    field({ name, label: t[name], hint: t[`${name}Hint`], value: textOf(name), ...kind }, errors)
   return electionForm('letters', uuid, [
     hidden('before', versionOf(stored ?? null)),
     choices({
@@ -43,35 +45,16 @@ export function settingsForm(
         text: html`<span lang="${value}">${name}</span>`,
       })),
     }),
-    field({ name: 'page', label: t.page, hint: t.pageHint, value: textOf('page') }, errors),
-    field(
-      {
-        name: 'contact',
-        label: t.contact,
-        hint: t.contactHint,
-        value: textOf('contact'),
-        more: { maxlength: CONTACT_LENGTH_MAX },
-      },
-      errors,
-    ),
+    typed('page'),
+    typed('contact', { more: { maxlength: CONTACT_LENGTH_MAX } }),
     paperPlaceField(texts, textOf('paperPlace')),
-    field({ name: 'sender', label: t.sender, hint: t.senderHint, value: textOf('sender') }, errors),
+    typed('sender'),
     checkbox(
       'preprinted',
       t.preprinted,
       form ? form.text('preprinted') === 'yes' : preset.isPreprinted === true,
     ),
-    field(
-      {
-        name: 'date',
-        label: t.date,
-        hint: t.dateHint,
-        type: 'date',
-        value: textOf('date'),
-        more: { class: 'amount' },
-      },
-      errors,
-    ),
+    typed('date', { type: 'date', more: { class: 'amount' } }),
     actions(button(t.make, 'settings')),
   ])
 }

@@ -48,7 +48,7 @@ import {
 import { TRIAL_CODE } from '../trial/draft.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { decide, needLetters, outcomes } from './outcomes.ts'
-import { mailingForm, serverFirst } from './parts.ts'
+import { type MailingView, mailingForm, serverFirst } from './parts.ts'
 import { askForSecret, missingSecret, rememberSecret, secretFrom } from './secret.ts'
 import {
   LEFT_TO_RIGHT_MARK,
@@ -102,21 +102,16 @@ async function screenOf(
     body: [
       workReport(request, placeOf(mails, mailing)),
       outdatedListHtml(texts, election),
-      outcomes(request, mails, mailing, errors, form),
+      outcomes(request, { mails, mailing, errors, form }),
       mailing === 'codes' && needLetters(request, mails),
-      await nextStep(request, mails, mailing, errors, form),
+      await nextStep(request, { mails, mailing, errors, form }),
     ],
   }
 }
 
 /** Draws the next step towards sending: setting up the server, writing the text, or checking an example. */
-async function nextStep(
-  request: PageRequest,
-  mails: ElectionMail,
-  mailing: Mailing,
-  errors: FieldErrors,
-  form?: Form,
-): Promise<Html> {
+async function nextStep(request: PageRequest, view: MailingView): Promise<Html> {
+  const { mails, mailing, form } = view
   const t = request.texts.mail
   const { recipients, record, server, settings } = mails
   // The `absent` reminder skips voters who have already voted, so their e-mails stay in the state `waiting`.
@@ -132,17 +127,11 @@ async function nextStep(
   if (!server.isTested) return serverFirst(request.texts, mails)
   const isWrong = form?.text('does') === 'text'
   return settings.texts[mailing] === undefined || isWrong
-    ? writing(request, mails, mailing, errors, form)
-    : example(request, mails, { mailing, first, count: waiting.length, errors })
+    ? writing(request, view)
+    : example(request, view, first, waiting.length)
 }
 
-async function writing(
-  request: PageRequest,
-  mails: ElectionMail,
-  mailing: Mailing,
-  errors: FieldErrors,
-  form?: Form,
-): Promise<Html> {
+async function writing(request: PageRequest, { mails, mailing, errors, form }: MailingView): Promise<Html> {
   const t = request.texts.mail
   const ready = await textOf(request, mails, mailing)
   const typed = (name: keyof MailText): string =>
@@ -178,18 +167,11 @@ async function seenIn(request: PageRequest, mails: ElectionMail, mailing: Mailin
   return versionOf([await textOf(request, mails, mailing), mails.server])
 }
 
-interface Example {
-  readonly mailing: Mailing
-  /** The first voter who gets the mailing. */
-  readonly first: Recipient
-  readonly count: number
-  readonly errors: FieldErrors
-}
-
 async function example(
   request: PageRequest,
-  mails: ElectionMail,
-  { mailing, first, count, errors }: Example,
+  { mails, mailing, errors }: MailingView,
+  first: Recipient,
+  count: number,
 ): Promise<Html> {
   const { texts } = request
   const { server } = mails
@@ -208,7 +190,7 @@ async function example(
     ]),
     mailing === 'codes' && paragraph(texts.letters.falseCode),
     details(t.changeText, [
-      await writing(request, mails, mailing, errors),
+      await writing(request, { mails, mailing, errors }),
       mailingForm(mails, mailing, [button(t.resetText, 'reset', 'plain')]),
     ]),
     paragraph(t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })),

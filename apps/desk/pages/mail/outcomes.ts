@@ -28,7 +28,7 @@ import {
 import { button, field, hidden } from '../frame/fields.ts'
 import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
 import { foundHtml, searchFields } from '../voters/search.ts'
-import { mailingForm } from './parts.ts'
+import { type MailingView, mailingForm } from './parts.ts'
 
 /** Maximum number of names in one list. */
 const NAMES_SHOWN = 200
@@ -39,13 +39,8 @@ function votersWith(mails: ElectionMail, mailing: Mailing, what: MailState['what
 }
 
 /** Shows what has happened to a mailing's e-mails. Returns undefined if sending has not begun. */
-export function outcomes(
-  request: PageRequest,
-  mails: ElectionMail,
-  mailing: Mailing,
-  errors: FieldErrors,
-  form?: Form,
-): Html | undefined {
+export function outcomes(request: PageRequest, view: MailingView): Html | undefined {
+  const { mails, mailing, errors, form } = view
   const t = request.texts.mail
   const { record } = mails
   const count = (what: MailState['what']): number => votersWith(mails, mailing, what).length

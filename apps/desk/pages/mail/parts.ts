@@ -4,9 +4,10 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import type { Mailing } from '../../../office/mail/text.ts'
 import type { ElectionMail } from '../../model/mail.ts'
+import type { Form } from '../forms.ts'
 import { type Content, linkButton, paragraph, stack } from '../frame/components.ts'
 import { electionFileForm, hidden } from '../frame/fields.ts'
-import { linkTo } from '../page.ts'
+import { type FieldErrors, linkTo } from '../page.ts'
 
 /** Draws a form for the page of a mailing. */
 export function mailingForm({ election }: ElectionMail, mailing: Mailing, content: Content): Html {
@@ -20,4 +21,12 @@ export function serverFirst(texts: Texts, { election }: ElectionMail): Html {
     paragraph(t.serverFirst),
     paragraph(linkButton(linkTo('mail-server', { election: election.uuid }), t.setServer)),
   ])
+}
+
+/** A mailing as its page shows it, with the form that was sent and its errors. */
+export interface MailingView {
+  readonly mails: ElectionMail
+  readonly mailing: Mailing
+  readonly errors: FieldErrors
+  readonly form?: Form | undefined
 }

@@ -14,7 +14,7 @@ import { versionOf } from '../../store/json-file.ts'
 import { type ServerSettings, serverFile } from '../../store/mail.ts'
 import { type Form, isOutdated } from '../forms.ts'
 import { actions, block, details, linkButton, paragraph, stack } from '../frame/components.ts'
-import { button, choices, electionFileForm, type Field, field, hidden } from '../frame/fields.ts'
+import { button, choices, electionFileForm, type Field, field, hidden, VERBATIM } from '../frame/fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
@@ -97,14 +97,13 @@ function screenOf(
 }
 
 const ADDRESS = { autocomplete: 'email', inputmode: 'email', spellcheck: 'false' }
-const PLAIN = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }
 
 function fieldsOf(texts: Texts, settings: MailServer, errors: FieldErrors): Html {
   const t = texts.mailServer
   const { host, port, encryption, user, from, name, replyTo, pace } = settings
   const number = { type: 'number', more: { class: 'short', min: 1 } } as const
   const first: readonly Field[] = [
-    { name: 'host', label: t.host, hint: t.hostHint, value: host, more: PLAIN },
+    { name: 'host', label: t.host, hint: t.hostHint, value: host, more: VERBATIM },
     { name: 'port', label: t.port, hint: t.portHint, value: `${port}`, ...number },
   ]
   const rest: readonly Field[] = [
@@ -117,7 +116,7 @@ function fieldsOf(texts: Texts, settings: MailServer, errors: FieldErrors): Html
       label: t.user,
       hint: t.userHint,
       value: user,
-      more: { ...PLAIN, autocomplete: 'username' },
+      more: { ...VERBATIM, autocomplete: 'username' },
     },
   ]
   return stack([
@@ -143,7 +142,7 @@ function signInFields(request: PageRequest, settings: MailServer, errors: FieldE
   const t = request.texts.mailServer
   const microsoft = settings.oauth?.kind === 'microsoft' ? settings.oauth : undefined
   const ids = (['tenant', 'clientId'] as const).map((name) =>
-    field({ name, label: t[name], value: microsoft?.[name] ?? '', more: PLAIN }, errors),
+    field({ name, label: t[name], value: microsoft?.[name] ?? '', more: VERBATIM }, errors),
   )
   const names = {
     password: t.withPassword,
@@ -195,17 +194,8 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
 }
 
 /** Returns the settings in a fixed order, so that they can be compared. */
-function valuesOf({
-  host,
-  port,
-  user,
-  encryption,
-  from,
-  name,
-  replyTo,
-  pace,
-  oauth,
-}: MailServer): readonly unknown[] {
+function valuesOf(server: MailServer): readonly unknown[] {
+  const { host, port, user, encryption, from, name, replyTo, pace, oauth } = server
   return [host, port, user, encryption, from, name, replyTo, pace, oauth ?? null]
 }
 

@@ -24,7 +24,7 @@ import { rulesHtml } from '../elections/rules.ts'
 import { ballotHtml, termsHtml } from '../elections/terms.ts'
 import { type Form, formOf, withFields } from '../forms.ts'
 import { actions, details, largePanel, paragraph, remark } from '../frame/components.ts'
-import { button, checkbox, field, hidden, hiddenFields, postForm } from '../frame/fields.ts'
+import { button, COUNT, checkbox, field, hidden, hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { problemHtml } from '../frame/problem.ts'
 import { PLAN_FIELD, type Signing, signingPage } from '../frame/signing.ts'
@@ -100,16 +100,7 @@ async function screenOf(request: PageRequest, form: Form, errors: FieldErrors = 
     ),
     remark(texts.draft.ownClocks({ zone: formatOf(texts).zone(machineTimeZone()) })),
     NUMBERS.map(({ name, usual }) =>
-      field(
-        {
-          name,
-          ...labels[name],
-          value: form.text(name) || `${usual}`,
-          type: 'number',
-          more: { class: 'short' },
-        },
-        errors,
-      ),
+      field({ name, ...labels[name], value: form.text(name) || `${usual}`, ...COUNT }, errors),
     ),
     checkbox('oneBallot', texts.provisions.options.oneBallot, form.text('oneBallot') === 'yes'),
     actions(button(texts.continue)),

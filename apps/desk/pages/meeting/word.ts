@@ -22,7 +22,7 @@ import { fieldErrors } from '../draft/problems.ts'
 import { shareFields, shareFrom } from '../draft/share-fields.ts'
 import type { Form } from '../forms.ts'
 import { actions, largePanel, paragraph } from '../frame/components.ts'
-import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import { button, COUNT, electionForm, field, hidden } from '../frame/fields.ts'
 import { problemHtml } from '../frame/problem.ts'
 import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
 import { markedName } from '../practice/mark.ts'
@@ -70,16 +70,7 @@ function screenOf(
             },
             errors,
           ),
-          field(
-            {
-              name: SEATS,
-              label: draft.counted.seats,
-              value: `${seats}`,
-              type: 'number',
-              more: { class: 'short' },
-            },
-            errors,
-          ),
+          field({ name: SEATS, label: draft.counted.seats, value: `${seats}`, ...COUNT }, errors),
           shareFields(
             texts,
             { kind: 'optionalMajority', name: NEEDS, label: decision.needs, written },

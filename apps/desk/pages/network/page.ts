@@ -7,12 +7,21 @@ import { parsePageAddress } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
 import { mismatchOf } from '../../../office/founding/dictation.ts'
-import { html } from '../../../office/html.ts'
+import { type Html, html } from '../../../office/html.ts'
 import { readSite } from '../../../office/site.ts'
 import { idText } from '../../../office/text.ts'
 import type { Form } from '../forms.ts'
-import { actions, details, facts, heading, linkButton, paragraph, remark } from '../frame/components.ts'
-import { button, field, fileForm } from '../frame/fields.ts'
+import {
+  type Attributes,
+  actions,
+  details,
+  facts,
+  heading,
+  linkButton,
+  paragraph,
+  remark,
+} from '../frame/components.ts'
+import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { codeOf } from '../frame/problem.ts'
 import type { FieldErrors, Page, PageRequest, PageResponse, Screen } from '../page.ts'
@@ -28,8 +37,10 @@ async function show(request: PageRequest): Promise<Screen> {
 async function choosing(request: PageRequest, errors: FieldErrors, form?: Form): Promise<Screen> {
   const { texts } = request
   const t = texts.network
-  const typed = (name: string): { readonly value: string } => ({ value: form?.text(name) ?? '' })
-  const more = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }
+  const typed = (name: 'address' | 'id', lines: number, own: Attributes): Html => {
+    const [value, more] = [form?.text(name) ?? '', { ...VERBATIM, ...own }]
+    return field({ name, label: t[name], hint: t[`${name}Hint`], value, lines, more }, errors)
+  }
   return {
     title: t.title,
     errors,
@@ -41,32 +52,13 @@ async function choosing(request: PageRequest, errors: FieldErrors, form?: Form):
       paragraph(linkButton('invitation', texts.practice.invited, 'secondary')),
       heading(texts.practice.uninvited),
       fileForm('network', [
-        field(
-          {
-            name: 'address',
-            label: t.address,
-            hint: t.addressHint,
-            ...typed('address'),
-            more: { ...more, inputmode: 'url' },
-          },
-          errors,
-        ),
+        typed('address', 1, { inputmode: 'url' }),
         details(
           t.orFile,
           field({ name: 'genesis', label: t.orFile, hint: t.orFileHint, type: 'file' }, errors),
           errors.genesis !== undefined,
         ),
-        field(
-          {
-            name: 'id',
-            label: t.id,
-            hint: t.idHint,
-            lines: 2,
-            ...typed('id'),
-            more: { ...more, class: 'id' },
-          },
-          errors,
-        ),
+        typed('id', 2, { class: 'id' }),
         actions(button(t.find, undefined, 'secondary')),
       ]),
     ],

@@ -125,6 +125,10 @@ async function screenOf(
     deletedAt === undefined ? undefined : paragraph(t.deletedOn({ time: formatOf(texts).time(deletedAt) }))
   if (!isRegistrar(situation) || (await registerOf(election)) === undefined)
     return { ...common, body: [gone, paragraph(t.noRegister)] }
+  const typed = (name: 'reason' | 'until', type: 'text' | 'date', preset: string): Html => {
+    const value = form?.text(name) ?? preset
+    return field({ name, label: t[`${name}Field`], hint: t[`${name}Hint`], type, value }, errors)
+  }
   return {
     ...common,
     notices: [{ rank: 'know', content: paragraph(t.danger) }],
@@ -133,20 +137,8 @@ async function screenOf(
       gone,
       paragraph(t.story),
       electionForm('attendance', uuid, [
-        field(
-          { name: 'reason', label: t.reasonField, hint: t.reasonHint, value: form?.text('reason') ?? '' },
-          errors,
-        ),
-        field(
-          {
-            name: 'until',
-            label: t.untilField,
-            hint: t.untilHint,
-            type: 'date',
-            value: form?.text('until') ?? contestDay({ version: 1, destroyed: {} }, record),
-          },
-          errors,
-        ),
+        typed('reason', 'text', ''),
+        typed('until', 'date', contestDay({}, record)),
         await unlockField(request, 'registrar', errors),
         actions(button(t.make, 'make')),
       ]),

@@ -108,14 +108,7 @@ export async function takeHelp(
   return {
     found: stack([
       paragraph(count, { role: 'status' }),
-      electionForm(
-        'voting#help',
-        election.uuid,
-        list(
-          found.slice(0, FOUND_MAX).map((voter) => voterButton(voter)),
-          'rows',
-        ),
-      ),
+      electionForm('voting#help', election.uuid, list(found.slice(0, FOUND_MAX).map(voterButton), 'rows')),
       others,
     ]),
   }

@@ -93,11 +93,8 @@ async function filesOf(
   election: DeskElection,
   record: ElectionRecord,
 ): Promise<readonly KeptFile[]> {
-  return keptFiles(
-    request,
-    election,
-    await resultTable(request.texts, await checkedFigures(election.folder, record)),
-  )
+  const table = await resultTable(request.texts, await checkedFigures(election.folder, record))
+  return keptFiles(request, election, table)
 }
 
 /** Describes the files of the zip. If the recount has found a fault, names the fault instead. */

@@ -55,7 +55,7 @@ async function resultOf(
   const to = (path: string): string => linkTo(path, { election: uuid })
   if (record.result === undefined) {
     const why = (words: Texts): string =>
-      isVoid(record) ? statusText(words, { ...record, ...record.draft }) : words.afterwards.result.notYet
+      isVoid(record) ? statusText(words, record) : words.afterwards.result.notYet
     return { content: paragraph(link(to('election'), why(texts))), notice: oneLine(`${name}: ${why(own)}`) }
   }
   const figures = await checkedFigures(new ElectionFolder(folder, uuid), record)

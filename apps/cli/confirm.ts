@@ -1,4 +1,6 @@
 /** Shows a plan at the terminal, and gets the user's approval. */
+
+import { OfficeError } from '../office/error.ts'
 import { type Approved, approve, hashOfPlan, type Plan } from '../office/plan.ts'
 import { problemLine } from '../office/problem.ts'
 import { isAboutCustody } from '../office/records/custody.ts'
@@ -25,4 +27,16 @@ export async function confirmPlan<P extends Plan>(
     ? prompter.agrees(lines.join('\n'))
     : prompter.confirms(lines))
   return isWanted ? approve(plan, shown) : undefined
+}
+
+/** Like {@link confirmPlan}, but fails with the message `declined` if the user declines. */
+export async function requireApproval<P extends Plan>(
+  prompter: Prompter,
+  plan: P,
+  lines: readonly string[],
+  declined = 'nothing was signed',
+): Promise<Approved<P>> {
+  const approved = await confirmPlan(prompter, plan, lines)
+  if (approved !== undefined) return approved
+  throw new OfficeError('not-confirmed', declined)
 }

@@ -1,5 +1,6 @@
 /** The steps that all commands of `psephos change` share: show the requests, ask, sign, and report. */
 import type { CertifiedGenesis } from '../../../client/index.ts'
+import { groupBy } from '../../../core/base/index.ts'
 import { isSameChange, isSameRequest } from '../../../core/ledger/index.ts'
 import { type ChangePlan, requireInTime, signChange } from '../../office/changes/plan.ts'
 import { electionName, registrarIndex } from '../../office/changes/requests.ts'
@@ -83,12 +84,9 @@ function byElection<T extends RequestedChange>(
   all: readonly T[],
   linesOf: (one: T) => readonly string[],
 ): string {
-  const groups = new Map<string, readonly string[]>()
-  for (const one of all) {
-    const text = indent(linesOf(one).join('\n'))
-    groups.set(text, [...(groups.get(text) ?? []), `Election ${electionName(one.record)}`])
-  }
-  return [...groups].flatMap(([text, names]) => [...names, text]).join('\n')
+  return [...groupBy(all, (one) => indent(linesOf(one).join('\n')))]
+    .flatMap(([text, group]) => [...group.map(({ record }) => `Election ${electionName(record)}`), text])
+    .join('\n')
 }
 
 function effectLine(signing: RequestedChange, key: SigningKey): string {

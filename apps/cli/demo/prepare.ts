@@ -145,9 +145,9 @@ async function publishVoters(stage: Stage, uuid: string): Promise<readonly Issue
   const roll = await readRoll(rollPath)
   const [keyPath = ''] = testnet.registrarKeys
   const { party, privateKey } = await loadPartyKey(keyPath, testnet.genesis.registrars, 'registrar')
-  const registrar = { publicKey: party.publicKey, privateKey }
-  await publishRoll(connection, uuid, roll, registrar, STEP_TIMEOUT_S, () => {})
-  await signRoll(connection, uuid, roll, registrar, STEP_TIMEOUT_S)
+  const sender = { ...connection, key: { publicKey: party.publicKey, privateKey }, timeoutS: STEP_TIMEOUT_S }
+  await publishRoll(sender, uuid, roll)
+  await signRoll(sender, uuid, roll)
   context.progress(`roll: ${voters.length} credentials published and signed`)
   return issued
 }

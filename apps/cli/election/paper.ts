@@ -2,7 +2,6 @@
 
 import { isNumbers } from '../../../core/election/index.ts'
 import { agreedTotals, type ElectionRecord, type PaperTotals } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limits.ts'
 import { nameOf } from '../../office/names.ts'
@@ -21,7 +20,7 @@ import { readPaperCount, totalsFrom } from '../../office/records/paper-files.ts'
 import { fateOf, lastTotals } from '../../office/records/paper-standing.ts'
 import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
 import { oneLine } from '../../office/text.ts'
-import { confirmPlan } from '../confirm.ts'
+import { requireApproval } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
@@ -41,13 +40,9 @@ export async function runPaper(
     const plan = planTotals(record, key.publicKey, totals)
     if (sheetOf(record).hasDetails && totals.details === undefined) context.warn(WITHOUT_RANKINGS)
     if (!plan.isStated) {
-      const approved = await confirmPlan(context, plan, [...account, ...planLines(session, record, plan)])
-      if (approved === undefined)
-        throw new OfficeError(
-          'not-confirmed',
-          'no count was stated; correct the totals, then state them again',
-        )
-      record = await signTotals(approved, session)
+      const lines = [...account, ...planLines(session, record, plan)]
+      const declined = 'no count was stated; correct the totals, then state them again'
+      record = await signTotals(await requireApproval(context, plan, lines, declined), session)
     }
     const by = nameOf(genesis, 'registrar', key.publicKey)
     const fate = fateOf(record, lastTotals(record, key.publicKey)!)

@@ -17,7 +17,7 @@ import {
 } from '../../office/drafts/plan.ts'
 import { draftPreview } from '../../office/drafts/preview.ts'
 import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
-import { OfficeError, ofFile } from '../../office/error.ts'
+import { ofFile } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
@@ -30,7 +30,7 @@ import { oneLine } from '../../office/text.ts'
 import { warnOfWeights } from '../../office/voters/roll.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
 import type { WeightReport } from '../../office/voters/weight-report.ts'
-import { confirmPlan, warnOfProblems } from '../confirm.ts'
+import { requireApproval, warnOfProblems } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { confirmAllotment, confirmVoters } from '../voters.ts'
@@ -71,10 +71,9 @@ export async function publishFile(
       for (const line of lines) context.progress(line)
       return undefined
     }
-    const approved = await confirmPlan(context, plan, [...lines, '', 'A draft cannot be changed afterwards.'])
-    if (approved === undefined)
-      throw new OfficeError('not-confirmed', `nothing was drafted; correct ${file}, then repeat the command`)
-    const final = await signPublication(approved, session)
+    const shown = [...lines, '', 'A draft cannot be changed afterwards.']
+    const declined = `nothing was drafted; correct ${file}, then repeat the command`
+    const final = await signPublication(await requireApproval(context, plan, shown, declined), session)
     for (const path of await keepTranslations(plan, options.home ?? '.'))
       context.progress(
         `translations: ${path}. Copy this file to translations/ in the home ` +
@@ -93,9 +92,7 @@ async function planContextOf({ client, trust, key, genesis }: Session): Promise<
     version: versionIn(await client.governance()),
     now: Date.now(),
     newUuid: () => createUuid(systemRandom),
-    findRecord: async (uuid) => {
-      return (await unlessUnknown(client.election(uuid)))?.record
-    },
+    findRecord: async (uuid) => (await unlessUnknown(client.election(uuid)))?.record,
   }
 }
 

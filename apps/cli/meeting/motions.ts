@@ -20,7 +20,7 @@ import {
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
 import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/drafts/preview.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
+import { usageError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import {
   type MotionAct,
@@ -37,10 +37,10 @@ import { MOTIONS_BYTES_MAX } from '../../office/meeting/limits.ts'
 import { motionRoll, motionRollsIn } from '../../office/meeting/rolls.ts'
 import type { NetworkOptions } from '../../office/network.ts'
 import type { Session } from '../../office/offices.ts'
-import { type Approved, approve, hashOfPlan, type Plan } from '../../office/plan.ts'
+import { approve, hashOfPlan } from '../../office/plan.ts'
 import { resultFields, resultText } from '../../office/records/result-text.ts'
 import { count, oneLine, table } from '../../office/text.ts'
-import { confirmPlan } from '../confirm.ts'
+import { requireApproval } from '../confirm.ts'
 import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
@@ -69,7 +69,7 @@ export async function runWord(
   await seated('administrator', id, options, context, async (session, meeting) => {
     const plan = planWording(meeting, { question, description, answers, seats, majority, quorum }, 'Reworded')
     const draft = motionDraft(meeting, plan.content.wording)
-    await signWording(await approved(context, plan, wordingLines({ ...draft, draft })), session)
+    await signWording(await requireApproval(context, plan, wordingLines({ ...draft, draft })), session)
   })
 }
 
@@ -108,7 +108,7 @@ function commandOf(
         return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
       }
       const lines = [...wordingLines(motion.record), ...standingLines(motion), `You are about to ${act} it.`]
-      const shown = hashOfPlan(await approved(context, planIn(meeting), lines))
+      const shown = hashOfPlan(await requireApproval(context, planIn(meeting), lines))
       // The question may have stayed on the screen for a long time.
       const plan = planIn(await followMeeting(client, id, meeting))
       const status = await signMotion(approve(plan, shown), session)
@@ -117,16 +117,6 @@ function commandOf(
       const counted = await asResult(client.waitFor(motion.record.draft.uuid, hasResult, timeoutS * 1000))
       if (!counted.ok) context.warn(counted.error.detail)
     })
-}
-
-async function approved<P extends Plan>(
-  context: Context,
-  plan: P,
-  lines: readonly string[],
-): Promise<Approved<P>> {
-  const approved = await confirmPlan(context, plan, lines)
-  if (approved !== undefined) return approved
-  throw new OfficeError('not-confirmed', 'nothing was signed')
 }
 
 /** Unlocks the key, runs `act`, and prints the meeting's status. */

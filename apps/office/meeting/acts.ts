@@ -123,7 +123,6 @@ async function signMotionRoll(
   { meeting, motion, roll }: MotionPlan,
   session: Session,
 ): Promise<ElectionRecord> {
-  const { key, timeoutS } = session
   const { record, number } = motion
   const { uuid } = record.draft
   requireSitting(meeting)
@@ -137,10 +136,10 @@ async function signMotionRoll(
       'motion-outdated',
       `motion ${number} does not have the codes that are valid now; cancel it and word it again`,
     )
-  return despiteCopies(session, uuid, key, async () => {
+  return despiteCopies(session, uuid, async () => {
     const now = (await session.client.election(uuid)).record
-    if (standingOf(now, roll) === undefined) await publishRoll(session, uuid, roll, key, timeoutS, () => {})
-    return signRoll(session, uuid, roll, key, timeoutS)
+    if (standingOf(now, roll) === undefined) await publishRoll(session, uuid, roll)
+    return signRoll(session, uuid, roll)
   })
 }
 

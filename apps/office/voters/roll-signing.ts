@@ -221,7 +221,7 @@ async function checkExchanges(
 
 /** Signs the rolls, and sends the return keys that this makes due. Returns the rolls with the new records. */
 export async function signRolls(plan: Approved<RollPlan>, session: Session): Promise<readonly CheckedRoll[]> {
-  const { key, timeoutS, reporter } = session
+  const { key, reporter } = session
   const { rolls, notes } = plan
   if (notes !== undefined)
     for (const { record, roll, registers, groups } of rolls) {
@@ -233,10 +233,10 @@ export async function signRolls(plan: Approved<RollPlan>, session: Session): Pro
   for (const { record, roll } of rolls) {
     const { uuid } = record.draft
     if (rolls.length > 1) reporter.progress(`signing the roll of ${uuid}`, signed.length / rolls.length)
-    const signing = despiteCopies(session, uuid, key, async () => {
+    const signing = despiteCopies(session, uuid, async () => {
       if (plan.content.publishes && record.roll === undefined)
-        await publishRoll(session, uuid, roll, key, timeoutS, reporter.progress)
-      return signRoll(session, uuid, roll, key, timeoutS)
+        await publishRoll(session, uuid, roll, reporter.progress)
+      return signRoll(session, uuid, roll)
     })
     signed.push(await (rolls.length > 1 ? signing.catch(ofPaper(record)) : signing))
   }

@@ -1,5 +1,6 @@
 /** Sends the transactions that publish and sign a roll, and waits until they are final. */
 
+import type { Client } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { createSigner } from '../../../core/crypto/index.ts'
 import {
@@ -13,10 +14,11 @@ import {
   withStep,
 } from '../../../core/ledger/index.ts'
 import { isFailure } from '../error.ts'
-import type { Connection } from '../network.ts'
-import type { SigningKey } from '../offices.ts'
+import type { Session } from '../offices.ts'
 import { send } from '../transact.ts'
 import type { RollFile } from './roll.ts'
+
+type Sender = Pick<Session, 'client' | 'trust' | 'key' | 'timeoutS'>
 
 /**
  * Maximum number of roll chunks in a batch. At most two batches wait for a block, and the peers' transaction
@@ -33,9 +35,8 @@ const LOST: readonly string[] = ['roll-unknown', 'roll-incomplete', 'not-final-i
  * we sign it. The ledger limits the number of replacements, so the retries cannot go on forever.
  */
 export async function despiteCopies<T>(
-  { client }: Pick<Connection, 'client'>,
+  { client, key: { publicKey } }: Sender,
   uuid: string,
-  { publicKey }: SigningKey,
   work: () => Promise<T>,
 ): Promise<T> {
   const begunByOthers = async (): Promise<number> => {
@@ -60,59 +61,53 @@ export async function despiteCopies<T>(
  * for a batch, so that validators never wait for chunks.
  */
 export async function publishRoll(
-  connection: Pick<Connection, 'client' | 'trust'>,
+  { client, trust, key, timeoutS }: Sender,
   uuid: string,
   roll: RollFile,
-  registrar: SigningKey,
-  timeoutS: number,
-  onProgress: (line: string) => void,
+  onProgress?: (line: string) => void,
 ): Promise<void> {
-  const { record: before } = await connection.client.election(uuid)
+  const { record: before } = await client.election(uuid)
   const count = chunkCount(roll)
-  const signer = createSigner(registrar.privateKey)
+  const signer = createSigner(key.privateKey)
   const signed = (index: number): Transaction => {
-    const chunk = withStep(before, rollChunk(uuid, registrar.publicKey, roll, index))
-    return signTransactionBy(connection.trust.networkId, chunk, signer)
+    const chunk = withStep(before, rollChunk(uuid, key.publicKey, roll, index))
+    return signTransactionBy(trust.networkId, chunk, signer)
   }
   for (let from = 0, sent = 0; from < count; from += BATCH_CHUNKS) {
     const upTo = Math.min(from + BATCH_CHUNKS, count)
     const length = Math.min(upTo + BATCH_CHUNKS, count) - sent
     if (length > 0)
       await sendChunks(
-        connection,
+        client,
         Array.from({ length }, (_, i) => signed(sent + i)),
       )
     sent += length
-    const isThere = (record: ElectionRecord): boolean => receivedOf(record, roll, registrar.publicKey) >= upTo
-    await connection.client.waitFor(uuid, isThere, timeoutS * 1000)
-    onProgress(`roll: chunk ${upTo} of ${count} is final`)
+    const isThere = (record: ElectionRecord): boolean => receivedOf(record, roll, key.publicKey) >= upTo
+    await client.waitFor(uuid, isThere, timeoutS * 1000)
+    onProgress?.(`roll: chunk ${upTo} of ${count} is final`)
   }
 }
 
 /** Sends chunks. Ignores the error for a chunk that an earlier, interrupted run has already sent. */
-async function sendChunks(
-  connection: Pick<Connection, 'client'>,
-  chunks: readonly Transaction[],
-): Promise<void> {
+async function sendChunks(client: Client, chunks: readonly Transaction[]): Promise<void> {
   const unlessThere = (error: unknown): void => {
     if (!isFailure(error, 'roll-exists')) throw error
   }
   try {
-    await send(connection, chunks)
+    await send({ client }, chunks)
   } catch (error) {
     unlessThere(error)
-    for (const chunk of chunks) await send(connection, [chunk]).catch(unlessThere)
+    for (const chunk of chunks) await send({ client }, [chunk]).catch(unlessThere)
   }
 }
 
 /** Signs a roll that is complete on the chain, and waits until the signature is final. */
 export async function signRoll(
-  connection: Pick<Connection, 'client' | 'trust'>,
+  { client, trust, key, timeoutS }: Sender,
   uuid: string,
   roll: RollFile,
-  { publicKey, privateKey }: SigningKey,
-  timeoutS: number,
 ): Promise<ElectionRecord> {
+  const { publicKey, privateKey } = key
   const body = {
     kind: 'rollSignature',
     uuid,
@@ -120,17 +115,17 @@ export async function signRoll(
     rollHash: roll.hash,
     ...(roll.spares && { spares: roll.spares }),
   } as const
-  const { record: before } = await connection.client.election(uuid)
-  const transaction = signTransaction(connection.trust.networkId, withStep(before, body), privateKey)
+  const { record: before } = await client.election(uuid)
+  const transaction = signTransaction(trust.networkId, withStep(before, body), privateKey)
   const hasSigned = (record: ElectionRecord): boolean => {
     const standing = standingOf(record, roll)
     return standing?.accepted === true || standing?.signers.some((one) => equalBytes(one, publicKey)) === true
   }
   if (hasSigned(before)) return before
-  await send(connection, [transaction]).catch((error: unknown) => {
+  await send({ client }, [transaction]).catch((error: unknown) => {
     if (!isFailure(error, 'already-signed')) throw error
   })
-  return (await connection.client.waitFor(uuid, hasSigned, timeoutS * 1000)).record
+  return (await client.waitFor(uuid, hasSigned, timeoutS * 1000)).record
 }
 
 /** The status of a published roll on the chain. */

@@ -133,8 +133,8 @@ async function bringRoll(
 ): Promise<void> {
   const connection = { client: clientFor(world, name), trust: world.site }
   const pen = { publicKey: keyOf(name), privateKey: privateKeyOf(name) }
-  const publish = (one: RollFile): Promise<void> =>
-    publishRoll(connection, uuid, one, pen, TIMEOUT_S, () => undefined)
+  const sender = { ...connection, key: pen, timeoutS: TIMEOUT_S }
+  const publish = (one: RollFile): Promise<void> => publishRoll(sender, uuid, one)
   const published = () => world.record(uuid)?.rolls.find(({ hash }) => equalBytes(hash, roll.hash))
   await world.until(() => world.record(uuid) !== undefined)
   const from = world.height + turn * TURN_BLOCKS
@@ -145,8 +145,7 @@ async function bringRoll(
     const hasSigned = signers.some((key) => equalBytes(key, pen.publicKey))
     const { height } = world
     if (received < chunks && height >= from) await unlessRefused(publish(roll))
-    else if (received === chunks && !hasSigned)
-      await unlessRefused(signRoll(connection, uuid, roll, pen, TIMEOUT_S))
+    else if (received === chunks && !hasSigned) await unlessRefused(signRoll(sender, uuid, roll))
     if (world.height === height) await world.nextBlock()
   }
 }

@@ -46,7 +46,7 @@ async function published(chunks: number): Promise<readonly (number | string)[]> 
     },
   }
   const connection = { client, trust: chain } as unknown as Parameters<typeof publishRoll>[0]
-  await publishRoll(connection, uuid, roll, registrar, 1, (line) => events.push(line))
+  await publishRoll({ ...connection, key: registrar, timeoutS: 1 }, uuid, roll, (line) => events.push(line))
   return events
 }
 

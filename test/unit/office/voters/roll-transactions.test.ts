@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { withoutSpares } from '../../../../apps/office/voters/roll.ts'
 import { publishRoll } from '../../../../apps/office/voters/roll-transactions.ts'
-import { ok, sha256 } from '../../../../core/base/index.ts'
+import { sha256 } from '../../../../core/base/index.ts'
 import { flatRoll, hashedRoll, type RollEntry, rollEntries } from '../../../../core/election/index.ts'
 import { CHUNK_ENTRIES, type ElectionRecord, type Transaction } from '../../../../core/ledger/index.ts'
 import { privateKeyOf } from '../../../support/basics/parties.ts'
@@ -35,14 +35,14 @@ async function published(chunks: number): Promise<readonly (number | string)[]> 
     rolls: [{ ...progress, received, chunksRoot: new Uint8Array(32) }],
   })
   const client = {
-    election: async () => ok({ record: recordOf(chain, uuid) }),
+    election: async () => ({ record: recordOf(chain, uuid) }),
     submit: async (all: readonly Transaction[]) => {
       for (const one of all) if (one.kind === 'rollChunk') events.push(one.index)
-      return ok([{ peer: 'node', outcomes: all.map(() => ({ code: 'accepted', detail: '' })) }])
+      return [{ peer: 'node', outcomes: all.map(() => ({ code: 'accepted', detail: '' })) }]
     },
     waitFor: async (_: string, isDone: (record: ElectionRecord) => boolean) => {
       while (!isDone(record())) assert.ok(events.includes(received++), 'waits for a chunk that was not sent')
-      return ok({ record: record() })
+      return { record: record() }
     },
   }
   const connection = { client, trust: chain } as unknown as Parameters<typeof publishRoll>[0]

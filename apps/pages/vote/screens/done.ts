@@ -2,7 +2,7 @@
  * The screen that shows the receipt. It appears again after a reload, because people use it as proof that
  * they voted. This screen turns green only once the page knows, from certified state, that the ballot
  * counts. It is not green if a later ballot or a vote on paper has replaced the ballot, or if the voter has
- * not confirmed the check numbers.
+ * not compared the check numbers.
  */
 import { isUnderWay, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, element, foreign } from '../../parts/element.ts'

@@ -151,7 +151,7 @@ export const STEPS: readonly Step[] = [
     },
     page: ({ own }) => `letters?election=${own}`,
     check: async (scene, { text }) => {
-      assert.match(text, /Letters 1 to 3.*Printed/s)
+      assert.match(text, /Print letters 1 to 3.*Printed/s)
       assert.deepEqual((await json(scene, scene.own, 'journal.json')).printed, [1])
     },
   },

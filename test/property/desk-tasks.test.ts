@@ -38,6 +38,7 @@ import {
 
 const HOUR_MS = 3_600_000
 const REGISTRARS = ['registrar 1', 'registrar 2']
+const COPY = 'CorrectedCopy1'
 const ACTS = ['replace', 'extend', 'withdraw', 'strike', 'retract'] as const
 
 /** For each kind of outstanding work: its tasks, and how a page words them. */
@@ -136,12 +137,13 @@ function* play(
     extend(chain, [aSignature(chain, uuid, by, aRequest({ kind: 'cancel' }, { expiresAt: hour(2) }))])
     yield [uuid, by === 1 ? [...book(), 'change'] : ['message']]
   }
-  const copy = aDraftWith(
-    { corrects: uuid },
-    { ...terms, uuid: 'CorrectedCopy1', opensAt: hour(3), closesAt: hour(4) },
-  )
+  const copy = aDraftWith({ corrects: uuid }, { ...terms, uuid: COPY, opensAt: hour(3), closesAt: hour(4) })
   const signCopy = published(chain, copy)
-  extend(chain, [signCopy(1), signCopy(2)])
+  yield [uuid, ['message']]
+  extend(chain, [signCopy(1)])
+  yield [uuid, []]
+  yield [copy.uuid, ['roll']]
+  extend(chain, [signCopy(2)])
   yield [uuid, []]
   yield [copy.uuid, ['message']]
 }
@@ -166,6 +168,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
             const due = dueTasks({
               now: chain.state.head.time,
               ...singleMember(election),
+              upcoming: electionCeremony(chain.state, COPY) ? [recordOf(chain, COPY)] : [],
               files,
               registrar,
               nameOf: toHex,

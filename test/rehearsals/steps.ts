@@ -128,7 +128,7 @@ export async function setUpMail(clerk: Clerk, mails: MailOffice, pace: number): 
 export async function printLetters(clerk: Clerk): Promise<readonly string[]> {
   await clerk.click('Next: Print the letters')
   await clerk.click('Make the letters')
-  const stacks = clerk.page.getByRole('link', { name: /^Letters? \d/ })
+  const stacks = clerk.page.getByRole('link', { name: /^Print letters? \d/ })
   await stacks.first().waitFor()
   const codes: string[] = []
   for (let i = 0; i < (await stacks.count()); i++) {

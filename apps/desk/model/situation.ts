@@ -6,7 +6,13 @@
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
-import { companionOf, seriesIdIn, type WithCompanion } from '../../../core/ledger/index.ts'
+import {
+  companionOf,
+  isUpcoming,
+  isVoid,
+  seriesIdIn,
+  type WithCompanion,
+} from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { isYes } from '../../office/drafts/provisions.ts'
 import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
@@ -95,10 +101,13 @@ export async function loadElection(
     ...(await readFollowUps(desk, published)),
     attendance: await attendanceUntil(folder),
   }
+  const listed = recordsOf(published).some(isVoid) ? ((await network!.elections()).value ?? []) : []
+  const upcoming = await Promise.all(listed.filter(isUpcoming).map((one) => network!.election(one.uuid)))
   const situation: Situation = {
     ...published,
     now,
     motions: kind === 'meeting' ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined,
+    upcoming: upcoming.flatMap(({ value }) => value?.record ?? []),
     files,
     originalMaker,
     exchanges: exchanges?.map(({ read }) => read) ?? [],

@@ -37,13 +37,16 @@ export async function openRules(visit: Visit, seatsOf: (question: Question) => n
   const drawn = (lines: readonly string[]): Child =>
     lines.length > 0 &&
     element('p', { class: 'rules' }, joinSentences([...lines, electionOf(visit).poll && texts().wholePoll]))
+  const sidesIn = (rules: RuleWords['rules'], place: number): Child =>
+    sidesLines(questionAt(place), ruleAt(place), { ...words(), rules }).map((line) => paragraph(line))[0]
   return {
     quorum: () => drawn(quorumLines(electionOf(visit).rules, words())),
     task: (place) => {
       const { min, max } = questionAt(place)
       return ruleAt(place)?.kind === 'seats' && min <= 1 && max > 1 ? texts().candidates({ max }) : undefined
     },
-    sides: (place) => sidesLines(questionAt(place), ruleAt(place), words()).map((line) => paragraph(line))[0],
+    // Answers that are plain in English need no sentence in any language.
+    sides: (place) => sidesIn(RULES, place) && sidesIn(rules(), place),
     counting: (place) => {
       const count = seatsOf(questionAt(place))
       const lines = ruleLines({ answers: rowsOf(questionAt(place)) }, ruleAt(place), words())

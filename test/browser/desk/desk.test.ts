@@ -68,7 +68,7 @@ describe('a clerk at the desk', () => {
         await clerk.click('Next: Print the letters')
         await clerk.click('Make the letters')
         const opening = clerk.page.waitForEvent('popup')
-        await clerk.click('Letters 1 to 4')
+        await clerk.click('Print letters 1 to 4')
         const letters = await opening
         await letters.getByText('PRIVATE: print these letters').waitFor()
         assert.equal(await letters.locator('section').count(), 4)

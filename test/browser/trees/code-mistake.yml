@@ -7,7 +7,6 @@
           - /url: "#code"
   - heading "Your voting code" [level=1]
   - paragraph: It looks like XXXXX-XXXXXX-XXXXX-XXXXXX. Type capital and small letters exactly as shown.
-  - paragraph: This voting code is not on the list of voters. Check each group, and capital and small letters. If it is right, it is for another vote or was replaced. If you have keys, use the newest.
   - textbox "Your voting code" [invalid]: CODE
   - button "Continue"
   - button "Back"

@@ -294,7 +294,7 @@ describe('return codes at the desk', () => {
         )
         assert.equal(new Set(codes).size, 10)
         await cosign({ folder, peer }, copy, 'registrar 2')
-        assert.match(words(await setLetters(await restart(), copy)), /Not printed yet/)
+        assert.match(words(await setLetters(await restart(), copy)), /I have printed them/)
       },
       { returnCodes: true },
       { trustees: 2 },

@@ -4,17 +4,25 @@
 import { strict as assert } from 'node:assert'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import type { PaperStatus } from '../../../apps/desk/model/paper/status.ts'
-import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/model/tasks/index.ts'
+import {
+  type DeskFiles,
+  dueTasks,
+  type Situation,
+  type Task,
+  tasksOf,
+} from '../../../apps/desk/model/tasks/index.ts'
 import { statusText } from '../../../apps/desk/pages/elections/poll.ts'
 import { awaitedHtml } from '../../../apps/desk/pages/elections/task-parts.ts'
 import { formatOf } from '../../../apps/desk/pages/frame/format.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { electionCeremony } from '../../../core/ledger/index.ts'
+import { published } from '../../support/ledger/changes.ts'
 import {
   aChain,
   aDecryption,
   aDraft,
+  aPaperCount,
   aPreparation,
   aRoll,
   aStrike,
@@ -110,6 +118,22 @@ describe('the tasks of an election', () => {
     assert.equal(lineOf(aSituation(chain, { ...made, isRecounted: true }), 'result'), 'result: done')
     assert.equal(lineOf(aSituation(chain, made), 'put-away'), 'put-away: todo')
     assert.equal(lineOf(aSituation(chain, { ...made, isPutAway: true }), 'put-away'), 'put-away: done')
+  })
+
+  it('lead to the result only when the paper totals are signed', () => {
+    const chain = aChain()
+    const signRoll = published(chain, DRAFT)
+    extend(chain, [signRoll(1), signRoll(2)])
+    extend(chain, [], DRAFT.opensAt)
+    const registrars = ['registrar 1', 'registrar 2']
+    for (const name of registrars) extend(chain, [aStrike(chain, DRAFT.uuid, name, [1])])
+    closeElection(chain, DRAFT.uuid)
+    for (const name of ['validator 1', 'validator 2']) extend(chain, [aDecryption(chain, DRAFT.uuid, name)])
+    const due = registrars.map((name) => {
+      extend(chain, [aPaperCount(chain, DRAFT.uuid, name, { ballots: 1, counts: [[1n, 0n]] }, 1)])
+      return dueTasks(aSituation(chain, { voters: 3 })).map(({ id }) => id)
+    })
+    assert.deepEqual(due, [['totals'], ['result']])
   })
 
   it('ask for no other signatures if one registrar is enough', () => {

@@ -160,7 +160,7 @@ async function checkLetters(browser: Browser, codes: string): Promise<void> {
   const settings = { election, does: 'settings', language: 'de', page, contact: 'Rathaus <1>' }
   assert.match((await browser.send('letters', { ...settings, page: '' })).text, /Type the address/)
   const ready = await browser.send('letters', settings)
-  assert.match(ready.text, /Letters 1 to 3.*Not printed yet/s)
+  assert.match(ready.text, /class="button"[^>]*>Print letters 1 to 3.*I have printed them/s)
   const all = await browser.open(`letters-file?election=${election}&batch=1`)
   for (const name of ['Ada Müller', 'Ben', 'Cy']) assert.ok(all.text.includes(codeOf(name)), name)
   assert.match(all.text, /Main Street 1.*Rathaus &lt;1&gt;/s)

@@ -57,7 +57,8 @@ export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(
     )
     .sort((a, b) => timeOf(a) - timeOf(b))
   const others = open.filter((task) => !urgent.includes(task) && !followUps.includes(task))
-  const next = others.filter(({ state }) => state === 'todo').slice(0, 1)
+  // The result is incomplete until the totals are signed, so no later step leads.
+  const next = others.filter(({ id, state }) => state === 'todo' || id === 'totals').slice(0, 1)
   return [...new Set([...urgent, ...followUps, ...next, ...others.filter(({ request }) => request)])]
 }
 

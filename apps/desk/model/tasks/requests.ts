@@ -1,5 +1,7 @@
 /** The tasks of signing a change, and the follow-ups of acts that are made. */
-import { type SignatureRequest, unfinishedMove } from '../../../office/requests/requests.ts'
+
+import { companionOf } from '../../../../core/ledger/index.ts'
+import { requestsOf, type SignatureRequest, unfinishedMove } from '../../../office/requests/requests.ts'
 import { recordsOf } from '../members.ts'
 import { done, isRegistrar, requestsIn, type Situation, signing, type TaskStatus, todo } from './task.ts'
 
@@ -22,9 +24,13 @@ export function groupOf({ id }: SignatureRequest, { files }: Situation): string 
 
 function taskOf(request: SignatureRequest, situation: Situation): TaskStatus | undefined {
   const { kind, id, record, missing, follows } = request
-  const { files } = situation
+  const { files, upcoming = [], now } = situation
   if (missing > 0) return kind === 'change' ? signing('requests', [request], situation) : undefined
   if (follows === undefined || (!isRegistrar(situation) && !files.hasDraft)) return undefined
   if (files.spareLetters?.get(id)?.state === 'void') return undefined
+  // While registrars sign a corrected copy, voters need no message. The accepted copy brings its own.
+  const copies = upcoming.filter((one) => companionOf(one).corrects === record.draft.uuid)
+  if (follows === 'tell-voters' && requestsOf(copies, now).some((one) => one.signed.length > 0))
+    return undefined
   return { ...(files.followedUp?.[record.draft.uuid]?.includes(id) ? done(follows) : todo(follows)), request }
 }

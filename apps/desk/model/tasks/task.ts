@@ -5,6 +5,7 @@
 
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import {
   awaits,
@@ -37,10 +38,7 @@ export interface DeskFiles {
   readonly exchangesWithVoters?: readonly string[] | undefined
   /** Whether the draft has had a trial run on the voters' page. */
   readonly isTried?: boolean
-  /**
-   * The number of people on the list of voters that the clerk has accepted. Undefined if there is no such
-   * list yet.
-   */
+  /** The number of people on the list of voters, once the clerk has accepted one. */
   readonly voters?: number | undefined
   /** The hash of the roll in hexadecimal, once the voting codes are made. */
   readonly roll?: string | undefined
@@ -79,6 +77,8 @@ export interface Situation extends Members {
   readonly exchanges?: readonly ElectionWithCeremony[]
   /** The motions, if the election is the roster of a meeting. */
   readonly motions?: readonly ElectionWithCeremony[] | undefined
+  /** If a member is cancelled: the network's upcoming elections, which can include its corrected copy. */
+  readonly upcoming?: readonly ElectionRecord[]
   readonly files: DeskFiles
   /** For a corrected copy: the registrar of this election who published the original's accepted roll. */
   readonly originalMaker?: Uint8Array | undefined

@@ -91,9 +91,8 @@ async function screenOf(request: PageRequest, election: DeskElection): Promise<S
   const due = dueTasks(situation, tasks)
   // The result stays in sight, because clerks return to it.
   const finished = tasks.filter(({ id, state }) => ['done', 'passed'].includes(state) && id !== 'result')
-  const to = linkTo('enrolment', { election: uuid })
   const changes = linkTo('changes', { election: uuid })
-  const evidence = link(to, texts.enrolment.bringTitle)
+  const evidence = link(linkTo('enrolment', { election: uuid }), texts.enrolment.bringTitle)
   const rowOf = (task: Task): Html => row(request, election, task)
   const parts = (['before', 'during', 'after'] as const).map((part) => {
     const own = tasks.filter((task) => task.part === part && !due.includes(task) && !finished.includes(task))
@@ -109,9 +108,9 @@ async function screenOf(request: PageRequest, election: DeskElection): Promise<S
       series !== undefined && paragraph(link(linkTo('election', { election: series }), texts.papers.toAll)),
       outdatedListHtml(texts, election),
       record && (await courseHtml(request, record)),
-      mayLogIn(situation) && paragraph(html`${texts.enrolment.ifLogIn} ${evidence}`),
       parts,
       finished.length > 0 && details(t.finished, list(finished.map(rowOf), 'tasks')),
+      mayLogIn(situation) && details(texts.draft.more, paragraph(evidence)),
       situation.files.voters !== undefined && tableLinks(texts, uuid),
       record &&
         (isChangeable(record, now) || madeChanges(record).length > 0) &&

@@ -162,22 +162,21 @@ async function screenOf(
 function batches({ texts }: PageRequest, { uuid, journal }: DeskElection, count: number): Html {
   const t = texts.letters
   const all = Array.from({ length: Math.ceil(count / LETTERS_IN_FILE_MAX) }, (_, i) => i + 1)
+  const next = all.find((batch) => !journal.printed.includes(batch))
   return list(
     all.map((batch) => {
-      const [from, upTo] = [
-        (batch - 1) * LETTERS_IN_FILE_MAX + 1,
-        Math.min(batch * LETTERS_IN_FILE_MAX, count),
-      ]
+      const [before, upTo] = rangeOf({ batch: String(batch) }, count)
       const isPrinted = journal.printed.includes(batch)
       return stack([
-        link(
+        linkButton(
           linkTo('letters-file', { election: uuid, batch }),
-          t.batch({ from, upTo, isSingle: from === upTo }),
+          t.batch({ from: before + 1, upTo, isSingle: before + 1 === upTo }),
+          batch === next ? 'primary' : 'secondary',
           NEW_TAB,
         ),
         electionForm('letters', uuid, [
           hidden('batch', String(batch)),
-          quiet(isPrinted ? t.isPrinted : t.notPrinted),
+          isPrinted && quiet(t.isPrinted),
           isPrinted ? button(t.undo, 'undo', 'plain') : button(t.printed, 'printed', 'plain'),
         ]),
       ])

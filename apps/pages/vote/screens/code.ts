@@ -25,7 +25,7 @@ function hintOf(text: string): readonly Child[] {
 
 /**
  * Returns the label, hint and field for a voting code. The field turns off automatic capitals, spell checking
- * and autocorrection.
+ * and autocorrection. If the label is the screen's heading, only the summary above it shows the mistake.
  */
 export function codeField(
   visit: Visit,
@@ -34,6 +34,7 @@ export function codeField(
   mistake?: string,
 ): readonly HTMLElement[] {
   const { memory } = visit
+  const isRepeated = mistake !== undefined && label.tagName !== 'H1'
   const field = element('input', {
     id: FIELD,
     name: FIELD,
@@ -45,7 +46,7 @@ export function codeField(
     autocomplete: 'off',
     autocorrect: 'off',
     spellcheck: 'false',
-    'aria-describedby': mistake === undefined ? 'code-hint' : 'code-hint code-mistake',
+    'aria-describedby': mistake === undefined ? 'code-hint' : `code-hint ${MISTAKES}`,
     'aria-invalid': mistake !== undefined && 'true',
     oninput: () => {
       memory.typed = field.value
@@ -60,7 +61,7 @@ export function codeField(
   return [
     label,
     element('p', { id: 'code-hint', class: 'hint' }, ...hintOf(hint)),
-    ...(mistake === undefined ? [] : [element('p', { id: 'code-mistake', class: 'mistake' }, mistake)]),
+    ...(isRepeated ? [element('p', { class: 'mistake' }, mistake)] : []),
     field,
   ]
 }
@@ -74,14 +75,10 @@ export function codeLabel({ texts }: Visit, attributes: Attributes = {}): HTMLEl
 export function codeScreen(visit: Visit, mistake?: () => string): Screen {
   const { texts, common, memory } = visit
   const { code, codeHint, codeFromLink, checkingCode, next, back, mistakes } = texts()
+  const hint = memory.isFromLink && mistake === undefined ? codeFromLink : codeHint
   const fields = form(
     () => admit(visit, visit.memory.typed),
-    ...codeField(
-      visit,
-      element('h1', {}, codeLabel(visit)),
-      memory.isFromLink ? codeFromLink : codeHint,
-      mistake?.(),
-    ),
+    ...codeField(visit, element('h1', {}, codeLabel(visit)), hint, mistake?.()),
     element('p', { id: 'progress', class: 'waiting', hidden: true }, checkingCode),
     actions(
       element('button', {}, next),

@@ -277,7 +277,7 @@ describe('a desk that did not draft the election', () => {
       const draft = aDraft({ registrars: [keyOf('registrar 1')], registrarThreshold: 1 })
       extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
       const { text } = await browser.open(`election?election=${draft.uuid}`)
-      assert.match(text, /If voters log in.*href="enrolment\?/)
+      assert.match(text, /More options<\/summary>\s*<p><a href="enrolment\?/)
     }))
 })
 

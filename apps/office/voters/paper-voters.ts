@@ -65,6 +65,12 @@ export interface PaperVoter {
   readonly except?: readonly string[] | undefined
 }
 
+/**
+ * The last line of a desk's file with the column `except`. A reader that would ignore the column finds no
+ * such voter, and refuses the file.
+ */
+export const EXCEPT_MARK = '[needs a newer psephos]'
+
 /** Options for reading a list of the voters who voted on paper. */
 export interface PaperOptions {
   /**
@@ -123,8 +129,12 @@ export async function readPaperVoters(
   const faults: string[] = []
   const voters: [number, PaperVoter][] = []
   const codeFaults: string[] = []
+  const exceptAt = list.otherColumns.indexOf('except')
+  const exceptions = new Map(list.voters.map(({ others }, i) => [list.lines[i], others?.[exceptAt]]))
   for (const row of rows) {
     const { line, written: voter } = row
+    if (exceptAt >= 0 && voter.name === EXCEPT_MARK) continue
+    const except = exceptions.get(line)
     const code = readPaperCode(voter.name, { uuid })
     if (code !== undefined && 'fault' in code) {
       codeFaults.push(`line ${line}: ${code.fault}`)
@@ -133,7 +143,7 @@ export async function readPaperVoters(
     const bare = fromHex(voter.name, CREDENTIAL_BYTES)
     const found = bare === undefined ? personIn(row, options) : byCredential(bare, holderOf(bare))
     if (typeof found === 'string') faults.push(`line ${line}: "${voter.name}"${found}`)
-    else voters.push([line, found])
+    else voters.push([line, except ? { ...found, except: except.split(' ') } : found])
   }
   if (codeFaults.length > 0)
     throw new OfficeError('paper-code-invalid', `${file}: ${listed(codeFaults)}; nobody was struck off`)

@@ -102,7 +102,7 @@ export async function carryOver(desk: Desk, election: DeskElection, stillCount: 
       sent: before.sent.map(leavingOut),
       copies: [...(before.copies ?? []), ...copies],
     }
-    if (!stillCount) return decided
+    if (!stillCount) return { ...decided, waiting: before.waiting.map(leavingOut) }
     const file = { ...decided, carried: { ...before.carried, ...uncopied.named } }
     if (election.papers) return ticked(file, earlier)
     return {

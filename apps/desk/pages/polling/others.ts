@@ -9,6 +9,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isHandover } from '../../../office/handover.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { readHolders } from '../../../office/voters/credentials-file.ts'
+import { EXCEPT_MARK } from '../../../office/voters/paper-voters.ts'
 import { CREDENTIAL_BYTES } from '../../../office/voters/register.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
@@ -53,6 +54,7 @@ async function sentCsv({ folder }: DeskElection): Promise<Uint8Array> {
     code,
     ...more.map(() => except.join(' ')),
   ])
+  if (more.length > 0) rows.push([EXCEPT_MARK, '', '', '', ''])
   const lines = [['name', 'about', 'credential', 'code', ...more], ...rows].map((row) => csvLine(row))
   return utf8(`\ufeff${lines.join('\n')}\n`)
 }
@@ -207,14 +209,12 @@ async function kindOf(
  */
 function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
   const holders = readHolders(bytes)
-  if (
-    !holders.ok ||
-    holders.value.some(({ credential }) => fromHex(credential, CREDENTIAL_BYTES) === undefined)
-  )
-    return undefined
+  if (!holders.ok) return undefined
+  const lines = holders.value.filter(({ name }) => name !== EXCEPT_MARK)
+  if (lines.some(({ credential }) => fromHex(credential, CREDENTIAL_BYTES) === undefined)) return undefined
   // Collapse white space. Long runs of it are invisible on the page, but could push `paper.json` over its
   // size limit.
-  return holders.value.map(({ name, credential, columns }) => ({
+  return lines.map(({ name, credential, columns }) => ({
     name,
     about: (columns.about ?? '').replace(/\s+/g, ' '),
     credential: credential.toLowerCase(),

@@ -136,6 +136,31 @@ describe('a paper voter from before a correction', () => {
       assert.equal(await answer(scene, scene.id, copy, 'carry'), 1)
     }))
 
+  it('who must vote again stays on the copy if the tick was not signed yet @long', () =>
+    withOpenPapers(async (scene) => {
+      await strikeElsewhere(scene, scene.id, 'Cy')
+      await tickCy(scene, scene.id)
+      assert.equal(await answer(scene, scene.id, await correctMayor(scene), 'no-carry'), 0)
+    }))
+
+  it("who must vote again stays on the copy if a command reads the desk's file @long", () =>
+    withOpenPapers(async (scene) => {
+      const { id, chain } = scene
+      await strikeCy(scene, id)
+      const copy = await correctMayor(scene)
+      await answer(scene, id, copy, 'no-carry')
+      const text = await see(scene, 'paper-file', id)
+      const options = ['--yes', ...registerOf(scene, id), ...registerOf(scene, copy)]
+      const run = async (name: string, list: string): Promise<string> =>
+        succeeded(
+          await scene.as('registrar 2', 'roll', 'strike', id, await scene.save(name, list), ...options),
+        )
+      await assert.rejects(run('unread.csv', text.replace('except', 'remark')), /needs a newer psephos/)
+      await run('desk.csv', text)
+      assert.equal(recordOf(chain, copy).paper, undefined)
+      assert.deepEqual(scene.records()[2]!.paper?.lists.slice(0, 2), [1, 1])
+    }))
+
   it('who must vote again is struck off the copy only by a new tick @long', () =>
     withOpenPapers(async (scene) => {
       const { id: election, chain } = scene

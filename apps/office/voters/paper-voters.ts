@@ -66,8 +66,8 @@ export interface PaperVoter {
 }
 
 /**
- * The last line of a desk's file with the column `except`. A reader that would ignore the column finds no
- * such voter, and refuses the file.
+ * The last line of a desk's file that fills the column `except`. A reader that would ignore the column finds
+ * no such voter, and refuses the file.
  */
 export const EXCEPT_MARK = '[needs a newer psephos]'
 

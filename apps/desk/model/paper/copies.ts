@@ -34,6 +34,19 @@ export function missedBy(
   return all.filter((uuid) => !copies.includes(uuid) && !except.includes(uuid))
 }
 
+/**
+ * Returns a function that gives the copies which another registrar's line leaves out. The clerk's decision that
+ * voters must vote again also holds for a line from before the copy. An older desk does not say when it signed.
+ */
+export function leftOutIn(file: PaperFile): (line: KnownVoter) => readonly string[] {
+  const repeated = (file.copies ?? []).filter((uuid) => file.carried?.[uuid] === undefined)
+  const own = new Map([...file.sent, ...waitingIn(file)].map((line) => [line.credential, line.except]))
+  return (line) => [
+    ...(line.except ?? []),
+    ...(line.copies ? missedBy(line, repeated) : (own.get(line.credential) ?? [])),
+  ]
+}
+
 export async function uncopiedVoters(
   desk: Pick<Desk, 'folder' | 'network'>,
   id: string,

@@ -14,7 +14,7 @@ import { CREDENTIAL_BYTES } from '../../../office/voters/register.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { checkLines, NAMES_SHOWN } from '../../model/paper/checked.ts'
-import { copiesAmong } from '../../model/paper/copies.ts'
+import { copiesAmong, leftOutIn } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import { digestOf, sourcesIn, ticked } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
@@ -44,17 +44,17 @@ const PLAIN_NAME = 'voters-on-paper.csv'
 const STEP = 'strikes'
 
 /** Lists all voters that this registrar has struck off, so that a later file replaces each earlier one. */
-async function sentCsv({ folder }: DeskElection): Promise<Uint8Array> {
+async function sentCsv({ folder, papers }: DeskElection): Promise<Uint8Array> {
   const { sent } = await paperFileOf(folder).read()
-  const more = sent.some(({ except }) => except) ? ['except'] : []
-  const rows = sent.map(({ name, about, credential, code = '', except = [] }) => [
-    name,
-    about,
-    credential,
-    code,
-    ...more.map(() => except.join(' ')),
+  const more = papers ? (['copies', 'except'] as const) : []
+  const rows = sent.map((line) => [
+    line.name,
+    line.about,
+    line.credential,
+    line.code ?? '',
+    ...more.map((column) => line[column]?.join(' ') ?? ''),
   ])
-  if (more.length > 0) rows.push([EXCEPT_MARK, '', '', '', ''])
+  if (sent.some(({ except }) => except)) rows.push([EXCEPT_MARK, '', '', '', '', ''])
   const lines = [['name', 'about', 'credential', 'code', ...more], ...rows].map((row) => csvLine(row))
   return utf8(`\ufeff${lines.join('\n')}\n`)
 }
@@ -160,7 +160,8 @@ export async function takeOver(
   if (contradicting.length > 0)
     return { file: t.contradicts({ names: formatOf(texts).names(contradicting) }) }
   const source = sourceOf(file.name, voters)
-  const exceptions = new Map(voters.map(({ credential, except }) => [credential, except]))
+  const leftOut = leftOutIn(await paperFileOf(folder).read())
+  const exceptions = new Map(voters.map((line) => [line.credential, leftOut(line)]))
   const copies = election.papers ? copiesAmong(recordsOf(election)) : []
   const imported = checked.map((voter) => {
     const isTicket = voter.code === undefined && kinds.get(voter.credential) === 'ticket'
@@ -219,6 +220,7 @@ function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
     about: (columns.about ?? '').replace(/\s+/g, ' '),
     credential: credential.toLowerCase(),
     ...(columns.code ? { code: columns.code.replace(/\s+/g, '') } : {}),
+    ...(columns.copies !== undefined && { copies: columns.copies.split(' ') }),
     ...(columns.except ? { except: columns.except.split(' ') } : {}),
   }))
 }

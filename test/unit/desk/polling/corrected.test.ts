@@ -161,6 +161,25 @@ describe('a paper voter from before a correction', () => {
       assert.deepEqual(scene.records()[2]!.paper?.lists.slice(0, 2), [1, 1])
     }))
 
+  it('who must vote again is struck off the copy by a later file, but not by an earlier one @long', () =>
+    withOpenPapers(async (scene) => {
+      const { id: election, chain } = scene
+      await strikeCy(scene, election)
+      const earlier = await see(scene, 'paper-file', election)
+      const copy = await correctMayor(scene)
+      await answer(scene, election, copy, 'no-carry')
+      const browser = await scene.restart()
+      const namedAfter = async (text: string): Promise<number | undefined> => {
+        await browser.send('paper', { election, does: 'take-over', file: Buffer.from(text) })
+        await strike(browser, election)
+        return recordOf(chain, copy).paper?.named
+      }
+      assert.equal(await namedAfter(earlier), undefined)
+      const ofOlderDesk = earlier.replace(/,\w*,\w*$/gm, '')
+      assert.equal(await namedAfter(ofOlderDesk), undefined)
+      assert.equal(await namedAfter(earlier.replace(/,$/m, `${copy},`)), 1)
+    }))
+
   it('who must vote again is struck off the copy only by a new tick @long', () =>
     withOpenPapers(async (scene) => {
       const { id: election, chain } = scene

@@ -269,7 +269,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
         ),
       ))
 
-  it('stays until the clerk marks it as done, and a second extension needs a second message', () =>
+  it('stays until the clerk marks it as done, and a second extension needs a second message @long', () =>
     atADesk(async ({ chain, restart }) => {
       const steps = [1, 2, 2, 1].map((by) => ['extend', by] as const)
       const marked: string[] = []

@@ -5,10 +5,11 @@ import { custodySection } from '../../../apps/desk/pages/elections/custody.ts'
 import type { PageRequest } from '../../../apps/desk/pages/page.ts'
 import { loadTexts as custodyTexts } from '../../../apps/locales/compiled/custody.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { foundersOf } from '../../../apps/office/names.ts'
 import { custodyHtml } from '../../../apps/office/report/custody.ts'
 import { custodyWords } from '../../../apps/pages/index.ts'
 import { certifiedGenesis, custodyOf } from '../../../client/index.ts'
-import { aDraft, aGenesis, aTrustee } from '../../support/ledger/ledger-builders.ts'
+import { aChain, aDraft, aGenesis, aTrustee } from '../../support/ledger/ledger-builders.ts'
 
 async function inArabic(name: string): Promise<string> {
   const offices = certifiedGenesis(aGenesis({}), { amendments: [], height: 1, time: 0 })
@@ -23,7 +24,7 @@ describe('what a registrar reads before signing', () => {
     const questions = [
       { type: 'NonHomomorphic', question: 'Who?', answers: ['A', 'B\u2069'], extra } as const,
     ]
-    const network = { offices: async () => ({}), trust: { genesis: aGenesis({}) } }
+    const network = { knownOffices: async () => foundersOf(aChain()) }
     const visit = { texts: TEXTS, network } as unknown as PageRequest
     const { text } = await custodySection(visit, { record: { draft: aDraft({ questions }) } })
     assert.match(text, /first in this order wins: <bdi>B.<\/bdi>, <bdi>A<\/bdi>\./)

@@ -119,7 +119,7 @@ describe("the rules in a draft's form", () => {
         assert.match(page, /is published.*motion needs more than half.*Quorum/s)
       }))
 
-  it('need the sum of weights if the listed voters log in', () =>
+  it('need the sum of weights if the listed voters log in @long', () =>
     atADesk(async ({ browser }) => {
       const { election = '' } = await beginDraft(browser)
       const list = Buffer.from('name,weight\nAda,5\nBo,2')

@@ -143,7 +143,7 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    'signs nothing without the hash of the plan, or after a code was replaced',
+    'signs nothing without the hash of the plan, or after a code was replaced @long',
     atAMeeting(async (scene) => {
       const { press, sees, word, record, replaceCode } = scene
       await word('Treasurer')
@@ -159,7 +159,7 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    'passes the rolls of all motions in one encrypted file, and unlocks only this meeting',
+    'passes the rolls of all motions in one encrypted file, and unlocks only this meeting @long',
     atAMeeting(async ({ browser, chain, roster, motions, press, sees, record }) => {
       const { registrars } = record(0).draft
       const step = { networkId: chain.networkId, election: roster, step: 'motions', registrars }
@@ -178,7 +178,7 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    "signs another registrar's reason only after showing it",
+    "signs another registrar's reason only after showing it @long",
     atAMeeting(async (scene) => {
       const { chain, press, sees, word, act, record, vote } = scene
       const ask = (kind: 'open' | 'close'): void => {

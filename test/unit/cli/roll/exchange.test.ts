@@ -298,7 +298,7 @@ describe('an exchange that was open for seconds', () => {
 const at = (seconds: number): number => GENESIS_TIME + 1000 * seconds
 
 describe('groups of voters that the administrator leaves out', () => {
-  it('are all named by each command, whether their exchange was abandoned or does not count', async () => {
+  it('are all named by each command, whether their exchange was abandoned or does not count @long', async () => {
     const chain = aChain()
     const election = aDraft({ ...thresholdTrustees(3, 2), opensAt: at(1000), closesAt: at(2000) })
     const sizes = [1n, 99n, 5n, 7n, 9n].map((weight) => ({ weight, groups: weight === 9n ? 2 : 1 }))

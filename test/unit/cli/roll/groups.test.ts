@@ -127,7 +127,7 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       assert.ok(isAccepted(0))
     }))
 
-  it('is warned of rolls that are not accepted, because their maker can still replace them', () =>
+  it('is warned of rolls that are not accepted, because their maker can still replace them @long', () =>
     withGroups(async ({ sign, register }) => {
       const { stderr } = await sign(0, register(0, 'Ada', 'Ben'), register(1, 'Cy', 'Dora'))
       assert.match(stderr, /NOT COMPARED: .* 2 other exchanges.*can still be replaced/)
@@ -214,7 +214,7 @@ describe('the register of an exchanged roll: a registrar of an election with exc
     })
   })
 
-  it('signs a roll of which another registrar has published a copy in the reserve of another weight', async () => {
+  it('signs a roll of which another registrar has published a copy in the reserve of another weight @long', async () => {
     const chain = aTicketChain()
     const sizes = [1n, 5n].map((weight) => ({ weight, groups: 1 }))
     const { exchanges } = draftExchanges(chain, sizes)

@@ -4,8 +4,9 @@ import { strict as assert } from 'node:assert'
 import { Count } from '../../../../client/archive/count.ts'
 import { exportArchive } from '../../../../client/archive/export.ts'
 import { createReader } from '../../../../client/connect.ts'
+import { PsephosError } from '../../../../client/error.ts'
 import { asResult, type Client, createRecount, type TallyCheck } from '../../../../client/index.ts'
-import { equalBytes, ok, refuse, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
+import { equalBytes, ok, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import {
   type ArchivePart,
@@ -305,7 +306,8 @@ async function recount(
     peers: ['peer'],
     transport: { dial: async () => 'peer', peers: () => [], request },
     client: {
-      transaction: async (id: Uint8Array) => (fails(reads++) ? refuse('unreachable', '') : ok(stored(id))),
+      transaction: async (id: Uint8Array) =>
+        fails(reads++) ? Promise.reject(new PsephosError('no-peer', '')) : stored(id),
     },
     clock: { monotonic: () => 0, pause: async () => {} },
     startVerifier: () => ({ verify, stop: async () => {} }),

@@ -108,7 +108,7 @@ describe('the terms: an election whose times differ from those in the file of it
     const chain = aChain(aGenesis({ trustees: draft.mandatoryTrustees }))
     extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
     const network = {
-      offices: async () => ({ value: { ...chain.genesis, next: chain.genesis, nameOf: () => '' } }),
+      knownOffices: async () => ({ ...chain.genesis, next: chain.genesis, nameOf: () => '' }),
     }
     const record = recordOf(chain, uuid)
     const { text } = await custodySection({ texts: TEXTS, network } as never, { record } as never)

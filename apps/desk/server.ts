@@ -24,7 +24,7 @@ import { NetworkCache } from './model/network-cache.ts'
 import { PRACTICE, Practice } from './model/practice/practice.ts'
 import { Work } from './model/work.ts'
 import { readForm } from './pages/forms.ts'
-import { link, linkButton, paragraph } from './pages/frame/components.ts'
+import { linkButton, paragraph } from './pages/frame/components.ts'
 import { documentOf, type Layout } from './pages/frame/document.ts'
 import { problemHtml, problemText } from './pages/frame/problem.ts'
 import { PLAN_FIELD } from './pages/frame/signing.ts'
@@ -325,10 +325,7 @@ async function answerOf(
 ): Promise<PageResponse> {
   const { texts } = request
   if (page === undefined)
-    return {
-      title: texts.noPage,
-      body: paragraph(link('elections', texts.noPageStory)),
-    }
+    return { title: texts.noPage, body: paragraph(linkButton('elections', texts.elections.title)) }
   if (request.network === undefined && page.needsNoNetwork !== true) return { goTo: 'network' }
   if (http.method !== 'POST' || page.submit === undefined) return page.show(request)
   const type = http.headers['content-type'] ?? ''

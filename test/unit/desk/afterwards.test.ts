@@ -322,7 +322,10 @@ describe('an election at the desk', () => {
       const tomorrow = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)
       await browser.send('put-away', { election, does: 'until', until: tomorrow })
       const asked = await browser.open(`destroy?election=${election}&what=register`)
-      assert.match(asked.text, /if somebody contests.*whether a certain person has voted.*lost permanently/s)
+      assert.match(
+        asked.text,
+        /if somebody contests.*whether a certain person has voted.*cannot undo this step/s,
+      )
       // A desk that was killed while it deleted codes has left a part of them.
       await mkdir(join(own, 'credentials.new-killed'))
       const draft = join(own, `.${randomUUID()}`)

@@ -158,7 +158,7 @@ describe('an election whose voters log in, at the desk', () => {
         complete: 'yes',
         passphrase: PASSPHRASE,
       })
-      assert.match(done.text, /You have signed this list/)
+      assert.match(done.text, /You have signed the list/)
       const [roll] = recordOf(chain, election).rolls
       assert.equal(roll?.signers.length, 1)
       const body = { kind: 'rollSignature', uuid: election, rollHash: roll.hash } as const
@@ -192,7 +192,7 @@ describe('an election whose voters log in, at the desk', () => {
         complete: 'yes',
         passphrase: PASSPHRASE,
       })
-      assert.match(done.text, /You have signed this list/)
+      assert.match(done.text, /You have signed the list/)
       assert.equal(recordOf(chain, reserve!.uuid).rolls[0]?.signers.length, 1)
     }))
 

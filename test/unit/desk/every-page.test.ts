@@ -66,7 +66,7 @@ describe('every page of the desk', () => {
         pages = await checkAll(await scene.restart(), election)
         shows('Next: See and announce the result', 'election')
         shows(at(closesAt), 'result')
-        shows('lost permanently', 'destroy')
+        shows('cannot undo this step', 'destroy')
         const last = await scene.restart()
         await last.send('result', { election })
         assert.match((await last.open(`election?election=${election}`)).text, /Next: Archive/)

@@ -119,7 +119,7 @@ describe('e-mails at the desk', () => {
           const given = (text: string) => ({
             [oauth.kind]: oauth.kind === 'google' ? Buffer.from(text) : text,
           })
-          const missing = /Paste the client secret|Choose the key file/
+          const missing = /Paste the client secret|Choose a file/
           const save = async (more: object): Promise<string> =>
             (
               await browser.send('mail-server', {
@@ -163,7 +163,7 @@ describe('e-mails at the desk', () => {
         )
         assert.match(overview.text, /Dora.*Eve.*eve@athens/s)
         const first = await browser.open(pageOf('notice'))
-        assert.match(first.text, /First, enter the details of your office’s mail server/)
+        assert.match(first.text, /Set up the mail server/)
 
         const fields = settingsOf(server)
         const wrong = await browser.send('mail-server', { ...fields, host: 'a b', from: 'x' })

@@ -314,7 +314,7 @@ describe('the list of who has voted', () => {
         until: '2099-01-01',
         passphrase: PASSPHRASE,
       }
-      assert.match((await browser.send('attendance', make)).text, /only make this list when voting is over/)
+      assert.match((await browser.send('attendance', make)).text, /Voting must end first/)
       closeElection(chain, election)
       browser = await scene.restart()
       assert.match((await browser.open(`voting?election=${election}`)).text, /List of who has voted/)
@@ -345,10 +345,7 @@ describe('the list of who has voted', () => {
         /The list of who has voted on .* must be destroyed now/,
       )
       assert.match((await browser.open(`attendance?election=${election}`)).text, /Destroy this list now/)
-      assert.match(
-        (await browser.send('attendance', { election, does: 'destroy' })).text,
-        /The list was deleted on/,
-      )
+      assert.match((await browser.send('attendance', { election, does: 'destroy' })).text, /Deleted on/)
       assert.deepEqual(
         (await readdir(place)).filter((name) => name.startsWith('who-voted')),
         [],

@@ -75,7 +75,7 @@ async function screenOf(
     ? [linkTo('draft', { election: draft.uuid }), texts.draft.title]
     : ['elections', texts.elections.title]
   const hasRules = await takesRules(request)
-  if (draft && !hasRules) return { title: t.title, back, body: paragraph(t.needsUpgrade) }
+  if (draft && !hasRules) return { title: t.title, back, body: paragraph(texts.needsUpgrade) }
   const { name = '', colour = '', logo = '' } = organiser ?? {}
   const files = await filesForForm({ organiser }, (draft ?? request.folder).path)
   const darker = darkerShade(colour)
@@ -99,7 +99,7 @@ async function screenOf(
   ]
   const body = [
     paragraph(joinSentences([t.story, !draft && t.forNew])),
-    !hasRules && paragraph(t.needsUpgrade),
+    !hasRules && paragraph(texts.needsUpgrade),
     organiser && sheet(organiserHtml(organiser, pictureIn(files.get(`logo ${logo}`)))),
     postForm(draft ? 'draft-look' : 'look', fields, uploading(texts)),
   ]

@@ -9,7 +9,6 @@ import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { details, heading, link, list, paragraph, stack, withDetailBelow } from '../frame/components.ts'
-import { workReport } from '../frame/working.ts'
 import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
 import { copyHtml } from './copy.ts'
 import { changeWords } from './parts.ts'
@@ -44,7 +43,6 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
   return {
     title: t.title,
     body: [
-      workReport(request, linkTo('changes', { election: uuid })),
       await courseHtml(request, record),
       requests.length > 0 && [heading(t.requests), requests],
       offers.length > 0 && [heading(t.offers), list(offers, 'tasks')],

@@ -1,6 +1,5 @@
 /** Draws the form of each step of a draft, and reads the submitted form. */
 import { randomUUID } from 'node:crypto'
-import { joinSentences } from '../../../../client/format/index.ts'
 import { present } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
@@ -59,7 +58,6 @@ export function placeOf(step = '', into = ''): FormPlace {
 
 export function draftForm(texts: Texts, view: DraftView): Html {
   const { draft, version, step = 'details', into } = view
-  const t = texts.draft
   const content = [
     hidden('version', version),
     hidden('window', randomUUID()),
@@ -67,7 +65,7 @@ export function draftForm(texts: Texts, view: DraftView): Html {
     defaultButton(texts),
     into ? translationFields(texts, draft, into) : FORMS[step].draw(texts, view),
     actions(button(texts.continue, 'check'), button(texts.save, 'save', 'secondary')),
-    paragraph('', { role: 'status', id: 'saving', 'data-saved': t.saved, 'data-unsaved': t.unsaved }),
+    paragraph('', { role: 'status', id: 'saving', 'data-saved': texts.saved, 'data-unsaved': texts.unsaved }),
   ]
   return electionForm('draft', draft.uuid, content, { 'data-saves': 'saving', ...uploading(texts) })
 }
@@ -101,7 +99,7 @@ export function draftFrom(form: Form, before: DraftContent, context: Context): D
 
 function detailFields(texts: Texts, { draft, errors, hasRules, files }: DraftView): Content {
   const t = texts.draft
-  const hint = joinSentences([t.descriptionHint, texts.look.markdownHint])
+  const hint = texts.look.markdownHint
   return [
     field({ name: 'name', label: t.name, hint: t.nameHint, value: draft.name }, errors),
     field({ name: 'description', label: t.description, hint, value: draft.description, lines: 4 }, errors),

@@ -23,7 +23,6 @@ import { type Form, withFields } from '../forms.ts'
 import { block, linkButton, paragraph } from '../frame/components.ts'
 import { quietAnswer } from '../frame/downloads.ts'
 import { problemText } from '../frame/problem.ts'
-import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -99,7 +98,6 @@ async function writing(
     errors,
     body: [
       stepsHtml(texts, uuid, step),
-      workReport(request, linkTo('draft', { election: uuid })),
       hasPreview && !into ? block({ class: 'beside' }, [form, previewFrame(texts, uuid)]) : form,
     ],
   }

@@ -7,6 +7,7 @@ import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/
 import { statedMethod } from '../../../../core/election/internal.ts'
 import type { QuestionRule, Rules } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { loadTexts as loadResults, type Texts as ResultTexts } from '../../../locales/compiled/results.ts'
 import { loadTexts } from '../../../locales/compiled/rules.ts'
 import { rangeValues } from '../../../locales/index.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
@@ -33,11 +34,13 @@ import type { DraftWarning } from './warnings.ts'
 /** The desk's texts together with the texts of rules. */
 export interface DraftWords extends RuleWords {
   readonly texts: Texts
+  readonly choiceRule: ResultTexts['rule']
 }
 
 /** Loads the texts of rules in the desk's language. */
 export async function draftWords(texts: Texts): Promise<DraftWords> {
-  return { texts, rules: await loadTexts(texts.tag), format: formatOf(texts), name: isolated }
+  const { rule: choiceRule } = await loadResults(texts.tag)
+  return { texts, choiceRule, rules: await loadTexts(texts.tag), format: formatOf(texts), name: isolated }
 }
 
 /** Draws what voters read before the questions. */
@@ -64,7 +67,7 @@ export function questionsHtml(
     questions.map((question, i) =>
       section({ class: 'ballot' }, [
         subheading([numberOf(i), userText(question.question)]),
-        remark(userText(ruleOf(texts, question))),
+        remark(userText(ruleOf(words, question))),
         gradesHtml(question),
         blankHtml(texts, question),
         notesHtml(texts, look, i),
@@ -87,11 +90,11 @@ function sentences(lines: readonly string[]): Html | undefined {
 }
 
 /** Says how voters answer a question: by choosing, ranking or grading. */
-function ruleOf(texts: Texts, question: AnyQuestion): string {
+function ruleOf({ texts, choiceRule }: DraftWords, question: AnyQuestion): string {
   const t = texts.draft
   if (isLists(question)) return t.counted.listsRule
   if (!isNumbers(question))
-    return t.rule({ ...rangeValues(question.min, question.max), isBlankAllowed: question.blank })
+    return choiceRule({ ...rangeValues(question.min, question.max), isBlankAllowed: question.blank })
   const { method, settings, grades = [] } = statedMethod(question) ?? {}
   if (grades.length > 0)
     return `${t.counted.gradeRule({ grades: grades.join(', ') })} ${t.counted.bestGrade} (${grades[0]})`

@@ -24,7 +24,6 @@ import { button, electionForm, field } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { reasonHtml } from '../frame/reason.ts'
 import { type Signing, signingPage } from '../frame/signing.ts'
-import { workReport } from '../frame/working.ts'
 import {
   type DeskNotice,
   linkTo,
@@ -59,7 +58,7 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
     return { title, body: [steps, paragraph(t.refused), reasonHtml(texts, reason, exact)] }
   }
   const next = stepLink(uuid, 'review')
-  const summary = [steps, workReport(request, next), await planHtml(request, election, draft, plan.value)]
+  const summary = [steps, await planHtml(request, election, draft, plan.value)]
   if (situation.administrator === undefined)
     return {
       title,
@@ -142,7 +141,10 @@ function accessHtml(texts: LocalTexts, content: DraftContent, plan: PublicationP
     first && t.listBefore({ time: time(opensAt) }),
   ]
   const hint = plan.poll && first ? t.oneVoteEach : t.access[access].hint
-  return [paragraph(t.access[access].text), details(t.schedule, [paragraph(hint), list(steps)])]
+  return [
+    paragraph(t.access[access].text),
+    details(texts.elections.parts.before, [paragraph(hint), list(steps)]),
+  ]
 }
 
 async function moreHtml(texts: Texts, { uuid, folder, situation }: DeskElection): Promise<Content> {

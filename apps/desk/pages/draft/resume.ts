@@ -25,7 +25,7 @@ async function resume(request: PageRequest, election: DeskElection, form?: Form)
   const title = texts.look.resume
   const next = linkTo('publish-files', fields)
   const summary = [
-    workReport(request, next) ?? workReport(request, linkTo('publish', fields)),
+    request.work.at(next) === undefined && workReport(request, linkTo('publish', fields)),
     paragraph(texts.errors['files-missing']),
   ]
   const plan = election.situation.administrator && (await planAgain(request, election))

@@ -162,7 +162,8 @@ function budgetField(view: QuestionView, key: 'budget' | 'currency' | 'minimumVo
   const t = texts.decision
   const more = key === 'currency' ? { class: 'amount' } : AMOUNT
   const value = textIn(question[key])
-  return field({ name: `${key}-${number}`, label: t[key], hint: t[`${key}Hint`], value, more }, errors)
+  const hint = key !== 'minimumVotes' && { hint: t[`${key}Hint`] }
+  return field({ name: `${key}-${number}`, label: t[key], ...hint, value, more }, errors)
 }
 
 function tieFields(

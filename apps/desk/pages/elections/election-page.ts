@@ -1,13 +1,13 @@
 /**
  * The shared wrapper for all pages about one election. It loads the election, and adds its name, the
- * deadline of the page's task, and a link back to all tasks.
+ * deadline of the page's task, the error of its last background work, and a link back to all tasks.
  */
 
 import { type DeskElection, loadElection } from '../../model/situation.ts'
 import type { Form } from '../forms.ts'
 import { linkButton, paragraph } from '../frame/components.ts'
 import { about } from '../frame/subject.ts'
-import { workingScreen } from '../frame/working.ts'
+import { workingScreen, workReport } from '../frame/working.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse, type Screen, type Subject } from '../page.ts'
 import { detourOf } from '../series/routes.ts'
 import { pageDeadline } from './task-parts.ts'
@@ -87,7 +87,11 @@ async function withElection(
     return {
       back: [linkTo('election', { election: uuid }), request.texts.draft.toTasks],
       ...answer,
-      body: [!hasDeadline && pageDeadline(local.texts, election.situation, path), answer.body],
+      body: [
+        !hasDeadline && pageDeadline(local.texts, election.situation, path),
+        workReport(local, linkTo(path, { election: uuid })),
+        answer.body,
+      ],
     }
   })
 }
@@ -95,6 +99,5 @@ async function withElection(
 /** Returns the "not found" page for an unknown election, or for an unknown file or voter of an election. */
 export function unknownElection({ texts }: PageRequest): Screen {
   const t = texts.elections
-  const body = [paragraph(t.unknownStory), paragraph(linkButton('elections', t.title))]
-  return { title: t.unknown, body }
+  return { title: t.unknown, body: paragraph(linkButton('elections', t.title)) }
 }

@@ -29,8 +29,8 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
   const t = texts.enrolment
   const task = findTask(situation, 'exchanged')
   if (task?.state !== 'todo') {
-    const text = task?.obstacle === undefined ? t.signed : texts.elections.obstacles[task.obstacle]
-    return { title: t.exchangedTitle, body: outcomeHtml(request, election, 'exchanged', text) }
+    const text = task?.obstacle === undefined ? texts.compare.done : texts.elections.obstacles[task.obstacle]
+    return { title: t.exchangedTitle, body: outcomeHtml(request, election, text) }
   }
   const records = livingExchanges(situation).map(({ record }) => record)
   const sizes = records.map(({ draft, roll, voted }) => ({

@@ -46,7 +46,6 @@ import { savedFile } from '../frame/downloads.ts'
 import { button, choices, electionFileForm, electionForm, field, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { reasonHtml } from '../frame/reason.ts'
-import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -88,7 +87,7 @@ async function screenOf(
   const { texts, now } = request
   const { uuid, journal, folder, slowest } = election
   const t = texts.enrolment
-  const common = { title: t.title, errors }
+  const common = { title: texts.elections.tasks.enrolment, errors }
   if (slowest === undefined || journal.voters === undefined) {
     const obstacle = slowest === undefined ? 'not-published' : 'no-voters'
     return { ...common, body: paragraph(texts.elections.obstacles[obstacle]) }
@@ -112,9 +111,8 @@ async function screenOf(
     ...common,
     notices: [{ rank: 'act', when: content.text !== '', content }],
     body: [
-      workReport(request, linkTo('enrolment', { election: uuid })),
       counted !== undefined && countedHtml(request, election, counted),
-      agreement?.isSigned && paragraph(t.signed),
+      agreement?.isSigned && paragraph(texts.compare.done),
       counted && filesHtml(request, election, counted),
       counted &&
         (overlap
@@ -168,7 +166,15 @@ function countedHtml(
     hasMissing && paragraph(linkButton(linkTo('missing', { election: uuid }), t.saveMissing, 'secondary')),
     hasMissing &&
       isOpen &&
-      details(t.remind, readyText(texts, 'reminder', t.remind, t.reminder({ election: name, until }))),
+      details(
+        t.remind,
+        readyText(
+          texts,
+          'reminder',
+          t.remind,
+          texts.elections.message({ body: t.reminder({ election: name, until }) }),
+        ),
+      ),
     faults.length > 0 && stack([heading(t.faults), faultList(texts, counted)]),
   ])
 }
@@ -226,7 +232,7 @@ function nextStep(
   if (rolls.length === 0) return stack([missing, paragraph(t.nobody)])
   const options = [
     { value: 'yes', text: t.completeYes },
-    { value: 'no', text: t.completeNo },
+    { value: 'no', text: texts.noOrUnsure },
   ]
   const question = { name: 'complete', legend: t.complete, hint: t.completeHint, value: '', options }
   // If some people are in two groups, the clerk can sign anyway as a last resort. Offer this only if the
@@ -261,7 +267,7 @@ async function bring(request: PageRequest, election: DeskElection, form: Form): 
   const expected = expectedNow(election)
   if (expected === undefined) return undefined
   const file = await form.file('evidence')
-  if (file === undefined) return screenOf(request, election, { evidence: request.texts.enrolment.noFile })
+  if (file === undefined) return screenOf(request, election, { evidence: request.texts.noFile })
   await request.work.begin(linkTo('enrolment', { election: election.uuid }), (reporter) =>
     bringEvidence(election.folder, file.bytes, expected, reporter),
   )
@@ -305,7 +311,7 @@ async function sign(request: PageRequest, election: DeskElection, form: Form): P
         const counted = isStale(seen, expected) ? await countAgain(folder, expected, session.reporter) : seen
         const isSame = isSignable(counted, now) && (await outcomeOf(folder, counted)) === approved
         if (!isSame || (isDoubtful(election, counted) && !isComplete))
-          throw new OfficeError('count-changed', 'the new count differs, so nothing was signed')
+          throw new OfficeError('plan-changed', 'the new count differs, so nothing was signed')
         await signAll(request, election, counted, content.source, session)
         await confirmCount(folder)
       },

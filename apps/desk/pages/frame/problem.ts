@@ -20,8 +20,14 @@ export function codeOf(error: unknown): string | undefined {
 /** Returns the text for an error. */
 export function problemText(texts: Texts, error: unknown): string {
   const code = codeOf(error)
-  if (code === 'plan-changed') return texts.signing.changed
-  const known: Readonly<Record<string, string>> = texts.errors
+  const known: Readonly<Record<string, string>> = {
+    ...texts.errors,
+    'plan-changed': texts.signing.changed,
+    'passphrase-missing': texts.signing.locked,
+    'wrong-phase': texts.errors.refused,
+    'credentials-invalid': texts.errors['roll-invalid'],
+    'roll-differs': texts.errors['people-differ'],
+  }
   return (code === undefined ? undefined : known[code]) ?? texts.errors.unknown
 }
 

@@ -24,7 +24,7 @@ export const invitationPage: Page = {
 function screenOf({ texts }: PageRequest, errors: FieldErrors = {}, id = ''): Screen {
   const t = texts.invitation
   const more = { ...VERBATIM, class: 'id' }
-  const hint = Object.keys(errors).length > 0 ? t.fileAgain : t.fileHint
+  const again = Object.keys(errors).length > 0 && { hint: t.fileAgain }
   return {
     title: t.title,
     back: ['network', texts.network.title],
@@ -32,7 +32,7 @@ function screenOf({ texts }: PageRequest, errors: FieldErrors = {}, id = ''): Sc
     body: [
       paragraph(t.story),
       fileForm('invitation', [
-        field({ name: 'invitation', label: t.file, hint, type: 'file' }, errors),
+        field({ name: 'invitation', label: t.file, type: 'file', ...again }, errors),
         field({ name: 'id', label: texts.network.idName, hint: t.idHint, lines: 2, value: id, more }, errors),
         actions(button(texts.network.find)),
       ]),
@@ -46,7 +46,7 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
   const t = texts.invitation
   const wrong = (errors: FieldErrors): Screen => screenOf(request, errors, form.text('id'))
   const file = await form.file('invitation')
-  if (file === undefined) return wrong({ invitation: t.noFile })
+  if (file === undefined) return wrong({ invitation: texts.noFile })
   const invitation = decodeInvitation(file.bytes)
   if (!invitation.ok) return wrong({ invitation: t.badFile })
   const trust = requireGenesis(invitation.value.genesis)

@@ -64,7 +64,7 @@ async function screenOf({ texts, folder }: PageRequest, errors: FieldErrors = {}
 async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
   const { texts, folder } = request
   const copy = await form.file('copy')
-  if (copy === undefined) return screenOf(request, { copy: texts.keys.noCopy })
+  if (copy === undefined) return screenOf(request, { copy: texts.noFile })
   const isCopy =
     copy.bytes.length <= MAX_KEY_FILE_BYTES && (await showBackup(folder, copy.bytes)) !== undefined
   return isCopy ? { goTo: 'backup' } : screenOf(request, { copy: texts.keys.badCopy })

@@ -120,7 +120,7 @@ function getting({ texts }: PageRequest, office: DeskOffice, errors: FieldErrors
       heading(t.bring),
       fileForm('key', [
         hidden('office', office),
-        field({ name: 'file', label: t.file, hint: t.fileHint, type: 'file' }, errors),
+        field({ name: 'file', label: t.file, type: 'file' }, errors),
         field(
           {
             name: 'file-passphrase',
@@ -178,7 +178,7 @@ async function takeFile(
 ): Promise<FieldErrors> {
   const t = texts.keys
   const file = await form.file('file')
-  if (file === undefined) return { file: t.noFile }
+  if (file === undefined) return { file: texts.noFile }
   const passphrase = normalisePassphrase(form.exact('file-passphrase'))
   if (faultOfPassphrase(passphrase) !== undefined) return { 'file-passphrase': t.shortPassphrase }
   let key: Uint8Array

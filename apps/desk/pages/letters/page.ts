@@ -93,7 +93,7 @@ async function screenOf(
   const { uuid, journal, situation, folder } = election
   const t = texts.letters
   const task = findTask(situation, 'letters')
-  const common = { title: t.title, errors }
+  const common = { title: texts.elections.tasks.letters, errors }
   if (task === undefined || task.obstacle !== undefined)
     return {
       ...common,

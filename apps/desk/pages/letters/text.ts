@@ -124,7 +124,7 @@ function screenOf(
   })
   return {
     title: t.title,
-    back: [back, texts.letters.title],
+    back: [back, texts.elections.tasks.letters],
     errors,
     body: [
       electionForm(
@@ -137,7 +137,7 @@ function screenOf(
             t.allFields,
             facts(fields.map(([name, meaning]) => [html`<code dir="ltr">{${name}}</code>`, meaning])),
           ),
-          actions(button(t.save, 'save'), button(t.reset, 'reset', 'plain')),
+          actions(button(t.save, 'save'), button(texts.resetText, 'reset', 'plain')),
         ],
         { id: PATH, 'data-warns': true },
       ),

@@ -83,8 +83,8 @@ async function screenOf(
   const { election } = mails
   const t = texts.mail
   const common = {
-    title: t.mailings[mailing].name,
-    back: [linkTo('mail', { election: election.uuid }), t.title] as const,
+    title: t.mailings[mailing],
+    back: [linkTo('mail', { election: election.uuid }), texts.elections.tasks.mail] as const,
     errors,
   }
   if (mails.obstacle === undefined && needsWarning(mails, mailing))
@@ -191,7 +191,7 @@ async function example(
     mailing === 'codes' && paragraph(texts.letters.falseCode),
     details(t.changeText, [
       await writing(request, { mails, mailing, errors }),
-      mailingForm(mails, mailing, [button(t.resetText, 'reset', 'plain')]),
+      mailingForm(mails, mailing, [button(texts.resetText, 'reset', 'plain')]),
     ]),
     paragraph(t.sendStory({ minutes: Math.max(1, Math.ceil(count / server.pace)) })),
     mailingForm(mails, mailing, [

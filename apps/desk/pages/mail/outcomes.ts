@@ -74,7 +74,6 @@ export function outcomes(request: PageRequest, view: MailingView): Html | undefi
     details(
       t.one,
       [
-        paragraph(t.oneStory),
         mailingForm(mails, mailing, searchFields(request.texts, errors, form?.text('name'))),
         form?.text('does') === 'find' &&
           errors.name === undefined &&

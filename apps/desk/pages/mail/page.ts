@@ -37,22 +37,22 @@ function screenOf(request: PageRequest, mails: ElectionMail): Screen {
   const { texts, work } = request
   const { election, recipients, record, server } = mails
   const t = texts.mail
+  const title = texts.elections.tasks.mail
   const obstacle = obstacleText(request, mails)
-  if (obstacle !== undefined) return { title: t.title, body: paragraph(obstacle) }
+  if (obstacle !== undefined) return { title, body: paragraph(obstacle) }
   const without = recipients.filter(({ address }) => address === undefined)
-  if (without.length === recipients.length) return { title: t.title, body: paragraph(t.noAddresses) }
+  if (without.length === recipients.length) return { title, body: paragraph(t.noAddresses) }
   const standing = (mailing: Mailing): string => {
     const { settled, voters } = record.progressOf(mailing)
     if (work.at(placeOf(mails, mailing))?.state === 'running' || (voters > 0 && !record.isDone(mailing)))
-      return t.progress({ settled, all: voters })
+      return t.handedOver({ settled, all: voters })
     if (record.isDone(mailing)) return t.done
     return isInTime(mails, mailing) || !isEarly(mails) ? t.states.waiting : t.notYet
   }
   return {
-    title: t.title,
+    title,
     body: [
       outdatedListHtml(texts, election),
-      paragraph(t.story),
       hasDigits(election.situation) && paragraph(textOf((all) => all.returnCodes.onlyLetters, texts.tag)),
       server.isTested
         ? paragraph(
@@ -71,8 +71,8 @@ function screenOf(request: PageRequest, mails: ElectionMail): Screen {
       list(
         mailingsOf(election).map((mailing) =>
           stack([
-            rowLink(placeOf(mails, mailing), t.mailings[mailing].name, standing(mailing)),
-            remark(t.mailings[mailing].about),
+            rowLink(placeOf(mails, mailing), t.mailings[mailing], standing(mailing)),
+            mailing === 'notice' && remark(t.noticeHint),
           ]),
         ),
         'tasks',

@@ -5,7 +5,7 @@ import type { Html } from '../../../office/html.ts'
 import type { Mailing } from '../../../office/mail/text.ts'
 import type { ElectionMail } from '../../model/mail.ts'
 import type { Form } from '../forms.ts'
-import { type Content, linkButton, paragraph, stack } from '../frame/components.ts'
+import { type Content, linkButton, paragraph } from '../frame/components.ts'
 import { electionFileForm, hidden } from '../frame/fields.ts'
 import { type FieldErrors, linkTo } from '../page.ts'
 
@@ -14,13 +14,9 @@ export function mailingForm({ election }: ElectionMail, mailing: Mailing, conten
   return electionFileForm('mailing', election.uuid, [hidden('mailing', mailing), content])
 }
 
-/** Draws a note that the mail server must be set up first, with a link to its settings. */
+/** Draws the link to the mail server's settings, which the clerk must enter first. */
 export function serverFirst(texts: Texts, { election }: ElectionMail): Html {
-  const t = texts.mail
-  return stack([
-    paragraph(t.serverFirst),
-    paragraph(linkButton(linkTo('mail-server', { election: election.uuid }), t.setServer)),
-  ])
+  return paragraph(linkButton(linkTo('mail-server', { election: election.uuid }), texts.mail.setServer))
 }
 
 /** A mailing as its page shows it, with the form that was sent and its errors. */

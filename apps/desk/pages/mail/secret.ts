@@ -76,7 +76,7 @@ export async function secretFrom(
 /** Returns the form error for a missing secret. */
 export function missingSecret({ texts }: PageRequest, server: MailServer): FieldErrors {
   const signIn = signInOf(server)
-  return { [signIn]: texts.mailServer.faults[signIn] }
+  return { [signIn]: signIn === 'google' ? texts.noFile : texts.mailServer.faults[signIn] }
 }
 
 export function rememberSecret(folder: DeskFolder, server: MailServer, secret: string): void {

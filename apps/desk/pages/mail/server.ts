@@ -84,7 +84,7 @@ function screenOf(
   ])
   return {
     title: t.title,
-    back: [back, texts.mail.title],
+    back: [back, texts.elections.tasks.mail],
     errors,
     body: hasArrived
       ? [
@@ -126,10 +126,11 @@ function fieldsOf(texts: Texts, settings: MailServer, errors: FieldErrors): Html
         name: 'encryption',
         legend: t.encryption,
         value: encryption,
-        options: (['starttls', 'tls', 'none'] as const).map((value) => {
-          const { name: text, about: hint } = t.encryptions[value]
-          return { value, text, hint }
-        }),
+        options: [
+          { value: 'starttls', text: 'STARTTLS' },
+          { value: 'tls', text: 'TLS' },
+          { value: 'none', text: t.unencrypted, hint: t.unencryptedHint },
+        ],
       },
       errors,
     ),
@@ -229,14 +230,16 @@ function mistakesOf(texts: Texts, server: MailServer, to: string): FieldErrors {
   const isAddress = (text: string): boolean => addressIn(text) === text
   return {
     ...(!/^[\p{L}\p{N}.:-]+$/u.test(host) && { host: t.host }),
-    ...(!isNumber(port, 65_535) && { port: t.port }),
-    ...(!isAddress(from) && { from: t.address }),
-    ...(replyTo !== '' && !isAddress(replyTo) && { replyTo: t.address }),
-    ...(!isNumber(pace, MAILS_PER_MINUTE_MAX) && { pace: t.pace({ most: MAILS_PER_MINUTE_MAX }) }),
+    ...(!isNumber(port, 65_535) && { port: texts.numberRange({ min: 1, max: 65_535 }) }),
+    ...(!isAddress(from) && { from: texts.badAddress }),
+    ...(replyTo !== '' && !isAddress(replyTo) && { replyTo: texts.badAddress }),
+    ...(!isNumber(pace, MAILS_PER_MINUTE_MAX) && {
+      pace: texts.numberRange({ min: 1, max: MAILS_PER_MINUTE_MAX }),
+    }),
     ...(exposesToken(server) && { encryption: t.encryption }),
     ...(oauth?.kind === 'microsoft' && !isTenant(oauth.tenant) && { tenant: t.id }),
     ...(oauth?.kind === 'microsoft' && oauth.clientId === '' && { clientId: t.id }),
-    ...(!isAddress(to) && { to: t.address }),
+    ...(!isAddress(to) && { to: texts.badAddress }),
   }
 }
 

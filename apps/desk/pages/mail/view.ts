@@ -34,6 +34,7 @@ export async function textOf(request: PageRequest, mails: ElectionMail, mailing:
       provisions?.closing && !provisions.opensByHand
         ? phrasesIn(texts.tag).movable({ time: closes })
         : closes,
+    hasCode: mailing === 'codes',
     isAbsent: mailing === 'absent',
     page: safePage,
     hasPage: safePage !== '',
@@ -41,7 +42,7 @@ export async function textOf(request: PageRequest, mails: ElectionMail, mailing:
     hasContact: safeContact !== '',
   }
   const { subject, text } = texts.mail.ready[mailing === 'absent' ? 'reminder' : mailing]
-  return { subject: subject(facts), text: text(facts) }
+  return { subject: subject(facts), text: texts.mail.frame({ ...facts, body: text(facts) }) }
 }
 
 /**

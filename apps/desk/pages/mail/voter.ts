@@ -64,13 +64,13 @@ function screenOf(
   const more = { inputmode: 'email', spellcheck: 'false', autocomplete: 'off' }
   return {
     title: t.one,
-    back: [placeOf(mails, mailing), t.mailings[mailing].name],
+    back: [placeOf(mails, mailing), t.mailings[mailing]],
     errors,
     body: [
       facts([
         [texts.voters.name, userText(name)],
         id !== undefined && [texts.voters.id, userText(id)],
-        [t.mailings[mailing].name, t.states[record.stateOf(mailing, voter).what]],
+        [t.mailings[mailing], t.states[record.stateOf(mailing, voter).what]],
       ]),
       !server.isTested
         ? serverFirst(texts, mails)
@@ -100,7 +100,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   const address = addressIn(typed)
   const password = await secretFrom(request, mails.server, form)
   const errors = {
-    ...(address === undefined && { address: texts.mail.badAddress }),
+    ...(address === undefined && { address: texts.badAddress }),
     ...(password === undefined && missingSecret(request, mails.server)),
   }
   if (address === undefined || password === undefined) return screenOf(request, found, errors, typed)

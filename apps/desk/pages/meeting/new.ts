@@ -81,7 +81,7 @@ async function screenOf(request: PageRequest, form: Form, errors: FieldErrors = 
   const { texts } = request
   const t = texts.meeting
   const frame = { title: t.new, back: ['elections', texts.elections.title] as const, errors }
-  if (!(await takesRules(request))) return { ...frame, body: paragraph(t.needsUpgrade) }
+  if (!(await takesRules(request))) return { ...frame, body: paragraph(texts.needsUpgrade) }
   if (!(await heldKey(request.folder, 'administrator')))
     return { ...frame, body: paragraph(texts.elections.obstacles['not-administrator']) }
   const labels = {
@@ -124,7 +124,7 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
   const file: Record<string, unknown> = { ...basics, ...look, oneBallot: form.text('oneBallot') === 'yes' }
   for (const { name, min, max } of NUMBERS) {
     const number = wholeIn(form.text(name)) ?? -1
-    if (number < min || number > max) errors[name] = texts.meeting.range({ min, max })
+    if (number < min || number > max) errors[name] = texts.numberRange({ min, max })
     if (number > 0) file[name] = number
   }
   if (Object.keys(errors).length > 0 || form.text('does') === 'back') return screenOf(request, form, errors)

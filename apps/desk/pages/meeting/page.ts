@@ -77,7 +77,7 @@ async function screenOf(
     workReport(request, place),
     isOver && paragraph(hall.over),
     motion && [
-      heading(`${t.motion({ number: motion.number })} · ${stages[motion.stage]}`),
+      heading(`${hall.motion({ number: motion.number })} · ${stages[motion.stage]}`),
       await motionHtml(texts, motion),
     ],
   ]

@@ -2,6 +2,7 @@
 
 import { isOnFloor, type Proceedings } from '../../../../client/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { readRuled } from '../../../office/drafts/rules.ts'
 import { wholeIn } from '../../../office/drafts/shares.ts'
 import {
@@ -47,12 +48,12 @@ async function show(request: PageRequest, meeting: Proceedings): Promise<PageRes
   return screenOf(request, meeting, kind === 'again' ? (worded ?? empty) : empty)
 }
 
-function screenOf(
+async function screenOf(
   { texts }: PageRequest,
   meeting: Proceedings,
   wording: Wording,
   errors: FieldErrors = {},
-): Screen {
+): Promise<Screen> {
   const { meeting: t, decision, draft } = texts
   const { question, description = '', answers, seats, majority: written, quorum } = wording
   const number = meeting.motions.length + 1
@@ -78,20 +79,14 @@ function screenOf(
           ),
         ]
   return {
-    title: t.motion({ number }),
+    title: (await loadResults(texts.tag)).hall.motion({ number }),
     back: [linkIn(meeting, 'meeting'), texts.back],
     errors,
     body: electionForm('motion', meeting.roster.record.draft.uuid, [
       meeting.motions.filter(isOnFloor).map((earlier) => paragraph(t.replaces({ number: earlier.number }))),
       hidden('number', `${number}`),
       field({ name: 'question', label: draft.questionText, value: question, lines: 2 }, errors),
-      field({
-        name: 'description',
-        label: draft.description,
-        hint: draft.descriptionHint,
-        value: description,
-        lines: 2,
-      }),
+      field({ name: 'description', label: draft.description, value: description, lines: 2 }),
       rule,
       shareFields(texts, { kind: 'quorum', name: 'quorum', label: decision.quorum, written: quorum }, errors),
       actions(button(t.put)),
@@ -139,7 +134,7 @@ async function submit(request: PageRequest, meeting: Proceedings, form: Form): P
   try {
     motionDraft(meeting, wording)
   } catch (error) {
-    const screen = screenOf(request, meeting, wording)
+    const screen = await screenOf(request, meeting, wording)
     return { ...screen, body: [largePanel(problemHtml(texts, error)), screen.body] }
   }
   // The clerk has typed the wording, and has seen only which number it gets.

@@ -28,7 +28,6 @@ import { savedFile } from '../frame/downloads.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -103,7 +102,6 @@ async function screenOf(
   const { uuid, folder, situation } = election
   const t = texts.attendance
   const common = { title: t.title, errors }
-  const report = workReport(request, linkTo('attendance', { election: uuid }))
   const until = await attendanceUntil(folder)
   if (until !== undefined)
     return {
@@ -116,13 +114,16 @@ async function screenOf(
           content: paragraph(t.isDue),
         },
       ],
-      body: [report, await madeHtml(request, election, until)],
+      body: await madeHtml(request, election, until),
     }
   const record = situation.slowest?.record
-  if (record === undefined || !hasCountBegun(record)) return { ...common, body: paragraph(t.notYet) }
+  if (record === undefined || !hasCountBegun(record))
+    return { ...common, body: paragraph(texts.elections.obstacles['not-closed']) }
   const { deletedAt } = await attendanceFile(folder).read()
   const gone =
-    deletedAt === undefined ? undefined : paragraph(t.deletedOn({ time: formatOf(texts).time(deletedAt) }))
+    deletedAt === undefined
+      ? undefined
+      : paragraph(texts.deletedOn({ time: formatOf(texts).time(deletedAt) }))
   if (!isRegistrar(situation) || (await registerOf(election)) === undefined)
     return { ...common, body: [gone, paragraph(t.noRegister)] }
   const typed = (name: 'reason' | 'until', type: 'text' | 'date', preset: string): Html => {
@@ -133,7 +134,6 @@ async function screenOf(
     ...common,
     notices: [{ rank: 'know', content: paragraph(t.danger) }],
     body: [
-      report,
       gone,
       paragraph(t.story),
       electionForm('attendance', uuid, [
@@ -162,7 +162,11 @@ async function madeHtml(
     paragraph(
       stack([
         linkButton(linkTo('attendance-file', { election: uuid, print: 1 }), t.print, 'secondary', NEW_TAB),
-        linkButton(linkTo('attendance-file', { election: uuid }), t.save, 'secondary'),
+        linkButton(
+          linkTo('attendance-file', { election: uuid }),
+          texts.afterwards.result.saveTable,
+          'secondary',
+        ),
       ]),
     ),
     paragraph(t.copies),
@@ -201,9 +205,11 @@ async function make(request: PageRequest, election: DeskElection, form: Form): P
   } as FieldErrors
   if (Object.keys(errors).length > 0) return screenOf(request, election, errors, form)
   const { client } = await network!.connection()
+  const { voters, voting } = texts
+  const words = { name: voters.name, number: voters.id, email: voters.email, way: t.wayColumn, ways: voting }
   await work.begin(place, (reporter) =>
     makeAttendance(folder, { reason, until }, (out) =>
-      writeAttendance(client, uuid, { register, out }, reporter, t.table),
+      writeAttendance(client, uuid, { register, out }, reporter, words),
     ),
   )
   return { goTo: place }

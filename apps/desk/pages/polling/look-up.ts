@@ -55,7 +55,8 @@ export async function helpHtml(
 ): Promise<Html> {
   const t = request.texts.voting
   const { uuid } = election
-  if ((await peopleOf(election)) === undefined) return stack([heading(t.help), paragraph(t.noRegister)])
+  if ((await peopleOf(election)) === undefined)
+    return stack([heading(t.help), paragraph(request.texts.noRegister)])
   return section({ id: 'help', tabindex: '-1' }, [
     heading(t.help),
     paragraph(t.helpStory),

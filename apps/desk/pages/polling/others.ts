@@ -80,14 +80,17 @@ export async function saveHtml(
 ): Promise<Content> {
   const t = request.texts.paper
   const plain = withLink(t.fileStory, linkTo('paper-file', { election: election.uuid }), PLAIN_NAME)
-  return [await handoverForm(request, election, 'paper', errors), details(t.plainFile, paragraph(plain))]
+  return [
+    await handoverForm(request, election, 'paper', errors),
+    details(request.texts.plainFiles, paragraph(plain)),
+  ]
 }
 
 /** Draws the form that imports another registrar's file. */
 export async function takeOverHtml(request: PageRequest, uuid: string, errors: FieldErrors): Promise<Html> {
   const t = request.texts.paper
   return electionFileForm('paper', uuid, [
-    field({ name: 'file', label: t.takeOverFile, type: 'file' }, errors),
+    field({ name: 'file', label: request.texts.registrarFile, type: 'file' }, errors),
     await unlockField(request, 'registrar', errors),
     actions(button(t.takeOverButton, 'take-over')),
   ])
@@ -138,7 +141,7 @@ export async function takeOver(
   const t = texts.paper
   const { uuid, folder } = election
   const file = await form.file('file')
-  if (file === undefined) return { file: t.noFile }
+  if (file === undefined) return { file: request.texts.noFile }
   const opened = isHandover(file.bytes)
     ? await handoverParts(request, election, form, STEP, file.bytes)
     : undefined

@@ -62,7 +62,7 @@ async function screenOf(
   const weight = last && /^\d+$/.exec(request.query.weight ?? '')?.[0]
   const options = [
     { value: 'yes', text: t.only },
-    { value: 'no', text: t.notOnly },
+    { value: 'no', text: request.texts.noOrUnsure },
   ]
   return {
     title: t.title,
@@ -80,7 +80,6 @@ async function screenOf(
           {
             name: 'code',
             label: t.code,
-            hint: t.codeHint,
             more: { autocomplete: 'off', spellcheck: 'false' },
           },
           errors,

@@ -53,7 +53,6 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf, leftText } from '../frame/format.ts'
-import { workReport } from '../frame/working.ts'
 import {
   type DeskNotice,
   linkTo,
@@ -107,9 +106,8 @@ async function screenOf(
     return { ...common, body: paragraph(texts.elections.obstacles['not-ready']) }
   if (!isRegistrar(situation)) return { ...common, body: paragraph(t.notRegistrar) }
   const file = await paperFileOf(folder).read()
-  const report = workReport(request, linkTo('paper', { election: uuid }))
   if (hasCountBegun(record))
-    return { ...common, body: [heading(t.lateTitle), report, await lateHtml(request, election, file)] }
+    return { ...common, body: [heading(t.lateTitle), await lateHtml(request, election, file)] }
   const electorate = await paperElectorateOf(election)
   if (electorate !== undefined && file.offered !== undefined)
     return previewScreen(request, election, electorate, file)
@@ -149,7 +147,6 @@ async function screenOf(
     ...common,
     notices,
     body: [
-      report,
       status.sent > 0 && paragraph(t.struck({ count: status.sent })),
       view === 'tick' && (await tickHtml(request, election, file, status, outcome)),
       view === 'take-over' && (await takeOverHtml(request, uuid, errors)),
@@ -235,7 +232,6 @@ function unclearHtml({ texts }: PageRequest, uuid: string, { unclear }: PaperFil
   const t = texts.paper
   return stack([
     heading(t.stillUnclear),
-    paragraph(t.stillUnclearStory),
     list(
       unclear.map((name) =>
         stack([

@@ -43,8 +43,7 @@ async function screenOf(
 ): Promise<PageResponse> {
   const { texts, now } = request
   const { uuid, reading, slowest, situation } = election
-  const t = texts.voting
-  const common = { title: t.title, errors: help.errors ?? {} }
+  const common = { title: texts.elections.tasks.voting, errors: help.errors ?? {} }
   if (slowest === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
   const status = statusOf(slowest.record)
   if (status === 'cancelled' || status === 'on-hold') return { goTo: linkTo('election', { election: uuid }) }

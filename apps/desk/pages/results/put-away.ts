@@ -39,7 +39,6 @@ import {
 import { printable, savedFile } from '../frame/downloads.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { workReport } from '../frame/working.ts'
 import { isPastMeeting } from '../meeting/entries.ts'
 import {
   type FieldErrors,
@@ -165,7 +164,7 @@ async function screenOf(
   errors: FieldErrors = {},
 ): Promise<Screen> {
   const { texts } = request
-  const { uuid, slowest, folder } = election
+  const { slowest, folder } = election
   const t = texts.afterwards.putAway
   const record = slowest?.record
   const common = { title: texts.elections.tasks['put-away'], errors }
@@ -174,7 +173,6 @@ async function screenOf(
   return {
     ...common,
     body: [
-      workReport(request, linkTo('put-away', { election: uuid })),
       ownRecord(election)?.result && [heading(t.keep), await keeping(request, election, record, after)],
       election.papers && paperLinks(texts, election.papers, 'put-away', () => t.keep),
       heading(t.destroy),
@@ -210,7 +208,7 @@ async function keeping(
       file &&
       withDetailBelow(
         link(linkTo('kept', { election: uuid, file: id }), t.kept[id].name),
-        html`${t.kept[id].story} (${formatOf(texts).size(file.bytes)})`,
+        html`${id === 'table' ? '' : t.kept[id].story} (${formatOf(texts).size(file.bytes)})`,
       )
     )
   }
@@ -221,9 +219,7 @@ async function keeping(
     zipped.length < files.length && paragraph(t.tooLarge),
     paragraph(linkButton(linkTo('kept', { election: uuid, file: 'all' }), t.saveAll)),
     electionForm('put-away', uuid, [
-      isArchived
-        ? paragraph(t.archivedOn({ time: formatOf(texts).time(after.archivedAt!) }))
-        : paragraph(t.archivedStory),
+      isArchived && paragraph(t.archivedOn({ time: formatOf(texts).time(after.archivedAt!) })),
       isArchived ? button(t.notArchived, 'undo', 'plain') : button(t.archived, 'archived', 'secondary'),
     ]),
   ])
@@ -249,7 +245,7 @@ async function destroying(
       )
     return deletedAt === undefined
       ? undefined
-      : withDetailBelow(name, t.deletedOn({ time: formatOf(texts).time(deletedAt) }))
+      : withDetailBelow(name, texts.deletedOn({ time: formatOf(texts).time(deletedAt) }))
   })
   return stack([
     paragraph(left.length === 0 ? t.nothingLeft : t.destroyStory),
@@ -310,7 +306,7 @@ async function asking(request: PageRequest, election: DeskElection, id: PlaceId)
       paragraph(place.loss),
       id === 'codes' && hasDigits(election.situation) && paragraph(texts.digits.deletion),
       id === 'codes' && (await sharedCodesHtml(request, folder)),
-      paragraph(t.forGood, { class: 'effect' }),
+      paragraph(texts.signing.final, { class: 'effect' }),
       electionForm('destroy', uuid, [hidden('what', id), actions(button(place.destroy))]),
     ],
   }

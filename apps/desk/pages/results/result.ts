@@ -34,7 +34,6 @@ import {
 import { button, electionForm, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { workReport } from '../frame/working.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { callsOf } from '../return-codes/calls.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
@@ -73,7 +72,6 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
   return {
     title: t.title,
     body: [
-      workReport(request, linkTo('result', { election: uuid })),
       isPaperMissing && panel(html`${whyMissing} ${totalsLink}`),
       agreed !== undefined &&
         agreed.ballots !== struck &&

@@ -95,7 +95,12 @@ export function typing(
     groups,
     actions(done, isLong && button(texts.save, 'save', 'secondary')),
     isLong &&
-      paragraph('', { role: 'status', id: 'saving', 'data-saved': t.saved, 'data-unsaved': t.unsaved }),
+      paragraph('', {
+        role: 'status',
+        id: 'saving',
+        'data-saved': texts.saved,
+        'data-unsaved': texts.unsaved,
+      }),
     takesFiles(sheet, typed) && fileFields(texts, rankedOf(sheet), errors),
   ]
   return stack([

@@ -30,7 +30,6 @@ import {
 import { button, electionForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import { type Signing, signingPage } from '../frame/signing.ts'
-import { workReport } from '../frame/working.ts'
 import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
 import { differencesHtml, totalsHtml } from './totals-tables.ts'
 
@@ -77,7 +76,6 @@ export function signing(
     title: texts.elections.tasks.totals,
     plan,
     summary: [
-      workReport(request, linkTo('totals', fields)),
       paragraph(typed.files === undefined ? t.same : t.sameWithFile),
       totalsHtml(texts, sheet, totals),
       rivalsHtml(texts, election, counting, plan),

@@ -59,7 +59,7 @@ export function totalsHtml(texts: Texts, sheet: CountingSheet, totals: PaperTota
     cellsOf(undefined).map(([label, value]) => paragraph(html`${label}: <strong>${value}</strong>`)),
     sheet.questions.map(({ question }, i) => {
       const rows = cellsOf(i)
-      return rows.length > 0 && numbersTable([userText(question), t.onPaper], rows)
+      return rows.length > 0 && numbersTable([userText(question), texts.voting.paper], rows)
     }),
   ])
 }
@@ -78,6 +78,6 @@ export function differencesHtml(
   )
   return stack([
     paragraph(t.otherTotals({ registrar: name })),
-    differencesTable(texts, [t.onPaper, t.you, userText(name)], rows),
+    differencesTable(texts, [texts.voting.paper, t.you, userText(name)], rows),
   ])
 }

@@ -31,8 +31,7 @@ import { awaitedHtml } from '../elections/task-parts.ts'
 import type { Form } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
 import { quietAnswer } from '../frame/downloads.ts'
-import { workReport } from '../frame/working.ts'
-import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import type { FieldErrors, Page, PageRequest, PageResponse } from '../page.ts'
 import { fileKey, mistakesIn, typing } from './totals-form.ts'
 import { type Counting, restartForm, signing, standing } from './totals-parts.ts'
 
@@ -67,7 +66,7 @@ async function screenOf(
   errors: FieldErrors = {},
 ): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, situation } = election
+  const { situation } = election
   const t = texts.paperTotals
   const counting = await countingOf(election)
   if (counting === undefined) {
@@ -94,7 +93,6 @@ async function screenOf(
       },
     ],
     body: [
-      workReport(request, linkTo('totals', { election: uuid })),
       step === 'stated' ? standing(request, election, counting) : typing(request, election, counting, errors),
       isBegun && restartForm(texts, election),
     ],

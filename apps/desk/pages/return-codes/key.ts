@@ -14,7 +14,6 @@ import { actions, linkButton, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { signingPage } from '../frame/signing.ts'
-import { workReport } from '../frame/working.ts'
 import { letterKind } from '../letters/ready.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 
@@ -44,7 +43,7 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
       {
         title,
         plan: await planReturnKeys(client, election.folder.credentials),
-        summary: [workReport(request, place), paragraph(t.story)],
+        summary: paragraph(t.story),
         button: t.send,
         path: PATH,
         fields: { election: uuid },
@@ -58,7 +57,6 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
   return {
     title,
     body: [
-      workReport(request, place),
       paragraph(t.story),
       task.state === 'done' && [
         paragraph(t.done),

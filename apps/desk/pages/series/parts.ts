@@ -26,10 +26,10 @@ export function seriesOfPaper(election: Members): string | undefined {
   return member?.series.kind === 'papers' ? member.id : undefined
 }
 
-function audienceHtml({ papers: t }: Texts, series: PaperSeries, paper: number): Part {
+function audienceHtml(texts: Texts, series: PaperSeries, paper: number): Part {
   const audience = audienceOf(series, paper)
   return audience === undefined
-    ? t.everybody
+    ? texts.table.title
     : html`${userText(audience.column)} = ${listed(audience.values)}`
 }
 

@@ -8,7 +8,6 @@ import { actions, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { workReport } from '../frame/working.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { beginRecount } from '../results/result.ts'
 
@@ -26,7 +25,6 @@ async function show(request: PageRequest, { uuid, folder }: DeskElection): Promi
   return {
     title: t.wholeReport,
     body: [
-      workReport(request, linkTo(PATH, { election: uuid })),
       paragraph(isOutdated ? t.recountAgain : t.recountStory),
       electionForm(PATH, uuid, actions(button(t.inThisLanguage, 'recount'))),
       written &&

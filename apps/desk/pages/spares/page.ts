@@ -19,7 +19,6 @@ import { electionPage } from '../elections/election-page.ts'
 import { type Form, formOf, withFields } from '../forms.ts'
 import { actions, details, heading, lead, list, paragraph, withLink } from '../frame/components.ts'
 import { button, checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
-import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -72,7 +71,7 @@ async function screenOf(
   if (!recordsOf(election).some((record) => record.roll && provisionsOf(record).spares))
     return { title, body: paragraph(textOf((all) => all.spares.fixed, texts.tag)) }
   const register = await signersRegister(election)
-  if (register === undefined) return { title, body: paragraph(t.noRegister) }
+  if (register === undefined) return { title, body: paragraph(texts.noRegister) }
   const rows = register.changes.toReversed().map((row) => {
     const text = textOf(entryText(row), texts.tag)
     const signing = linkTo('spares', { election: uuid, request: row.requests[0]! })
@@ -91,7 +90,6 @@ async function screenOf(
       content: paragraph(textOf(message, texts.tag), { 'data-code': code }),
     })),
     body: [
-      workReport(request, linkTo('spares', { election: uuid })),
       rows.slice(0, current).map(lead),
       rows.length > 0 &&
         hasDigits(election.situation) &&

@@ -50,7 +50,7 @@ export const trialPage: Page = electionPage({
             actions(linkButton(voting, t.voteWithKey, 'primary', NEW_TAB)),
           ])
     return {
-      title: t.title,
+      title: texts.elections.tasks.trial,
       body: [
         beginning,
         heading(t.after),

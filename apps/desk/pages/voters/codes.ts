@@ -78,11 +78,10 @@ async function show(
       outcomeHtml(
         request,
         election,
-        'codes',
         text,
         hasFile && (await handoverForm(request, election, 'codes', errors)),
       ),
-      hasFile && details(t.plain, [paragraph(t.registerStory), list(plain)]),
+      hasFile && details(request.texts.plainFiles, [paragraph(t.registerStory), list(plain)]),
       takeoverHtml(request, election),
     ],
   }

@@ -36,7 +36,6 @@ import { handoverParts } from '../frame/handover.ts'
 import { codeOf } from '../frame/problem.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import { workReport } from '../frame/working.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -103,10 +102,10 @@ async function fileScreen(
   const t = texts.compare
   const rolls = foreignRolls(situation)
   const comparing = await comparingOf(election)
-  const common = { title: t.title, errors }
+  const common = { title: texts.elections.tasks.compare, errors }
   if (rolls.length === 0 || comparing === undefined) {
     const isSigned = rolls[0]?.signers.some((one) => equalBytes(one, situation.registrar!)) === true
-    return { ...common, body: outcomeHtml(request, election, 'compare', isSigned ? t.done : t.notNeeded) }
+    return { ...common, body: outcomeHtml(request, election, isSigned ? t.done : t.notNeeded) }
   }
   const toList = linkButton(linkTo('voters', { election: uuid }), texts.elections.tasks.voters)
   if (journal.voters === undefined) return { ...common, body: [paragraph(t.listFirst), paragraph(toList)] }
@@ -119,12 +118,11 @@ async function fileScreen(
   return {
     ...common,
     body: [
-      workReport(request, place),
       differencesHtml(request, place),
       paragraph(comparing === 'sign' ? t.story({ publisher }) : t.keepStory),
       electionFileForm('compare', uuid, [
-        field({ name: 'file', label: t.file, type: 'file' }, errors),
-        details(texts.codes.plain, [plain, trust], (trust ?? errors.roll ?? errors.register) !== undefined),
+        field({ name: 'file', label: texts.registrarFile, type: 'file' }, errors),
+        details(texts.plainFiles, [plain, trust], (trust ?? errors.roll ?? errors.register) !== undefined),
         await unlockField(request, 'registrar', errors),
         actions(button(comparing === 'sign' ? t.open : t.keep)),
       ]),
@@ -195,9 +193,9 @@ async function partsIn(
   const errors: Record<string, string> = {}
   for (const name of partNames(election)) {
     const plain = await form.file(fieldOf(name))
-    if (plain === undefined) errors[fieldOf(name)] = request.texts.compare.noFile
+    if (plain === undefined) errors[fieldOf(name)] = request.texts.noFile
     else parts[name] = plain.bytes
   }
-  if (Object.keys(parts).length === 0) return { errors: { file: request.texts.compare.noFile } }
+  if (Object.keys(parts).length === 0) return { errors: { file: request.texts.noFile } }
   return Object.keys(errors).length > 0 ? { errors } : { parts }
 }

@@ -135,9 +135,7 @@ function isFixed({ situation }: DeskElection): boolean {
 }
 
 function bringing({ texts }: PageRequest, uuid: string, errors: FieldErrors): Html {
-  const t = texts.voters
   return electionFileForm('voters', uuid, [
-    paragraph(t.story),
     listFields(texts, errors),
     actions(button(texts.continue, 'bring')),
   ])
@@ -339,6 +337,6 @@ export function listFields({ voters: t }: Texts, errors: FieldErrors): Content {
   const more = { accept: '.xlsx,.ods,.csv,.tsv,.txt' }
   return [
     field({ name: 'list', label: t.file, hint: t.fileHint, type: 'file', more }, errors),
-    field({ name: 'pasted', label: t.pasted, hint: t.pastedHint, lines: 4 }, errors),
+    field({ name: 'pasted', label: t.pasted, lines: 4 }, errors),
   ]
 }

@@ -11,7 +11,6 @@ import { electionSummary } from '../elections/summary.ts'
 import type { Form } from '../forms.ts'
 import { type Content, linkButton, paragraph } from '../frame/components.ts'
 import { type Signing, signingPage } from '../frame/signing.ts'
-import { workReport } from '../frame/working.ts'
 import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
 
 type RollSigning<P extends Plan> = Omit<Signing<P>, 'fields' | 'next'> &
@@ -46,7 +45,7 @@ export async function rollSigningPage<P extends Plan>(
   const { record } = members[0]!
   const signed = signers.map((key) => record.draft.registrars.findIndex((one) => equalBytes(one, key)))
   const whole = {
-    summary: [workReport(request, next), signing.summary, summary],
+    summary: [signing.summary, summary],
     more: [more, signing.more],
     signatures: signaturesOf(
       record,
@@ -70,7 +69,6 @@ export function problemsOf(texts: Readonly<Record<string, string | false>>): rea
 export function outcomeHtml(
   request: PageRequest,
   { uuid }: DeskElection,
-  path: string,
   text: string,
   todo?: Content,
 ): Content {
@@ -79,5 +77,5 @@ export function outcomeHtml(
     request.texts.continue,
     todo ? 'secondary' : undefined,
   )
-  return [workReport(request, linkTo(path, { election: uuid })), paragraph(text), todo, paragraph(onward)]
+  return [paragraph(text), todo, paragraph(onward)]
 }

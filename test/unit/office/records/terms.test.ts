@@ -6,6 +6,7 @@ import { ballotHtml, doubtsHtml, termsHtml } from '../../../../apps/desk/pages/e
 import { stack } from '../../../../apps/desk/pages/frame/components.ts'
 import { formatOf } from '../../../../apps/desk/pages/frame/format.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
+import { TEXTS as RESULTS } from '../../../../apps/locales/compiled/results.ts'
 import { readLanguage, timeWriter } from '../../../../apps/office/letters/language.ts'
 import { clockTime, localTime } from '../../../../apps/office/local-time.ts'
 import { termsLines } from '../../../../apps/office/records/terms.ts'
@@ -59,7 +60,7 @@ function withElection(ms: number, use: (commands: ChainCommands, rolls: () => nu
   })
 }
 
-const WORDS = { ...ENGLISH_RULES, texts: TEXTS }
+const WORDS = { ...ENGLISH_RULES, texts: TEXTS, choiceRule: RESULTS.rule }
 
 function atTheDesk(record: WithCompanion): string {
   return stack([ballotHtml(WORDS, record), termsHtml(TEXTS, record), doubtsHtml(TEXTS, record)]).text

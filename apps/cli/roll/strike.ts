@@ -16,6 +16,7 @@ import {
 } from '../../office/voters/paper-voters.ts'
 import { readScans } from '../../office/voters/scans.ts'
 import {
+  answerFor,
   checkRegisters,
   planStrikes,
   requireAllStruck,
@@ -25,7 +26,7 @@ import {
 } from '../../office/voters/strike.ts'
 import { withoutUnusedRegisters } from '../../office/voters/unused-registers.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
-import { type BallotBox, loadVoterRegister } from '../../office/voters/voter-register.ts'
+import { type BallotBox, credentialIn, loadVoterRegister } from '../../office/voters/voter-register.ts'
 import { confirmPlan } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
@@ -66,6 +67,13 @@ export async function runStrike(
             `${file}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
               'Find out whether more than one paper ballot was handed out for this voter.',
           )
+      for (const box of boxes)
+        for (const { name, credential, copies } of voters)
+          if (credentialIn(box, credential) && !answerFor(box, copies))
+            context.warn(
+              `${file} does not say whether "${name}" has voted on the corrected ` +
+                `"${oneLine(box.read.record.draft.name)}". If so, strike this voter off with a list of names.`,
+            )
       const plan = await planStrikes(session, boxes, voters, context)
       const lines = [
         ...plan.records.map(({ draft }, i) => {

@@ -37,12 +37,14 @@ export async function readFollowUps(
 
 /** Returns the corrected elections whose letters can still vote in a copy. */
 async function originalsWithSameCodes(
-  { network }: Desk,
+  { folder, network }: Desk,
   copy: ElectionRecord | undefined,
 ): Promise<readonly ElectionRecord[]> {
   if (copy === undefined || !isBeforeCount(copy)) return []
   const originals = await originalsOf(network!, copy)
-  const end = originals.findIndex((one) => !keepsCodes(one, copy))
+  const folders = [copy, ...originals].map(({ draft }) => new ElectionFolder(folder, draft.uuid))
+  const successors = await Promise.all(folders.map(({ journal }) => journal.read()))
+  const end = originals.findIndex((one, i) => successors[i]!.needsLetters || !keepsCodes(one, copy))
   return end < 0 ? originals : originals.slice(0, end)
 }
 

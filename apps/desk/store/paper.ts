@@ -18,10 +18,8 @@ const VOTER = z.object({
   source: z.string().optional(),
   /** Whether `credential` is a ticket from the register of an exchange. Never true for a scanned code. */
   isTicket: z.boolean().optional(),
-  /** The uuids of the corrected ballot papers that took strikes when this line was signed. */
-  copies: z.array(z.string()).readonly().optional(),
-  /** The uuids of the corrected ballot papers that the strike leaves out, so that the voter can vote again. */
-  except: z.array(z.string()).readonly().optional(),
+  /** See `Copies`. Undefined if an older desk made the tick, before or after any correction. */
+  copies: z.record(z.string(), z.enum(['no', 'unsure', 'yes'])).optional(),
 })
 
 /** If there are several ballot papers, `papers` names those on which an electronic ballot counts. */

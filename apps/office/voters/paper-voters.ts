@@ -61,15 +61,23 @@ export interface PaperVoter {
    * own list of voters.
    */
   readonly isUnconfirmed?: boolean
-  /** The uuids of the ballot papers that the voter is not struck off. */
-  readonly except?: readonly string[] | undefined
+  /** Undefined for a line of a plain list, which is for all current ballot papers. */
+  readonly copies?: Copies | undefined
 }
 
 /**
- * The last line of a desk's file that fills the column `except`. A reader that would ignore the column finds
- * no such voter, and refuses the file.
+ * Whether a paper ballot is for each corrected ballot paper, by uuid. Only `yes` strikes the voter off. The clerk
+ * must decide on a missing uuid. `unsure` is the answer "No" for a tick that may be newer than the copy.
  */
-export const EXCEPT_MARK = '[needs a newer psephos]'
+export type Copies = Readonly<Record<string, 'no' | 'unsure' | 'yes'>>
+
+/** Reads a cell of the column `copies` in a desk's file. */
+export function copiesIn(cell = ''): Copies {
+  return Object.fromEntries([...cell.matchAll(/\b(\w+)=(no|unsure|yes)\b/g)].map((match) => match.slice(1)))
+}
+
+/** Ends a desk's file that leaves out a copy, so that a reader that ignores `copies` refuses the file. */
+export const COPIES_MARK = '[needs a newer psephos]'
 
 /** Options for reading a list of the voters who voted on paper. */
 export interface PaperOptions {
@@ -129,12 +137,12 @@ export async function readPaperVoters(
   const faults: string[] = []
   const voters: [number, PaperVoter][] = []
   const codeFaults: string[] = []
-  const exceptAt = list.otherColumns.indexOf('except')
-  const exceptions = new Map(list.voters.map(({ others }, i) => [list.lines[i], others?.[exceptAt]]))
+  const isOfDesk = ['about', 'credential'].every((heading) => list.otherColumns.includes(heading))
+  const copiesAt = list.otherColumns.indexOf('copies')
+  const cells = new Map(list.voters.map(({ others }, i) => [list.lines[i], others?.[copiesAt]]))
   for (const row of rows) {
     const { line, written: voter } = row
-    if (exceptAt >= 0 && voter.name === EXCEPT_MARK) continue
-    const except = exceptions.get(line)
+    if (isOfDesk && copiesAt >= 0 && voter.name === COPIES_MARK) continue
     const code = readPaperCode(voter.name, { uuid })
     if (code !== undefined && 'fault' in code) {
       codeFaults.push(`line ${line}: ${code.fault}`)
@@ -143,7 +151,7 @@ export async function readPaperVoters(
     const bare = fromHex(voter.name, CREDENTIAL_BYTES)
     const found = bare === undefined ? personIn(row, options) : byCredential(bare, holderOf(bare))
     if (typeof found === 'string') faults.push(`line ${line}: "${voter.name}"${found}`)
-    else voters.push([line, except ? { ...found, except: except.split(' ') } : found])
+    else voters.push([line, isOfDesk ? { ...found, copies: copiesIn(cells.get(line)) } : found])
   }
   if (codeFaults.length > 0)
     throw new OfficeError('paper-code-invalid', `${file}: ${listed(codeFaults)}; nobody was struck off`)

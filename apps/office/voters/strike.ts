@@ -38,7 +38,7 @@ import { oneLine } from '../text.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
 import { quotedNames } from './compare.ts'
 import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
-import { listed, type PaperVoter } from './paper-voters.ts'
+import { type Copies, listed, type PaperVoter } from './paper-voters.ts'
 import { linesIn, readRegisterFile } from './register.ts'
 import { type BallotBox, credentialIn } from './voter-register.ts'
 
@@ -61,6 +61,11 @@ export interface StrikePlan extends Plan<readonly Strikes[]> {
 
 export function isDraftOfCopy(record: ElectionRecord): boolean {
   return isDraft(record) && companionOf(record).corrects !== undefined
+}
+
+/** Says whether a voter's paper ballot is for a box. Undefined if no clerk has decided. */
+export function answerFor({ read, credentials }: BallotBox, copies?: Copies): Copies[string] | undefined {
+  return copies && credentials && companionOf(read.record).corrects ? copies[read.record.draft.uuid] : 'yes'
 }
 
 /** Plans to strike voters off in each box that has them and is still open. */
@@ -197,7 +202,7 @@ async function splitByKind(
   for (const [i, voter] of voters.entries()) {
     const { name, others = [], isCode } = voter
     const first = credentialIn(box, voter.credential)
-    if (first === undefined || voter.except?.includes(uuid)) continue
+    if (first === undefined || answerFor(box, voter.copies) !== 'yes') continue
     // A scanned code is always a credential, even if the same public key is also another voter's ticket.
     if (isCode || box.credentials || exchanges.length + others.length === 0) {
       credentials.push({ voter, key: first })

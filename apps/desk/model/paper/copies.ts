@@ -3,9 +3,9 @@ import { companionOf, type ElectionRecord, isSeriesId, takesStrikes } from '../.
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { originalsOf } from '../members.ts'
+import { type Members, originalsOf, recordsOf } from '../members.ts'
 import { votersHomeOf } from '../spares.ts'
-import { waitingIn } from './ticks.ts'
+import { ticked, waitingIn } from './ticks.ts'
 
 /** The paper voters from before a correction, on whom the clerk has not decided. */
 export interface Uncopied {
@@ -21,30 +21,40 @@ export function namedIn({ paper, tickets }: ElectionRecord): number {
 
 /** Returns the uuids of the corrected copies that take strikes. */
 export function copiesAmong(records: readonly ElectionRecord[]): readonly string[] {
-  return records
-    .filter((one) => takesStrikes(one) && companionOf(one).corrects)
-    .map(({ draft }) => draft.uuid)
+  return records.flatMap((one) => (takesStrikes(one) && companionOf(one).corrects ? [one.draft.uuid] : []))
 }
 
-/** Returns the corrected ballot papers that came after a signed line, and are not decided for it. */
-export function missedBy(
-  { copies = [], except = [] }: KnownVoter,
-  all: readonly string[],
-): readonly string[] {
-  return all.filter((uuid) => !copies.includes(uuid) && !except.includes(uuid))
+/** Records in new ticks that their ballots are for the current ballot papers. */
+export function votingNow(election: Members, voters: readonly KnownVoter[]): readonly KnownVoter[] {
+  const copies = Object.fromEntries(copiesAmong(recordsOf(election)).map((uuid) => [uuid, 'yes' as const]))
+  return election.kind === 'papers' ? voters.map((voter) => ({ ...voter, copies })) : voters
 }
 
-/**
- * Returns a function that gives the copies which another registrar's line leaves out. The clerk's decision that
- * voters must vote again also holds for a line from before the copy. An older desk does not say when it signed.
- */
-export function leftOutIn(file: PaperFile): (line: KnownVoter) => readonly string[] {
-  const repeated = (file.copies ?? []).filter((uuid) => file.carried?.[uuid] === undefined)
-  const own = new Map([...file.sent, ...waitingIn(file)].map((line) => [line.credential, line.except]))
-  return (line) => [
-    ...(line.except ?? []),
-    ...(line.copies ? missedBy(line, repeated) : (own.get(line.credential) ?? [])),
-  ]
+/** Returns the voters with a line that says nothing about one of the corrected ballot papers. */
+export function undecidedIn(file: PaperFile, records: readonly ElectionRecord[]): readonly KnownVoter[] {
+  const uuids = copiesAmong(records)
+  const isOpen = ({ copies }: KnownVoter): boolean => uuids.some((uuid) => !copies?.[uuid])
+  return waitingIn({ waiting: [...file.sent, ...file.waiting].filter(isOpen) })
+}
+
+/** A corrected ballot paper that takes strikes, followed by its originals, newest first. */
+type Lineage = readonly [ElectionRecord, ...ElectionRecord[]]
+
+/** Writes the clerk's answer into the undecided lines. "Yes" passes on what holds for a copy's predecessor. */
+export function answered(file: PaperFile, lineages: readonly Lineage[], stillCount: boolean): PaperFile {
+  const decide = (line: KnownVoter, isYes: boolean, isSigned = false): KnownVoter => {
+    const copies = { ...line.copies }
+    for (const [copy, ...originals] of lineages) {
+      const inherited = originals.map(({ draft }) => copies[draft.uuid]).find(Boolean) ?? 'yes'
+      const isEarlier = line.copies !== undefined || (isSigned && namedIn(copy) === 0)
+      copies[copy.draft.uuid] ??= isYes ? inherited : isEarlier ? 'no' : 'unsure'
+    }
+    return { ...line, copies }
+  }
+  // A signed line gains a copy only when the registrar signs it again.
+  const sent = file.sent.map((line) => decide(line, false, true))
+  const waiting = file.waiting.map((line) => decide(line, stillCount))
+  return ticked({ ...file, sent, waiting }, stillCount ? file.sent.map((line) => decide(line, true)) : [])
 }
 
 export async function uncopiedVoters(
@@ -67,8 +77,7 @@ export async function uncopiedVoters(
       if (file.copies?.includes(original.draft.uuid)) break
     }
   }
-  if (isSeriesId(id))
-    return { ticks: own.sent.filter((line) => missedBy(line, copies).length > 0), unclear: [], named }
+  if (isSeriesId(id)) return { ticks: undecidedIn(own, records), unclear: [], named }
   const ticks = earlier.flatMap((file) => [...file.sent, ...waitingIn(file)])
   return { ticks, unclear: earlier.flatMap((file) => file.unclear), named }
 }

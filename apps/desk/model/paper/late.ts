@@ -14,7 +14,7 @@ import { waitingIn } from './ticks.ts'
 
 /** Returns the voters who are ticked off here, and whose strike this desk cannot be sure of. */
 export function doubtfulIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
-  return [...waitingIn(file), ...(mayLackStrikes(recordsOf(election)) ? file.sent : [])]
+  return waitingIn({ waiting: [...file.waiting, ...(mayLackStrikes(recordsOf(election)) ? file.sent : [])] })
 }
 
 /** Returns the doubtful voters who are not struck off. Other registrars may have struck them off. */
@@ -31,7 +31,7 @@ export async function lateIn(
   return doubtful.filter((voter) =>
     boxes.some((box, i) => {
       const key = credentialIn(box, fromHex(voter.credential)!)
-      if (voter.except?.includes(box.read.record.draft.uuid)) return false
+      if (voter.copies?.[box.read.record.draft.uuid] === 'no') return false
       return key !== undefined && !isAmong(struck[i]!, { ...voter, credential: toHex(key) })
     }),
   )
@@ -61,7 +61,7 @@ export async function lookForTwice(desk: Desk, election: DeskElection, reporter:
     const { uuid, name } = box.read.record.draft
     const own = late.flatMap((voter) => {
       const credential = credentialIn(box, fromHex(voter.credential)!)
-      return credential === undefined || voter.except?.includes(uuid) ? [] : [{ ...voter, credential, voter }]
+      return !credential || voter.copies?.[uuid] === 'no' ? [] : [{ ...voter, credential, voter }]
     })
     const found = new Set(await votedTwice(client, uuid, own, reporter))
     for (const { voter } of own.filter((one) => found.has(one))) {

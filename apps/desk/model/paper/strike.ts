@@ -13,11 +13,11 @@ import {
 } from '../../../office/voters/strike.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { type Members, recordsOf } from '../members.ts'
+import { type Members, originalsOf, recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import { boxesOf } from './boxes.ts'
 import { uncheckedAmong } from './checked.ts'
-import { copiesAmong, missedBy, uncopiedVoters } from './copies.ts'
+import { answered, copiesAmong, uncopiedVoters, undecidedIn } from './copies.ts'
 import { paperPeopleOf } from './people.ts'
 import { struckOff, ticked, waitingIn } from './ticks.ts'
 
@@ -40,7 +40,9 @@ export function isStrikeable(situation: DeskElection['situation']): boolean {
 
 /** Plans the strikes; undefined if nobody can be struck off now. */
 export async function planTicks({ network }: Desk, election: DeskElection): Promise<TicksPlan | undefined> {
-  const ticks = waitingIn(await paperFileOf(election.folder).read())
+  const file = await paperFileOf(election.folder).read()
+  if (election.papers && undecidedIn(file, recordsOf(election)).length > 0) return undefined
+  const ticks = waitingIn(file)
   if (ticks.length === 0 || !isStrikeable(election.situation)) return undefined
   const unchecked = new Set(uncheckedAmong(ticks, await paperPeopleOf(election)))
   const voters = ticks.map((tick) => ({
@@ -49,7 +51,7 @@ export async function planTicks({ network }: Desk, election: DeskElection): Prom
     credential: fromHex(tick.credential)!,
     isCode: tick.code !== undefined,
     isUnconfirmed: unchecked.has(tick),
-    except: tick.except,
+    copies: tick.copies ?? {},
   }))
   const plan = await planStrikes(await network!.connection(), await boxesOf(election), voters)
   const problems = [...plan.problems]
@@ -66,9 +68,7 @@ export async function signTicks(
   const struck = await signStrikes(plan, session)
   const leftOut = new Set(struck.flatMap((one) => one.leftOut).map(({ voter }) => toHex(voter.credential)))
   const done = plan.ticks.filter(({ credential }) => !leftOut.has(credential))
-  const copies = election.papers ? copiesAmong(recordsOf(election)) : []
-  const lines = done.map((line) => ({ ...line, ...(copies.length > 0 && { copies }) }))
-  await paperFileOf(election.folder).change((before) => struckOff(before, lines))
+  await paperFileOf(election.folder).change((before) => struckOff(before, done))
   requireAllStruck(struck)
 }
 
@@ -84,11 +84,9 @@ export async function untickUnchecked(election: DeskElection): Promise<void> {
 /** Decides on the paper voters from before a correction. If their ballots still count, ticks them off again. */
 export async function carryOver(desk: Desk, election: DeskElection, stillCount: boolean): Promise<void> {
   const { ticks: earlier, ...uncopied } = await uncopiedVoters(desk, election.uuid, recordsOf(election))
-  const copies = Object.keys(uncopied.named)
-  const leavingOut = (line: KnownVoter): KnownVoter => {
-    const except = [...(line.except ?? []), ...missedBy(line, copies)]
-    return election.papers && except.length > 0 ? { ...line, except } : line
-  }
+  const lineageOf = async (one: ElectionRecord) => [one, ...(await originalsOf(desk.network!, one))] as const
+  const copies = recordsOf(election).filter((one) => copiesAmong([one]).length > 0)
+  const lineages = await Promise.all(copies.map(lineageOf))
   const labelOf = ({ name, about }: KnownVoter): string => (about === '' ? name : `${name} (${about})`)
   // A corrected election has other credentials. A label that fits several people identifies none.
   const people = new Map<string, KnownVoter | undefined>()
@@ -97,17 +95,11 @@ export async function carryOver(desk: Desk, election: DeskElection, stillCount: 
   const found = earlier.flatMap((one) => people.get(labelOf(one)) ?? [])
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
   await paperFileOf(election.folder).change((before) => {
-    const decided = {
-      ...before,
-      sent: before.sent.map(leavingOut),
-      copies: [...(before.copies ?? []), ...copies],
-    }
-    if (!stillCount) return { ...decided, waiting: before.waiting.map(leavingOut) }
-    const file = { ...decided, carried: { ...before.carried, ...uncopied.named } }
-    if (election.papers) return ticked(file, earlier)
-    return {
-      ...ticked(file, found),
-      unclear: [...new Set([...file.unclear, ...uncopied.unclear, ...unclear])],
-    }
+    const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
+    const file = stillCount ? { ...decided, carried: { ...before.carried, ...uncopied.named } } : decided
+    if (election.papers) return answered(file, lineages, stillCount)
+    if (!stillCount) return file
+    const names = new Set([...file.unclear, ...uncopied.unclear, ...unclear])
+    return { ...ticked(file, found), unclear: [...names] }
   })
 }

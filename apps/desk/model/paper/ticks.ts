@@ -3,6 +3,7 @@
  * off is a transaction on the network, and moves the voter from `waiting` to `sent`.
  */
 import { createHash } from 'node:crypto'
+import { present } from '../../../../core/base/index.ts'
 import type { KnownVoter, PaperFile } from '../../store/paper.ts'
 
 /**
@@ -16,25 +17,39 @@ export function tickOf({ credential, code }: KnownVoter): string {
 
 /**
  * Returns a function that says whether a voter is ticked off. A scanned code does not count as a tick for the
- * owner of a ticket, even if the code and the ticket have the same public key.
+ * owner of a ticket, even if the code and the ticket have the same public key. Nor does a tick count that leaves
+ * out one of the ballot papers `uuids`.
  */
-export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => boolean {
-  const ticks = [...waiting, ...sent]
+export function tickedIn(file: PaperFile, uuids: readonly string[] = []): (voter: KnownVoter) => boolean {
+  const isFull = ({ copies }: KnownVoter): boolean => uuids.every((id) => (copies?.[id] ?? 'yes') === 'yes')
+  const ticks = [...file.waiting, ...file.sent].filter(isFull)
   const all = new Set(ticks.map(({ credential }) => credential))
   const named = new Set(ticks.filter(({ code }) => code === undefined).map(({ credential }) => credential))
   return ({ credential, isTicket }) => (isTicket ? named : all).has(credential)
 }
 
-/** Like {@link tickedIn}, but false if the tick leaves out the ballot paper `uuid`. Default: any paper. */
-export function fullyTickedIn(file: PaperFile, uuid?: string): (voter: KnownVoter) => boolean {
-  const isFull = ({ except = [] }: KnownVoter): boolean =>
-    uuid === undefined ? except.length === 0 : !except.includes(uuid)
-  return tickedIn({ ...file, waiting: file.waiting.filter(isFull), sent: file.sent.filter(isFull) })
+/** Ranks a line by how likely its ballot is for the copy `uuid`. */
+function rank({ copies }: KnownVoter, uuid: string): number {
+  return ['no', 'unsure', undefined, 'yes'].indexOf(copies?.[uuid])
 }
 
-/** Whether `line` strikes its voter off every ballot paper that `other` does. */
+/** Whether `other` can add no ballot paper to `line`. */
 function covers(line: KnownVoter | undefined, other: KnownVoter): boolean {
-  return line !== undefined && (line.except ?? []).every((uuid) => other.except?.includes(uuid))
+  const uuids = Object.keys({ ...line?.copies, ...other.copies })
+  return line !== undefined && uuids.every((uuid) => rank(line, uuid) >= rank(other, uuid))
+}
+
+/** Joins the ballot papers of lines with the same key. Keeps this desk's own line, or else the first. */
+function joined(lines: readonly KnownVoter[], keyOf: (line: KnownVoter) => string): readonly KnownVoter[] {
+  const found = new Map<string, KnownVoter>()
+  for (const line of lines) {
+    const first = found.get(keyOf(line)) ?? line
+    const higher = Object.entries(line.copies ?? {}).filter(([uuid]) => rank(line, uuid) > rank(first, uuid))
+    const copies = { ...line.copies, ...first.copies, ...Object.fromEntries(higher) }
+    const kept = line.source === undefined ? line : first
+    found.set(keyOf(line), line.copies || first.copies ? { ...kept, copies } : kept)
+  }
+  return [...found.values()]
 }
 
 /**
@@ -47,16 +62,9 @@ function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => stri
   return (line) => (tickets.has(line.credential) ? tickOf(line) : line.credential)
 }
 
-/**
- * Returns one line for each voter who has yet to be struck off. Uses this desk's own line if there is one,
- * and otherwise the first imported line that leaves out the fewest ballot papers.
- */
-export function waitingIn({ waiting }: PaperFile): readonly KnownVoter[] {
-  const keyOf = voterKeyAmong(waiting)
-  const voters = new Map<string, KnownVoter>()
-  for (const line of waiting)
-    if (line.source === undefined || !covers(voters.get(keyOf(line)), line)) voters.set(keyOf(line), line)
-  return [...voters.values()]
+/** Returns one line for each voter who has yet to be struck off. */
+export function waitingIn({ waiting }: Pick<PaperFile, 'waiting'>): readonly KnownVoter[] {
+  return joined(waiting, voterKeyAmong(waiting))
 }
 
 /**
@@ -89,25 +97,13 @@ export function ticked(
   const keyOf = voterKeyAmong([...file.sent, ...voters])
   const struck = new Map(file.sent.map((line) => [keyOf(line), line]))
   const added = voters.filter((voter) => !covers(struck.get(keyOf(voter)), voter)).map(stored)
-  const lines = new Map([...file.waiting, ...added].map((line) => [`${tickOf(line)} ${line.source}`, line]))
-  return {
-    ...file,
-    waiting: [...lines.values()],
-    unclear: file.unclear.filter((name) => !found.includes(name)),
-  }
+  const waiting = joined([...file.waiting, ...added], (line) => `${tickOf(line)} ${line.source}`)
+  return { ...file, waiting, unclear: file.unclear.filter((name) => !found.includes(name)) }
 }
 
 /** Returns a copy of the voter with only the fields that `paper.json` stores. */
-function stored({ name, about, credential, code, source, isTicket, except }: KnownVoter): KnownVoter {
-  return {
-    name,
-    about,
-    credential,
-    ...(code !== undefined && { code }),
-    ...(source !== undefined && { source }),
-    ...(isTicket && { isTicket }),
-    ...(except !== undefined && except.length > 0 && { except }),
-  }
+function stored({ name, about, credential, code, source, isTicket, copies }: KnownVoter): KnownVoter {
+  return { name, about, credential, ...present({ code, source, copies }), ...(isTicket && { isTicket }) }
 }
 
 /**
@@ -121,16 +117,12 @@ export function unticked(file: PaperFile, ticks: readonly string[]): PaperFile {
   return { ...file, waiting: file.waiting.filter((line) => !gone.has(keyOf(line))) }
 }
 
-/**
- * Removes the lines of one imported file. A voter stays if this desk or another file has also ticked that
- * voter off.
- */
+/** Removes the lines of one imported file. The same voters' other lines stay. */
 export function withoutSource(file: PaperFile, source: string): PaperFile {
   return { ...file, waiting: file.waiting.filter((voter) => voter.source !== source) }
 }
 
 /** Records that these voters are struck off, by moving them from `waiting` to `sent`. */
 export function struckOff(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
-  const sent = new Map([...file.sent, ...voters].map((line) => [tickOf(line), line]))
-  return { ...unticked(file, voters.map(tickOf)), sent: [...sent.values()] }
+  return { ...unticked(file, voters.map(tickOf)), sent: joined([...file.sent, ...voters], tickOf) }
 }

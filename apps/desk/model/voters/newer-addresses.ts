@@ -13,6 +13,7 @@ import { tableOf, type VoterTable } from '../../../office/voters/credentials.ts'
 import { readHolders } from '../../../office/voters/credentials-file.ts'
 import { personKey } from '../../../office/voters/directory.ts'
 import { nameKey } from '../../../office/voters/names.ts'
+import { readRegister } from '../../../office/voters/register.ts'
 import type { Voter } from '../../../office/voters/voter-list.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { bookOf } from '../../store/mail.ts'
@@ -65,14 +66,22 @@ export async function inheritAddresses(
   originals: readonly ElectionFolder[],
 ): Promise<void> {
   const lineOf = (voter: Voter): string => JSON.stringify([personKey(voter), voter.others ?? []])
-  const lines = new Set(list.map(lineOf))
+  // The list can still have a removed voter, whose name may now belong to an added one.
+  const holders = new Set((await readRegister(folder.uuid, join(directory, 'register.csv'))).map(personKey))
+  const lines = new Set(list.filter((voter) => holders.has(personKey(voter))).map(lineOf))
+  const isDue = (before: Voter, after: Voter): boolean =>
+    lines.has(lineOf(before)) && lineOf({ ...after, id: before.id ?? '' }) !== lineOf(before)
+  const moved = new Map<string, Voter>()
   for (const original of originals) {
     const { voters, newerVoters } = await original.journal.read()
     if (!voters || !newerVoters || !(await exists(join(original.path, newerVoters.file)))) continue
     const newer = tableOf(await votersOf(original, newerVoters))
     const matches = matchesOf((await votersOf(original, voters)).voters, newer.voters)
-    const due = [...matches].flatMap(([before, after]) => (lines.has(lineOf(before)) ? [after] : []))
-    if (due.length > 0) await useAddresses(folder, directory, { ...newer, voters: due })
+    const due = [...matches].flatMap(([before, after]) => (isDue(before, after) ? [after] : []))
+    if (due.length === 0) continue
+    for (const voter of due) moved.set(nameKey(voter.name), voter)
+    await useAddresses(folder, directory, { ...newer, voters: due })
+    await useMailAddresses(folder, directory, { ...newer, voters: [...moved.values()] })
   }
   const last = originals.at(-1)!
   const { addresses } = await bookOf(last).read()

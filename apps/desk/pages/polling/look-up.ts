@@ -16,7 +16,7 @@ import { recordsOf } from '../../model/members.ts'
 import { boxesOf } from '../../model/paper/boxes.ts'
 import { type DeskElectorate, peopleOf } from '../../model/paper/people.ts'
 import { aboutOf, findPeople, looksLikeCode } from '../../model/paper/search.ts'
-import { fullyTickedIn } from '../../model/paper/ticks.ts'
+import { tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Form } from '../forms.ts'
@@ -175,7 +175,7 @@ async function standingIn(
   // Do not fall back to a cached answer, because the voter may have voted since.
   if (reading.value === undefined || reading.problem !== undefined)
     return stack([top, panel(texts.errors['no-peer'])])
-  const isTicked = fullyTickedIn(await paperFileOf(folder).read(), record.draft.uuid)(voter)
+  const isTicked = tickedIn(await paperFileOf(folder).read(), [record.draft.uuid])(voter)
   const standing = caseOf(reading.value, isTicked)
   return stack([
     top,

@@ -9,12 +9,12 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isHandover } from '../../../office/handover.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { readHolders } from '../../../office/voters/credentials-file.ts'
-import { EXCEPT_MARK } from '../../../office/voters/paper-voters.ts'
+import { COPIES_MARK, copiesIn } from '../../../office/voters/paper-voters.ts'
 import { CREDENTIAL_BYTES } from '../../../office/voters/register.ts'
-import { recordsOf } from '../../model/members.ts'
+import { originalsOf, recordsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { checkLines, NAMES_SHOWN } from '../../model/paper/checked.ts'
-import { copiesAmong, leftOutIn } from '../../model/paper/copies.ts'
+import { copiesAmong } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import { digestOf, sourcesIn, ticked } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
@@ -44,17 +44,16 @@ const PLAIN_NAME = 'voters-on-paper.csv'
 const STEP = 'strikes'
 
 /** Lists all voters that this registrar has struck off, so that a later file replaces each earlier one. */
-async function sentCsv({ folder, papers }: DeskElection): Promise<Uint8Array> {
-  const { sent } = await paperFileOf(folder).read()
-  const more = papers ? (['copies', 'except'] as const) : []
-  const rows = sent.map((line) => [
-    line.name,
-    line.about,
-    line.credential,
-    line.code ?? '',
-    ...more.map((column) => line[column]?.join(' ') ?? ''),
-  ])
-  if (sent.some(({ except }) => except)) rows.push([EXCEPT_MARK, '', '', '', '', ''])
+async function sentCsv(election: DeskElection): Promise<Uint8Array> {
+  const { sent } = await paperFileOf(election.folder).read()
+  const more = election.papers ? ['copies'] : []
+  const rows = sent.map(({ name, about, credential, code = '', copies }) => {
+    const answers = Object.entries(copies ?? {}).map((entry) => entry.join('='))
+    return [name, about, credential, code, ...more.map(() => (copies ? answers.join(' ') || 'none' : ''))]
+  })
+  const isLeftOut = (uuid: string): boolean => sent.some(({ copies }) => copies?.[uuid] !== 'yes')
+  if (election.papers && copiesAmong(recordsOf(election)).some(isLeftOut))
+    rows.push([COPIES_MARK, '', '', '', ''])
   const lines = [['name', 'about', 'credential', 'code', ...more], ...rows].map((row) => csvLine(row))
   return utf8(`\ufeff${lines.join('\n')}\n`)
 }
@@ -163,13 +162,16 @@ export async function takeOver(
   if (contradicting.length > 0)
     return { file: t.contradicts({ names: formatOf(texts).names(contradicting) }) }
   const source = sourceOf(file.name, voters)
-  const leftOut = leftOutIn(await paperFileOf(folder).read())
-  const exceptions = new Map(voters.map((line) => [line.credential, leftOut(line)]))
-  const copies = election.papers ? copiesAmong(recordsOf(election)) : []
+  const { copies: decided = [], carried } = await paperFileOf(folder).read()
+  // The clerk's "No" also holds for the file's ticks from before that copy.
+  const refused = decided.filter((id) => carried?.[id] === undefined).map((id) => [id, 'no'] as const)
+  const originals = await Promise.all(recordsOf(election).map((one) => originalsOf(network!, one)))
+  const uuids = [...recordsOf(election), ...originals.flat()].map(({ draft }) => draft.uuid)
+  const told = new Map(voters.map((one) => [one.credential, one.copies && Object.entries(one.copies)]))
   const imported = checked.map((voter) => {
     const isTicket = voter.code === undefined && kinds.get(voter.credential) === 'ticket'
-    const except = copies.filter((copy) => exceptions.get(voter.credential)?.includes(copy))
-    return { ...voter, source, isTicket, except }
+    const answers = election.papers && told.get(voter.credential)?.filter(([id]) => uuids.includes(id))
+    return { ...voter, source, isTicket, copies: answers && Object.fromEntries([...refused, ...answers]) }
   })
   await paperFileOf(folder).change((before) => ticked(before, imported))
   return {}
@@ -214,7 +216,7 @@ async function kindOf(
 function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
   const holders = readHolders(bytes)
   if (!holders.ok) return undefined
-  const lines = holders.value.filter(({ name }) => name !== EXCEPT_MARK)
+  const lines = holders.value.filter(({ name }) => name !== COPIES_MARK)
   if (lines.some(({ credential }) => fromHex(credential, CREDENTIAL_BYTES) === undefined)) return undefined
   // Collapse white space. Long runs of it are invisible on the page, but could push `paper.json` over its
   // size limit.
@@ -223,7 +225,6 @@ function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
     about: (columns.about ?? '').replace(/\s+/g, ' '),
     credential: credential.toLowerCase(),
     ...(columns.code ? { code: columns.code.replace(/\s+/g, '') } : {}),
-    ...(columns.copies !== undefined && { copies: columns.copies.split(' ') }),
-    ...(columns.except ? { except: columns.except.split(' ') } : {}),
+    ...(columns.copies ? { copies: copiesIn(columns.copies) } : {}),
   }))
 }

@@ -9,9 +9,11 @@ import { type Message, textOf } from '../../../office/message.ts'
 import { labelOf } from '../../../office/voters/compare.ts'
 import { type Doubt, matchPaperList, readingDoubtsOf } from '../../../office/voters/paper-list.ts'
 import type { VoterList } from '../../../office/voters/voter-list.ts'
+import { recordsOf } from '../../model/members.ts'
+import { copiesAmong, votingNow } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
-import { fullyTickedIn, ticked } from '../../model/paper/ticks.ts'
+import { ticked, tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { storeList, viewList } from '../../model/voters/list.ts'
 import { versionOf } from '../../store/json-file.ts'
@@ -79,14 +81,14 @@ const NAMES_SHOWN = 12
 /** Returns the preview of a list that the clerk has not accepted yet. */
 export async function previewScreen(
   { texts }: PageRequest,
-  { uuid, folder }: DeskElection,
+  { uuid, folder, situation }: DeskElection,
   electorate: DeskElectorate,
   paper: PaperFile,
 ): Promise<Screen> {
   const { offered } = paper
   const t = texts.paper
   const view = await viewList(folder, offered!)
-  const isTicked = fullyTickedIn(paper)
+  const isTicked = tickedIn(paper, copiesAmong(recordsOf(situation)))
   const { voters, unclear, warnings } = matchesOf(electorate, view.list.ok ? view.list.value : undefined)
   const added = voters.filter((voter) => !isTicked(voter))
   const some = (all: readonly Part[]): Html => countedLines(all, NAMES_SHOWN)
@@ -116,7 +118,7 @@ export async function previewScreen(
 /** Handles the forms that import, reread, discard or accept a list. Returns the error messages. */
 export async function takeList(
   { texts }: PageRequest,
-  { folder }: DeskElection,
+  { folder, situation }: DeskElection,
   electorate: DeskElectorate,
   form: Form,
 ): Promise<FieldErrors> {
@@ -147,7 +149,7 @@ export async function takeList(
       const { voters, unclear } = matchesOf(electorate, list.value)
       const names = unclear.map(({ name }) => name)
       await paper.change((before) => ({
-        ...ticked(before, voters),
+        ...ticked(before, votingNow(situation, voters)),
         unclear: [...new Set([...before.unclear, ...names])],
         offered: undefined,
       }))

@@ -10,15 +10,16 @@ import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
+import { copiesAmong, undecidedIn, votingNow } from '../../model/paper/copies.ts'
 import { doubtfulIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, type PaperStatus, type PaperStep, paperStatus } from '../../model/paper/status.ts'
 import { carryOver, pollingRecord } from '../../model/paper/strike.ts'
 import {
-  fullyTickedIn,
   sourcesIn,
   ticked,
+  tickedIn,
   tickOf,
   unticked,
   waitingIn,
@@ -121,7 +122,9 @@ async function screenOf(
   ]
   if (step === 'uncopied') {
     const buttons = actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary'))
-    return { ...common, notices, body: electionForm('paper', uuid, [paragraph(t.uncopied), buttons]) }
+    const voters = election.papers ? undecidedIn(file, recordsOf(election)) : []
+    const names = voters.length > 0 && list(voters.map((voter) => nameHtml(texts, voter, false)))
+    return { ...common, notices, body: electionForm('paper', uuid, [paragraph(t.uncopied), buttons, names]) }
   }
   const hasOthers = record.draft.registrars.length > 1
   const titles = {
@@ -321,7 +324,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   else if (form.text('voter') !== '') {
     const chosen = people.filter(({ credential }) => credential === form.text('voter'))
     const after = await paper.change((file) =>
-      isBarred(file) ? file : ticked(file, chosen, [form.text('unclear')]),
+      isBarred(file) ? file : ticked(file, votingNow(election, chosen), [form.text('unclear')]),
     )
     if (isBarred(after)) return screenOf(request, election, barred, 'tick')
     // Focus the search field for the next voter.
@@ -340,7 +343,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
 /** Searches for people by name, so that the clerk can select the right person and tick that person off. */
 async function find(
   request: PageRequest,
-  { uuid, folder }: DeskElection,
+  { uuid, folder, situation }: DeskElection,
   { people, absent }: DeskElectorate,
   form: Form,
 ): Promise<SearchResult> {
@@ -353,7 +356,7 @@ async function find(
   const others = absentHtml(request, absent, name)
   if (found.length === 0) return others === undefined ? { errors: { name: t.nobody } } : { found: others }
   const file = await paperFileOf(folder).read()
-  const isTicked = fullyTickedIn(file)
+  const isTicked = tickedIn(file, copiesAmong(recordsOf(situation)))
   // If a voter is ticked off only in another registrar's file, let the clerk tick the voter off here too. The
   // imported tick would vanish if the clerk removed that file.
   const files = sourcesIn(file)

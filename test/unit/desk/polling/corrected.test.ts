@@ -1,9 +1,11 @@
 /** What the desk keeps track of when elections are corrected, or ballot papers and registrars get out of step. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { paperFileOf } from '../../../../apps/desk/store/paper.ts'
+import { answered } from '../../../../apps/desk/model/paper/copies.ts'
+import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
+import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
 import { isoTime } from '../../../../core/base/index.ts'
-import { signTransaction } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, signTransaction } from '../../../../core/ledger/index.ts'
 import {
   openPapers,
   type PapersScene,
@@ -138,7 +140,6 @@ describe('a paper voter from before a correction', () => {
 
   it('who must vote again stays on the copy if the tick was not signed yet @long', () =>
     withOpenPapers(async (scene) => {
-      await strikeElsewhere(scene, scene.id, 'Cy')
       await tickCy(scene, scene.id)
       assert.equal(await answer(scene, scene.id, await correctMayor(scene), 'no-carry'), 0)
     }))
@@ -147,6 +148,7 @@ describe('a paper voter from before a correction', () => {
     withOpenPapers(async (scene) => {
       const { id, chain } = scene
       await strikeCy(scene, id)
+      const earlier = await see(scene, 'paper-file', id)
       const copy = await correctMayor(scene)
       await answer(scene, id, copy, 'no-carry')
       const text = await see(scene, 'paper-file', id)
@@ -155,10 +157,14 @@ describe('a paper voter from before a correction', () => {
         succeeded(
           await scene.as('registrar 2', 'roll', 'strike', id, await scene.save(name, list), ...options),
         )
-      await assert.rejects(run('unread.csv', text.replace('except', 'remark')), /needs a newer psephos/)
+      await assert.rejects(run('unread.csv', text.replace('copies', 'remark')), /needs a newer psephos/)
       await run('desk.csv', text)
+      await run('earlier.csv', earlier)
+      await run('older.csv', earlier.replace(/,\w*$/gm, ''))
       assert.equal(recordOf(chain, copy).paper, undefined)
       assert.deepEqual(scene.records()[2]!.paper?.lists.slice(0, 2), [1, 1])
+      await run('plain.csv', 'Name\nCy\n')
+      assert.equal(recordOf(chain, copy).paper?.named, 1)
     }))
 
   it('who must vote again is struck off the copy by a later file, but not by an earlier one @long', () =>
@@ -175,9 +181,11 @@ describe('a paper voter from before a correction', () => {
         return recordOf(chain, copy).paper?.named
       }
       assert.equal(await namedAfter(earlier), undefined)
-      const ofOlderDesk = earlier.replace(/,\w*,\w*$/gm, '')
+      const ofOlderDesk = earlier.replace(/,\w*$/gm, '')
       assert.equal(await namedAfter(ofOlderDesk), undefined)
-      assert.equal(await namedAfter(earlier.replace(/,$/m, `${copy},`)), 1)
+      assert.match((await browser.open(`paper?election=${election}`)).text, /value="carry".*Cy/s)
+      await browser.send('paper', { election, does: 'no-carry' })
+      assert.equal(await namedAfter(earlier.replace(/none$/m, `${copy}=yes`)), 1)
     }))
 
   it('who must vote again is struck off the copy only by a new tick @long', () =>
@@ -201,6 +209,33 @@ describe('a paper voter from before a correction', () => {
     }))
 })
 
+describe("the clerk's answer on a corrected ballot paper", () => {
+  const aCopy = (uuid: string, named = 0): ElectionRecord => ({ draft: { uuid }, paper: { named } }) as never
+  const aLine = (name: string, copies?: KnownVoter['copies']): KnownVoter => ({
+    name,
+    about: '',
+    credential: name,
+    copies,
+  })
+  const aFile = (...sent: readonly KnownVoter[]): PaperFile => ({
+    version: 1,
+    waiting: [],
+    sent,
+    unclear: [],
+  })
+
+  it('carries over only the voters who had its predecessor', () => {
+    const first = answered(aFile(aLine('Ada', {}), aLine('Ben', { one: 'yes' })), [[aCopy('one')]], false)
+    const { waiting } = answered(first, [[aCopy('two'), aCopy('one')]], true)
+    assert.deepEqual(waiting, [aLine('Ben', { one: 'yes', two: 'yes' })])
+  })
+
+  it("exempts an older desk's strike only if it must be older than the copy", () => {
+    const { sent } = answered(aFile(aLine('Ada')), [[aCopy('unused')], [aCopy('used', 1)]], false)
+    assert.deepEqual(sent, [aLine('Ada', { unused: 'no', used: 'unsure' })])
+  })
+})
+
 describe('a corrected copy', () => {
   it('keeps a spare letter, unclear names and the strikes of others as tasks @long', () =>
     withSpares(async (scene) => {
@@ -219,6 +254,9 @@ describe('a corrected copy', () => {
       assert.match(await see(scene, 'paper', copy), /Zed/)
       await (await scene.restart()).send('paper', { election: copy, does: 'drop', unclear: 'Zed' })
       assert.match(await see(scene, 'election', copy), /counted twice.*Give spare letter 1 to .*Ada/s)
+      const { journal } = new ElectionFolder({ path: folder } as never, copy)
+      await journal.change((before) => ({ ...before, needsLetters: true }))
+      assert.doesNotMatch(await see(scene, 'election', copy), /Give spare letter/)
     }))
 
   it('does not bring back a voter who is removed after a replacement @long', () =>
@@ -247,7 +285,7 @@ describe('an act that is partly made', () => {
       const browser = await tickCy(scene, scene.id)
       assert.match(
         (await browser.open(`strike?election=${scene.id}`)).text,
-        /2 of these must sign.*registrar 2.*Sign by/s,
+        /2 of these must sign.*registrar 2.*Deadline/s,
       )
       assert.match(await strike(browser, scene.id), /Send your file.*value="take-over".*view=handover/s)
     }))

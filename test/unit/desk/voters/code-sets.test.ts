@@ -4,6 +4,7 @@ import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { acceptedCodes, settleCodes } from '../../../../apps/desk/model/voters/code-sets.ts'
+import { storeList } from '../../../../apps/desk/model/voters/list.ts'
 import { inheritAddresses } from '../../../../apps/desk/model/voters/newer-addresses.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { versionOf } from '../../../../apps/desk/store/json-file.ts'
@@ -471,6 +472,31 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         assert.deepEqual(
           (await readRecipients(copy.credentials)).map(({ address }) => address),
           ['a@new.org', 'b@old.org', 'c@own.org'],
+        )
+        // The copy corrects Ben's address. In its own copy, a namesake has taken the place of Cy.
+        const stored = async (text: string) => ({
+          file: await storeList(copy, 'list.csv', utf8(text)),
+          options: {},
+          voters: 3,
+        })
+        const [voters, newerVoters] = [
+          await stored(OLD),
+          await stored(OLD.replace('b@old.org,Old B', 'b@new.org,New B')),
+        ]
+        await copy.journal.change((journal) => ({ ...journal, voters, newerVoters }))
+        const next = new ElectionFolder({ path: folder } as never, 'D'.repeat(14))
+        const holders = tableOf(
+          unwrap(readVoterList(utf8(OLD.replace('3,c@old.org,Old C', '9,c@own.org,Own C')))),
+        )
+        const made = await writeIssued(next.credentials, holders, issueHere({ uuid: next.uuid, count: 3 }))
+        await inheritAddresses(next, next.credentials, unwrap(readVoterList(utf8(OLD))).voters, [
+          original,
+          copy,
+        ])
+        assert.match(await readFile(made.credentials, 'utf8'), /New A.*New B.*Own C/s)
+        assert.deepEqual(
+          (await readRecipients(next.credentials)).map(({ address }) => address),
+          ['a@new.org', 'b@new.org', 'c@own.org'],
         )
       },
       { registrars: 3 },

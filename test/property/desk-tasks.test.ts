@@ -248,7 +248,11 @@ describe('an outstanding signature, spare letter or message to voters', () => {
         atADesk(
           async (second) => {
             const [script] = fc.sample(SCRIPTS, { seed, numRuns: 1 })
-            for (const [uuid, owed] of play(first.chain, { ...script!, end }, Date.now())) {
+            // A copy keeps the codes, so it inherits the spare letters that are still to hand out.
+            let letters: readonly Owed[] = []
+            for (const [uuid, own] of play(first.chain, { ...script!, end }, Date.now())) {
+              if (own.includes('letter')) letters = own.filter((kind) => kind === 'letter')
+              const owed = uuid === COPY ? [...own, ...letters] : own
               Object.assign(second.chain, first.chain)
               for (const desk of [first, second]) {
                 const browser = await desk.restart()

@@ -112,8 +112,7 @@ function noticeHtml({ rank, content }: DeskNotice): Html {
 
 /** Reminds the clerk of a key that has no backup copy. */
 function backupReminder({ texts, offices, path }: Layout): DeskNotice {
-  const when =
-    ['elections', 'keys', 'network'].includes(path) && offices.some(({ isBackedUp }) => !isBackedUp)
+  const when = ['elections', 'keys'].includes(path) && offices.some(({ isBackedUp }) => !isBackedUp)
   return {
     rank: 'act',
     when,

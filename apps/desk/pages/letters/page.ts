@@ -126,10 +126,9 @@ async function screenOf(
         when: lacksKey,
         content: paragraph(withLink(texts.digits.key.first, toKey, texts.elections.tasks['return-key'])),
       },
-      { rank: 'act', when: doubts.length > 0, content: doubts },
+      { rank: 'act', when: outdated !== undefined || doubts.length > 0, content: [outdated, doubts] },
     ],
     body: [
-      outdated,
       paragraph(t.story),
       hasDigits(situation) && paragraph(texts.digits.letters.bothSides),
       paragraph(t.zone({ zone: formatOf(texts).zone(election.timeZone) })),

@@ -11,7 +11,7 @@ import type { Voter, VoterList } from '../../../office/voters/voter-list.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { viewList } from '../../model/voters/list.ts'
 import { keepsOldAddresses, matchesOf } from '../../model/voters/newer-addresses.ts'
-import { facts, largePanel, link, paragraph } from '../frame/components.ts'
+import { block, facts, largePanel, link, paragraph } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import { linkTo } from '../page.ts'
 
@@ -25,7 +25,7 @@ const NAMES_SHOWN = 100
 export function outdatedListHtml({ elections }: Texts, { uuid, journal }: DeskElection): Html | undefined {
   if (journal.newerVoters === undefined) return undefined
   const toVoters = link(linkTo('voters', { election: uuid }), elections.outdatedLink)
-  return largePanel([paragraph(elections.outdatedList), paragraph(toVoters)])
+  return block({}, [paragraph(elections.outdatedList, { class: 'effect' }), paragraph(toVoters)])
 }
 
 /**

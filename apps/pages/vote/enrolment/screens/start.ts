@@ -223,10 +223,12 @@ function enrolled(state: State, key: Key): readonly Child[] {
   const warning = (heading: string, help: string): HTMLElement =>
     notice('act', element('h2', {}, heading), paragraph(help))
   const { letter } = key
-  if (isVoid === true)
-    return letter === undefined
-      ? [warning(texts.void, texts.voidHelp), ...(enrolling(state) ?? [])]
-      : [warning(texts.void, texts.letterVoidKey), ...lettersOf(state)]
+  if (isVoid === true) {
+    if (letter !== undefined) return [warning(texts.void, texts.letterVoidKey), ...lettersOf(state)]
+    const again = enrolling(state)
+    if (again === undefined) return [warning(texts.void, texts.voidHelp)]
+    return [notice('act', element('h2', {}, texts.void)), background(texts.voidHelp), ...again]
+  }
   if (letter !== undefined && letter.receipt === undefined)
     return [warning(texts.notExchanged, texts.exchangeAgain), ...lettersOf(state)]
   // A device stores one key per election, so exchanging a letter would overwrite the current key.

@@ -38,7 +38,7 @@ describe('paper rankings at the desk, in a browser', function () {
         const closed = await context.newPage()
         await closed.goto(url)
         await closed.getByLabel('Ballots, one on each line').fill('21-\n11')
-        await closed.getByText('Saved.', { exact: true }).waitFor()
+        await closed.getByText('Everything is saved.', { exact: true }).waitFor()
         await closed.getByText('line 2', { exact: true }).waitFor()
         await closed.close()
         const page = await context.newPage()

@@ -33,6 +33,8 @@ const PAPER_FILE = z.looseObject({
   sent: z.array(VOTER).readonly().default([]),
   /** The names from imported lists that could not be matched to exactly one voter. */
   unclear: z.array(z.string()).readonly().default([]),
+  /** For each corrected ballot paper, the unclear names of the lists that came while it took strikes. */
+  unclearOn: z.record(z.string(), z.array(z.string())).optional(),
   /** An imported list of people who voted on paper, until the clerk accepts it. */
   offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
   /** The voters who have voted twice. Undefined until the clerk looks for them after the closing. */

@@ -65,7 +65,8 @@ export function isDraftOfCopy(record: ElectionRecord): boolean {
 
 /** Says whether a voter's paper ballot is for a box. Undefined if no clerk has decided. */
 export function answerFor({ read, credentials }: BallotBox, copies?: Copies): Copies[string] | undefined {
-  return copies && credentials && companionOf(read.record).corrects ? copies[read.record.draft.uuid] : 'yes'
+  if (!copies || !companionOf(read.record).corrects) return 'yes'
+  return copies[read.record.draft.uuid] ?? (credentials ? undefined : 'yes')
 }
 
 /** Plans to strike voters off in each box that has them and is still open. */

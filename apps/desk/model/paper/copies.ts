@@ -30,6 +30,18 @@ export function votingNow(election: Members, voters: readonly KnownVoter[]): rea
   return election.kind === 'papers' ? voters.map((voter) => ({ ...voter, copies })) : voters
 }
 
+/** Returns the clerk's answers "No". They also hold for earlier ballots that this desk learns of later. */
+export function refusedIn({ copies = [], carried }: PaperFile): readonly (readonly [string, 'no'])[] {
+  return copies.filter((uuid) => carried?.[uuid] === undefined).map((uuid) => [uuid, 'no'])
+}
+
+/** Records in the ticks for an unclear name that their ballots are as old as the name's list. */
+export function dated(file: PaperFile, name: string, voters: readonly KnownVoter[]): readonly KnownVoter[] {
+  const known = Object.entries(file.unclearOn ?? {}).filter(([, names]) => names.includes(name))
+  const copies = Object.fromEntries([...refusedIn(file), ...known.map(([uuid]) => [uuid, 'yes'] as const)])
+  return voters.map((voter) => ({ ...voter, copies }))
+}
+
 /** Returns the voters with a line that says nothing about one of the corrected ballot papers. */
 export function undecidedIn(file: PaperFile, records: readonly ElectionRecord[]): readonly KnownVoter[] {
   const uuids = copiesAmong(records)

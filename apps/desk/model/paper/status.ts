@@ -13,7 +13,7 @@ import {
 import { ElectionFolder } from '../../store/election.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { namedIn, uncopiedVoters } from './copies.ts'
+import { copiesAmong, namedIn, uncopiedVoters } from './copies.ts'
 import { waitingIn } from './ticks.ts'
 
 /**
@@ -78,9 +78,9 @@ export async function paperStatus(
   }
 }
 
-/** Returns a text that changes whenever a registrar names a further voter. */
+/** Returns a text that changes whenever a registrar names a further voter, or a paper is corrected. */
 export function countersOf(records: readonly ElectionRecord[]): string {
-  return records.map(namedIn).join()
+  return [...records.map(namedIn), ...(records.length > 1 ? copiesAmong(records) : [])].join()
 }
 
 /**

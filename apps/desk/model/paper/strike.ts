@@ -82,10 +82,15 @@ export async function untickUnchecked(election: DeskElection): Promise<void> {
 }
 
 /** Decides on the paper voters from before a correction. If their ballots still count, ticks them off again. */
-export async function carryOver(desk: Desk, election: DeskElection, stillCount: boolean): Promise<void> {
-  const { ticks: earlier, ...uncopied } = await uncopiedVoters(desk, election.uuid, recordsOf(election))
+export async function carryOver(
+  desk: Desk,
+  election: DeskElection,
+  stillCount: boolean,
+  copy: string,
+): Promise<void> {
+  const copies = recordsOf(election).filter((one) => copiesAmong([one]).some((id) => !copy || id === copy))
+  const { ticks: earlier, ...uncopied } = await uncopiedVoters(desk, election.uuid, copies)
   const lineageOf = async (one: ElectionRecord) => [one, ...(await originalsOf(desk.network!, one))] as const
-  const copies = recordsOf(election).filter((one) => copiesAmong([one]).length > 0)
   const lineages = await Promise.all(copies.map(lineageOf))
   const labelOf = ({ name, about }: KnownVoter): string => (about === '' ? name : `${name} (${about})`)
   // A corrected election has other credentials. A label that fits several people identifies none.

@@ -14,7 +14,7 @@ import { CREDENTIAL_BYTES } from '../../../office/voters/register.ts'
 import { originalsOf, recordsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { checkLines, NAMES_SHOWN } from '../../model/paper/checked.ts'
-import { copiesAmong } from '../../model/paper/copies.ts'
+import { copiesAmong, refusedIn } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import { digestOf, sourcesIn, ticked } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
@@ -162,9 +162,7 @@ export async function takeOver(
   if (contradicting.length > 0)
     return { file: t.contradicts({ names: formatOf(texts).names(contradicting) }) }
   const source = sourceOf(file.name, voters)
-  const { copies: decided = [], carried } = await paperFileOf(folder).read()
-  // The clerk's "No" also holds for the file's ticks from before that copy.
-  const refused = decided.filter((id) => carried?.[id] === undefined).map((id) => [id, 'no'] as const)
+  const refused = refusedIn(await paperFileOf(folder).read())
   const originals = await Promise.all(recordsOf(election).map((one) => originalsOf(network!, one)))
   const uuids = [...recordsOf(election), ...originals.flat()].map(({ draft }) => draft.uuid)
   const told = new Map(voters.map((one) => [one.credential, one.copies && Object.entries(one.copies)]))

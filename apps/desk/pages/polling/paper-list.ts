@@ -148,9 +148,12 @@ export async function takeList(
       if (!list.ok) break
       const { voters, unclear } = matchesOf(electorate, list.value)
       const names = unclear.map(({ name }) => name)
+      const noted = ({ unclearOn = {} }: PaperFile) =>
+        copiesAmong(recordsOf(situation)).map((id) => [id, [...new Set(names.concat(unclearOn[id] ?? []))]])
       await paper.change((before) => ({
         ...ticked(before, votingNow(situation, voters)),
         unclear: [...new Set([...before.unclear, ...names])],
+        unclearOn: { ...before.unclearOn, ...Object.fromEntries(noted(before)) },
         offered: undefined,
       }))
     }

@@ -10,7 +10,7 @@ import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { copiesAmong, undecidedIn, votingNow } from '../../model/paper/copies.ts'
+import { copiesAmong, dated, undecidedIn, votingNow } from '../../model/paper/copies.ts'
 import { doubtfulIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
@@ -122,9 +122,16 @@ async function screenOf(
   ]
   if (step === 'uncopied') {
     const buttons = actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary'))
-    const voters = election.papers ? undecidedIn(file, recordsOf(election)) : []
+    const each = await Promise.all(recordsOf(election).map((one) => paperStatus(request, uuid, [one])))
+    const copy = recordsOf(election).find((_, i) => each[i]!.step === step) ?? record
+    const voters = election.papers ? undecidedIn(file, [copy]) : []
     const names = voters.length > 0 && list(voters.map((voter) => nameHtml(texts, voter, false)))
-    return { ...common, notices, body: electionForm('paper', uuid, [paragraph(t.uncopied), buttons, names]) }
+    const form = electionForm('paper', uuid, [
+      hidden('copy', copy.draft.uuid),
+      paragraph(t.uncopied),
+      buttons,
+    ])
+    return { ...common, notices, body: [election.papers && heading(userText(copy.draft.name)), form, names] }
   }
   const hasOthers = record.draft.registrars.length > 1
   const titles = {
@@ -318,14 +325,16 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   if (does.startsWith('untick') && request.work.at(goTo)?.state === 'running') return { goTo }
   if (does === 'untick') await paper.change((file) => unticked(file, [form.text('voter')]))
   else if (does === 'untick-file') await paper.change((file) => withoutSource(file, form.text('source')))
-  else if (does === 'carry' || does === 'no-carry') await carryOver(request, election, does === 'carry')
+  else if (does === 'carry' || does === 'no-carry')
+    await carryOver(request, election, does === 'carry', form.text('copy'))
   else if (does === 'dismiss') await paper.change((file) => ({ ...file, dismissed: form.text('counters') }))
   else if (does === 'drop') await paper.change((file) => ticked(file, [], [form.text('unclear')]))
   else if (form.text('voter') !== '') {
     const chosen = people.filter(({ credential }) => credential === form.text('voter'))
-    const after = await paper.change((file) =>
-      isBarred(file) ? file : ticked(file, votingNow(election, chosen), [form.text('unclear')]),
-    )
+    const name = form.text('unclear')
+    const ticksIn = (file: PaperFile) =>
+      election.papers && name ? dated(file, name, chosen) : votingNow(election, chosen)
+    const after = await paper.change((file) => (isBarred(file) ? file : ticked(file, ticksIn(file), [name])))
     if (isBarred(after)) return screenOf(request, election, barred, 'tick')
     // Focus the search field for the next voter.
     return { goTo: `${goTo}#name` }

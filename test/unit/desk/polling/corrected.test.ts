@@ -37,10 +37,10 @@ async function makeCodes(scene: PapersScene, election: string, list: string): Pr
   succeeded(await scene.as('registrar 2', 'roll', 'sign', election, ...files, '--voters', voters))
 }
 
-async function tickCy(scene: PapersScene, election: string): Promise<Browser> {
+async function tickCy(scene: PapersScene, election: string, unclear = ''): Promise<Browser> {
   const browser = await scene.restart()
   const { text } = await browser.send('paper', { election, does: 'find', name: 'Cy' })
-  await browser.send('paper', { election, voter: /name="voter" value="(\w+)"/.exec(text)![1]! })
+  await browser.send('paper', { election, unclear, voter: /name="voter" value="(\w+)"/.exec(text)![1]! })
   return browser
 }
 
@@ -71,9 +71,9 @@ async function strikeElsewhere(scene: PapersScene, election: string, name: strin
   )
 }
 
-/** Corrects the first ballot paper, and returns the uuid of the copy. That has its roll, but no key. */
-async function correctMayor(scene: PapersScene): Promise<string> {
-  const { uuid: corrects, name, questions } = scene.records()[0]!.draft
+/** Corrects a ballot paper, and returns the uuid of the copy. That has its roll, but no key. */
+async function correctPaper(scene: PapersScene, place = 0, list = WARD_LIST): Promise<string> {
+  const { uuid: corrects, name, questions } = scene.records()[place]!.draft
   await change(scene, 'cancel', corrects)
   const times = { opensAt: isoTime(Date.now() + 900_000), closesAt: isoTime(Date.now() + 1_500_000) }
   const file = await scene.save(
@@ -82,7 +82,7 @@ async function correctMayor(scene: PapersScene): Promise<string> {
   )
   const drafted = await scene.as('administrator 1', 'election', 'draft', file, '--json')
   const copy: string = JSON.parse(succeeded(drafted)).election
-  await makeCodes(scene, copy, WARD_LIST)
+  await makeCodes(scene, copy, list)
   return copy
 }
 
@@ -127,12 +127,12 @@ describe('a paper voter from before a correction', () => {
   it('is struck off the copy of one ballot paper @long', () =>
     withOpenPapers(async (scene) => {
       await strikeCy(scene, scene.id)
-      assert.equal(await answer(scene, scene.id, await correctMayor(scene), 'carry'), 1)
+      assert.equal(await answer(scene, scene.id, await correctPaper(scene), 'carry'), 1)
     }))
 
   it('is struck off the open papers at once, and off the copy when it is ready @long', () =>
     withOpenPapers(async (scene) => {
-      const copy = await correctMayor(scene)
+      const copy = await correctPaper(scene)
       await strikeCy(scene, scene.id)
       assert.equal(scene.records()[2]!.paper?.named, 1)
       assert.equal(await answer(scene, scene.id, copy, 'carry'), 1)
@@ -141,7 +141,7 @@ describe('a paper voter from before a correction', () => {
   it('who must vote again stays on the copy if the tick was not signed yet @long', () =>
     withOpenPapers(async (scene) => {
       await tickCy(scene, scene.id)
-      assert.equal(await answer(scene, scene.id, await correctMayor(scene), 'no-carry'), 0)
+      assert.equal(await answer(scene, scene.id, await correctPaper(scene), 'no-carry'), 0)
     }))
 
   it("who must vote again stays on the copy if a command reads the desk's file @long", () =>
@@ -149,7 +149,7 @@ describe('a paper voter from before a correction', () => {
       const { id, chain } = scene
       await strikeCy(scene, id)
       const earlier = await see(scene, 'paper-file', id)
-      const copy = await correctMayor(scene)
+      const copy = await correctPaper(scene)
       await answer(scene, id, copy, 'no-carry')
       const text = await see(scene, 'paper-file', id)
       const options = ['--yes', ...registerOf(scene, id), ...registerOf(scene, copy)]
@@ -159,6 +159,8 @@ describe('a paper voter from before a correction', () => {
         )
       await assert.rejects(run('unread.csv', text.replace('copies', 'remark')), /needs a newer psephos/)
       await run('desk.csv', text)
+      const alone = [copy, await scene.save('desk.csv', text), '--yes', ...registerOf(scene, copy)]
+      succeeded(await scene.as('registrar 2', 'roll', 'strike', ...alone))
       await run('earlier.csv', earlier)
       await run('older.csv', earlier.replace(/,\w*$/gm, ''))
       assert.equal(recordOf(chain, copy).paper, undefined)
@@ -172,7 +174,7 @@ describe('a paper voter from before a correction', () => {
       const { id: election, chain } = scene
       await strikeCy(scene, election)
       const earlier = await see(scene, 'paper-file', election)
-      const copy = await correctMayor(scene)
+      const copy = await correctPaper(scene)
       await answer(scene, election, copy, 'no-carry')
       const browser = await scene.restart()
       const namedAfter = async (text: string): Promise<number | undefined> => {
@@ -188,11 +190,71 @@ describe('a paper voter from before a correction', () => {
       assert.equal(await namedAfter(earlier.replace(/none$/m, `${copy}=yes`)), 1)
     }))
 
+  it('is asked about for each of two copies @long', () =>
+    withOpenPapers(async (scene) => {
+      const { id: election, chain } = scene
+      await strikeCy(scene, election)
+      const copies = [
+        await correctPaper(scene),
+        await correctPaper(scene, 2, WARD_LIST.replace(/^.*(Ada|Ben).*\n/gm, '')),
+      ]
+      for (const copy of copies) makeKey(scene, copy)
+      const browser = await scene.restart()
+      for (const does of ['carry', 'no-carry']) {
+        const { text } = await browser.open(`paper?election=${election}`)
+        await browser.send('paper', {
+          election,
+          does,
+          copy: /name="copy" value="(\w+)"/.exec(text)?.[1] ?? '',
+        })
+      }
+      await strike(browser, election)
+      assert.deepEqual(
+        copies.map((copy) => recordOf(chain, copy).paper?.named),
+        [1, undefined],
+      )
+    }))
+
+  it('whose name was unclear is struck off the copy only if the list came after it @long', () =>
+    withOpenPapers(async (scene) => {
+      const { id: election, chain } = scene
+      const bring = async (name: string): Promise<void> => {
+        const browser = await scene.restart()
+        await browser.send('paper', { election, does: 'bring', list: Buffer.from(`Name\nBen\n${name}\n`) })
+        const { text } = await browser.open(`paper?election=${election}`)
+        await browser.send('paper', {
+          election,
+          does: 'take',
+          seen: /name="seen" value="([^"]+)"/.exec(text)![1]!,
+        })
+      }
+      await bring('Zed')
+      const copy = await correctPaper(scene)
+      await answer(scene, election, copy, 'no-carry')
+      assert.match(await strike(await tickCy(scene, election, 'Zed'), election), /signed for 2 voters/)
+      assert.equal(recordOf(chain, copy).paper?.named, undefined)
+      await bring('Yul')
+      await strike(await tickCy(scene, election, 'Yul'), election)
+      assert.equal(recordOf(chain, copy).paper?.named, 2)
+    }))
+
+  it('is a task on the copy although the clerk dismissed as many strikes of the original @long', () =>
+    withOpenPapers(async (scene) => {
+      const { id: election } = scene
+      await strikeElsewhere(scene, election, 'Cy')
+      const counters = /name="counters" value="([^"]+)"/.exec(await see(scene, 'paper', election))![1]!
+      await (await scene.restart()).send('paper', { election, does: 'dismiss', counters })
+      const copy = await correctPaper(scene)
+      await answer(scene, election, copy, 'no-carry')
+      await strikeElsewhere(scene, copy, 'Ben')
+      assert.ok(/1 paper voter can/.test(await see(scene, 'paper', election)))
+    }))
+
   it('who must vote again is struck off the copy only by a new tick @long', () =>
     withOpenPapers(async (scene) => {
       const { id: election, chain } = scene
       await strikeCy(scene, election)
-      const copy = await correctMayor(scene)
+      const copy = await correctPaper(scene)
       assert.equal(await answer(scene, election, copy, 'no-carry'), 0)
       const file = Buffer.from(await see(scene, 'paper-file', election))
       // Act as a desk that has not signed for this voter yet.
@@ -263,7 +325,7 @@ describe('a corrected copy', () => {
     withOpenPapers(async (scene) => {
       const { id: election } = scene
       await change(scene, 'replace', election, 'Cy', ...registerOf(scene, election))
-      const copy = await correctMayor(scene)
+      const copy = await correctPaper(scene)
       makeKey(scene, copy)
       await change(
         scene,

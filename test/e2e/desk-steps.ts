@@ -130,7 +130,7 @@ export const STEPS: readonly Step[] = [
     act: (browser, { own }) => browser.send('codes', { election: own, passphrase: PASSPHRASE }),
     page: ({ own }) => `codes?election=${own}`,
     check: async ({ chain, own }, { text }) => {
-      assert.match(text, /The codes are made/)
+      assert.match(text, /You have signed the list/)
       const [roll, ...others] = recordOf(chain, own).rolls
       assert.deepEqual(others, [])
       const signature = { kind: 'rollSignature', uuid: own, registrar: keyOf('registrar 1') } as const

@@ -58,7 +58,7 @@ async function prepareOwnElection(desk: Browser): Promise<void> {
   const offered = await desk.send('voters', { election, does: 'bring', list })
   await desk.send('voters', { ...formFields(offered.text), does: 'take' })
   const codes = formFields((await desk.open(`codes?election=${election}`)).text)
-  assert.match((await desk.send('codes', codes)).text, /The codes are made(?!.*other registrars)/s)
+  assert.match((await desk.send('codes', codes)).text, /You have signed the list(?!.*other registrars)/s)
 }
 
 async function assertMarkedMails(desk: Browser, election: string): Promise<void> {

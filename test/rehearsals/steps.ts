@@ -94,7 +94,7 @@ export async function publish(
 export async function makeCodes(clerk: Clerk): Promise<void> {
   await clerk.click('Next: Give each voter a voting code')
   await clerk.sign(/publish the list$/)
-  await clerk.sees('The codes are made')
+  await clerk.sees('You have signed the list')
 }
 
 /** Goes from the second registrar's tasks to the comparison with the first one's file, and signs the roll. */

@@ -52,7 +52,7 @@ describe('a clerk at the desk', () => {
         await bringVoters(clerk, list)
         await clerk.click('Next: Give each voter a voting code')
         await clerk.sign('Make 4 codes and publish the list')
-        await clerk.sees('The codes are made')
+        await clerk.sees('You have signed the list')
         const file = await saveHandover(clerk)
         await clerk.click('Continue')
         await clerk.sees(/Waiting for registrar-2 to act by/)

@@ -78,7 +78,7 @@ describe('a clerk who has the desk open twice', () => {
 
         const making = await open('codes')
         await Promise.all(making.map((tab) => press(tab, /^Make 3 codes/)))
-        for (const tab of making) await sees(tab, 'The codes are made')
+        for (const tab of making) await sees(tab, 'You have signed the list')
         assert.equal(recordOf(chain, election).rolls.length, 1)
       } finally {
         await chromium.close()
@@ -110,7 +110,7 @@ describe('a clerk who has the desk open twice', () => {
         }
         await other!.getByLabel('Passphrase of your key').fill(PASSPHRASE)
         await press(one!, /^Make 2 codes/)
-        await sees(one!, 'The codes are made')
+        await sees(one!, 'You have signed the list')
         await press(other!, /^Make 2 codes/)
         await sees(other!, 'You made the voting codes at another desk with the same key.')
         await other!.getByRole('link', { name: 'All tasks of this election' }).click()

@@ -90,7 +90,7 @@ describe('several ballot papers at the desk', () => {
         await bring(scene, SWAPPED_LIST),
         /Mayor All voters 5 &lt;North&gt; Ward = 1 2 South Ward = 2 3/,
       )
-      assert.match(words(await browser.send('codes', { election, passphrase })), /The codes are made/)
+      assert.match(words(await browser.send('codes', { election, passphrase })), /You have signed the list/)
       await bring(scene, WARD_LIST)
       const file = await save('registers.zip', (await browser.open(`roll?election=${election}`)).bytes)
       succeeded(

@@ -200,7 +200,10 @@ describe('changes of plans at the desk', () => {
       extend(chain, [aSignature(chain, other, 2, request)])
       const browser = await restart()
       for (const page of ['elections', `election?election=${other}`])
-        assert.match((await browser.open(page)).text, /Cancellation of the election/)
+        assert.match(
+          (await browser.open(page)).text,
+          /not yet in force: (?:<[^>]*>)*Cancellation of the election/,
+        )
       const preview = await browser.open(
         `request?election=${election}&request=${requestId(request)}&does=sign`,
       )

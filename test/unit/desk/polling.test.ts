@@ -48,7 +48,10 @@ async function anOpenVote({ browser, chain, folder }: DeskScene): Promise<(voter
   const brought = await browser.send('voters', { election, does: 'bring', list: Buffer.from(LIST) })
   const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''
   await browser.send('voters', { election, does: 'take', seen })
-  assert.match((await browser.send('codes', { election, passphrase: PASSPHRASE })).text, /The codes are made/)
+  assert.match(
+    (await browser.send('codes', { election, passphrase: PASSPHRASE })).text,
+    /You have signed the list/,
+  )
   const { hash: rollHash } = recordOf(chain, election).rolls[0]!
   const signature = {
     kind: 'rollSignature',

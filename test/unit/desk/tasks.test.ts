@@ -261,6 +261,7 @@ describe('the tasks of an election', () => {
     assert.equal(standing(), 'none')
     extend(chain, [...keys, ...chunks, ...signatures])
     assert.equal(standing(), 'todo if you want')
+    assert.equal(lineOf(aSituation(chain, { allowsPaper: true }), 'paper'), 'paper: awaited')
     assert.equal(standing({ step: 'unsent' }), 'todo')
     extend(chain, [aStrike(chain, DRAFT.uuid, 'registrar 2', [0])])
     assert.equal(standing({ step: 'awaits-me' }), 'todo')

@@ -187,7 +187,7 @@ describe('voting codes at the desk', () => {
       const place = join(folder, 'elections', election)
       await mkdir(join(place, 'credentials.new-killed'))
       await writeFile(join(place, 'credentials.new-killed', 'credentials.csv'), 'secret')
-      assert.match((await browser.send('codes', make)).text, /The codes are made/)
+      assert.match((await browser.send('codes', make)).text, /You have signed the list/)
       assert.deepEqual(
         (await readdir(place)).filter((name) => name.startsWith('credentials')),
         ['credentials'],

@@ -38,8 +38,10 @@ const paper: Rule = (situation) => {
     if (unsent + sent === 0) return undefined
     return isChecked || (unsent === 0 && !mayLackStrikes(records)) ? done('paper') : todo('paper')
   }
-  if (step === undefined)
-    return { ...todo('paper'), isOptional: !(files.allowsPaper && records.some(isUnderWay)) }
+  if (step === undefined) {
+    if (!files.allowsPaper) return { ...todo('paper'), isOptional: true }
+    return records.some(isUnderWay) ? todo('paper') : { id: 'paper', state: 'awaited' }
+  }
   const [request] = requestsIn(situation, 'strikes')
   return request && step === 'awaits-others'
     ? waiting('paper', request, situation)

@@ -70,6 +70,7 @@ export async function subjectOf(
       ? html`${t.tasks[id]}: ${userText(record.draft.name)}`
       : undefined
   const change = lineHtml(changeText(asked.change, record.draft, await changeWords(texts, record)))
+  if (id === 'requests') return html`${texts.plans.requests}: ${change}`
   return id === 'tell-voters' ? html`${t.tasks[id]}: ${change}` : change
 }
 

@@ -66,7 +66,7 @@ async function show(
   if (task?.state === 'todo') return codesSigning(request, election)
   const isOwn = task?.state === 'done' && situation.files.roll !== undefined
   const hasFile = isOwn && members[0]!.record.draft.registrars.length > 1
-  const standing = isOwn ? t.done : t.ofOthers({ name: makerName(election) })
+  const standing = isOwn ? request.texts.compare.done : t.ofOthers({ name: makerName(election) })
   const text = task?.obstacle ? elections.obstacles[task.obstacle] : standing
   const plain = partNames(election).map((name, i) =>
     link(linkTo('roll', { election: uuid, ...(i > 0 && { register: 1 }) }), name),

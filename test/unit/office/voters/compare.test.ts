@@ -207,7 +207,10 @@ describe('the comparison of people: the desk of a second registrar', () => {
         )
       assert.equal(own().length, 1)
       const before = toHex(own()[0]!.hash)
-      assert.match(await bringList(browser, election, 'name\nAda\nBen\nCy\nDora\n'), /The codes are made/)
+      assert.match(
+        await bringList(browser, election, 'name\nAda\nBen\nCy\nDora\n'),
+        /You have signed the list/,
+      )
       assert.deepEqual(
         own().map(({ hash, signers }) => [toHex(hash) === before, signers.length]),
         [[false, 1]],

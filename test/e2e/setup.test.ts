@@ -8,7 +8,7 @@ import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aBrowser, type Browser, PASSPHRASE } from '../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../support/desk/desk-drafts.ts'
 import { reservePorts } from './ports.ts'
-import { isAlive, MAIN, psephosJson, requireBuild, until } from './processes.ts'
+import { isAlive, MAIN, psephos, psephosJson, requireBuild, until } from './processes.ts'
 
 interface Institution
   extends Record<'home' | 'page' | 'network' | 'invitation' | 'cardFile' | 'check', string> {
@@ -56,13 +56,9 @@ describe('a network that begins alone @long', () => {
         const election = await aDraftAtTheDesk(browser)
         assert.deepEqual((await settingsIn(folder)).peers, [city.page, bar.page])
         await browser.send('publish', { election, passphrase: PASSPHRASE, proofreader: 'Ben' })
-        const { custody } = await psephosJson<{ custody: Custody }>([
-          'election',
-          'show',
-          election,
-          '--home',
-          bar.home,
-        ])
+        const show = ['election', 'show', election, '--home', bar.home]
+        await until('the bar has the draft', async () => (await psephos(show)).exitCode === 0 || undefined)
+        const { custody } = await psephosJson<{ custody: Custody }>(show)
         assert.deepEqual(
           custody.members.map(({ name }) => name),
           ['city', 'bar'],

@@ -5,7 +5,7 @@ import { until } from '../../e2e/processes.ts'
 import type { SetHour } from '../../support/basics/shifted-clock.ts'
 import type { Browser } from '../../support/desk/desk.ts'
 import { ANSWERS, addressOf, HOME, type Ids, letterOf, REGISTRAR, START_NOTARY, voting } from './plan.ts'
-import { theDesk, theProvider } from './prepare.ts'
+import { theDesk, theProvider, untilReady } from './prepare.ts'
 import type { Stage } from './stage.ts'
 
 /** The electronic results. Ada voted on paper in one election, and has five votes in another one. */
@@ -154,13 +154,6 @@ export async function askTheNode(stage: Stage): Promise<void> {
   await untilReady(stage)
   for (const route of ['livez', 'status', 'consensus', 'metrics'])
     await stage.get(`node /${route}`, addressOf('http') + route)
-}
-
-/** Waits until the node calls itself ready. */
-export async function untilReady(stage: Stage): Promise<void> {
-  const readiness = (): Promise<string | undefined> =>
-    stage.get('node /readyz', `${addressOf('http')}readyz`).catch(() => undefined)
-  await until('the node is ready', readiness)
 }
 
 const PAGES: readonly string[] = [

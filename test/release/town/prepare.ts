@@ -94,6 +94,7 @@ async function found(stage: Stage): Promise<{ readonly network: string; readonly
   stage.write('weights.csv', 'name,votes\nAda,5\nBen,2\nCy,2\n')
   await stage.start(`start ${HOME}`)
   await stage.start(START_NOTARY)
+  await untilReady(stage)
   return { network, notary: card }
 }
 
@@ -214,4 +215,11 @@ async function logInAs(stage: Stage, name: string, election: string): Promise<vo
   })
   await browsing
   assert.equal(run.exitCode, 0, run.stderr)
+}
+
+/** Waits until the node calls itself ready. */
+export async function untilReady(stage: Stage): Promise<void> {
+  const readiness = (): Promise<string | undefined> =>
+    stage.get('node /readyz', `${addressOf('http')}readyz`).catch(() => undefined)
+  await until('the node is ready', readiness)
 }

@@ -9,9 +9,9 @@ import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import { rowsIn } from '../../support/office/check-numbers.ts'
 import { ROOT } from '../../support/source/source-files.ts'
-import { askTheNode, openTheDesk, untilReady } from './carry-on.ts'
+import { askTheNode, openTheDesk } from './carry-on.ts'
 import { addressOf, HOME, letterOf, PORTS, REGISTRAR, voting } from './plan.ts'
-import { theDesk, workAtTheDesk } from './prepare.ts'
+import { theDesk, untilReady, workAtTheDesk } from './prepare.ts'
 import type { Stage } from './stage.ts'
 
 const ADMINISTRATOR = `--key ./town/administrator.key --yes ${HOME}`

@@ -55,7 +55,15 @@ describe('a network that begins alone @long', () => {
         assert.doesNotMatch(await shows(browser, 'network', /city and bar|city, bar/), ALONE)
         const election = await aDraftAtTheDesk(browser)
         assert.deepEqual((await settingsIn(folder)).peers, [city.page, bar.page])
-        await browser.send('publish', { election, passphrase: PASSPHRASE, proofreader: 'Ben' })
+        // The first review may be older than the bar's seat as a trustee. The desk then shows a new one.
+        await until('the clerk signs a current review', async () => {
+          const { text } = await browser.send('publish', {
+            election,
+            passphrase: PASSPHRASE,
+            proofreader: 'Ben',
+          })
+          return !text.includes('Nothing was signed') || undefined
+        })
         const show = ['election', 'show', election, '--home', bar.home]
         await until('the bar has the draft', async () => (await psephos(show)).exitCode === 0 || undefined)
         const { custody } = await psephosJson<{ custody: Custody }>(show)

@@ -317,6 +317,34 @@ export const MIN_STANDSTILL_MS = 15_000
 /** Maximum number of standstills that a record lists. */
 export const MAX_STANDSTILLS = 256
 
+// ---- requests and the end of an election ------------------------------------------------------------------
+
+/** Maximum number of elections that one request names: the largest poll, each electorate with a copy. */
+export const MAX_REQUEST_PARTS: number = 2 * MAX_ELECTORATES
+/** Maximum number of requests that a record lists. Each of the network's registrars can have its share. */
+export const MAX_LISTED_REQUESTS: number = 2 ** 20
+/** Maximum number of a registrar's further signatures, for acts that lead to the end of an election. */
+export const MAX_ENDING_ACTS = 64
+/** Maximum number of times that a registrar retracts strikes in one election. Records list each. */
+export const MAX_STRIKE_RETRACTIONS = 4096
+/** Waiting strikes lapse at multiples of this time, so that a record counts them in few groups. */
+export const STRIKE_LAPSE_STEP_MS = 3_600_000
+/** Maximum number of successions in one election. */
+export const MAX_SUCCESSIONS = 64
+/** How long a count waits if the draft states no time: long enough for registrars to notice an outage. */
+export const DEFAULT_RELEASE_MS = 86_400_000
+/** How long a copy can put off the deadline of the other members of its poll or series. */
+export const MAX_COPY_WAIT_MS: number = 60 * 86_400_000
+/** How long a count may take if the draft states no time. A failure loses all ballots, so it is long. */
+export const DEFAULT_COUNT_MS: number = 30 * 86_400_000
+/** How long a count must have run before the registrars can give it up. The trustees go first. */
+export const GIVE_UP_MS = 86_400_000
+/** How long paper totals can change after the count began, if the registrars declare no result. */
+export const MAX_TOTALS_MS: number = 180 * 86_400_000
+/** Maximum number of faults or parts that the cause of an election's end lists, and its size as JSON. */
+export const MAX_CAUSE_PARTS = 8
+export const MAX_CAUSE_BYTES = 8192
+
 // ---- boards -----------------------------------------------------------------------------------------------
 
 /** Depth of a board's Merkle tree. The tree has room for 500 ballots a second for 24 days. */

@@ -11,7 +11,7 @@ import type { ElectionRecord } from './types.ts'
 /** The oldest protocol version that this release supports, and the default version of a new network. */
 export const OLDEST_VERSION = 1
 
-export const NEWEST_VERSION = 4
+export const NEWEST_VERSION = 5
 
 export interface RestTimes {
   /** Maximum time between two blocks of a resting network. */
@@ -26,6 +26,8 @@ interface Version {
   readonly hasAllQuestions: boolean
   /** Whether the version stops a single cheating party from changing or blocking an election. */
   readonly hasSafeguards?: boolean
+  /** Whether elections are closed, released and declared, and registrars act by one kind of request. */
+  readonly hasEndings?: boolean
   /** Present if the network rests while nothing is due (rest.ts). */
   readonly rest?: RestTimes
   /** If an election has more ciphertexts to shuffle than this, validators review its count (review.ts). */
@@ -34,19 +36,22 @@ interface Version {
   readonly rollEntriesPerPoint?: number
 }
 
+const VERSION_4: Version = {
+  hasLeastSteps: true,
+  hasAllQuestions: true,
+  hasSafeguards: true,
+  rest: { restMs: 600_000, quietMs: 60_000 },
+  maxBlockMixed: MAX_BLOCK_MIXED,
+  rollEntriesPerPoint: ROLL_ENTRIES_PER_POINT,
+}
+
 /** The versions from OLDEST_VERSION on. Version 3 adds only kinds of transaction. */
 export const VERSIONS: readonly Version[] = [
   { hasLeastSteps: false, hasAllQuestions: false },
   { hasLeastSteps: true, hasAllQuestions: true },
   { hasLeastSteps: true, hasAllQuestions: true },
-  {
-    hasLeastSteps: true,
-    hasAllQuestions: true,
-    hasSafeguards: true,
-    rest: { restMs: 600_000, quietMs: 60_000 },
-    maxBlockMixed: MAX_BLOCK_MIXED,
-    rollEntriesPerPoint: ROLL_ENTRIES_PER_POINT,
-  },
+  VERSION_4,
+  { ...VERSION_4, hasEndings: true },
 ]
 
 assert(VERSIONS.length === NEWEST_VERSION - OLDEST_VERSION + 1, 'each version that a release knows has rules')
@@ -67,6 +72,8 @@ const BLOCK_RULES = {
   ceremonyCosts: 'hasSafeguards',
   /** Round changes may travel between validators without their prepares. Older releases refuse those. */
   shortRoundChanges: 'hasSafeguards',
+  /** A key that the validators have removed signs nothing, and its seats can get successors. */
+  successors: 'hasEndings',
 } as const
 
 /** The rules that an election follows from the upgrade on, whenever it was drafted. */
@@ -99,11 +106,17 @@ const DRAFT_RULES = {
   changes: 'hasSafeguards',
   /** A reserve exchange has a minimum length, and its tickets strike off only voters of its weight. */
   strictReserves: 'hasSafeguards',
+  /** The election has an `ending`: it is closed, counted and declared, and its state has no sentences. */
+  endings: 'hasEndings',
+  /** Registrars act by the transaction `request`, in place of four older kinds. */
+  requests: 'hasEndings',
+  /** A motion has its own earliest closing, and its key ceremony waits only briefly for a silent trustee. */
+  quickMotions: 'hasEndings',
 } as const
 
 type RecordRule = keyof typeof ELECTION_RULES | keyof typeof DRAFT_RULES
 export type ProtocolRule = keyof typeof BLOCK_RULES | RecordRule
-type Recorded = Pick<ElectionRecord, 'safeguards'>
+type Recorded = Pick<ElectionRecord, 'safeguards' | 'ending'>
 
 const FLAGS = { ...BLOCK_RULES, ...ELECTION_RULES, ...DRAFT_RULES }
 
@@ -122,7 +135,8 @@ export function applies(rule: ProtocolRule, where: number | Versioned | Recorded
   if (typeof where === 'number') return numbered(where)?.[flag] === true
   if ('versionRules' in where)
     return where.versionRules?.[flag] === true || (where.isPool === true && rule === 'limits')
-  // A record does not state a version. It shows only whether and since when it has safeguards.
+  // A record does not state a version. It shows only which of the later fields it has, and since when.
+  if (flag === 'hasEndings') return where.ending !== undefined
   assert(flag === 'hasSafeguards', 'a record shows whether the rule applies')
   return rule in DRAFT_RULES ? draftedAt(where) > 0 : where.safeguards !== undefined
 }

@@ -1,11 +1,11 @@
 /**
- * Holds every sentence that the ledger writes into the state: the `reason` of an abandoned election, and its
- * parts. The state root covers them, so other words would make existing blocks invalid. Never reword them.
- * docs/protocol.md lists them for other implementations.
+ * Says why an election has no result. From protocol version 5 on, the state stores a *cause*, which is a code
+ * with values. Older elections store the cause's sentence, which the state root covers. So never reword
+ * `SENTENCES`: existing blocks would become invalid. docs/protocol.md lists them for other implementations.
  */
 
 import { utf8 } from '../base/index.ts'
-import { MAX_REASON_BYTES } from './limits.ts'
+import { MAX_CAUSE_PARTS, MAX_REASON_BYTES } from './limits.ts'
 
 export const SENTENCES = {
   cancelled: 'cancelled: {reason}',
@@ -43,27 +43,60 @@ export const SENTENCES = {
   'false-complaint': '{trustee} complained falsely of {other}',
 } as const
 
-type Name = keyof typeof SENTENCES
-type Blanks<Text> = Text extends `${string}{${infer Blank}}${infer Rest}` ? Blank | Blanks<Rest> : never
-type Values<N extends Name> = Readonly<Record<Blanks<(typeof SENTENCES)[N]>, string | number | bigint>>
+/** The causes that only elections of protocol version 5 can have. The state never has these words. */
+const LATER_WORDS = {
+  tooFewBallots: 'not counted, because it has {ballots} of the {least} ballots that keep them secret',
+  countTimedOut: 'the trustees did not finish the count in time',
+  countGivenUp: 'the registrars gave up the count: {reason}',
+} as const
 
-/** Fills the blanks of a sentence. Braces in the values stay as they are. */
-export function sentence<N extends Name>(name: N, values: Values<N>): string {
-  return SENTENCES[name].replace(/\{(\w+)\}/g, (_, blank: keyof Values<N>) => String(values[blank]))
+const WORDS: typeof SENTENCES & typeof LATER_WORDS = { ...SENTENCES, ...LATER_WORDS }
+const BLANK = /\{(\w+)\}/g
+
+export type CauseCode = keyof typeof WORDS
+
+export interface Cause {
+  readonly code: CauseCode
+  /** One value for each blank of the code's sentence, in order: a text, a number in digits, or further causes. */
+  readonly values: readonly (string | readonly Cause[])[]
 }
 
-/** Joins the parts or faults that one sentence lists. */
-export function joinedParts(parts: readonly string[]): string {
-  return parts.join('; ')
+type Blanks<Text> = Text extends `${string}{${infer Blank}}${infer Rest}` ? Blank | Blanks<Rest> : never
+type Value = string | number | bigint | readonly Cause[]
+type Values<C extends CauseCode> = Readonly<Record<Blanks<(typeof WORDS)[C]>, Value>>
+
+/** Returns the names of a code's values, in order; undefined if there is no such code. */
+export function blanksOf(code: string): readonly string[] | undefined {
+  if (!Object.hasOwn(WORDS, code)) return undefined
+  return [...WORDS[code as CauseCode].matchAll(BLANK)].map(([, blank]) => blank!)
+}
+
+export function causeOf<C extends CauseCode>(code: C, values: Values<C>): Cause {
+  const given = blanksOf(code)!.map((blank): Value => values[blank as keyof Values<C>])
+  return { code, values: given.map((value) => (typeof value === 'object' ? value : String(value))) }
+}
+
+/** Words a cause in English. Braces in the values stay as they are. */
+export function wordsOf({ code, values }: Cause): string {
+  const texts = values.map((value) => (typeof value === 'string' ? value : value.map(wordsOf).join('; ')))
+  return WORDS[code].replace(BLANK, () => texts.shift() ?? '')
+}
+
+/** Keeps the first parts or faults of a cause, so that the summary of its election stays small. */
+export function cutCause({ code, values }: Cause): Cause {
+  return {
+    code,
+    values: values.map((one) => (typeof one === 'string' ? one : one.slice(0, MAX_CAUSE_PARTS))),
+  }
 }
 
 /** Maximum number of trustees that a sentence lists by name. */
 const MAX_NAMES = 4
 
 /** Lists the first names, and counts the others. */
-export function joinedNames(all: readonly string[]): string {
+export function joinedNames(all: readonly string[]): string | readonly Cause[] {
   const names = all.slice(0, MAX_NAMES).join(', ')
-  return all.length > MAX_NAMES ? sentence('moreNames', { names, count: all.length - MAX_NAMES }) : names
+  return all.length > MAX_NAMES ? [causeOf('moreNames', { names, count: all.length - MAX_NAMES })] : names
 }
 
 /** Shortens a reason to `MAX_REASON_BYTES` of UTF-8, with an ellipsis at the end if it was longer. */

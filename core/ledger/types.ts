@@ -6,16 +6,20 @@
 import type { AnyQuestion, BoardHead, Counts } from '../election/index.ts'
 import type { ReturnKey } from '../election/return-codes/index.ts'
 import type { Changes, Course } from './types/changes.ts'
+import type { Ending } from './types/ending.ts'
 import type { Mixing, Review } from './types/mixing.ts'
 import type { Paper, PaperAgreement } from './types/paper.ts'
+import type { Requests } from './types/requests.ts'
 import type { Tickets } from './types/tickets.ts'
 
 export type * from './types/blocks.ts'
 export type * from './types/ceremony.ts'
 export type * from './types/changes.ts'
+export type * from './types/ending.ts'
 export type * from './types/mixing.ts'
 export type * from './types/paper.ts'
 export type * from './types/proofs.ts'
+export type * from './types/requests.ts'
 export type * from './types/tickets.ts'
 
 /** The genesis file. It is byte for byte the same on every node, and its SHA-256 hash is the network id. */
@@ -90,9 +94,8 @@ export interface ElectionDraft {
 }
 
 /**
- * The phase of an election. There is no phase `closed`, because the block that closes an election also
- * computes its encrypted tally. In `sorting`, the ledger removes from the board the electronic ballots of
- * voters who voted on paper (sorting.ts).
+ * The phase of an election, as its record stores it. The status (status.ts) tells more cases apart. In
+ * `sorting`, the ledger removes from the board the electronic ballots of voters who voted on paper.
  */
 export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
 
@@ -201,6 +204,7 @@ export interface ElectionRecord {
    * its votes are in `mixing`.
    */
   readonly result?: Counts
+  /** Why the election has no result. If it has an `ending`, decoding derives this text from the cause. */
   readonly reason?: string
   /** Present once a registrar has struck off a voter or stated totals of the paper ballots. */
   readonly paper?: Paper
@@ -222,6 +226,10 @@ export interface ElectionRecord {
   readonly review?: Review
   /** The key of the return codes. Present once the printer of the letters has published it. */
   readonly returnKey?: ReturnKey
+  /** Present if the election was drafted under protocol version 5. */
+  readonly ending?: Ending
+  /** Present once a transaction `request` has named the election. */
+  readonly requests?: Requests
 }
 
 /**

@@ -177,6 +177,7 @@ export function slotOf(transaction: Transaction, state: State): Slot | undefined
     case 'acceptance':
       return `acceptance/${toHex(transaction.validator)}`
     case 'draft':
+    case 'request':
     case 'change':
     case 'rollChunk':
     case 'rollSignature':

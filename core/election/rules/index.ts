@@ -12,6 +12,7 @@ export { currencyOf, parseRules } from './parse.ts'
 export {
   type Audience,
   type ClosingRange,
+  ENDING_PROVISIONS,
   isPlainLine,
   type Meeting,
   type PaperSeries,

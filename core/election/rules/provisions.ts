@@ -20,7 +20,20 @@ export interface Provisions {
   readonly oneBallot?: true
   /** Trustees answer each ballot with digits that the voter compares with the letter. Needs `oneBallot`. */
   readonly returnCodes?: true
+  /** If true, a declaration needs paper totals. If false, the ledger takes neither totals nor strikes. */
+  readonly paper?: boolean
+  /** The count waits until the registrars release it, or until `releaseMs` have passed. */
+  readonly release?: true
+  /** How long the count may wait after the closing, while the network runs. */
+  readonly releaseMs?: number
+  /** How long the count may take before it fails, while the network runs. */
+  readonly countMs?: number
+  /** Minimum number of ballots that the trustees decrypt. A count without any ballot reveals nothing. */
+  readonly leastBallots?: number
 }
+
+/** The provisions that need protocol version 5. */
+export const ENDING_PROVISIONS = ['paper', 'release', 'releaseMs', 'countMs', 'leastBallots'] as const
 
 /** The times between which registrars may move the closing, in milliseconds since 1970. */
 export interface ClosingRange {
@@ -63,12 +76,15 @@ export interface Meeting extends NamedSeries {
 }
 
 const TIME = [0, Number.MAX_SAFE_INTEGER] as const
+const WAIT = [limits.MIN_WAIT_MS, limits.MAX_WAIT_MS] as const
+const BALLOTS = [2, 2 ** 32 - 1] as const
 
 /** Reads provisions from untrusted JSON. Call it only inside `checkedJson`. */
 export function provisionsIn(json: unknown): Provisions {
   const keys = ['closing', 'opensByHand', 'spares', 'withdrawals', 'oneBallot', 'returnCodes']
-  const fields = object(json, 'provisions', [], keys)
+  const fields = object(json, 'provisions', [], [...keys, ...ENDING_PROVISIONS])
   const { closing, opensByHand, spares, withdrawals, oneBallot, returnCodes } = fields
+  const { paper, release, releaseMs, countMs, leastBallots } = fields
   return {
     ...(closing !== undefined && { closing: closingIn(closing) }),
     ...(opensByHand !== undefined && { opensByHand: flag(opensByHand, 'opensByHand') }),
@@ -76,6 +92,11 @@ export function provisionsIn(json: unknown): Provisions {
     ...(withdrawals !== undefined && { withdrawals: flag(withdrawals, 'withdrawals') }),
     ...(oneBallot !== undefined && { oneBallot: flag(oneBallot, 'oneBallot') }),
     ...(returnCodes !== undefined && { returnCodes: flag(returnCodes, 'returnCodes') }),
+    ...(paper !== undefined && { paper: paper === false ? paper : flag(paper, 'paper') }),
+    ...(release !== undefined && { release: flag(release, 'release') }),
+    ...(releaseMs !== undefined && { releaseMs: wholeNumber(releaseMs, 'releaseMs', WAIT) }),
+    ...(countMs !== undefined && { countMs: wholeNumber(countMs, 'countMs', WAIT) }),
+    ...(leastBallots !== undefined && { leastBallots: wholeNumber(leastBallots, 'leastBallots', BALLOTS) }),
   }
 }
 

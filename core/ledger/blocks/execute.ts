@@ -13,9 +13,17 @@ import { checkIn, verifyIn } from '../kinds/check.ts'
 import { dependsOnState, kindOf, uuidOf } from '../kinds/kinds.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { encodeRecord } from '../record/record.ts'
-import { type ElectionState, sealed, type TallyChanges } from '../state/election-state.ts'
+import { type ElectionState, type Find, sealed, type TallyChanges } from '../state/election-state.ts'
 import { ceremonyKey, changeLog, headCodec, headKey, recordKey } from '../state/image.ts'
-import { findElection, nextRules, type State, stateRoot, withElection, withKeysAt } from '../state/state.ts'
+import {
+  findElection,
+  finderIn,
+  nextRules,
+  type State,
+  stateRoot,
+  withElection,
+  withKeysAt,
+} from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type { Applying } from '../transactions/kind.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
@@ -187,12 +195,17 @@ export function executeWholeBlock(
  */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
   const needed = new Map<string, Uint8Array>()
+  const find = finderIn(state)
   for (const transaction of transactions) {
-    const kind = kindOf(transaction.kind)
-    if (kind.phases === 'none' || kind.withdraws === undefined) continue
-    const election = findElection(state, uuidOf(transaction))
-    if (election === undefined) continue
-    for (const id of kind.withdraws(election, transaction)) needed.set(toHex(id), id)
+    for (const id of withdrawnBy(transaction, find)) needed.set(toHex(id), id)
   }
   return [...needed.values()]
+}
+
+function withdrawnBy(transaction: Transaction, find: Find): readonly Uint8Array[] {
+  const kind = kindOf(transaction.kind)
+  if (kind.withdraws === undefined) return []
+  if (kind.phases === 'none') return kind.withdraws(find, transaction)
+  const election = find(uuidOf(transaction))
+  return election === undefined ? [] : kind.withdraws(election, transaction)
 }

@@ -3,14 +3,17 @@
  * the state, so all validators can tell a rest from a standstill. An earlier block is always valid.
  */
 import { openRequests } from '../changes/allowed.ts'
+import { waitsIn } from '../count/closed.ts'
 import type { RestTimes } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
+import { statusOf } from '../record/status.ts'
 import { genesisAt } from '../state/amendments.ts'
-import type { ElectionState } from '../state/election-state.ts'
+import { type ElectionState, recordsIn } from '../state/election-state.ts'
 import { nextTurnOf } from '../state/life.ts'
 import type { State } from '../state/state.ts'
-import { governance, nextRules } from '../state/state.ts'
+import { finderIn, governance, nextRules } from '../state/state.ts'
 import { elementAt } from '../trees/vector.ts'
+import type { ElectionRecord } from '../types.ts'
 
 /** Returns the times of rests, or undefined if the next block's protocol version has no rests. */
 export function restTimesOf(state: State): RestTimes | undefined {
@@ -22,10 +25,14 @@ export function restsUntil(state: State): number | undefined {
   const times = restTimesOf(state)
   if (times === undefined || isGoverning(state)) return undefined
   const { head, inside } = state
+  const waitOf = waitsIn(recordsIn(finderIn(state)), { time: head.time, stalledMs: 0 })
   let until = head.time + times.restMs
   for (const index of inside.live) {
     const election = elementAt(inside.elections, index)
     if (isBusy(election, head.time, times)) return undefined
+    // If the last block's transactions have changed why a count waits, the next block must note that or count.
+    const { record } = election
+    if (statusOf(record) === 'closed' && waitOf(record).awaits !== record.ending?.awaits) return undefined
     // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
     until = Math.min(until, nextDeadlineOf(election) - times.restMs)
   }
@@ -53,7 +60,16 @@ function isBusy({ record, recent }: ElectionState, time: number, { quietMs }: Re
   return phase === 'open' && time < Math.max(draft.opensAt + quietMs, recent.minute * 60_000 + 2 * quietMs)
 }
 
+/** Returns the time at which a count stops waiting because of a standstill, if it does wait for that. */
+function calmOf({ ending, course }: ElectionRecord): number {
+  return ending?.awaits === 'standstill'
+    ? Math.max(ending.calmAt ?? 0, course?.reopenUntil ?? 0)
+    : Number.POSITIVE_INFINITY
+}
+
 function nextDeadlineOf({ record, ceremony }: ElectionState): number {
   const isKeying = record.phase === 'draft' && ceremony.step !== 'done'
-  return isKeying ? Math.min(ceremony.deadline, record.draft.opensAt) : nextTurnOf(record)
+  return isKeying
+    ? Math.min(ceremony.deadline, record.draft.opensAt)
+    : Math.min(nextTurnOf(record), calmOf(record))
 }

@@ -33,6 +33,7 @@ export function subjectsOf(transactions: readonly Transaction[]): readonly Uint8
   const uuids = new Set<string>()
   for (const transaction of transactions) {
     if (transaction.kind === 'draft') uuids.add(transaction.draft.uuid)
+    else if (transaction.kind === 'request') for (const { uuid } of transaction.request.parts) uuids.add(uuid)
     else if (isElectionAct(transaction)) uuids.add(transaction.uuid)
   }
   return [...uuids].map(subjectOf)

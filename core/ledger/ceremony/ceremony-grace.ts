@@ -7,12 +7,15 @@
  * The grace period begins when all mandatory trustees and at least a threshold of members have published
  * their parts. So even if the others miss the deadline, enough members remain. A delay that affects all
  * trustees alike does not start the grace period.
+ *
+ * From protocol version 5 on, the ceremony of a motion has a grace period of one round, because a hall waits.
  */
 import { exchangeIn, exchangeUuid } from '../../election/internal.ts'
 import { applies } from '../protocol-version.ts'
 import { exchangeFault } from '../record/exchange.ts'
+import { isMotion } from '../record/series.ts'
 import type { ElectionState } from '../state/election-state.ts'
-import type { ElectionRecord, Moment } from '../types.ts'
+import type { ElectionRecord, Moment, Parameters } from '../types.ts'
 import { awaitedPlaces } from './ceremony.ts'
 import { areInTime, LAST_STEP, leastStepMs } from './ceremony-time.ts'
 
@@ -38,13 +41,26 @@ export function withGrace(election: ElectionState, find: FindRecord, at: Moment)
   if (awaited.length === 0 || awaited.some((place) => place < ceremony.mandatory.length)) return election
   const size = ceremony.members.length
   if (size - awaited.length < record.draft.trusteeThreshold) return election
-  const end = endOfEnrolment(record, find)
-  if (end === undefined) return election
-  const least = GRACE_LEAST_STEPS * leastStepMs(at.bounds, record.draft, size)
-  const deadline = at.time + Math.max(least, Math.floor((end - at.time) / GRACE_FRACTION))
+  const grace = graceMs(election, find, at.time, at.bounds)
+  if (grace === undefined) return election
+  const deadline = at.time + grace
   const canRepeat = areInTime(record.draft, { steps: LAST_STEP, size }, { ...at, time: deadline })
   if (deadline >= ceremony.deadline || !canRepeat) return election
   return { ...election, ceremony: { ...ceremony, deadline } }
+}
+
+/** Returns the length of the grace period; undefined if the election has none. */
+function graceMs(
+  { record, ceremony }: ElectionState,
+  find: FindRecord,
+  time: number,
+  bounds: Parameters,
+): number | undefined {
+  if (applies('quickMotions', record) && isMotion(record)) return bounds.roundTimeoutMs
+  const end = endOfEnrolment(record, find)
+  if (end === undefined) return undefined
+  const least = GRACE_LEAST_STEPS * leastStepMs(bounds, record.draft, ceremony.members.length)
+  return Math.max(least, Math.floor((end - time) / GRACE_FRACTION))
 }
 
 /**

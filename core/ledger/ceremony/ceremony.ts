@@ -30,7 +30,7 @@
  * abandoned. The ceremony always ends, because each attempt has fewer members than the one before.
  *
  * ceremony-time.ts defines the deadlines, and when too little time is left for the remaining steps.
- * ceremony-grace.ts shortens the steps in the ceremony of an exchange.
+ * ceremony-grace.ts shortens the steps in the ceremony of an exchange or a motion.
  *
  * Differences from the specification:
  * - The commitments are new. Without them, as in version 1 of Belenios, the last dealer can choose the key
@@ -47,7 +47,7 @@ import { assert, concat, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { CeremonyContext } from '../../election/index.ts'
 import { TRUSTEES_DEPTH } from '../limits.ts'
-import { joinedNames, joinedParts, sentence } from '../reasons.ts'
+import { type Cause, causeOf, joinedNames, wordsOf } from '../reasons.ts'
 import { STEPS } from '../record/ceremony-ssz.ts'
 import { allTrustees, missingDecryptions, placeOfOwner } from '../record/trustees.ts'
 import type { CeremonyAct } from '../transactions/transaction.ts'
@@ -93,7 +93,7 @@ const RULES: Readonly<Record<Exclude<CeremonyStep, 'done'>, StepRules>> = {
 
 export interface CeremonyOutcome {
   readonly ceremony: Ceremony
-  readonly failure?: string
+  readonly failure?: Cause
 }
 
 export function newCeremony(draft: ElectionDraft, at: Moment): Ceremony {
@@ -209,26 +209,30 @@ export function leaveOut(
   const out = new Set(faults.map(({ place }) => place))
   const remaining = ceremony.members.map(({ place }) => place).filter((place) => !out.has(place))
   const all = [...ceremony.faults, ...faults]
-  const failed = (failure: string): CeremonyOutcome => ({ ceremony: { ...ceremony, faults: all }, failure })
-  const told = joinedParts(all.map((fault) => faultText(draft, fault)))
+  const failed = (failure: Cause): CeremonyOutcome => ({ ceremony: { ...ceremony, faults: all }, failure })
+  const told = all.map((fault) => faultCause(draft, fault))
   const size = remaining.length
   if (size < draft.trusteeThreshold) {
     const counts = { threshold: draft.trusteeThreshold, trustees: draft.trustees.length, members: size }
-    return failed(sentence('tooFewTrustees', { ...counts, faults: told }))
+    return failed(causeOf('tooFewTrustees', { ...counts, faults: told }))
   }
   const steps = stepsAfter({ step: firstStep(size), size }) + 1
   if (at.bounds !== undefined && !areInTime(draft, { steps, size }, at)) {
     const left = Math.ceil((draft.opensAt - at.time) / 1000)
     const least = Math.ceil(leastStepMs(at.bounds, draft, size) / 1000)
-    return failed(sentence('tooLittleTime', { left, least, faults: told }))
+    return failed(causeOf('tooLittleTime', { left, least, faults: told }))
   }
   const next = attemptOf(draft, remaining, ceremony.attempt + 1, at)
   return { ceremony: { ...ceremony, ...next, faults: all } }
 }
 
-export function faultText(draft: ElectionDraft, { place, kind, other }: CeremonyFault): string {
+export function faultText(draft: ElectionDraft, fault: CeremonyFault): string {
+  return wordsOf(faultCause(draft, fault))
+}
+
+function faultCause(draft: ElectionDraft, { place, kind, other }: CeremonyFault): Cause {
   const nameOf = (at: number | undefined): string => allTrustees(draft)[at ?? -1]?.name ?? 'somebody'
-  return sentence(kind, { trustee: nameOf(place), other: nameOf(other) })
+  return causeOf(kind, { trustee: nameOf(place), other: nameOf(other) })
 }
 
 /**
@@ -250,20 +254,29 @@ export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): rea
  * Describes the current step, for example `step 2 of 4 (commitments)`. If all trustees are mandatory, the
  * only steps are commitments and dealings.
  */
-export function stepText({ step, members }: Ceremony): string {
+export function stepText(ceremony: Ceremony): string {
+  return wordsOf(stepCause(ceremony))
+}
+
+function stepCause({ step, members }: Ceremony): Cause {
   const steps = members.length === 0 ? STEPS.slice(1, 3) : STEPS.slice(0, LAST_STEP)
-  return sentence('step', { number: steps.indexOf(step) + 1, steps: steps.length, name: step })
+  return causeOf('step', { number: steps.indexOf(step) + 1, steps: steps.length, name: step })
 }
 
 /** Describes for which trustees the ceremony waits; empty if it is done. */
 export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): readonly string[] {
+  return ceremonyWaits(draft, ceremony).map(wordsOf)
+}
+
+/** Returns the cause that names the trustees for which the ceremony waits; none if it is done. */
+export function ceremonyWaits(draft: ElectionDraft, ceremony: Ceremony): readonly Cause[] {
   if (ceremony.step === 'done') return []
   const all = allTrustees(draft)
   const names = joinedNames(awaitedPlaces(ceremony).map((place) => all[place]?.name ?? ''))
   const { attempt } = ceremony
-  const step =
-    attempt > 1 ? sentence('laterAttempt', { step: stepText(ceremony), attempt }) : stepText(ceremony)
-  return [sentence('ceremonyWaits', { step, names })]
+  const first = [stepCause(ceremony)]
+  const step = attempt > 1 ? [causeOf('laterAttempt', { step: first, attempt })] : first
+  return [causeOf('ceremonyWaits', { step, names })]
 }
 
 const COMMITMENT_DOMAIN = utf8('psephos/ceremony-commitment/1')

@@ -8,25 +8,95 @@ import { exchangeIn } from '../../election/internal.ts'
 import type { ClosingRange } from '../../election/rules/index.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
+import { isPlanChange } from '../record/changes-ssz.ts'
 import { companionOf } from '../record/companion.ts'
 import * as course from '../record/course.ts'
 import { isRoster } from '../record/series.ts'
-import type { ElectionRecord, PendingChange, PlanChange, VoterChange, Withdrawal } from '../types.ts'
+import { type ElectionStatus, statusOf } from '../record/status.ts'
+import type { Act, ElectionRecord, PendingChange, PlanChange, VoterChange, Withdrawal } from '../types.ts'
 
 const exchangeOf = remembered(exchangeIn)
 
-/** Describes why a change cannot be made at `time`; undefined if the record allows it. */
-export function faultOfChange(record: ElectionRecord, change: PlanChange, time: number): string | undefined {
-  const { phase, draft } = record
-  if (!applies('changes', record)) return 'the election was drafted before protocol version 4'
-  if (exchangeOf(draft.questions) !== undefined) return 'an exchange cannot change; change its election'
+const BEFORE_COUNT: readonly ElectionStatus[] = ['draft', 'frozen', 'open', 'closed']
+const COUNTING: readonly ElectionStatus[] = ['sorting', 'decrypting']
+
+/** The statuses in which an election of protocol version 5 takes each act. docs/protocol.md has the same table. */
+export const ACT_STATUSES: Readonly<Record<Act['kind'], readonly ElectionStatus[]>> = {
+  roll: ['draft'],
+  open: ['frozen'],
+  close: ['open'],
+  move: BEFORE_COUNT,
+  withdraw: BEFORE_COUNT,
+  replace: BEFORE_COUNT,
+  proxy: BEFORE_COUNT,
+  add: BEFORE_COUNT,
+  remove: BEFORE_COUNT,
+  strike: ['frozen', 'open', 'closed'],
+  ticketStrike: ['frozen', 'open', 'closed'],
+  totals: ['closed', ...COUNTING, 'tallied'],
+  release: ['closed'],
+  cancel: [...BEFORE_COUNT, ...COUNTING],
+  declare: ['tallied'],
+  succeed: [...BEFORE_COUNT, ...COUNTING, 'tallied', 'cancelled', 'abandoned', 'failed'],
+}
+
+/** Says for each status why an act that belongs to another one is refused. */
+const STATUS_FAULTS: Readonly<Record<ElectionStatus, string>> = {
+  draft: 'the election lacks its key or its roll',
+  frozen: 'the election has not opened',
+  open: 'the voting is running',
+  'on-hold': 'the voting has ended',
+  closed: 'the voting has ended, and the count has not begun',
+  sorting: 'the count has begun',
+  decrypting: 'the count has begun',
+  tallied: 'the ballots are counted',
+  declared: 'the result is declared, and can never change',
+  cancelled: 'the election is cancelled or abandoned',
+  abandoned: 'the election is cancelled or abandoned',
+  failed: 'the count has failed',
+}
+
+/**
+ * Describes why an election's status allows no such act at `time`; undefined if it does. Past its closing, an
+ * election counts as closed even if no block has closed it yet.
+ */
+export function faultOfStatus(record: ElectionRecord, kind: Act['kind'], time: number): string | undefined {
+  const recorded = statusOf(record)
+  const status =
+    recorded === 'on-hold' || (recorded === 'open' && time >= course.closingOf(record)) ? 'closed' : recorded
+  return ACT_STATUSES[kind].includes(status) ? undefined : STATUS_FAULTS[status]
+}
+
+/** Describes why an election of protocol version 4 is past the time for a change. */
+function faultOfOlderPhase(record: ElectionRecord, { kind }: PlanChange): string | undefined {
+  const { phase } = record
   if (phase === 'abandoned') return 'the election is cancelled or abandoned'
   if (phase === 'decrypting' || phase === 'tallied') return 'the count has begun'
-  if (change.kind === 'cancel') return undefined
+  if (kind === 'cancel') return undefined
   if (phase === 'sorting') return 'the election has closed'
   const isHeld = record.course?.heldUntil !== undefined
-  if (isHeld && change.kind !== 'move' && change.kind !== 'close')
-    return 'the voting has ended; reopen it first'
+  return isHeld && kind !== 'move' && kind !== 'close' ? 'the voting has ended; reopen it first' : undefined
+}
+
+/** Returns the time from which registrars can give up a count; undefined if the election is not being counted. */
+export function givingUpFrom(record: ElectionRecord): number | undefined {
+  const count = COUNTING.includes(statusOf(record)) ? record.ending?.count : undefined
+  return count && count.failsAt - Math.max(0, course.countMsOf(record) - limits.GIVE_UP_MS)
+}
+
+/** Describes why a change cannot be made at `time`; undefined if the record allows it. */
+export function faultOfChange(record: ElectionRecord, change: PlanChange, time: number): string | undefined {
+  if (!applies('changes', record)) return 'the election was drafted before protocol version 4'
+  if (exchangeOf(record.draft.questions) !== undefined)
+    return 'an exchange cannot change; change its election'
+  const late = applies('endings', record)
+    ? faultOfStatus(record, change.kind, time)
+    : faultOfOlderPhase(record, change)
+  if (late !== undefined) return late
+  if (change.kind === 'cancel')
+    return time < (givingUpFrom(record) ?? 0)
+      ? 'the count has begun, and can be given up only after a day'
+      : undefined
   // The last place in the list is kept for a cancellation.
   if (course.madeChanges(record).length >= limits.MAX_MADE_CHANGES - 1) return 'the list of changes is full'
   switch (change.kind) {
@@ -48,16 +118,19 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
   }
 }
 
-/** Returns the requests that have a signature, have not expired, and ask for a change that is possible. */
+/** Returns the requests that have a signature here, have not expired, and ask for a possible change of plans. */
 export function openRequests(record: ElectionRecord, time: number): readonly PendingChange[] {
-  return (record.changes?.pending ?? []).filter((pending) => {
+  const asked = (record.requests?.waiting ?? []).flatMap(({ act, reason, expiresAt, signers, retracted }) =>
+    isPlanChange(act) ? [{ request: { change: act, reason, expiresAt }, signers, retracted }] : [],
+  )
+  return [...(record.changes?.pending ?? []), ...asked].filter((pending) => {
     const { change, expiresAt } = pending.request
     const isSupported = course.supportersOf(pending).length > 0
     return isSupported && time < expiresAt && faultOfChange(record, change, time) === undefined
   })
 }
 
-export function isVoterChange(change: PlanChange): change is VoterChange {
+export function isVoterChange(change: Act): change is VoterChange {
   return 'credential' in change || 'spare' in change
 }
 
@@ -91,6 +164,7 @@ function faultOfMove(
 ): string | undefined {
   const { closing } = course.provisionsOf(record)
   if (closing === undefined) return FIXED_CLOSING
+  if (record.ending?.totals !== undefined) return 'the paper ballots are counted, so the voting cannot reopen'
   if (from !== course.closingOf(record)) return 'the closing has moved since this request'
   if (to === from) return 'the election closes at that time already'
   if (to < time + limits.CLOSING_NOTICE_MS) return 'the new closing has passed'

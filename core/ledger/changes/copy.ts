@@ -1,34 +1,59 @@
 /**
- * Links a cancelled election to its corrected copy. The copy's draft names the original, but the original
- * names the copy only once registrars have accepted the copy's roll. So the administrator alone cannot lead
- * voters anywhere, and an election has at most one successor.
+ * Links an election without a result to its corrected copy. The copy's draft names the original, but the
+ * original names the copy only once registrars have accepted the copy's roll. So the administrator alone cannot
+ * lead voters anywhere, and an election has at most one successor.
  */
+import { unwrap } from '../../base/index.ts'
+import { anyQuestionsJson } from '../../election/index.ts'
+import { encodeCompanion } from '../../election/rules/index.ts'
 import { companionOf, type WithCompanion } from '../record/companion.ts'
-import { hasFinalTally } from '../record/course.ts'
-import { officersText } from '../record/series.ts'
-import type { ElectionState, Find } from '../state/election-state.ts'
-import { withCourse } from '../state/update.ts'
+import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
+import { electoratesOf } from '../record/group.ts'
+import { statusOf } from '../record/status.ts'
+import { type ElectionState, type Find, recordsIn } from '../state/election-state.ts'
+import { withCourse, withEnding } from '../state/update.ts'
+import type { Applying } from '../transactions/kind.ts'
+import type { ElectionRecord } from '../types.ts'
+
+/** Whether an election will never have a result, and its trustees cannot bring one about. */
+export function canBeCopied(record: ElectionRecord): boolean {
+  return record.phase === 'abandoned' && (!hasFinalTally(record) || statusOf(record) === 'failed')
+}
 
 /** Describes why a draft cannot be the copy that it claims to be; undefined if it can, or claims nothing. */
-export function faultOfCopy(
-  copy: WithCompanion & { readonly administrator: Uint8Array },
-  find: Find,
-): string | undefined {
+export function faultOfCopy(copy: WithCompanion, find: Find): string | undefined {
   const { corrects } = companionOf(copy)
   if (corrects === undefined) return undefined
   const original = find(corrects)?.record
-  if (original?.phase !== 'abandoned' || hasFinalTally(original))
+  if (original === undefined || !canBeCopied(original))
     return `election ${corrects} must be cancelled before a copy corrects it`
   const successor = original.course?.successor
   if (successor !== undefined) return `election ${successor} corrects election ${corrects} already`
-  return officersText(copy.administrator, copy.draft) === officersText(original.administrator, original.draft)
+  const electorates = electoratesOf(original, recordsIn(find))
+  if (electorates.some((one) => statusOf(one) === 'declared'))
+    return 'the result of this poll is declared, so no electorate can vote again'
+  return electorates.length === 0 || askedText(copy) === askedText(original)
     ? undefined
-    : 'a corrected copy must have the same administrator, registrars and trustees as the original'
+    : 'the copy of an electorate must have the questions and rules of its poll; to change them, copy the whole poll'
 }
 
-/** If an election is a copy with an accepted roll, returns its original with the copy as the successor. */
-export function succeededBy({ record }: ElectionState, find: Find): ElectionState | undefined {
-  const { corrects } = companionOf(record)
-  const original = corrects === undefined || record.roll === undefined ? undefined : find(corrects)
-  return original && withCourse(original, { successor: record.draft.uuid })
+function askedText(election: WithCompanion): string {
+  const { questions } = election.draft
+  const { rules } = companionOf(election)
+  return anyQuestionsJson(questions) + unwrap(encodeCompanion({ ...(rules && { rules }) }, questions))
+}
+
+/**
+ * If an election whose roll was just accepted is a copy, puts it in the place of its original. The copy of an
+ * electorate takes over the poll's withdrawals, because the poll's verdict needs the same ones in all of them.
+ */
+export function inPlaceOfOriginal(copy: ElectionState, { find, touch }: Applying): ElectionState {
+  const { corrects } = companionOf(copy.record)
+  const original = corrects === undefined ? undefined : find(corrects)
+  if (original === undefined) return copy
+  // Each withdrawal is made in all electorates that are not void, so the longest list has all of them.
+  const lists = electoratesOf(original.record, recordsIn(find)).map(withdrawalsOf)
+  const withdrawals = lists.reduce((most, list) => (list.length > most.length ? list : most), [])
+  touch(withCourse(original, { successor: copy.record.draft.uuid }))
+  return withdrawals.length === 0 ? copy : withEnding(copy, { withdrawals })
 }

@@ -1,6 +1,7 @@
 /**
- * Notes standstills, and decides when the count of an election may begin. Past its closing, an election whose
- * draft allows a later closing is *on hold* for two reasons, but never beyond its latest closing:
+ * Notes standstills, and decides when the count of an election of protocol version 4 may begin. Past its
+ * closing, an election whose draft allows a later closing is *on hold* for two reasons, but never beyond its
+ * latest closing:
  *
  * - The network stood still, and the time that the draft gives registrars to react has not passed. Without
  *   the hold, the first block after the standstill would end the election before any transaction runs.
@@ -11,11 +12,12 @@
 import { equalBytes, toHex } from '../../base/index.ts'
 import { MAX_ELECTORATES, MAX_STANDSTILLS } from '../limits.ts'
 import { draftedAt } from '../protocol-version.ts'
-import { companionOf } from '../record/companion.ts'
 import { closingOf, provisionsOf } from '../record/course.ts'
+import { originOf } from '../record/group.ts'
 import { electorateUuid, pollIdIn } from '../record/poll.ts'
 import { membershipOf, memberUuids, seriesIdIn } from '../record/series.ts'
-import type { ElectionState, Find } from '../state/election-state.ts'
+import { type ElectionState, type Find, recordsIn } from '../state/election-state.ts'
+import { resumed, waiting } from '../state/life.ts'
 import { withChanges, withCourse, withoutRequests } from '../state/update.ts'
 import type { ElectionRecord, Standstill } from '../types.ts'
 
@@ -32,12 +34,11 @@ export function withHold(
   const { record } = election
   if (time < closingOf(record)) return election
   const countable = countableFrom(record, siblingsOf)
-  const heldUntil = time < countable ? countable : undefined
-  return heldUntil === record.course?.heldUntil ? election : withCourse(election, { heldUntil })
+  return time < countable ? waiting(election, countable) : resumed(election)
 }
 
 /** Notes a standstill in an open election, and starts the time in which registrars can reopen it. */
-function withStandstill(election: ElectionState, standstill: Standstill): ElectionState {
+export function withStandstill(election: ElectionState, standstill: Standstill): ElectionState {
   const noted = withChanges(withoutRequests(election, ['close']), ({ standstills, unlistedStandstills }) => {
     const all = [...standstills, standstill]
     if (all.length <= MAX_STANDSTILLS) return { standstills: all }
@@ -71,7 +72,7 @@ function endOf(record: ElectionRecord): number {
 export function siblingsIn(find: Find): Siblings {
   const known = new Map<string, readonly ElectionRecord[]>()
   return (asking) => {
-    const record = originalOf(asking, find)
+    const record = originOf(asking, recordsIn(find))
     const { draft, administrator } = record
     const key = `${seriesIdIn(draft.uuid) ?? pollIdIn(draft.uuid)}/${toHex(administrator)}`
     if (!known.has(key)) {
@@ -82,15 +83,6 @@ export function siblingsIn(find: Find): Siblings {
       )
     }
     return known.get(key)!
-  }
-}
-
-/** Returns the first election in a chain of corrected copies. A copy waits for that election's siblings. */
-function originalOf(record: ElectionRecord, find: Find): ElectionRecord {
-  for (let original = record; ; ) {
-    const { corrects } = companionOf(original)
-    if (corrects === undefined) return original
-    original = find(corrects)!.record
   }
 }
 

@@ -5,12 +5,13 @@
  */
 import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
-import { withoutVote } from '../paper/paper.ts'
+import { withoutVote, withoutWaitingStrike } from '../paper/paper.ts'
 import { eligibleOf, isUnusedSpare, provisionsOf } from '../record/course.ts'
-import { numberOf } from '../record/registrars.ts'
-import { type ElectionState, isStruckOff, type TallyChanges } from '../state/election-state.ts'
+import { seatOf } from '../record/registrars.ts'
+import { type ElectionState, isStruckOff } from '../state/election-state.ts'
 import { placeOf, type Roll, weightAt } from '../state/roll.ts'
 import { changesOf, withChanges, withCourse } from '../state/update.ts'
+import type { Applying } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord, VoterChange } from '../types.ts'
@@ -23,7 +24,7 @@ function hashOf(spares: Spares): Uint8Array {
 
 /** Whether a registrar's last signature under a roll named these spares. */
 export function hasSignedSpares(record: ElectionRecord, registrar: Uint8Array, spares: Spares): boolean {
-  const signed = changesOf(record).signedSpares[numberOf(record.draft, registrar)]
+  const signed = changesOf(record).signedSpares[seatOf(record, registrar)]
   return signed !== undefined && equalBytes(signed, hashOf(spares))
 }
 
@@ -55,7 +56,7 @@ export function withSignedSpares(
   spares: Spares,
 ): ElectionState {
   if (hasSignedSpares(election.record, registrar, spares)) return election
-  const number = numberOf(election.record.draft, registrar)
+  const number = seatOf(election.record, registrar)
   return withChanges(election, ({ signedSpares }) => ({
     signedSpares: signedSpares.with(number, hashOf(spares)),
   }))
@@ -89,10 +90,12 @@ export function weightOf(election: ElectionState, change: VoterChange): bigint {
 }
 
 export function withVoterChange(
-  election: ElectionState,
+  before: ElectionState,
   change: VoterChange,
-  tally: TallyChanges,
+  { tallyOf, log }: Applying,
 ): ElectionState {
+  const election = change.kind === 'remove' ? withoutWaitingStrike(before, change.credential, log) : before
+  const tally = tallyOf(election)
   const { voter, spare } = placesIn(election, change)
   const weight = weightOf(election, change)
   const revoked =

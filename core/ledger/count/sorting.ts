@@ -23,9 +23,9 @@ import type { ElectionRecord, Moment } from '../types.ts'
  * Counts the ballots that the `sorting` phase has processed so far: those on the rebuilt board plus those
  * left out. The board's height equals its number of ballots, because the Setup event has height 0.
  */
-export function sortedBallots({ phase, ballots, board, paper, course }: ElectionRecord): number {
-  // A cancellation can interrupt the sorting.
-  const isUnfinished = phase === 'sorting' || course?.cancelledAt !== undefined
+export function sortedBallots({ phase, ballots, board, paper, course, ending }: ElectionRecord): number {
+  // A cancellation or a failure can interrupt the sorting.
+  const isUnfinished = (ending?.failedIn ?? phase) === 'sorting' || course?.cancelledAt !== undefined
   return isUnfinished ? (board?.height ?? 0) + (paper?.leftOut ?? 0) : ballots
 }
 

@@ -3,6 +3,7 @@
 import { equalBytes, ok, present, refuse, remembered, toHex, utf8 } from '../../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
+import { ENDING_PROVISIONS } from '../../election/rules/index.ts'
 import { newCeremony } from '../ceremony/ceremony.ts'
 import { faultOfCopy } from '../changes/copy.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
@@ -12,8 +13,7 @@ import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { faultOfCompanion, type WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
 import { electorateUuid, isPollId } from '../record/poll.ts'
-import { faultOfSeries, membershipOf, memberUuid, memberUuids } from '../record/series.ts'
-import { allTrustees } from '../record/trustees.ts'
+import { membershipOf, memberUuid, memberUuids } from '../record/series.ts'
 import { genesisAt } from '../state/amendments.ts'
 import type { Find } from '../state/election-state.ts'
 import { newElection, sealed, withRecord } from '../state/election-state.ts'
@@ -22,8 +22,16 @@ import { isRegistered, type State, withElection } from '../state/state.ts'
 import type { Applying, Checking, Kind } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, Genesis, Party } from '../types.ts'
+import { completedPoll } from './complete-poll.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
 import { faultOfPlaces } from './draft-places.ts'
+import {
+  checkRegistrars,
+  chosenTrustees,
+  faultOfCopyOfficers,
+  faultOfMembership,
+  faultOfRemovedTrustees,
+} from './officers.ts'
 import { firstPieces } from './pieces.ts'
 import { faultOfReturnCodes } from './return-key.ts'
 import { newSafeguards } from './safeguards.ts'
@@ -58,9 +66,10 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   if (!applies('allQuestions', at) && draft.questions.some(isTyped))
     return refuse('wrong-version', 'lists, rankings and grades need protocol version 2')
   if (find(draft.uuid) !== undefined) return refuse('election-exists', `there is an election ${draft.uuid}`)
-  const stranger = draft.registrars.find((key) => !isRegistered(genesis.registrars, key))
-  if (stranger !== undefined)
-    return refuse('unknown-registrar', `no registrar has the key ${toHex(stranger)}`)
+  if (!applies('endings', at) && ENDING_PROVISIONS.some((name) => name in provisionsOf(transaction)))
+    return refuse('wrong-version', 'provisions for paper ballots and for the count need protocol version 5')
+  const seated = checkRegistrars(transaction, at)
+  if (!seated.ok) return seated
   if (draft.opensAt <= time) return refuse('draft-invalid', 'opensAt must be in the future')
   if (inside.elections.length >= limits.MAX_ELECTIONS || inside.live.length >= limits.MAX_LIVE_ELECTIONS)
     return refuse('draft-invalid', 'the network has as many elections as it can hold')
@@ -69,16 +78,18 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   const fault =
     faultOfClosing(draft) ??
     questionsFaultOf(draft) ??
-    faultOfNames(draft, genesis) ??
+    faultOfRemovedTrustees(transaction, at) ??
+    faultOfNames(chosenTrustees(transaction, at), genesis) ??
     faultOfPlaces(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
     faultOfAccompaniedExchange(transaction) ??
     faultOfCompanion(transaction) ??
     faultOfClosingRange(transaction) ??
     faultOfReturnCodes(transaction) ??
-    faultOfSeries(state.networkId, administrator, transaction) ??
+    faultOfMembership(transaction, at) ??
     faultOfMotionOrder(transaction, find) ??
     faultOfPaperTimes(transaction, find) ??
     faultOfCopy(transaction, find) ??
+    faultOfCopyOfficers(transaction, at) ??
     faultOfExchanges(draft, administrator, find) ??
     faultOfPollId(draft, find)
   return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
@@ -91,10 +102,11 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
   const safeguards = applies('safeguards', block) ? newSafeguards(draft, block.time) : undefined
   const course = provisionsOf(transaction).opensByHand && ({ awaitsOpening: true } as const)
   const pieces = firstPieces(state, block.find, transaction)
-  const election = sealed(withRecord(drafted, present({ safeguards, companion, pieces, course })))
+  const ending = applies('endings', block) ? { revision: 0 } : undefined
+  const election = sealed(withRecord(drafted, present({ safeguards, companion, pieces, course, ending })))
   if (companion !== undefined) block.log.put(companionKey(index), utf8(companion))
   block.log.put(ceremonyKey(index), encodeCeremony(election.ceremony))
-  block.touch(election)
+  for (const one of [election, ...completedPoll(election, block)]) block.touch(one)
   return withElection(state, election)
 }
 
@@ -199,9 +211,9 @@ const institutionsOf = remembered(({ validators, trustees }: Genesis) => {
  * Refuses a trustee that has the same name as one of the network's validators or trustees, but a different
  * key.
  */
-function faultOfNames(draft: ElectionDraft, genesis: Genesis): string | undefined {
+function faultOfNames(trustees: readonly Party[], genesis: Genesis): string | undefined {
   const institutions = institutionsOf(genesis)
-  for (const { name, publicKey } of allTrustees(draft)) {
+  for (const { name, publicKey } of trustees) {
     if (!isReadableName(name)) return "a trustee's name has characters that cannot be read"
     const namesakes = institutions.get(comparable(name))
     if (namesakes !== undefined && !isRegistered(namesakes, publicKey))

@@ -5,6 +5,7 @@
 import { equalBytes, ok, refuse, remembered, sha256Hex } from '../../base/index.ts'
 import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
 import { companionOf, rememberedByDraft, type WithCompanion } from '../record/companion.ts'
+import { administratorOf } from '../record/registrars.ts'
 import { membershipOf, memberUuid } from '../record/series.ts'
 import { type ElectionState, type Find, withRecord } from '../state/election-state.ts'
 import type { State } from '../state/state.ts'
@@ -72,7 +73,7 @@ export function firstPieces(
 }
 
 function checkPiece({ record }: ElectionState, piece: TransactionOf<'filePiece'>): Checked {
-  if (!equalBytes(piece.administrator, record.administrator))
+  if (!equalBytes(piece.administrator, administratorOf(record)))
     return refuse('unknown-administrator', "only an election's administrator publishes its files")
   if (record.pieces?.ids[piece.index] !== undefined)
     return refuse('piece-exists', `the election has piece ${piece.index} already`)

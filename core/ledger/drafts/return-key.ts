@@ -10,7 +10,7 @@ import { contextOf } from '../ceremony/ceremony.ts'
 import type { WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
 import { lacksReturnKey } from '../record/needs.ts'
-import { printerOf } from '../record/registrars.ts'
+import { presentDraft, printerOf } from '../record/registrars.ts'
 import { certificateOf } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { withRecord } from '../state/election-state.ts'
@@ -41,7 +41,7 @@ function checkReturnKey(
   { registrar }: TransactionOf<'returnKey'>,
 ): Checked {
   if (!lacksReturnKey(record)) return refuse('key-invalid', 'the election has no return codes')
-  if (!equalBytes(registrar, printerOf(record.draft)))
+  if (!equalBytes(registrar, printerOf(presentDraft(record))))
     return refuse('key-invalid', "only the draft's first registrar publishes the key of the return codes")
   // The printer draws its secret with the voting codes, so a corrected roll can have another one.
   if (record.roll === undefined) return refuse('wrong-phase', 'the roll is not accepted yet')
@@ -79,12 +79,12 @@ export function faultOfReturnCodes(drafted: WithCompanion): string | undefined {
  */
 export function returnKeyBody(
   networkId: Uint8Array,
-  { record: { draft }, ceremony }: WithCeremony,
+  { record, ceremony }: WithCeremony,
   secret: bigint,
   random: Random,
 ): Unsigned<TransactionOf<'returnKey'>> {
-  const { uuid, trusteeThreshold: threshold } = draft
+  const { uuid, trusteeThreshold: threshold } = record.draft
   const encryptionKeys = ceremony.members.map((member) => certificateOf(member).encryption)
   const key = dealReturnKey(secret, { networkId, uuid, threshold, encryptionKeys }, random)
-  return { kind: 'returnKey', uuid, registrar: printerOf(draft), key }
+  return { kind: 'returnKey', uuid, registrar: printerOf(presentDraft(record)), key }
 }

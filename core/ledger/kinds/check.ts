@@ -6,13 +6,13 @@
 import { ok, refuse, toHex } from '../../base/index.ts'
 import { upgraded } from '../drafts/safeguards.ts'
 import { applies } from '../protocol-version.ts'
-import { numberOf } from '../record/registrars.ts'
+import { seatOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { phaseAt } from '../state/life.ts'
 import type { State } from '../state/state.ts'
 import { finderIn, nextRules } from '../state/state.ts'
 import type { Checking, ElectionKind, Known } from '../transactions/kind.ts'
-import { inElection } from '../transactions/kind.ts'
+import { checkNotRemoved, inElection } from '../transactions/kind.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
 import { hasAuthor, isInLongerForm } from '../transactions/transaction-ssz.ts'
@@ -59,20 +59,35 @@ function checkVersion(transaction: Transaction, at: Checking): Checked {
 }
 
 function checkOnElection(
-  { phases, usesRecordedPhase, explainPhase, check }: ElectionKind<Transaction>,
+  { phases, usesRecordedPhase, isReplacedByRequest, explainPhase, check }: ElectionKind<Transaction>,
   election: ElectionState,
   transaction: Transaction,
   at: Checking,
 ): Checked {
-  if ('registrar' in transaction && numberOf(election.record.draft, transaction.registrar) < 0) {
+  if ('registrar' in transaction && seatOf(election.record, transaction.registrar) < 0) {
     const key = toHex(transaction.registrar)
     return refuse('unknown-registrar', `the election has no registrar with the key ${key}`)
   }
+  const inOffice = checkOffice(transaction, at)
+  if (!inOffice.ok) return inOffice
+  if (isReplacedByRequest && applies('requests', election.record))
+    return refuse(
+      'wrong-version',
+      `this election takes a request in place of ${transaction.kind}; install a newer psephos`,
+    )
   const phase = usesRecordedPhase ? election.record.phase : phaseAt(election, at.time)
   if (phases.includes(phase)) return check(election, transaction, at)
   const explained = explainPhase?.(phase, election, transaction, at)
   if (explained?.ok === false) return explained
   return refuse('wrong-phase', `the election is in phase ${phase}, this belongs to ${phases.join(' or ')}`)
+}
+
+/** Refuses a removed key. A removed trustee makes no new keys, but still decrypts with the shares that it has. */
+function checkOffice(transaction: Transaction, { state }: Checking): Checked {
+  if ('registrar' in transaction) return checkNotRemoved(state, 'registrar', transaction.registrar)
+  if ('administrator' in transaction)
+    return checkNotRemoved(state, 'administrator', transaction.administrator)
+  return 'attempt' in transaction ? checkNotRemoved(state, 'trustee', transaction.trustee) : ok(undefined)
 }
 
 /** Verifies the signatures and proofs of a transaction that has passed {@link checkTransaction}. */

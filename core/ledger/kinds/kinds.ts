@@ -24,6 +24,7 @@ import { MIXING_PART } from '../mixing/mixing.ts'
 import { FINDING, MIXING_PIECE } from '../mixing/review.ts'
 import { ROLL_STRIKE } from '../paper/paper.ts'
 import { PAPER_STATEMENT } from '../paper/paper-totals.ts'
+import { SIGNED_REQUEST } from '../requests/request.ts'
 import { ROLL_CHUNK } from '../roll/roll-chunk.ts'
 import { ROLL_SIGNATURE } from '../roll/roll-signature.ts'
 import { TICKET_DECRYPTION, TICKET_SHUFFLE } from '../tickets/ticket-batches.ts'
@@ -44,6 +45,7 @@ const KINDS: { readonly [K in TransactionKind]: Kind<K> } = {
   ceremonyComplaint: CEREMONY_COMPLAINT,
   returnKey: NEW_RETURN_KEY,
   draftWithdrawal: DRAFT_WITHDRAWAL,
+  request: SIGNED_REQUEST,
   change: PLAN_CHANGE,
   ballot: BALLOT,
   rollStrike: ROLL_STRIKE,

@@ -5,6 +5,7 @@
 
 import { fromUtf8, type Refusal, type Result, toHex } from '../../base/index.ts'
 import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
+import { STRIKERS_BYTES, WAITING_STRIKE_BYTES } from '../paper/paper.ts'
 import { BOARD_ENTRY_BYTES, type Head, headCodec } from '../state/image.ts'
 
 /** The error for a stored state that is invalid. It is thrown and caught only inside the ledger. */
@@ -27,8 +28,8 @@ export interface ElectionParts {
   /** The chunks of rolls, by the registrar's key in hexadecimal, then by the chunk's index. */
   readonly chunks: Map<string, Map<number, Uint8Array>>
   readonly board: BoardParts
-  /** For each place on the roll, a bit mask of the registrars that have struck off that voter. */
-  readonly strikes: Map<number, number>
+  /** For each place on the roll, the entry that says which registrars have struck off that voter. */
+  readonly strikes: Map<number, Uint8Array>
   /** Ciphertexts for rankings and grades, by the voter's place on the roll. */
   readonly numbers: Map<number, Uint8Array>
   /** The accepted shuffles, followed by the decryptions, numbered from 0. */
@@ -107,11 +108,12 @@ export class ImageParts {
       this.#election(index).companion = fromUtf8(value) ?? damaged('a companion is not UTF-8')
     else if (kind === 'k' && key.length === 5) this.#election(index).ceremony = value
     else if (kind === 'b' && key.length === 9) this.#election(index).board.put(view.getUint32(5), value)
-    else if (kind === 's' && key.length === 9 && value.length === 4)
-      this.#election(index).strikes.set(
-        view.getUint32(5),
-        new DataView(value.buffer, value.byteOffset).getUint32(0, true),
-      )
+    else if (
+      kind === 's' &&
+      key.length === 9 &&
+      [STRIKERS_BYTES, WAITING_STRIKE_BYTES].includes(value.length)
+    )
+      this.#election(index).strikes.set(view.getUint32(5), value)
     else if (kind === 'n' && key.length === 9) this.#election(index).numbers.set(view.getUint32(5), value)
     else if (kind === 't' && key.length === 9) this.#election(index).tickets.set(view.getUint32(5), value)
     else if (kind === 'm' && key.length === 9) this.#election(index).mixed.set(view.getUint32(5), value)

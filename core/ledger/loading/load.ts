@@ -4,13 +4,14 @@
  * the last block. If any root differs, loading fails with `state-damaged`.
  */
 
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+import { concat, equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
 import { decodeTally } from '../../election/index.ts'
 import { checkDraftForm } from '../drafts/draft.ts'
 import { convictionOf } from '../governance/evidence.ts'
 import { genesisState, RELEASE } from '../kinds/release.ts'
 import { BOARD_DEPTH, CHUNK_ENTRIES, MAX_TOTAL_WEIGHT, ROLL_DEPTH } from '../limits.ts'
-import { strikersCount, strikersValue } from '../paper/paper.ts'
+import { strikeIn } from '../paper/paper.ts'
+import { strikersCount } from '../paper/waiting-strikes.ts'
 import type { Release } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { ceremonyRoot, decodeCeremony } from '../record/ceremony-ssz.ts'
@@ -254,7 +255,7 @@ function loadBoard(
   for (const voter of strikers.keys()) if (voter >= voters) damaged('nobody on the roll is struck off')
   const strikes = listFrom(ROLL_DEPTH, voters, (voter) => {
     const by = strikers.get(voter)
-    return by === undefined ? undefined : strikersValue(by)
+    return by && concat(by, new Uint8Array(32 - by.length))
   })
   const marked = new Set(roll && markedPlaces(roll, record, strikers))
   const counting = listFrom(ROLL_DEPTH, voters, (voter) => {
@@ -277,14 +278,14 @@ function loadBoard(
 function* markedPlaces(
   roll: Roll,
   record: ElectionRecord,
-  strikers: ReadonlyMap<number, number>,
+  strikers: ReadonlyMap<number, Uint8Array>,
 ): Generator<number> {
   const place = (credential: Uint8Array | undefined): number =>
     (credential && placeOf(roll, credential)) ?? damaged('a change of voters does not fit the roll')
   for (const { request } of madeChanges(record))
     if ('credential' in request.change) yield place(request.change.credential)
   for (const [first, by] of strikers)
-    if (strikersCount(by) >= record.draft.registrarThreshold)
+    if (strikersCount(strikeIn(by).seats) >= record.draft.registrarThreshold)
       yield place(currentCredential(record, rollEntry(roll, first).credential))
 }
 

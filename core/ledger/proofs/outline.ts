@@ -11,6 +11,7 @@ import { assert, equalBytes, ok, refuse, remembered } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
 import { type AnnexedRecord, annexed } from '../record/annex.ts'
+import { withReason } from '../record/ending-ssz.ts'
 import { DRAFT_FIELDS, fieldCount, RECORD_FIELDS } from '../record/record.ts'
 import { findElection, isRecordIn, RECORD_BRANCH_LENGTH, recordBranch, type State } from '../state/state.ts'
 import { isBranch, isZero, ROOT_BYTES, type Verified } from '../trees/merkle.ts'
@@ -41,6 +42,7 @@ export const SUMMARY_FIELDS = [
   'reason',
   'paper',
   'course',
+  'ending',
 ] as const
 export type ElectionSummary = Outline<(typeof SUMMARY_FIELDS)[number]>
 
@@ -138,7 +140,7 @@ export function verifyOutline<F extends OutlineField>(
   const record = decoded(OF_RECORD, ofRecord, roots, values.slice(0, ofRecord.length))
   if (!record.ok) return record
   const draft = decoded(OF_DRAFT, ofDraft, draftRoots, values.slice(ofRecord.length))
-  return draft.ok ? ok({ ...record.value, ...draft.value } as Outline<F>) : draft
+  return draft.ok ? ok({ ...withReason(record.value), ...draft.value } as Outline<F>) : draft
 }
 
 /**

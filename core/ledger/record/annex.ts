@@ -10,6 +10,7 @@ import { MAX_COMPANION_BYTES, MAX_PIECES } from '../../election/rules/index.ts'
 import { MAX_REGISTRARS } from '../limits.ts'
 import type { ElectionRecord, PaperDetails, PaperTotals, Pieces } from '../types.ts'
 import { rememberedByDraft } from './companion.ts'
+import { withoutReason } from './ending-ssz.ts'
 import { PAPER_DETAILS } from './paper-details.ts'
 
 interface Annex {
@@ -38,8 +39,9 @@ const wrappedCompanion = rememberedByDraft(({ companion }) =>
   companion === undefined ? undefined : { text: companion },
 )
 
-/** Adds the annex to a record, unless it would be empty. */
-export function annexed(record: ElectionRecord): AnnexedRecord {
+/** Returns a record as it is encoded: with its annex unless that would be empty, and without a derived reason. */
+export function annexed(whole: ElectionRecord): AnnexedRecord {
+  const record = withoutReason(whole)
   const details = allTotals(record).map((totals) => totals.details)
   const { companion, pieces } = record
   if ((companion ?? pieces) === undefined && details.every((one) => one === undefined)) return record

@@ -5,12 +5,18 @@ import { MAX_SPARES } from '../../election/rules/index.ts'
 import * as limits from '../limits.ts'
 import { MAX_REGISTRARS, MAX_UUID_LENGTH } from '../limits.ts'
 import type * as types from '../types/changes.ts'
+import type { Act } from '../types/requests.ts'
 
 /** Maximum size of a change: its kind and two credentials. */
 const MAX_CHANGE_BYTES = 65
 
 const bodyOf = <T extends object>(fields: ssz.Fields<Omit<T, 'kind'>>): ssz.Codec<object> =>
   ssz.codecOf(ssz.container<object>(fields), MAX_CHANGE_BYTES - 1)
+export const WITHDRAWAL_FIELDS: ssz.Fields<Omit<types.Withdrawal, 'kind'>> = {
+  question: ssz.UINT16,
+  answer: ssz.UINT16,
+  candidate: ssz.optional(ssz.UINT16),
+}
 const REPLACEMENT = bodyOf<types.Replacement>({ credential: ssz.BYTES32, spare: ssz.BYTES32 })
 
 /** The body of each kind of change, if it has one. The order gives the first byte, so never change it. */
@@ -23,20 +29,21 @@ const BODIES: Readonly<Record<types.PlanChange['kind'], ssz.Codec<object> | unde
   proxy: REPLACEMENT,
   add: bodyOf<types.Addition>({ spare: ssz.BYTES32, person: ssz.BYTES32 }),
   remove: bodyOf<types.Removal>({ credential: ssz.BYTES32 }),
-  withdraw: bodyOf<types.Withdrawal>({
-    question: ssz.UINT16,
-    answer: ssz.UINT16,
-    candidate: ssz.optional(ssz.UINT16),
-  }),
+  withdraw: bodyOf<types.Withdrawal>(WITHDRAWAL_FIELDS),
 }
 const KINDS = Object.keys(BODIES) as readonly types.PlanChange['kind'][]
 
-function bytesOf(change: types.PlanChange): Uint8Array {
+/** Whether an act is a change of plans. */
+export function isPlanChange(act: Act): act is types.PlanChange {
+  return act.kind in BODIES
+}
+
+export function changeBytes(change: types.PlanChange): Uint8Array {
   const body = BODIES[change.kind]?.encode(change) ?? new Uint8Array(0)
   return concat(Uint8Array.of(KINDS.indexOf(change.kind) + 1), body)
 }
 
-function changeIn(bytes: Uint8Array): types.PlanChange {
+export function changeIn(bytes: Uint8Array): types.PlanChange {
   const kind = KINDS[(bytes[0] ?? 0) - 1]
   if (kind === undefined) throw new ssz.Unreadable('an unknown kind of change')
   const body = BODIES[kind]?.decode(bytes.slice(1))
@@ -46,7 +53,7 @@ function changeIn(bytes: Uint8Array): types.PlanChange {
 }
 
 export function isSameChange(one: types.PlanChange, other: types.PlanChange): boolean {
-  return one.kind === other.kind && equalBytes(bytesOf(one), bytesOf(other))
+  return one.kind === other.kind && equalBytes(changeBytes(one), changeBytes(other))
 }
 
 export function isSameRequest(one: types.ChangeRequest, other: types.ChangeRequest): boolean {
@@ -58,12 +65,12 @@ export function isSameRequest(one: types.ChangeRequest, other: types.ChangeReque
 export const CHANGE_REASON: ssz.Schema<string> = ssz.textUpTo(limits.MAX_CHANGE_REASON_BYTES)
 export const SPARES: ssz.Schema<readonly number[]> = ssz.listOf(ssz.UINT32, MAX_SPARES)
 export const REQUEST: ssz.Schema<types.ChangeRequest> = ssz.container({
-  change: ssz.converted(ssz.bytesUpTo(MAX_CHANGE_BYTES), bytesOf, changeIn),
+  change: ssz.converted(ssz.bytesUpTo(MAX_CHANGE_BYTES), changeBytes, changeIn),
   reason: CHANGE_REASON,
   expiresAt: ssz.SAFE_UINT64,
 })
 
-const REGISTRARS = ssz.listOf(ssz.UINT8, MAX_REGISTRARS)
+export const REGISTRARS: ssz.Schema<readonly number[]> = ssz.listOf(ssz.UINT8, MAX_REGISTRARS)
 export const CHANGES: ssz.Schema<types.Changes> = ssz.constant({
   made: ssz.listOf(
     ssz.constant<types.MadeChange>({

@@ -4,6 +4,7 @@
  */
 import { remembered, toHex } from '../../base/index.ts'
 import type { Provisions } from '../../election/rules/index.ts'
+import { DEFAULT_COUNT_MS, DEFAULT_RELEASE_MS } from '../limits.ts'
 import type { MadeChange, PendingChange, Withdrawal } from '../types/changes.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
@@ -48,8 +49,10 @@ export function hasFinalTally({
   phase,
   board,
   course,
-}: Pick<ElectionRecord, 'phase' | 'board' | 'course'>): boolean {
-  return board !== undefined && phase !== 'open' && phase !== 'sorting' && course?.cancelledAt === undefined
+  ending,
+}: Pick<ElectionRecord, 'phase' | 'board' | 'course' | 'ending'>): boolean {
+  const last = ending?.failedIn ?? phase
+  return board !== undefined && last !== 'open' && last !== 'sorting' && course?.cancelledAt === undefined
 }
 
 export function madeChanges({ changes }: WithChanges): readonly MadeChange[] {
@@ -61,14 +64,23 @@ export function cancellationOf(election: WithChanges): MadeChange | undefined {
   return madeChanges(election).findLast(({ request }) => request.change.kind === 'cancel')
 }
 
-export function withdrawalsOf(election: WithChanges): readonly Withdrawal[] {
-  return madeChanges(election)
-    .map(({ request }) => request.change)
-    .filter((change) => change.kind === 'withdraw')
+export function withdrawalsOf(election: Pick<ElectionRecord, 'changes' | 'ending'>): readonly Withdrawal[] {
+  const own = madeChanges(election).map(({ request }) => request.change)
+  return [...(election.ending?.withdrawals ?? []), ...own.filter((change) => change.kind === 'withdraw')]
+}
+
+/** Returns how long the count may wait after the closing, while the network runs. */
+export function releaseMsOf(election: WithCompanion): number {
+  return provisionsOf(election).releaseMs ?? DEFAULT_RELEASE_MS
+}
+
+/** Returns how long the count may take, while the network runs. */
+export function countMsOf(election: WithCompanion): number {
+  return provisionsOf(election).countMs ?? DEFAULT_COUNT_MS
 }
 
 /** Returns the registrars whose signatures under a request still hold. */
-export function supportersOf({ signers, retracted }: PendingChange): readonly number[] {
+export function supportersOf({ signers, retracted }: Omit<PendingChange, 'request'>): readonly number[] {
   return signers.filter((signer) => !retracted.includes(signer))
 }
 

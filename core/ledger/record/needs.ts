@@ -1,6 +1,7 @@
 /** Reads from a record what an election needs before it can freeze or be counted. */
 
 import { isNumbers } from '../../election/index.ts'
+import { type Cause, causeOf } from '../reasons.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { provisionsOf } from './course.ts'
 
@@ -19,6 +20,13 @@ export function lacksReturnKey(record: ElectionRecord): boolean {
  */
 export function awaitsTickets({ tickets }: Pick<ElectionRecord, 'tickets'>): boolean {
   return (tickets?.waiting ?? 0) > 0
+}
+
+/** Says why a count would not keep the ballots secret; undefined if there are enough of them, or none. */
+export function tooFewBallots(record: ElectionRecord): Cause | undefined {
+  const { leastBallots: least = 0 } = provisionsOf(record)
+  const ballots = record.voted
+  return ballots > 0 && ballots < least ? causeOf('tooFewBallots', { ballots, least }) : undefined
 }
 
 /** Counts the ranking and grading questions. */

@@ -6,16 +6,24 @@ import { equalBytes } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import {
   type AnyQuestion,
+  type Counts,
   isLists,
   isNumbers,
   type ListsQuestion,
   type Question,
 } from '../../election/index.ts'
-import { MAX_PAPER_PILE_BYTES, MAX_QUESTIONS, MAX_TOTAL_WEIGHT, MAX_TRANSACTION_BYTES } from '../limits.ts'
+import {
+  MAX_CHOICES,
+  MAX_PAPER_PILE_BYTES,
+  MAX_QUESTIONS,
+  MAX_TOTAL_WEIGHT,
+  MAX_TRANSACTION_BYTES,
+} from '../limits.ts'
 import type { PaperDetails, PaperTotals } from '../types/paper.ts'
 import type { ElectionRecord } from '../types.ts'
 import { faultOfPiles, PILES, pileBytes } from './piles.ts'
 
+export const COUNTS: ssz.Schema<Counts> = ssz.listOf(ssz.listOf(ssz.BIG_UINT64, MAX_CHOICES), MAX_QUESTIONS)
 export const PAPER_DETAILS: ssz.Schema<PaperDetails> = ssz.constant({
   weight: ssz.BIG_UINT64,
   invalid: ssz.listOf(ssz.BIG_UINT64, MAX_QUESTIONS),

@@ -7,7 +7,7 @@ import type { ContainerType } from '@chainsafe/ssz'
 import { assert, bigEndian, refuse, toBigEndian } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
-import { type Counts, FACTOR_PROOF_BYTES } from '../../election/index.ts'
+import { FACTOR_PROOF_BYTES } from '../../election/index.ts'
 import type { ReturnKey } from '../../election/return-codes/index.ts'
 import * as limits from '../limits.ts'
 import type {
@@ -25,7 +25,10 @@ import type {
 } from '../types.ts'
 import { ANNEX, type AnnexedRecord, annexed, unannexed } from './annex.ts'
 import { CHANGES, COURSE } from './changes-ssz.ts'
+import { ENDING, withReason } from './ending-ssz.ts'
+import { COUNTS } from './paper-details.ts'
 import { QUESTIONS } from './questions-ssz.ts'
+import { REQUESTS } from './requests-ssz.ts'
 import { REVIEW } from './review-ssz.ts'
 
 const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)
@@ -53,10 +56,6 @@ export const DRAFT_FIELDS: ssz.Fields<ElectionDraft> = {
 export const DRAFT: ssz.Schema<ElectionDraft> = ssz.constant(DRAFT_FIELDS)
 export const draftCodec: ssz.Codec<ElectionDraft> = ssz.codecOf(DRAFT, limits.MAX_DRAFT_BYTES)
 
-export const COUNTS: ssz.Schema<Counts> = ssz.listOf(
-  ssz.listOf(ssz.BIG_UINT64, limits.MAX_CHOICES),
-  limits.MAX_QUESTIONS,
-)
 /** Paper totals without their details. A record has the details in its annex. */
 export const PAPER_TOTALS: ssz.Schema<PaperTotals> = ssz.container<Omit<PaperTotals, 'details'>>({
   ballots: ssz.UINT32,
@@ -209,6 +208,8 @@ export const RECORD_FIELDS: ssz.Fields<AnnexedRecord> = {
   changes: ssz.optional(CHANGES),
   review: ssz.optional(REVIEW),
   returnKey: ssz.optional(RETURN_KEY),
+  ending: ssz.optional(ENDING),
+  requests: ssz.optional(REQUESTS),
 }
 /**
  * Optional fields that later releases added. Absent fields at the end of this list are not encoded, so
@@ -224,6 +225,8 @@ const LATER_FIELDS = [
   'changes',
   'review',
   'returnKey',
+  'ending',
+  'requests',
 ] as const
 type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
@@ -237,7 +240,7 @@ interface Form {
   readonly codec: ssz.Codec<AnnexedRecord>
   /**
    * The first byte of every record in this form. It identifies the form, because the SSZ encoding begins with
-   * the draft's offset, and that offset equals the size of the form's fixed-size part.
+   * the draft's offset in little-endian order, and that equals the size of the form's fixed-size part.
    */
   readonly firstByte: number
 }
@@ -249,10 +252,13 @@ const FORMS: readonly Form[] = [0, ...LATER_FIELDS.keys()].map((_, later) => {
     Object.fromEntries(fields) as ssz.Fields<AnnexedRecord>,
   )
   const { fixedEnd } = schema.type as ContainerType<ssz.Fields<never>>
-  assert(fixedEnd < 256, 'one byte tells the forms apart')
   const codec: ssz.Codec<AnnexedRecord> = ssz.codecOf(schema, limits.MAX_RECORD_BYTES)
-  return { codec, firstByte: fixedEnd }
+  return { codec, firstByte: fixedEnd % 256 }
 })
+assert(
+  new Set(FORMS.map(({ firstByte }) => firstByte)).size === FORMS.length,
+  'one byte tells the forms apart',
+)
 
 const codecFor = (record: AnnexedRecord): ssz.Codec<AnnexedRecord> =>
   FORMS[fieldCount(record) - FIRST_FIELDS]!.codec
@@ -266,8 +272,10 @@ export const decodeRecord: ssz.Decode<ElectionRecord> = (bytes) => {
   const { codec } = FORMS.find(({ firstByte }) => firstByte === bytes[0]) ?? FORMS[0]!
   const record = codec.decode(bytes)
   if (!record.ok) return record
+  if (record.value.ending !== undefined && record.value.reason !== undefined)
+    return refuse('malformed', 'a record with an ending has a sentence')
   return codecFor(record.value) === codec
-    ? unannexed(record.value)
+    ? unannexed(withReason(record.value))
     : refuse('malformed', 'a last field that is there and empty')
 }
 

@@ -6,6 +6,7 @@
  * A member's uuid is the series' id followed by the member's number. The id is a hash of the series and of
  * its administrator, registrars and trustees. The ledger refuses any other draft with such a uuid. So no
  * stranger can take the uuid of a later motion, and the administrator cannot give a motion other trustees.
+ * If a seat of a meeting gets a successor, later motions have that successor, but keep the id.
  */
 import { bigEndian, concat, toHex, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -93,11 +94,18 @@ export function isRoster(election: WithCompanion): boolean {
   return member?.series.kind === 'meeting' && member.number === 0
 }
 
+/** Whether an election is a motion of a meeting. */
+export function isMotion(election: WithCompanion): boolean {
+  const member = membershipOf(election)
+  return member?.series.kind === 'meeting' && member.number > 0
+}
+
 /** Describes why a draft and the series in its uuid or companion do not fit; undefined if they do. */
 export function faultOfSeries(
   networkId: Uint8Array,
   administrator: Uint8Array,
   election: WithCompanion,
+  officers: Officers = election.draft,
 ): string | undefined {
   const { draft } = election
   const { series, provisions } = companionOf(election)
@@ -106,7 +114,7 @@ export function faultOfSeries(
     return isReserved ? 'uuids of this form are reserved for series; choose another uuid' : undefined
   }
   const member = membershipOf(election)
-  if (member?.id !== seriesId(networkId, administrator, draft, series))
+  if (member?.id !== seriesId(networkId, administrator, officers, series))
     return 'the uuid does not belong to this series with this administrator, registrars and trustees'
   if (series.kind === 'meeting') return provisions?.opensByHand ? undefined : 'a motion must open by hand'
   return series.papers[member.number] === draft.name

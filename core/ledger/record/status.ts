@@ -1,7 +1,7 @@
 /**
- * Derives an election's status from its record. The phase is part of the state's bytes, and two of its values
- * have two meanings: `open` includes a hold, and `abandoned` a cancellation. So code outside the ledger asks
- * the questions of this file, and compares a status only if it means exactly that one.
+ * Derives an election's status from its record. The phase is part of the state's bytes, and three of its
+ * values have several meanings: `open`, `tallied` and `abandoned`. So code outside the ledger asks the
+ * questions of this file, and compares a status only if it means exactly that one.
  */
 import type { ElectionRecord } from '../types.ts'
 
@@ -11,14 +11,19 @@ export type ElectionStatus =
   | 'frozen'
   | 'open'
   | 'on-hold'
+  | 'closed'
   | 'sorting'
   | 'decrypting'
   | 'tallied'
+  | 'declared'
   | 'cancelled'
   | 'abandoned'
+  | 'failed'
 
 /** An election's record or summary, or an answer of the client that states the status. */
-export type WithStatus = Pick<ElectionRecord, 'phase' | 'course'> | { readonly status: ElectionStatus }
+export type WithStatus =
+  | Pick<ElectionRecord, 'phase' | 'course' | 'ending'>
+  | { readonly status: ElectionStatus }
 
 type Fact =
   | 'draft'
@@ -28,6 +33,7 @@ type Fact =
   | 'underWay'
   | 'ballots'
   | 'strikes'
+  | 'held'
   | 'countBegun'
   | 'sorted'
   | 'result'
@@ -39,20 +45,26 @@ const FACTS: Readonly<Record<ElectionStatus, readonly Fact[]>> = {
   draft: ['beforeCount', 'beforeClosing', 'upcoming', 'draft'],
   frozen: ['beforeCount', 'beforeClosing', 'upcoming', 'strikes'],
   open: ['beforeCount', 'beforeClosing', 'underWay', 'ballots', 'strikes'],
-  'on-hold': ['beforeCount', 'underWay', 'strikes'],
+  'on-hold': ['beforeCount', 'underWay', 'strikes', 'held'],
+  closed: ['beforeCount', 'underWay', 'strikes', 'held'],
   sorting: ['countBegun'],
   decrypting: ['countBegun', 'sorted'],
   tallied: ['countBegun', 'sorted', 'result', 'ended'],
+  declared: ['countBegun', 'sorted', 'result', 'ended'],
   cancelled: ['void', 'ended'],
   abandoned: ['void', 'ended'],
+  failed: ['void', 'ended'],
 }
 
 /** Returns the status of an election at the block from which it was read. */
 export function statusOf(election: WithStatus): ElectionStatus {
   if ('status' in election) return election.status
-  const { phase, course } = election
+  const { phase, course, ending } = election
   if (course?.cancelledAt !== undefined) return 'cancelled'
-  return phase === 'open' && course?.heldUntil !== undefined ? 'on-hold' : phase
+  if (ending?.failedIn !== undefined) return 'failed'
+  if (ending?.declaration !== undefined) return 'declared'
+  if (phase !== 'open' || course?.heldUntil === undefined) return phase
+  return ending === undefined ? 'on-hold' : 'closed'
 }
 
 /** Looks up a fact. None is true of a missing election. */
@@ -93,6 +105,11 @@ export function takesBallots(election: WithStatus | undefined): boolean {
 /** Whether registrars can strike voters off the roll now. */
 export function takesStrikes(election: WithStatus | undefined): boolean {
   return has(election, 'strikes')
+}
+
+/** Whether the voting has ended, and the count waits. */
+export function awaitsCount(election: WithStatus | undefined): boolean {
+  return has(election, 'held')
 }
 
 /** Whether the count is running or has given a result. */

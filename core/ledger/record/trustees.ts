@@ -12,7 +12,7 @@
 import { assert, equalBytes, remembered, toHex, unwrap } from '../../base/index.ts'
 import { type Point, pointToHex } from '../../crypto/index.ts'
 import * as belenios from '../../election/index.ts'
-import { SENTENCES, sentence } from '../reasons.ts'
+import { type Cause, causeOf } from '../reasons.ts'
 import type { Ceremony, CeremonyMember, ElectionDraft, ElectionRecord, Party } from '../types.ts'
 
 export function allTrustees({ mandatoryTrustees, trustees }: ElectionDraft): readonly Party[] {
@@ -96,7 +96,7 @@ function thresholdItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremon
  * Returns the reason why the trustees' keys cannot be combined, or undefined if they can. Keys that are each
  * valid can fail this check only if trustees collude. The key ceremony must have ended.
  */
-export function structureFault(draft: ElectionDraft, ceremony: Ceremony): string | undefined {
+export function structureFault(draft: ElectionDraft, ceremony: Ceremony): Cause | undefined {
   const trustees = trusteesOf(draft, ceremony)
   const owners = new Map<string, number>()
   // With threshold 1, all members have the same key, because each of them can decrypt alone.
@@ -107,10 +107,10 @@ export function structureFault(draft: ElectionDraft, ceremony: Ceremony): string
     if (twin === undefined) owners.set(pointToHex(key), place)
     else if (!isAlone || twin < draft.mandatoryTrustees.length) {
       const all = allTrustees(draft)
-      return sentence('sameKey', { first: all[twin]?.name ?? '', second: all[place]?.name ?? '' })
+      return causeOf('sameKey', { first: all[twin]?.name ?? '', second: all[place]?.name ?? '' })
     }
   }
-  return belenios.electionKey(trustees).is0() ? SENTENCES.neutralKey : undefined
+  return belenios.electionKey(trustees).is0() ? causeOf('neutralKey', {}) : undefined
 }
 
 export function verificationKeyOf(draft: ElectionDraft, ceremony: Ceremony, owner: number): Point {

@@ -1,7 +1,7 @@
 /** Collects the registrars' signatures under a complete roll, and accepts the roll once it has enough. */
 
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
-import { faultOfCopy, succeededBy } from '../changes/copy.ts'
+import { faultOfCopy, inPlaceOfOriginal } from '../changes/copy.ts'
 import { checkSpares, hasSignedSpares, withSignedSpares, withSpares } from '../changes/spares.ts'
 import { ROLL_DEPTH } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
@@ -9,6 +9,7 @@ import { missingPieces } from '../record/needs.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { withRecord } from '../state/election-state.ts'
 import { frozen } from '../state/life.ts'
+import { isRemoved } from '../state/offices.ts'
 import { removeChunks } from '../state/update.ts'
 import type { Applied, Applying, Checking, Kind } from '../transactions/kind.ts'
 import { capped, polynomialsPoints } from '../transactions/kind.ts'
@@ -64,13 +65,16 @@ function checkRollSignature(
 function applyRollSignature(
   before: ElectionState,
   { registrar, rollHash, spares }: TransactionOf<'rollSignature'>,
-  { log, find, touch }: Applying,
+  block: Applying,
 ): Applied {
+  const { state, log } = block
   const election = withSignedSpares(withoutSignature(before, registrar), registrar, spares)
   const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
   assert(pending?.roll !== undefined, 'a checked signature is under a complete roll')
   const all = [...pending.signers, registrar]
-  const signers = all.filter((signer) => hasSignedSpares(election.record, signer, spares))
+  const signers = all.filter(
+    (signer) => hasSignedSpares(election.record, signer, spares) && !isRemoved(state, 'registrar', signer),
+  )
   if (signers.length < election.record.draft.registrarThreshold) {
     const rolls = election.rolls.map((other) => (other === pending ? { ...pending, signers: all } : other))
     return ok({ ...election, rolls })
@@ -89,9 +93,7 @@ function applyRollSignature(
     },
     { roll: { registrar: pending.registrar, hash, root, isWeighted, voters, totalWeight, signers } },
   )
-  const original = succeededBy(accepted, find)
-  if (original !== undefined) touch(original)
-  return ok(frozen(withSpares(accepted, roll, spares)))
+  return ok(frozen(withSpares(inPlaceOfOriginal(accepted, block), roll, spares)))
 }
 
 /**
@@ -102,7 +104,7 @@ function applyRollSignature(
  * it first. The honest registrar signs that copy, but later corrects its own roll and deletes the old voting
  * codes. If the old signature stayed valid, the outdated copy could be accepted.
  */
-function withoutSignature(election: ElectionState, registrar: Uint8Array): ElectionState {
+export function withoutSignature(election: ElectionState, registrar: Uint8Array): ElectionState {
   if (!applies('strictRolls', election.record)) return election
   const rolls = election.rolls.map((roll) => ({
     ...roll,

@@ -1,46 +1,95 @@
 /**
- * Defines the life of an election: the moves between its phases, and when the clock makes them. No other file
- * changes a phase. docs/protocol.md draws the same table.
+ * Defines the life of an election: the moves between its statuses, and when the clock makes them. No other
+ * file changes a status. docs/protocol.md draws the same table.
  */
 
 import { assert, changed } from '../../base/index.ts'
 import { encodePoint } from '../../crypto/index.ts'
 import type { Counts } from '../../election/index.ts'
 import { electionKey, emptyTally, nextEvent } from '../../election/index.ts'
-import { cutReason, sentence } from '../reasons.ts'
+import { type Cause, causeOf, cutCause, cutReason, wordsOf } from '../reasons.ts'
 import { electionWith } from '../record/belenios-election.ts'
-import { closingOf } from '../record/course.ts'
-import { awaitsTickets, lacksReturnKey, mixedQuestions } from '../record/needs.ts'
+import { closingOf, countMsOf } from '../record/course.ts'
+import { awaitsTickets, lacksReturnKey, mixedQuestions, tooFewBallots } from '../record/needs.ts'
+import { type ElectionStatus, statusOf } from '../record/status.ts'
 import { structureFault, trusteesOf } from '../record/trustees.ts'
 import { listRoot } from '../trees/list-tree.ts'
-import type { ElectionRecord, Mixing, Phase } from '../types.ts'
+import type { Declaration, ElectionRecord, Mixing, Phase } from '../types.ts'
 import type { ElectionState } from './election-state.ts'
-import { setupHead } from './election-state.ts'
+import { setupHead, withRecord } from './election-state.ts'
 import { NO_RECENT_BALLOTS } from './recent-ballots.ts'
-import { withCourse } from './update.ts'
+import { withCourse, withEnding } from './update.ts'
 
-export type Move = 'freeze' | 'open' | 'sort' | 'count' | 'tally' | 'cancel' | 'fail'
+export type Move =
+  | 'freeze'
+  | 'open'
+  | 'close'
+  | 'hold'
+  | 'resume'
+  | 'sort'
+  | 'count'
+  | 'tally'
+  | 'declare'
+  | 'cancel'
+  | 'abandon'
+  | 'fail'
 
-export const LIFE: Readonly<Record<Move, { readonly from: readonly Phase[]; readonly to: Phase }>> = {
+/** `hold` belongs to protocol version 4. `close`, `declare` and `fail` belong to later versions. */
+export const LIFE: Readonly<
+  Record<Move, { readonly from: readonly ElectionStatus[]; readonly to: ElectionStatus }>
+> = {
   freeze: { from: ['draft'], to: 'frozen' },
   open: { from: ['frozen'], to: 'open' },
-  sort: { from: ['open'], to: 'sorting' },
-  count: { from: ['open', 'sorting'], to: 'decrypting' },
+  close: { from: ['open'], to: 'closed' },
+  hold: { from: ['open'], to: 'on-hold' },
+  resume: { from: ['closed', 'on-hold'], to: 'open' },
+  sort: { from: ['open', 'closed'], to: 'sorting' },
+  count: { from: ['open', 'closed', 'sorting'], to: 'decrypting' },
   tally: { from: ['decrypting'], to: 'tallied' },
-  cancel: { from: ['draft', 'frozen', 'open', 'sorting'], to: 'abandoned' },
-  fail: { from: ['draft', 'frozen', 'decrypting'], to: 'abandoned' },
+  declare: { from: ['tallied'], to: 'declared' },
+  cancel: { from: ['draft', 'frozen', 'open', 'closed', 'on-hold', 'sorting'], to: 'cancelled' },
+  abandon: { from: ['draft', 'frozen', 'decrypting'], to: 'abandoned' },
+  fail: { from: ['closed', 'sorting', 'decrypting'], to: 'failed' },
 }
 
-function moved(election: ElectionState, move: Move, fields: Partial<ElectionRecord> = {}): ElectionState {
+/** The phase that a record stores for each status. */
+const PHASES: Readonly<Record<ElectionStatus, Phase>> = {
+  draft: 'draft',
+  frozen: 'frozen',
+  open: 'open',
+  'on-hold': 'open',
+  closed: 'open',
+  sorting: 'sorting',
+  decrypting: 'decrypting',
+  tallied: 'tallied',
+  declared: 'tallied',
+  cancelled: 'abandoned',
+  abandoned: 'abandoned',
+  failed: 'abandoned',
+}
+
+/** Makes a move. `update` sets the fields that tell the new status from others of its phase. */
+function moved(
+  election: ElectionState,
+  move: Move,
+  update: (election: ElectionState) => ElectionState = (same) => same,
+): ElectionState {
   const { from, to } = LIFE[move]
-  assert(from.includes(election.record.phase), 'an election makes only the moves of its life')
-  return changed(election, { record: changed(election.record, { ...fields, phase: to }) })
+  assert(from.includes(statusOf(election.record)), 'an election makes only the moves of its life')
+  const updated = update(election.record.course?.heldUntil === undefined ? election : withoutWait(election))
+  const record = changed(updated.record, { phase: PHASES[to] })
+  assert(statusOf(record) === to, 'a move leads to its status')
+  return changed(updated, { record })
+}
+
+function withoutWait(election: ElectionState): ElectionState {
+  return withEnding(withCourse(election, { heldUntil: undefined }), { awaits: undefined, calmAt: undefined })
 }
 
 /** A move that the clock makes in the first block whose time is at least `at`. */
 interface Turn {
   readonly at: number
-  readonly move: 'open' | 'sort' | 'count' | 'fail'
+  readonly move: 'open' | 'sort' | 'count' | 'abandon' | 'fail'
 }
 
 /** Says what time does next to an election; undefined if only transactions can move it. */
@@ -50,21 +99,28 @@ function turnOf(record: ElectionRecord, hasKey: boolean): Turn | undefined {
   switch (phase) {
     case 'draft':
       // If an election opens by hand, only its key must be ready at `opensAt`. Its roll can come later.
-      return { at: opensByHand && hasKey ? closingOf(record) : draft.opensAt, move: 'fail' }
+      return { at: opensByHand && hasKey ? closingOf(record) : draft.opensAt, move: 'abandon' }
     case 'frozen':
-      return opensByHand ? { at: closingOf(record), move: 'fail' } : { at: draft.opensAt, move: 'open' }
-    case 'open': {
-      const needsSorting = (record.paper?.withdrawn ?? 0) > 0 || awaitsTickets(record)
-      return { at: course?.heldUntil ?? closingOf(record), move: needsSorting ? 'sort' : 'count' }
-    }
+      return opensByHand ? { at: closingOf(record), move: 'abandon' } : { at: draft.opensAt, move: 'open' }
+    case 'open':
+      return { at: course?.heldUntil ?? closingOf(record), move: firstMoveOfCount(record) }
+    case 'sorting':
+    case 'decrypting':
+      return record.ending?.count && { at: record.ending.count.failsAt, move: 'fail' }
     default:
       return undefined
   }
 }
 
+/** Says how a count begins. One with too few ballots will fail, so it opens no tickets first. */
+export function firstMoveOfCount(record: ElectionRecord): 'sort' | 'count' {
+  const needsSorting = (record.paper?.withdrawn ?? 0) > 0 || awaitsTickets(record)
+  return needsSorting && tooFewBallots(record) === undefined ? 'sort' : 'count'
+}
+
 type Living = Pick<ElectionState, 'record' | 'ceremony'>
 
-/** Returns the move that is due at `time`. None is due during a hold, which a block ends first (hold.ts). */
+/** Returns the move that is due at `time`. None is due while a count waits: see closed.ts and hold.ts. */
 export function dueMove({ record, ceremony }: Living, time: number): Turn['move'] | undefined {
   if (record.course?.heldUntil !== undefined) return undefined
   const turn = turnOf(record, ceremony.step === 'done')
@@ -76,7 +132,7 @@ export function phaseAt(election: Living, time: number): Phase {
   const { record, ceremony } = election
   const move = dueMove(election, time)
   if (move === undefined) return record.phase
-  return phaseAt({ record: { ...record, phase: LIFE[move].to }, ceremony }, time)
+  return phaseAt({ record: { ...record, phase: PHASES[LIFE[move].to] }, ceremony }, time)
 }
 
 /** Returns the time of the clock's next move or hold, assuming that the key ceremony ends in time. */
@@ -97,17 +153,16 @@ export function frozen(election: ElectionState): ElectionState {
   if (fault !== undefined) return failed(election, fault)
   const publicKey = electionKey(trusteesOf(record.draft, ceremony))
   const computed = electionWith(record.draft, publicKey)
-  return moved({ ...election, election: computed }, 'freeze', {
-    electionKey: encodePoint(publicKey),
-    electionHash: computed.hash,
-  })
+  const fields = { electionKey: encodePoint(publicKey), electionHash: computed.hash }
+  return moved(withRecord({ ...election, election: computed }, fields), 'freeze')
 }
 
 /** Opens the election, and starts its board with the Setup event. Its definition is now fixed (T12). */
 export function opened(election: ElectionState): ElectionState {
   const tally = emptyTally(election.record.draft.questions)
   const mixing = newMixing(election)
-  return moved({ ...election, tally }, 'open', { board: setupHead(election), ...(mixing && { mixing }) })
+  const fields = { board: setupHead(election), ...(mixing && { mixing }) }
+  return moved(withRecord({ ...election, tally }, fields), 'open')
 }
 
 /** Returns the initial `mixing` field of an election's record, or undefined if no question needs a mixnet. */
@@ -124,28 +179,64 @@ function newMixing(election: ElectionState): Mixing | undefined {
       }
 }
 
+/** Ends the voting, and lets the count wait until `heldUntil` at the latest. May also move that time. */
+export function waiting(election: ElectionState, heldUntil: number): ElectionState {
+  const { course, ending } = election.record
+  if (course?.heldUntil === heldUntil) return election
+  const wait = (one: ElectionState): ElectionState => withCourse(one, { heldUntil })
+  return course?.heldUntil === undefined ? moved(election, ending ? 'close' : 'hold', wait) : wait(election)
+}
+
+/** Ends the wait of a count, if it waits. The closing then decides whether the election takes ballots. */
+export function resumed(election: ElectionState): ElectionState {
+  return election.record.course?.heldUntil === undefined ? election : moved(election, 'resume')
+}
+
 /** Ends the voting, and starts the board anew, so that sorting.ts can leave ballots out. */
-export function sortingBegun(election: ElectionState): ElectionState {
-  return moved({ ...election, recent: NO_RECENT_BALLOTS }, 'sort', { board: setupHead(election) })
+export function sortingBegun(election: ElectionState, time: number): ElectionState {
+  return moved(withRecord(counting(election, time), { board: setupHead(election) }), 'sort')
 }
 
 /** Hands the election to its trustees. From now on, the ballots that count are fixed. */
-export function decryptingBegun(election: ElectionState): ElectionState {
-  return moved({ ...election, recent: NO_RECENT_BALLOTS }, 'count')
+export function decryptingBegun(election: ElectionState, time: number): ElectionState {
+  return moved(counting(election, time), 'count')
 }
 
-/** Ends the election with its result. `file` is the hash of the result's JSON. */
+function counting(election: ElectionState, time: number): ElectionState {
+  const { record } = election
+  const count = record.ending?.count ?? { begunAt: time, failsAt: time + countMsOf(record) }
+  return withEnding({ ...election, recent: NO_RECENT_BALLOTS }, { count })
+}
+
+/** Gives the election its result. `file` is the hash of the result's JSON. */
 export function tallied(election: ElectionState, result: Counts, file: Uint8Array): ElectionState {
-  return moved(election, 'tally', { result, board: nextEvent(election.record.board, 'Result', file).head })
+  const board = nextEvent(election.record.board, 'Result', file).head
+  return moved(withRecord(election, { result, board }), 'tally')
+}
+
+/** Makes the result final. */
+export function declared(election: ElectionState, declaration: Declaration): ElectionState {
+  return moved(election, 'declare', (one) => withEnding(one, { declaration }))
 }
 
 /** Ends the election at the wish of its officers, who state the reason. */
 export function cancelled(election: ElectionState, reason: string, time: number): ElectionState {
-  const ended = moved(election, 'cancel', { reason: sentence('cancelled', { reason }) })
-  return withCourse(ended, { reopenUntil: undefined, heldUntil: undefined, cancelledAt: time })
+  return moved(withCause(election, causeOf('cancelled', { reason })), 'cancel', (one) =>
+    withCourse(one, { reopenUntil: undefined, cancelledAt: time }),
+  )
 }
 
-/** Ends an election that cannot go on. `reason` is a sentence of reasons.ts. */
-export function failed(election: ElectionState, reason: string): ElectionState {
-  return moved(election, 'fail', { reason: cutReason(reason) })
+/** Ends an election that cannot go on. If it has an ending and has opened, it is its count that fails. */
+export function failed(election: ElectionState, cause: Cause): ElectionState {
+  const { phase, ending } = election.record
+  const ended = withCause(election, cause)
+  if (ending === undefined || (phase !== 'open' && phase !== 'sorting' && phase !== 'decrypting'))
+    return moved(ended, 'abandon')
+  return moved(ended, 'fail', (one) => withEnding(one, { failedIn: phase }))
+}
+
+function withCause(election: ElectionState, cause: Cause): ElectionState {
+  return election.record.ending === undefined
+    ? withRecord(election, { reason: cutReason(wordsOf(cause)) })
+    : withEnding(election, { cause: cutCause(cause) })
 }

@@ -9,6 +9,7 @@ import { MAX_REGISTRARS, ROLL_DEPTH } from '../limits.ts'
 import { EMPTY_TRIE, type IdTrie, positionOf, withId } from '../trees/id-trie.ts'
 import { appended, type ListTree, withValue, zeroList } from '../trees/list-tree.ts'
 import { elementAt, emptyVector, type Vector, withElement } from '../trees/vector.ts'
+import type { WaitingStrike } from '../types.ts'
 
 /**
  * The status of a ticket that is to be struck off:
@@ -29,6 +30,8 @@ export interface NamedTicket {
    * registrar's index in the draft, and `list` is the id of the transaction that named the ticket.
    */
   readonly by: readonly { readonly registrar: number; readonly list: Uint8Array }[]
+  /** Set from protocol version 5 on, while `by` has signatures but too few. */
+  readonly waiting?: WaitingStrike
 }
 
 export interface TicketBook {
@@ -45,23 +48,41 @@ export function emptyBook(): TicketBook {
 }
 
 const STANDINGS: readonly TicketStanding[] = ['named', 'waiting', 'absent', 'opened']
-let entryCodec: ssz.Codec<NamedTicket> | undefined
+let codecs: Readonly<Record<'short' | 'long', ssz.Codec<NamedTicket>>> | undefined
 
-/** Returns the codec, which is created on first use so that bundlers can leave it out of the web pages. */
-function codec(): ssz.Codec<NamedTicket> {
-  entryCodec ??= ssz.codecOf(
-    ssz.container<NamedTicket>({
+/** An entry has the offset of `by` at this byte. It tells the long form, with `waiting`, from the short one. */
+const OFFSET_AT = 37
+const SHORT_OFFSET = 41
+
+/** Returns a codec, which is created on first use so that bundlers can leave it out of the web pages. */
+function codec(isLong: boolean): ssz.Codec<NamedTicket> {
+  if (codecs === undefined) {
+    const fields: ssz.Fields<Omit<NamedTicket, 'waiting'>> = {
       ticket: ssz.BYTES32,
       exchange: ssz.UINT32,
       standing: ssz.oneOf('standing of a ticket', STANDINGS),
       by: ssz.listOf(ssz.container({ registrar: ssz.UINT8, list: ssz.BYTES32 }), MAX_REGISTRARS),
-    }),
-    64 + 33 * MAX_REGISTRARS,
-  )
-  return entryCodec
+    }
+    const waiting = ssz.container<WaitingStrike>({
+      seats: ssz.UINT32,
+      lapsesAt: ssz.UINT64,
+      successions: ssz.UINT8,
+    })
+    const most = 64 + 33 * MAX_REGISTRARS
+    codecs = {
+      short: ssz.codecOf(ssz.container<Omit<NamedTicket, 'waiting'>>(fields), most),
+      long: ssz.codecOf(
+        ssz.container<Required<NamedTicket>>({ ...fields, waiting }) as ssz.Schema<NamedTicket>,
+        most,
+      ),
+    }
+  }
+  return isLong ? codecs.long : codecs.short
 }
-export const encodeNamedTicket: ssz.Encode<NamedTicket> = (entry) => codec().encode(entry)
-export const decodeNamedTicket: ssz.Decode<NamedTicket> = (bytes) => codec().decode(bytes)
+export const encodeNamedTicket: ssz.Encode<NamedTicket> = (entry) =>
+  codec(entry.waiting !== undefined).encode(entry)
+export const decodeNamedTicket: ssz.Decode<NamedTicket> = (bytes) =>
+  codec(bytes[OFFSET_AT] !== SHORT_OFFSET).decode(bytes)
 
 export function ticketPosition({ positions }: TicketBook, ticket: Uint8Array): number | undefined {
   return positionOf(positions, ticket)
@@ -98,7 +119,7 @@ export function hasNamed({ by }: NamedTicket, registrar: number): boolean {
   return by.some((one) => one.registrar === registrar)
 }
 
-/** Returns the ids of the `ticketStrike` transactions that named any of these tickets, without duplicates. */
+/** Returns the ids of the transactions that named any of these tickets, without duplicates. */
 export function listsOf(entries: readonly NamedTicket[]): readonly Uint8Array[] {
   const lists: Uint8Array[] = []
   for (const { by } of entries)

@@ -1,7 +1,8 @@
 /** Updates the parts of an election that several kinds of transaction change. */
 import { present } from '../../base/index.ts'
+import { withReason } from '../record/ending-ssz.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
-import type { Changes, Course, ElectionRecord, PlanChange, Safeguards } from '../types.ts'
+import type { Changes, Course, ElectionRecord, Ending, PlanChange, Requests, Safeguards } from '../types.ts'
 import { type ElectionState, withRecord } from './election-state.ts'
 import type { ChangeLog } from './image.ts'
 import { chunkKey } from './image.ts'
@@ -38,6 +39,42 @@ export function withCourse(
   return withRecord(election, { course: present({ ...election.record.course, ...fields }) })
 }
 
+/** Sets fields of the election's ending, if it has one. The value undefined removes a field. */
+export function withEnding(
+  election: ElectionState,
+  fields: { readonly [K in keyof Ending]?: Ending[K] | undefined },
+): ElectionState {
+  const { record } = election
+  if (record.ending === undefined) return election
+  const ending = present({ ...record.ending, ...fields }) as Ending
+  return { ...election, record: withReason({ ...record, ending }) }
+}
+
+/** Notes that an act has changed which ballots count or how. An earlier release no longer holds. */
+export function revised(election: ElectionState): ElectionState {
+  return withEnding(election, { revision: (election.record.ending?.revision ?? 0) + 1, release: undefined })
+}
+
+export function requestsOf({ draft, requests }: ElectionRecord): Requests {
+  return (
+    requests ?? {
+      waiting: [],
+      spent: [],
+      strikes: [],
+      strikeSteps: draft.registrars.map(() => 0),
+      successions: [],
+    }
+  )
+}
+
+export function withRequests(
+  election: ElectionState,
+  update: (before: Requests) => Partial<Requests>,
+): ElectionState {
+  const before = requestsOf(election.record)
+  return withRecord(election, { requests: { ...before, ...update(before) } })
+}
+
 /**
  * Voids the signatures under all waiting requests of these kinds, because their signers meant another
  * situation. Otherwise one registrar could undo an extension by completing an old request to close.
@@ -46,9 +83,16 @@ export function withoutRequests(
   election: ElectionState,
   kinds: readonly PlanChange['kind'][],
 ): ElectionState {
+  const isVoid = (kind: string): boolean => kinds.some((one) => one === kind)
+  const { ending, requests } = election.record
+  if (ending !== undefined && requests === undefined) return election
+  if (ending !== undefined)
+    return withRequests(election, ({ waiting }) => ({
+      waiting: waiting.map((one) => (isVoid(one.act.kind) ? { ...one, retracted: one.signers } : one)),
+    }))
   return withChanges(election, ({ pending }) => ({
     pending: pending.map((one) =>
-      kinds.includes(one.request.change.kind) ? { ...one, retracted: one.signers } : one,
+      isVoid(one.request.change.kind) ? { ...one, retracted: one.signers } : one,
     ),
   }))
 }

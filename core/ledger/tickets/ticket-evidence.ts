@@ -9,6 +9,7 @@ import { exchangeIn, sortedRow } from '../../election/internal.ts'
 import { applies } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { exchangeFault } from '../record/exchange.ts'
+import { everSeatOf } from '../record/registrars.ts'
 import { neededOwners, ownerOf, trusteePlace, verificationKeyOf } from '../record/trustees.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
@@ -24,7 +25,7 @@ import {
 export interface BatchEvidence {
   readonly tickets: readonly Uint8Array[]
   /** The registrars' lists that name the tickets. */
-  readonly lists: readonly TransactionOf<'ticketStrike'>[]
+  readonly lists: readonly TransactionOf<'ticketStrike' | 'request'>[]
   /** For each ticket, the ballot that was cast with it in the exchange. */
   readonly ballots: readonly AnyBallot[]
   readonly shuffles: readonly TransactionOf<'ticketShuffle'>[]
@@ -61,23 +62,35 @@ export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): P
 }
 
 function listFault(
-  { networkId, election: { draft } }: BatchPlace,
+  { networkId, election }: BatchPlace,
   { tickets, lists }: BatchEvidence,
 ): string | undefined {
-  const signers = new Map<string, Set<string>>(tickets.map((ticket) => [toHex(ticket), new Set()]))
+  const { draft } = election
+  const signers = new Map<string, Set<number>>(tickets.map((ticket) => [toHex(ticket), new Set()]))
   if (signers.size !== tickets.length || tickets.length === 0)
     return 'it has no tickets, or one of them twice'
   for (const list of lists) {
-    const isRegistrar = draft.registrars.some((key) => equalBytes(key, list.registrar))
-    if (list.uuid !== draft.uuid || !isRegistrar || !verifyAuthor(networkId, list).ok)
+    const seat = everSeatOf(election, list.registrar)
+    const named = ticketsNamedBy(list, draft.uuid)
+    if (named === undefined || seat < 0 || !verifyAuthor(networkId, list).ok)
       return 'a list of its tickets is not signed by a registrar of the election'
-    for (const ticket of list.tickets) signers.get(toHex(ticket))?.add(toHex(list.registrar))
+    for (const ticket of named) signers.get(toHex(ticket))?.add(seat)
   }
   const alone = [...signers].find(([, { size }]) => size < draft.registrarThreshold)
   return (
     alone &&
     `${alone[1].size} of ${draft.registrarThreshold} registrars have signed for the ticket ${alone[0]}`
   )
+}
+
+/** Returns the tickets that a transaction strikes off in this election; undefined if it does something else. */
+export function ticketsNamedBy(
+  list: BatchEvidence['lists'][number],
+  uuid: string,
+): readonly Uint8Array[] | undefined {
+  if (list.kind === 'ticketStrike') return list.uuid === uuid ? list.tickets : undefined
+  const act = list.isRetraction ? undefined : list.request.parts.find((part) => part.uuid === uuid)?.act
+  return act?.kind === 'ticketStrike' ? act.voters : undefined
 }
 
 function ballotFault(belenios: AnyElection, { tickets, ballots }: BatchEvidence): string | undefined {

@@ -22,7 +22,7 @@
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { applies } from '../protocol-version.ts'
-import { numberOf } from '../record/registrars.ts'
+import { seatOf } from '../record/registrars.ts'
 import { trusteePlace } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { withSafeguards } from '../state/update.ts'
@@ -47,7 +47,7 @@ export function stepOf(record: Standing, body: Stepped): number {
     const next = safeguards.mixingSteps[trusteePlace(draft, body.trustee) ?? -1] ?? 0
     return body.index > 0 ? Math.max(0, next - 1) : next
   }
-  const number = numberOf(draft, body.registrar)
+  const number = seatOf(record, body.registrar)
   if (body.kind === 'rollSignature') return safeguards.signatureSteps[number] ?? 0
   const next = safeguards.rollSteps[number] ?? 0
   const isContinued = rolls.some(
@@ -86,14 +86,14 @@ export function afterRollBegun(
   registrar: Uint8Array,
   isReplacing: boolean,
 ): ElectionState {
-  const number = numberOf(election.record.draft, registrar)
+  const number = seatOf(election.record, registrar)
   const begun = withSafeguards(election, ({ rollSteps }) => ({ rollSteps: movedOn(rollSteps, number) }))
   return isReplacing ? afterSignatureStep(begun, registrar) : begun
 }
 
 /** Advances a registrar's signature step, so that its earlier signatures are refused from now on [S3]. */
 export function afterSignatureStep(election: ElectionState, registrar: Uint8Array): ElectionState {
-  const number = numberOf(election.record.draft, registrar)
+  const number = seatOf(election.record, registrar)
   return withSafeguards(election, ({ signatureSteps }) => ({
     signatureSteps: movedOn(signatureSteps, number),
   }))

@@ -21,8 +21,9 @@ import { PIECE_BYTES } from '../../election/rules/index.ts'
 import * as limits from '../limits.ts'
 import { COMPANION } from '../record/annex.ts'
 import { CHANGE_REASON, REQUEST, SPARES } from '../record/changes-ssz.ts'
-import { PAPER_DETAILS } from '../record/paper-details.ts'
-import { COUNTS, DRAFT, FACTOR_PROOF, PAPER_TOTALS, RETURN_KEY } from '../record/record.ts'
+import { COUNTS, PAPER_DETAILS } from '../record/paper-details.ts'
+import { DRAFT, FACTOR_PROOF, PAPER_TOTALS, RETURN_KEY } from '../record/record.ts'
+import { WHOLE_REQUEST } from '../record/requests-ssz.ts'
 import { OUTCOME } from '../record/review-ssz.ts'
 import { decodeEquivocation, encodeEquivocation } from '../state/evidence-ssz.ts'
 import { MEASURE } from '../state/measure.ts'
@@ -70,6 +71,7 @@ const NUMBERS: Readonly<Record<TransactionKind, number>> = {
   mixingPiece: 32,
   finding: 33,
   returnKey: 34,
+  request: 35,
 }
 /** The first byte of each longer form. */
 const LONGER_NUMBERS = {
@@ -189,6 +191,7 @@ const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.Codec<ShortBody
   rollSignature: bodyOf(ROLL_SIGNATURE),
   returnKey: bodyOf({ ...OFFICE, key: RETURN_KEY }),
   change: bodyOf({ ...OFFICE, request: REQUEST, isRetraction: ssz.BOOLEAN }),
+  request: bodyOf({ registrar: ssz.BYTES32, request: WHOLE_REQUEST, isRetraction: ssz.BOOLEAN }),
   draftWithdrawal: bodyOf({ uuid: UUID, administrator: ssz.BYTES32, reason: CHANGE_REASON }),
   filePiece: bodyOf({
     uuid: UUID,

@@ -7,7 +7,7 @@ import type { AnyBallot, RollEntry } from '../../election/index.ts'
 import type { ReturnKey } from '../../election/return-codes/index.ts'
 import type { Equivocation } from '../state/evidence-ssz.ts'
 import type { Measure } from '../state/measure.ts'
-import type { ChangeRequest, ElectionDraft, PaperTotals, WorkOutcome } from '../types.ts'
+import type { ChangeRequest, ElectionDraft, PaperTotals, Request, WorkOutcome } from '../types.ts'
 
 export type Transaction =
   | {
@@ -48,7 +48,18 @@ export type Transaction =
       })
   /** The printer of the letters shares the key of the return codes among the trustees; see return-key.ts. */
   | (RegistrarAct & { readonly kind: 'returnKey'; readonly key: ReturnKey })
-  /** A registrar signs a request for a change of plans, or retracts that signature; see requests.ts. */
+  /**
+   * A registrar signs a request, or retracts that signature; see requests/request.ts. For elections of
+   * protocol version 5, it replaces `change`, `rollStrike`, `ticketStrike` and `paperTotals`.
+   */
+  | {
+      readonly kind: 'request'
+      readonly registrar: Uint8Array
+      readonly request: Request
+      readonly isRetraction: boolean
+      readonly signature: Uint8Array
+    }
+  /** A registrar signs a request for a change of plans, or retracts that signature; see changes/requests.ts. */
   | (RegistrarAct & {
       readonly kind: 'change'
       readonly request: ChangeRequest

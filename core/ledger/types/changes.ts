@@ -83,7 +83,7 @@ export interface Changes {
   readonly made: readonly MadeChange[]
   /** Requests that lack signatures. Some may have expired: use `openRequests`. */
   readonly pending: readonly PendingChange[]
-  /** Number of `change` transactions of each registrar, including retractions. */
+  /** Number of each registrar's signatures under requests, including retractions, but no strikes. */
   readonly acts: readonly number[]
   /** For each registrar, the hash of the spares in its last signature under a roll, or zeros. */
   readonly signedSpares: readonly Uint8Array[]
@@ -105,8 +105,8 @@ export interface Course {
   /** The time until which the last standstill lets registrars reopen the election. */
   readonly reopenUntil?: number
   /**
-   * Set while the count is *on hold*: the closing has passed and ballots are refused, but the phase is still
-   * `open`, and registrars can reopen the election. The count begins at this time unless plans change again.
+   * Set while the election is `closed`, or `on-hold` before protocol version 5: ballots are refused, but the
+   * phase is still `open`. The count begins by this time unless plans change again.
    */
   readonly heldUntil?: number
   /** The people who may vote: the roll without unused spares and revoked credentials. */

@@ -42,7 +42,8 @@ export interface Paper {
   readonly lists: readonly number[]
   /**
    * `named` counts the voters that at least one registrar has listed. `struck` counts those that enough
-   * registrars have listed; only these are struck off.
+   * registrars have listed; only these are struck off. From protocol version 5 on both are equal, and
+   * `requests.strikes` counts the others.
    */
   readonly named: number
   readonly struck: number

@@ -6,6 +6,7 @@ import type { AccompaniedDraft, ChangeRequest, PlanChange, Transaction } from '.
 import {
   aBallot,
   aPreparation,
+  aRequestSignature,
   aRoll,
   beleniosOf,
   cast,
@@ -15,6 +16,7 @@ import {
   secretOf,
   signed,
   type TestChain,
+  takesRequests,
 } from './ledger-builders.ts'
 
 export const atSecond = (second: number): number => GENESIS_TIME + second * 1000
@@ -78,14 +80,21 @@ export function aRequest(change: PlanChange, more: Partial<ChangeRequest> = {}):
 }
 
 export function aSignature(
-  { networkId }: TestChain,
+  chain: Pick<TestChain, 'networkId' | 'state'>,
   uuid: string,
   registrar: number,
   request: ChangeRequest,
   isRetraction = false,
 ): Transaction {
   const name = `registrar ${registrar}`
-  return signed(networkId, { kind: 'change', uuid, registrar: keyOf(name), request, isRetraction }, name)
+  const { change: act, ...terms } = request
+  if (takesRequests(chain, uuid))
+    return aRequestSignature(chain, name, { parts: [{ uuid, act }], ...terms }, isRetraction)
+  return signed(
+    chain.networkId,
+    { kind: 'change', uuid, registrar: keyOf(name), request, isRetraction },
+    name,
+  )
 }
 
 /** Returns the two signatures that make a change. */

@@ -29,4 +29,5 @@ export const FIRST_VERSIONS: Readonly<Record<TransactionKind, number>> = {
   mixingPiece: 4,
   finding: 4,
   returnKey: 4,
+  request: 5,
 }

@@ -26,6 +26,8 @@ import {
   type RollEntry,
 } from '../../../core/election/index.ts'
 import {
+  type Act,
+  applies,
   type Block,
   buildBlock,
   type Change,
@@ -40,20 +42,28 @@ import {
   electionRecord,
   executeBlock,
   type Genesis,
+  genesisAt,
   genesisFile,
   genesisState,
   loadState,
+  MIN_STANDSTILL_MS,
   NEWEST_VERSION,
   neededBallots,
   networkIdOf,
   OLDEST_VERSION,
   type PaperTotals,
   type Party,
+  protocolVersionAt,
   type Release,
+  type Request,
+  type RequestPart,
+  requestToSign,
+  restsUntil,
   type State,
   splitRoll,
   splitStrikes,
   stateRoot,
+  strikeActs,
   type Transaction,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
@@ -422,9 +432,13 @@ export function anOpenElection(chain: TestChain, options: ElectionOptions = {}):
   return uuid
 }
 
-/** Adds a block at the closing time. */
+/** Adds a block at the closing time. Any standstill ends before it, so that the count does not wait for that. */
 export function closeElection(chain: TestChain, uuid: string): void {
-  extend(chain, [], recordOf(chain, uuid).draft.closesAt)
+  const record = recordOf(chain, uuid)
+  const { closesAt } = record.draft
+  if (applies('endings', record) && closesAt - chain.state.head.time > MIN_STANDSTILL_MS)
+    extend(chain, [], closesAt - 1)
+  extend(chain, [], closesAt)
 }
 
 /** Creates a correct partial decryption of a named trustee. */
@@ -460,30 +474,89 @@ export function aDecryption(
   return transaction
 }
 
-/** Creates a registrar's list of voters who voted on paper. */
-export function aStrike(
+/** Whether an election takes the transaction `request`. If it is not drafted yet, the next block decides. */
+export function takesRequests({ state }: Pick<TestChain, 'state'>, uuid: string): boolean {
+  const record = electionRecord(state, uuid)
+  return record === undefined
+    ? applies('requests', protocolVersionAt(state, state.head.height + 1))
+    : applies('requests', record)
+}
+
+const DAY_MS = 86_400_000
+
+/** Returns a request for these acts. Registrars who ask for the same on one day get the same request. */
+export function aRequestFor(
+  { state }: Pick<TestChain, 'state'>,
+  name: string,
+  parts: readonly RequestPart[],
+  more: Partial<Request> = {},
+): Request {
+  const { time } = state.head
+  const records = parts.flatMap(({ uuid }) => electionRecord(state, uuid) ?? [])
+  const wanted = { parts, reason: 'The board has decided so', expiresAt: time - (time % DAY_MS) + 3 * DAY_MS }
+  return requestToSign(records, { ...wanted, ...more }, keyOf(name), time)
+}
+
+/** Signs a request, or retracts the signature. */
+export function aRequestSignature(
   { networkId }: Pick<TestChain, 'networkId'>,
+  name: string,
+  request: Request,
+  isRetraction = false,
+): Transaction {
+  return signed(networkId, { kind: 'request', registrar: keyOf(name), request, isRetraction }, name)
+}
+
+/** Creates a registrar's signature under one act in one election of protocol version 5 or later. */
+export function anAct(
+  chain: Pick<TestChain, 'networkId' | 'state'>,
+  uuid: string,
+  name: string,
+  act: Act,
+  isRetraction = false,
+): Transaction {
+  return aRequestSignature(chain, name, aRequestFor(chain, name, [{ uuid, act }]), isRetraction)
+}
+
+/** Creates a registrar's list of voters who voted on paper, in the form that the election takes. */
+export function aStrike(
+  chain: Pick<TestChain, 'networkId' | 'state'>,
   uuid: string,
   name: string,
   voters: readonly number[],
+  isRetraction = false,
 ): Transaction {
   const credentials = voters.map((voter) => publicCredential(secretOf(voter)))
   const [list] = splitStrikes(uuid, keyOf(name), credentials)
   assert.ok(list)
-  return signed(networkId, list, name)
+  if (!takesRequests(chain, uuid)) return signed(chain.networkId, list, name)
+  const record = electionRecord(chain.state, uuid)
+  const step = (record && strikeActs(record, keyOf(name), 'strike', credentials)[0]?.step) ?? 0
+  return anAct(chain, uuid, name, { kind: 'strike', voters: list.credentials, step }, isRetraction)
 }
 
 /**
- * Creates a registrar's statement about the paper ballots. `number` counts the registrar's statements from 1.
+ * Creates a registrar's statement about the paper ballots, in the form that the election takes. Before
+ * protocol version 5, `number` counts the registrar's statements from 1.
  */
 export function aPaperCount(
-  { networkId }: TestChain,
+  chain: Pick<TestChain, 'networkId' | 'state'>,
   uuid: string,
   name: string,
   totals: PaperTotals,
   number = 1,
 ): Transaction {
-  return signed(networkId, { kind: 'paperTotals', uuid, registrar: keyOf(name), number, totals }, name)
+  if (takesRequests(chain, uuid)) return anAct(chain, uuid, name, { kind: 'totals', totals })
+  return signed(chain.networkId, { kind: 'paperTotals', uuid, registrar: keyOf(name), number, totals }, name)
+}
+
+/** Adds the blocks of a running network up to `time`: as few as give no standstill and no stall. */
+export function runUntil(chain: TestChain, time: number): void {
+  while (chain.state.head.time < time) {
+    const { state } = chain
+    const { heartbeatMs, roundTimeoutMs } = genesisAt(state, state.head.height + 1).parameters
+    extend(chain, [], Math.min(time, (restsUntil(state) ?? state.head.time) + heartbeatMs + roundTimeoutMs))
+  }
 }
 
 /** Returns a ballot as a transaction. */

@@ -172,6 +172,7 @@ const LEDGER_LAYERS: readonly string[] = [
     'changes',
     'drafts',
     'roll',
+    'requests',
     'ballots',
     'count',
   ],

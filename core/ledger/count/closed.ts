@@ -1,0 +1,156 @@
+/**
+ * Decides when the count of an election of protocol version 5 begins. At its closing an election is *closed*:
+ * it takes no ballots, but registrars can still strike off voters, cancel it or reopen it.
+ *
+ *   C1  A closed election has a deadline. Time in which the network stalls does not count towards it, and it
+ *       runs only once no other member of the election's poll or series can get ballots.
+ *   C2  The election is *due* at its deadline, or if it has no reason to wait (`reasonToWait`). So one registrar
+ *       can delay a count, but not block it. A draft that says nothing is due at its closing.
+ *   C3  The counts of a poll or series begin in one block, when all members are due.
+ *   C4  A copy that still votes is no member of C3. It holds the others until their release or deadline.
+ */
+import { exchangeIn } from '../../election/internal.ts'
+import { MAX_COPY_WAIT_MS } from '../limits.ts'
+import { applies } from '../protocol-version.ts'
+import { companionOf } from '../record/companion.ts'
+import { closingOf, provisionsOf, releaseMsOf, supportersOf } from '../record/course.ts'
+import { countedWith, type FindRecord, isCopy } from '../record/group.ts'
+import { tooFewBallots } from '../record/needs.ts'
+import { isMotion } from '../record/series.ts'
+import { isBeforeCount } from '../record/status.ts'
+import { waitingRequestsOf } from '../requests/waiting.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import { waiting } from '../state/life.ts'
+import { withEnding } from '../state/update.ts'
+import { votersOnPaper } from '../tickets/tickets.ts'
+import type { Awaited, ElectionRecord, Standstill } from '../types.ts'
+
+/** A block's time, and the time that the network has lost since the previous block. */
+export interface Passing {
+  readonly time: number
+  readonly stalledMs: number
+  readonly standstill?: Standstill
+}
+
+/** How a closed election stands in a block. */
+export interface Wait {
+  readonly deadline: number
+  readonly calmAt: number | undefined
+  /** Undefined if the count begins. */
+  readonly awaits: Awaited | undefined
+}
+
+/** The facts about a poll or series on which the wait of each member depends. Times are 0 if there is none. */
+interface Company {
+  /** The last closing that is still ahead: of a member that is no copy, and of a copy. */
+  readonly votesUntil: number
+  readonly copyVotesUntil: number
+  /** The last cancellation of a member that has no copy yet. */
+  readonly cancelledAt: number
+}
+
+/**
+ * Returns a function that says how an election past its closing stands in a block. `find` gives the records
+ * before that block. Each poll or series is looked up once, however many members ask.
+ */
+export function waitsIn(find: FindRecord, at: Passing): (record: ElectionRecord) => Wait {
+  const known = new Map<string, { readonly company: Company; readonly areAllDue: boolean }>()
+  return (record) => {
+    if (!known.has(record.draft.uuid)) {
+      const members = countedWith(record, find)
+      const company = companyOf(members, at.time)
+      const closed = members.filter((one) => isBeforeCount(one) && !canGetBallots(one, at.time))
+      const areAllDue = closed.every((one) => ownWait(one, company, find, at).awaits === undefined)
+      for (const { draft } of [record, ...members]) known.set(draft.uuid, { company, areAllDue })
+    }
+    const { company, areAllDue } = known.get(record.draft.uuid)!
+    const own = ownWait(record, company, find, at)
+    return own.awaits === undefined && !areAllDue ? { ...own, awaits: 'others' } : own
+  }
+}
+
+/** An older election can get ballots until its own rules begin its count. */
+function canGetBallots(record: ElectionRecord, time: number): boolean {
+  return isBeforeCount(record) && (time < closingOf(record) || !applies('endings', record))
+}
+
+function companyOf(members: readonly ElectionRecord[], time: number): Company {
+  const voting = members.filter((one) => canGetBallots(one, time))
+  return {
+    votesUntil: Math.max(0, ...voting.filter((one) => !isCopy(one)).map(closingOf)),
+    copyVotesUntil: Math.max(0, ...voting.filter(isCopy).map(closingOf)),
+    cancelledAt: Math.max(0, ...members.map(({ course }) => course?.cancelledAt ?? 0)),
+  }
+}
+
+function ownWait(record: ElectionRecord, company: Company, find: FindRecord, at: Passing): Wait {
+  const { time, stalledMs, standstill } = at
+  const releaseMs = releaseMsOf(record)
+  const before = record.course?.heldUntil
+  const copyUntil = Math.min(company.copyVotesUntil, closingOf(record) + MAX_COPY_WAIT_MS)
+  const own = before === undefined ? time + releaseMs : before + stalledMs
+  const deadline = Math.max(own, Math.max(company.votesUntil, copyUntil) + releaseMs) // [C1]
+  // A standstill while others still vote has not kept the registrars from acting before the count.
+  const isShaken = standstill !== undefined && company.votesUntil + company.copyVotesUntil === 0
+  const calmAt = isShaken
+    ? time + (provisionsOf(record).closing?.reopenMs || releaseMs)
+    : record.ending?.calmAt
+  if (company.votesUntil > 0) return { deadline, calmAt, awaits: 'voting' }
+  const isFree = time >= deadline || exchangeIn(record.draft.questions) !== undefined
+  return { deadline, calmAt, awaits: isFree ? undefined : reasonToWait(record, company, find, time, calmAt) }
+}
+
+function reasonToWait(
+  record: ElectionRecord,
+  company: Company,
+  find: FindRecord,
+  time: number,
+  calmAt = 0,
+): Awaited | undefined {
+  if (company.copyVotesUntil > 0 && !isReleased(record)) return 'voting' // [C4]
+  if (tooFewBallots(record) !== undefined) return 'ballots'
+  if (isReleased(record)) return undefined
+  if (provisionsOf(record).release) return 'release'
+  if (unfinishedStrikes(record, find, time) > 0) return 'strikes'
+  const asked = waitingRequestsOf(record, time).filter(({ act }) => act.kind !== 'release')
+  if (asked.some((one) => supportersOf(one).length > 0)) return 'request'
+  if (time < Math.max(calmAt, record.course?.reopenUntil ?? 0)) return 'standstill'
+  return company.cancelledAt > Math.max(0, closingOf(record) - releaseMsOf(record)) ? 'copy' : undefined
+}
+
+/** Whether the registrars have released the count. Closing a motion by hand releases it. */
+function isReleased(record: ElectionRecord): boolean {
+  const isClosedByHand = record.changes?.made.at(-1)?.request.change.kind === 'close'
+  return record.ending?.release !== undefined || (isClosedByHand && isMotion(record))
+}
+
+/**
+ * Counts the strikes that lack signatures, and those that a copy lacks of its original. The ledger cannot carry
+ * them over itself, because a voter has an unrelated credential in each election.
+ */
+export function unfinishedStrikes(record: ElectionRecord, find: FindRecord, time: number): number {
+  const waits = (record.requests?.strikes ?? []).filter(({ lapsesAt }) => time < lapsesAt)
+  const halfSigned = waits.reduce((sum, { voters }) => sum + voters, 0)
+  const { corrects } = companionOf(record)
+  const original = corrects === undefined || provisionsOf(record).paper === false ? undefined : find(corrects)
+  return Math.max(halfSigned, original === undefined ? 0 : struckOf(original) - struckOf(record))
+}
+
+function struckOf(record: ElectionRecord): number {
+  return votersOnPaper(record) + (record.tickets?.waiting ?? 0)
+}
+
+/** Closes an election, or notes how its wait has changed. Returns the same object if nothing changes. */
+export function withWait(election: ElectionState, { deadline, calmAt, awaits }: Wait): ElectionState {
+  const closed = waiting(election, deadline)
+  const { ending } = closed.record
+  return ending?.awaits === awaits && ending?.calmAt === calmAt
+    ? closed
+    : withEnding(closed, { awaits, calmAt })
+}
+
+/** Notes the strikes that a deadline has cut off, because their voters may count twice. */
+export function withCutOffStrikes(election: ElectionState, find: FindRecord, time: number): ElectionState {
+  const missing = isReleased(election.record) ? 0 : unfinishedStrikes(election.record, find, time)
+  return missing === 0 ? election : withEnding(election, { unfinishedStrikes: missing })
+}

@@ -1,0 +1,29 @@
+/** Marks the electorates of a poll when the last of them is drafted, so that later rules can find them all. */
+import { MAX_ELECTORATES } from '../limits.ts'
+import { applies } from '../protocol-version.ts'
+import { canSharePoll, electorateUuid, givesPollId, pollIdIn } from '../record/poll.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import { withEnding } from '../state/update.ts'
+import type { Applying } from '../transactions/kind.ts'
+
+/** If a new election completes a poll, returns all its electorates, marked. Otherwise returns none. */
+export function completedPoll(drafted: ElectionState, { state, find }: Applying): readonly ElectionState[] {
+  const { uuid } = drafted.record.draft
+  const id = pollIdIn(uuid)
+  const found: ElectionState[] = []
+  while (id !== undefined && found.length < MAX_ELECTORATES) {
+    const next = electorateUuid(id, found.length)
+    const member = next === uuid ? drafted : find(next)
+    if (member === undefined || !applies('endings', member.record)) break
+    found.push(member)
+    // A shorter list was complete before this draft, and was hashed then.
+    if (found.length < 2 || !found.includes(drafted)) continue
+    const records = found.map(({ record }) => record)
+    if (
+      givesPollId(state.networkId, id, records) &&
+      records.every((one) => canSharePoll(one, drafted.record))
+    )
+      return found.map((one) => withEnding(one, { electorates: found.length }))
+  }
+  return []
+}

@@ -1,0 +1,96 @@
+/**
+ * Checks the officers of a new draft. A corrected copy has those of its original, and from protocol version 5
+ * on a motion has those of its roster. They are compared seat by seat, with each seat's present holder.
+ */
+import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { applies } from '../protocol-version.ts'
+import { companionOf } from '../record/companion.ts'
+import { administratorOf, presentDraft } from '../record/registrars.ts'
+import { faultOfSeries, membershipOf, memberUuid, officersText } from '../record/series.ts'
+import { allTrustees } from '../record/trustees.ts'
+import { genesisAt } from '../state/amendments.ts'
+import { isRemoved } from '../state/offices.ts'
+import { isRegistered } from '../state/state.ts'
+import type { Checking } from '../transactions/kind.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import type { ElectionRecord, Party } from '../types.ts'
+
+type Drafted = TransactionOf<'draft'>
+
+/** Returns the roster of a motion, if the rules let motions follow their roster's successions. */
+function rosterOf(drafted: Drafted, at: Checking): ElectionRecord | undefined {
+  const member = applies('successors', at) ? membershipOf(drafted) : undefined
+  if (member?.series.kind !== 'meeting' || member.number === 0) return undefined
+  const roster = at.find(memberUuid(member.id, 0))?.record
+  return roster && membershipOf(roster) && roster
+}
+
+function originalOf(drafted: Drafted, { find }: Checking): ElectionRecord | undefined {
+  const { corrects } = companionOf(drafted)
+  return corrects === undefined ? undefined : find(corrects)?.record
+}
+
+/** Returns the election whose seats a draft takes over, even if some of them are vacant. */
+function predecessorOf(drafted: Drafted, at: Checking): ElectionRecord | undefined {
+  return applies('successors', at) ? (rosterOf(drafted, at) ?? originalOf(drafted, at)) : undefined
+}
+
+/** Checks that the registrars hold their office. Inherited seats may be vacant if enough others are not. */
+export function checkRegistrars(drafted: Drafted, at: Checking): Checked {
+  const { registrars, registrarThreshold } = drafted.draft
+  const holders = genesisAt(at.state, at.state.head.height + 1).registrars
+  const strangers = registrars.filter((key) => !isRegistered(holders, key))
+  if (strangers[0] === undefined) return ok(undefined)
+  const areEnough = registrars.length - strangers.length >= registrarThreshold
+  return areEnough && predecessorOf(drafted, at) !== undefined
+    ? ok(undefined)
+    : refuse('unknown-registrar', `no registrar has the key ${toHex(strangers[0])}`)
+}
+
+/** Returns the trustees that the administrator has chosen, and not inherited under the same name. */
+export function chosenTrustees(drafted: Drafted, at: Checking): readonly Party[] {
+  const predecessor = predecessorOf(drafted, at)
+  const inherited = predecessor === undefined ? [] : allTrustees(presentDraft(predecessor))
+  return allTrustees(drafted.draft).filter(
+    ({ name, publicKey }) =>
+      !inherited.some((one) => one.name === name && equalBytes(one.publicKey, publicKey)),
+  )
+}
+
+/** Describes why the trustees cannot make a key, because the validators have removed some of them. */
+export function faultOfRemovedTrustees(drafted: Drafted, at: Checking): string | undefined {
+  const { mandatoryTrustees, trustees, trusteeThreshold } = drafted.draft
+  const isGone = ({ publicKey }: Party): boolean => isRemoved(at.state, 'trustee', publicKey)
+  const areEnough = trustees.filter((one) => !isGone(one)).length >= trusteeThreshold
+  const gone = [...chosenTrustees(drafted, at), ...mandatoryTrustees, ...(areEnough ? [] : trustees)].find(
+    isGone,
+  )
+  return (
+    gone && `the validators have removed the key of the trustee "${gone.name}"; its seat needs a successor`
+  )
+}
+
+/** Describes why a draft does not fit the series in its uuid or companion; undefined if it does. */
+export function faultOfMembership(drafted: Drafted, at: Checking): string | undefined {
+  const roster = rosterOf(drafted, at)
+  if (roster === undefined) return faultOfSeries(at.state.networkId, drafted.administrator, drafted)
+  // The series' id covers the officers of the roster's draft.
+  return (
+    faultOfSeries(at.state.networkId, roster.administrator, drafted, roster.draft) ??
+    (hasOfficersOf(drafted, roster)
+      ? undefined
+      : "a motion must have its meeting's present administrator, registrars and trustees")
+  )
+}
+
+/** Describes why a copy has not the officers of its original; undefined if it has, or is no copy. */
+export function faultOfCopyOfficers(drafted: Drafted, at: Checking): string | undefined {
+  const original = originalOf(drafted, at)
+  return original === undefined || hasOfficersOf(drafted, original)
+    ? undefined
+    : 'a corrected copy must have the same administrator, registrars and trustees as the original'
+}
+
+function hasOfficersOf({ administrator, draft }: Drafted, earlier: ElectionRecord): boolean {
+  return officersText(administrator, draft) === officersText(administratorOf(earlier), presentDraft(earlier))
+}

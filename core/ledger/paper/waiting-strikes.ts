@@ -1,0 +1,82 @@
+/**
+ * Collects the signatures under the strike of one voter, from protocol version 5 on. Each voter's strike is a
+ * request of its own, because the registrars' lists differ. The signatures are kept with the voter's credential
+ * (paper.ts) or ticket (tickets.ts). The record only counts the waiting strikes, so it stays small.
+ *
+ * A waiting strike lapses four days after its first signature. Its entry then stays, but means nothing.
+ */
+import { MAX_REQUEST_MS, STRIKE_LAPSE_STEP_MS } from '../limits.ts'
+import { everSeatOf, successionsOf } from '../record/registrars.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import { withRequests } from '../state/update.ts'
+import type { ElectionRecord, WaitingStrike } from '../types.ts'
+
+/** A registrar's signature under a list of voters, or its retraction. */
+export interface Striker {
+  readonly seat: number
+  readonly isRetraction: boolean
+  /** The seats whose keys are removed. Their signatures do not count. */
+  readonly vacant: readonly number[]
+  readonly time: number
+}
+
+/** A voter's strike after a signature or retraction. */
+export interface Signed {
+  readonly seats: number
+  readonly isMade: boolean
+  /** Absent if the strike is made, or has no signature left. */
+  readonly waiting?: WaitingStrike
+}
+
+export function strikersCount(strikers: number): number {
+  let count = 0
+  for (let rest = strikers >>> 0; rest !== 0; rest >>>= 1) count += rest & 1
+  return count
+}
+
+export function hasSeat(seats: number, seat: number): boolean {
+  return (seats & (1 << seat)) !== 0
+}
+
+/** Returns the seats whose signatures under a waiting strike still hold. */
+function validSeats(record: ElectionRecord, waiting: WaitingStrike | undefined, by: Striker): number {
+  if (waiting === undefined || by.time >= waiting.lapsesAt) return 0
+  const later = successionsOf(record).slice(waiting.successions)
+  const passed = later
+    .filter(({ office }) => office === 'registrar')
+    .map((one) => everSeatOf(record, one.joining))
+  return [...passed, ...by.vacant].reduce((seats, seat) => seats & ~(1 << seat), waiting.seats) >>> 0
+}
+
+/** Adds or takes back a signature. Returns undefined if that changes nothing. */
+export function afterStriker(
+  record: ElectionRecord,
+  before: WaitingStrike | undefined,
+  by: Striker,
+): Signed | undefined {
+  const valid = validSeats(record, before, by)
+  if (hasSeat(valid, by.seat) !== by.isRetraction) return undefined
+  const seats = (valid ^ (1 << by.seat)) >>> 0
+  const isMade = strikersCount(seats) >= record.draft.registrarThreshold
+  if (isMade || seats === 0) return { seats, isMade }
+  const fresh = Math.ceil((by.time + MAX_REQUEST_MS) / STRIKE_LAPSE_STEP_MS) * STRIKE_LAPSE_STEP_MS
+  const lapsesAt = valid === 0 ? fresh : before!.lapsesAt
+  return { seats, isMade, waiting: { seats, lapsesAt, successions: successionsOf(record).length } }
+}
+
+/** Updates the record's numbers of waiting strikes, after the strike of one voter has changed. */
+export function withStrikeCounted(
+  election: ElectionState,
+  before: WaitingStrike | undefined,
+  after: WaitingStrike | undefined,
+): ElectionState {
+  if (before?.lapsesAt === after?.lapsesAt) return election
+  return withRequests(election, ({ strikes }) => {
+    const counts = new Map(strikes.map(({ lapsesAt, voters }) => [lapsesAt, voters]))
+    // A strike that has lapsed is no longer counted, so its group is missing.
+    if (before !== undefined) counts.set(before.lapsesAt, (counts.get(before.lapsesAt) ?? 0) - 1)
+    if (after !== undefined) counts.set(after.lapsesAt, (counts.get(after.lapsesAt) ?? 0) + 1)
+    const left = [...counts].filter(([, voters]) => voters > 0).sort(([one], [other]) => one - other)
+    return { strikes: left.map(([lapsesAt, voters]) => ({ lapsesAt, voters })) }
+  })
+}

@@ -1,0 +1,91 @@
+/** Encodes the field `ending` of a record, and derives the record's `reason` from it. */
+import * as ssz from '../../base/ssz/index.ts'
+import { MAX_CAUSE_BYTES, MAX_WITHDRAWALS } from '../limits.ts'
+import { blanksOf, type Cause, type CauseCode, cutReason, wordsOf } from '../reasons.ts'
+import type { Agreed, Awaited, Declaration, ElectionRecord, Ending, Withdrawal } from '../types.ts'
+import { CHANGE_REASON, REGISTRARS, WITHDRAWAL_FIELDS } from './changes-ssz.ts'
+import { LOTS } from './requests-ssz.ts'
+
+/** Each value is encoded as its index, so never reorder this list. */
+const AWAITED: readonly Awaited[] = [
+  'voting',
+  'ballots',
+  'release',
+  'strikes',
+  'request',
+  'standstill',
+  'copy',
+  'others',
+]
+
+/** Maximum nesting of causes: a ceremony that is not ready waits in a later attempt at a step. */
+const MAX_CAUSE_DEPTH = 4
+
+/** A cause is the JSON array of its code and its values, without blanks. */
+const CAUSE: ssz.Schema<Cause> = ssz.converted(ssz.textUpTo(MAX_CAUSE_BYTES), causeText, (text) => {
+  const cause = causeIn(parsed(text), MAX_CAUSE_DEPTH)
+  if (causeText(cause) !== text) throw new ssz.Unreadable('a cause is not in its canonical form')
+  return cause
+})
+
+function causeText(cause: Cause): string {
+  const listed = ({ code, values }: Cause): unknown => [
+    code,
+    ...values.map((value) => (typeof value === 'string' ? value : value.map(listed))),
+  ]
+  return JSON.stringify(listed(cause))
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    throw new ssz.Unreadable('a cause is not JSON')
+  }
+}
+
+function causeIn(json: unknown, depth: number): Cause {
+  const [code, ...values]: unknown[] = Array.isArray(json) && depth > 0 ? json : []
+  if (typeof code !== 'string' || blanksOf(code)?.length !== values.length)
+    throw new ssz.Unreadable('an unknown cause')
+  const read = (value: unknown): Cause['values'][number] =>
+    typeof value === 'string' ? value : [value].flat().map((part) => causeIn(part, depth - 1))
+  return { code: code as CauseCode, values: values.map(read) }
+}
+
+const AGREED: ssz.Fields<Agreed> = { time: ssz.UINT64, signers: REGISTRARS }
+const WITHDRAWAL = ssz.converted<Withdrawal, Omit<Withdrawal, 'kind'>>(
+  ssz.container(WITHDRAWAL_FIELDS),
+  (withdrawal) => withdrawal,
+  (fields) => ({ kind: 'withdraw', ...fields }),
+)
+
+export const ENDING: ssz.Schema<Ending> = ssz.constant({
+  electorates: ssz.optional(ssz.UINT16),
+  revision: ssz.UINT32,
+  awaits: ssz.optional(ssz.oneOf('reason to wait', AWAITED)),
+  calmAt: ssz.optional(ssz.UINT64),
+  release: ssz.optional(ssz.container<Agreed>(AGREED)),
+  count: ssz.optional(ssz.container({ begunAt: ssz.UINT64, failsAt: ssz.UINT64 })),
+  unfinishedStrikes: ssz.optional(ssz.UINT32),
+  totals: ssz.optional(ssz.container<Agreed>(AGREED)),
+  declaration: ssz.optional(ssz.container<Declaration>({ ...AGREED, lots: LOTS, reason: CHANGE_REASON })),
+  failedIn: ssz.optional(ssz.oneOf('phase of a failed count', ['open', 'sorting', 'decrypting'] as const)),
+  cause: ssz.optional(CAUSE),
+  withdrawals: ssz.optional(ssz.listOf(WITHDRAWAL, MAX_WITHDRAWALS)),
+})
+
+type Ended = Pick<ElectionRecord, 'ending' | 'reason'>
+
+/** Words the cause of a record or an outline, if it has one. */
+export function withReason<T extends Ended>(record: T): T {
+  const cause = record.ending?.cause
+  return cause === undefined ? record : { ...record, reason: cutReason(wordsOf(cause)) }
+}
+
+/** Reverses {@link withReason}. */
+export function withoutReason(record: ElectionRecord): ElectionRecord {
+  if (record.ending?.cause === undefined) return record
+  const { reason: _, ...stored } = record
+  return stored
+}

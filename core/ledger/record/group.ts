@@ -1,0 +1,68 @@
+/**
+ * Finds the elections that are one election for people: the electorates of a poll, or the ballot papers of a
+ * series. They are the *members* of a *group*. A corrected copy with an accepted roll stands in the place of
+ * its original.
+ */
+import { toHex } from '../../base/index.ts'
+import type { ElectionRecord } from '../types.ts'
+import { companionOf, type WithCompanion } from './companion.ts'
+import { electorateUuid, pollIdIn } from './poll.ts'
+import { membershipOf, memberUuids } from './series.ts'
+
+export type FindRecord = (uuid: string) => ElectionRecord | undefined
+
+export function isCopy(election: WithCompanion): boolean {
+  return companionOf(election).corrects !== undefined
+}
+
+/** Returns the first election in a chain of corrected copies. */
+export function originOf(record: ElectionRecord, find: FindRecord): ElectionRecord {
+  for (let origin = record; ; ) {
+    const { corrects } = companionOf(origin)
+    const earlier = corrects === undefined ? undefined : find(corrects)
+    if (earlier === undefined) return origin
+    origin = earlier
+  }
+}
+
+/** Returns the last election in a chain of corrected copies with accepted rolls. */
+export function holderOf(record: ElectionRecord, find: FindRecord): ElectionRecord {
+  for (let holder = record; ; ) {
+    const uuid = holder.course?.successor
+    const later = uuid === undefined ? undefined : find(uuid)
+    if (later === undefined) return holder
+    holder = later
+  }
+}
+
+/** Returns the members of the complete poll in which an election or its original is; none if there is none. */
+export function electoratesOf(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
+  const { draft, ending } = originOf(record, find)
+  const length = ending?.electorates ?? 0
+  const uuids = Array.from({ length }, (_, number) => electorateUuid(pollIdIn(draft.uuid)!, number))
+  return holdersOf(uuids, find)
+}
+
+/** Returns the elections whose counts begin together with this one. A motion stands alone. */
+export function countedWith(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
+  const member = membershipOf(originOf(record, find))
+  const members =
+    member?.series.kind === 'papers'
+      ? holdersOf(memberUuids(member.id, member.series), find)
+      : electoratesOf(record, find)
+  return members.length > 0 ? members : [record]
+}
+
+function holdersOf(uuids: readonly string[], find: FindRecord): readonly ElectionRecord[] {
+  return uuids.flatMap((uuid) => find(uuid) ?? []).map((record) => holderOf(record, find))
+}
+
+/**
+ * Returns a text that is the same for all elections that one request may name: those of one series or poll,
+ * and their copies. The poll need not be complete.
+ */
+export function familyOf(record: ElectionRecord, find: FindRecord): string {
+  const origin = originOf(record, find)
+  const { uuid } = origin.draft
+  return membershipOf(origin)?.id ?? `${pollIdIn(uuid) ?? `/${uuid}`}/${toHex(origin.administrator)}`
+}

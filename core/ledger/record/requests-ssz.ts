@@ -1,0 +1,124 @@
+/** Encodes the registrars' acts and requests, and the field `requests` of a record. */
+import { concat, equalBytes, remembered, utf8 } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import * as limits from '../limits.ts'
+import type { PlanChange } from '../types/changes.ts'
+import type * as types from '../types/requests.ts'
+import { CHANGE_REASON, changeBytes, changeIn, isPlanChange, REGISTRARS } from './changes-ssz.ts'
+import { COUNTS, PAPER_DETAILS } from './paper-details.ts'
+
+const ID_DOMAIN = utf8('psephos/request/1')
+/** The first byte of the first act that is no change of plans. Those have the bytes from 1 on. */
+const FIRST_NUMBER = 32
+
+export const LOTS: ssz.Schema<readonly types.Lot[]> = ssz.listOf(
+  ssz.container<types.Lot>({ question: ssz.UINT16, order: ssz.listOf(ssz.UINT16, limits.MAX_ANSWERS) }),
+  limits.MAX_QUESTIONS,
+)
+const SEAT_CHANGE: ssz.Fields<Omit<types.SuccessionAct, 'kind'>> = {
+  office: ssz.oneOf('office', ['administrator', 'registrar', 'trustee'] as const, 1),
+  leaving: ssz.BYTES32,
+  joining: ssz.BYTES32,
+}
+
+const bodyOf = <T extends object>(fields: ssz.Fields<Omit<T, 'kind'>>): ssz.Codec<object> =>
+  ssz.codecOf(ssz.container<object>(fields), limits.MAX_TRANSACTION_BYTES)
+const STRIKE = bodyOf<types.Strike>({ voters: ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES), step: ssz.UINT32 })
+
+type OtherKind = Exclude<types.Act, PlanChange>['kind']
+
+/** The body of each other act. The order gives the first byte, so never change it. */
+const BODIES: Readonly<Record<OtherKind, ssz.Codec<object>>> = {
+  roll: bodyOf<types.RollAct>({ step: ssz.UINT32 }),
+  strike: STRIKE,
+  ticketStrike: STRIKE,
+  totals: bodyOf<types.TotalsAct>({
+    totals: ssz.container({ ballots: ssz.UINT32, counts: COUNTS, details: ssz.optional(PAPER_DETAILS) }),
+  }),
+  release: bodyOf<types.CountRelease>({ figures: ssz.BYTES32 }),
+  declare: bodyOf<types.DeclarationAct>({ figures: ssz.BYTES32, lots: LOTS }),
+  succeed: bodyOf<types.SuccessionAct>(SEAT_CHANGE),
+}
+const KINDS = Object.keys(BODIES) as readonly OtherKind[]
+
+export function actBytes(act: types.Act): Uint8Array {
+  if (isPlanChange(act)) return changeBytes(act)
+  return concat(Uint8Array.of(FIRST_NUMBER + KINDS.indexOf(act.kind)), BODIES[act.kind].encode(act))
+}
+
+function actIn(bytes: Uint8Array): types.Act {
+  const kind = KINDS[(bytes[0] ?? 0) - FIRST_NUMBER]
+  if (kind === undefined) return changeIn(bytes)
+  const body = BODIES[kind].decode(bytes.slice(1))
+  if (!body.ok) throw new ssz.Unreadable(body.error.detail)
+  return { kind, ...body.value } as types.Act
+}
+
+export function isSameAct(one: types.Act, other: types.Act): boolean {
+  return one.kind === other.kind && equalBytes(actBytes(one), actBytes(other))
+}
+
+export function isStrike(act: types.Act): act is types.Strike {
+  return act.kind === 'strike' || act.kind === 'ticketStrike'
+}
+
+export function isWholeAct(act: types.Act): act is types.WholeAct {
+  return !isStrike(act) && act.kind !== 'roll'
+}
+
+const ACT = ssz.converted(ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES), actBytes, actIn)
+const WHOLE_ACT = ssz.converted<types.WholeAct, types.Act>(
+  ACT,
+  (act) => act,
+  (act) => {
+    if (!isWholeAct(act)) throw new ssz.Unreadable(`the act "${act.kind}" does not wait in a record`)
+    return act
+  },
+)
+
+export const WHOLE_REQUEST: ssz.Schema<types.Request> = ssz.container({
+  parts: ssz.listOf(
+    ssz.container<types.RequestPart>({ uuid: ssz.textUpTo(limits.MAX_UUID_LENGTH), act: ACT }),
+    limits.MAX_REQUEST_PARTS,
+  ),
+  reason: CHANGE_REASON,
+  expiresAt: ssz.SAFE_UINT64,
+})
+const { encode } = ssz.codecOf(WHOLE_REQUEST, limits.MAX_TRANSACTION_BYTES)
+
+/** Computes the 32 bytes that identify a request in the records of all its elections. */
+export const requestId: (request: types.Request) => Uint8Array = remembered((request) =>
+  sha256(concat(ID_DOMAIN, encode(request))),
+)
+
+export const REQUESTS: ssz.Schema<types.Requests> = ssz.constant({
+  waiting: ssz.listOf(
+    ssz.constant<types.WaitingRequest>({
+      id: ssz.BYTES32,
+      act: WHOLE_ACT,
+      reason: CHANGE_REASON,
+      expiresAt: ssz.SAFE_UINT64,
+      elections: ssz.UINT16,
+      asker: ssz.BYTES32,
+      signers: REGISTRARS,
+      retracted: REGISTRARS,
+    }),
+    limits.MAX_LISTED_REQUESTS,
+  ),
+  spent: ssz.listOf(ssz.container({ id: ssz.BYTES32, expiresAt: ssz.UINT64 }), limits.MAX_LISTED_REQUESTS),
+  strikes: ssz.listOf(
+    ssz.container({ lapsesAt: ssz.UINT64, voters: ssz.UINT32 }),
+    2 + limits.MAX_REQUEST_MS / limits.STRIKE_LAPSE_STEP_MS,
+  ),
+  strikeSteps: ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS),
+  successions: ssz.listOf(
+    ssz.container<types.Succession>({
+      ...SEAT_CHANGE,
+      name: ssz.textUpTo(limits.MAX_NAME_BYTES),
+      time: ssz.UINT64,
+      signers: REGISTRARS,
+    }),
+    limits.MAX_SUCCESSIONS,
+  ),
+})

@@ -1,0 +1,158 @@
+/**
+ * Decides from records alone whether the registrars can make an act. Clients use the same rules to explain a
+ * refusal before a registrar signs. changes/allowed.ts has the table of statuses, and the changes of plans.
+ */
+import { equalBytes, unreachable } from '../../base/index.ts'
+import { exchangeIn } from '../../election/internal.ts'
+import { faultOfChange, faultOfStatus } from '../changes/allowed.ts'
+import { MAX_SUCCESSIONS, MAX_TOTALS_MS } from '../limits.ts'
+import { agreedTotals, areSameTotals, faultOfTotals } from '../paper/paper-totals.ts'
+import { applies } from '../protocol-version.ts'
+import { isPlanChange } from '../record/changes-ssz.ts'
+import { provisionsOf } from '../record/course.ts'
+import { countedWith, electoratesOf, type FindRecord, familyOf } from '../record/group.ts'
+import { tooFewBallots } from '../record/needs.ts'
+import { administratorOf, presentDraft, successionsOf } from '../record/registrars.ts'
+import { isSameAct, isWholeAct } from '../record/requests-ssz.ts'
+import { awaitsCount, isVoid } from '../record/status.ts'
+import { allTrustees } from '../record/trustees.ts'
+import { votersOnPaper } from '../tickets/tickets.ts'
+import type {
+  Act,
+  DeclarationAct,
+  ElectionOffice,
+  ElectionRecord,
+  Lot,
+  PaperTotals,
+  RequestPart,
+  SuccessionAct,
+} from '../types.ts'
+import { releaseFigures, resultFigures } from './figures.ts'
+
+const NO_PAPER = 'the draft says that there are no paper ballots'
+
+/** Describes why an act cannot be made in this election at `time`; undefined if its record allows it. */
+export function faultOfAct(record: ElectionRecord, act: Act, time: number): string | undefined {
+  if (act.kind !== 'succeed' && !applies('requests', record))
+    return 'the election was drafted before protocol version 5'
+  if (isPlanChange(act)) return faultOfChange(record, act, time)
+  const late = faultOfStatus(record, act.kind, time)
+  if (late !== undefined) return late
+  switch (act.kind) {
+    case 'roll':
+      return record.roll === undefined ? undefined : 'the roll is accepted already'
+    case 'strike':
+    case 'ticketStrike':
+      return provisionsOf(record).paper === false ? NO_PAPER : undefined
+    case 'totals':
+      return faultOfNewTotals(record, act.totals, time)
+    case 'release':
+      return faultOfRelease(record, act.figures)
+    case 'declare':
+      return faultOfDeclaration(record, act)
+    case 'succeed':
+      return faultOfSeatChange(record, act)
+    default:
+      return unreachable(act)
+  }
+}
+
+function faultOfNewTotals(record: ElectionRecord, totals: PaperTotals, time: number): string | undefined {
+  if (provisionsOf(record).paper === false) return NO_PAPER
+  const { awaits, count } = record.ending!
+  if (awaits === 'voting')
+    return 'another electorate or ballot paper still votes, and must not know these totals'
+  if (count !== undefined && time >= count.begunAt + MAX_TOTALS_MS)
+    return 'the count is more than 180 days ago, so its paper totals can no longer change'
+  const agreed = agreedTotals(record)
+  if (agreed !== undefined && areSameTotals(agreed, totals)) return 'these totals are agreed already'
+  return faultOfTotals(record, totals)
+}
+
+function faultOfRelease(record: ElectionRecord, figures: Uint8Array): string | undefined {
+  if (record.ending?.release !== undefined) return 'the count is released already'
+  if (tooFewBallots(record) !== undefined)
+    return `a count needs ${provisionsOf(record).leastBallots} ballots to keep them secret, and the election has ${record.voted}`
+  return equalBytes(figures, releaseFigures(record))
+    ? undefined
+    : 'the ballots or strikes have changed since this request'
+}
+
+/** Whether a declaration must wait for paper totals, even if they are zero. */
+export function lacksTotals(record: ElectionRecord): boolean {
+  const hasPaper = provisionsOf(record).paper === true || votersOnPaper(record) > 0
+  return hasPaper && agreedTotals(record) === undefined
+}
+
+function faultOfDeclaration(record: ElectionRecord, { figures, lots }: DeclarationAct): string | undefined {
+  if (exchangeIn(record.draft.questions) !== undefined) return 'an exchange has no result to declare'
+  if (lacksTotals(record)) return 'the registrars must first agree on the paper totals'
+  if (!equalBytes(figures, resultFigures(record))) return 'the paper totals have changed since this request'
+  const isSound = ({ question, order }: Lot, i: number): boolean =>
+    question > (lots[i - 1]?.question ?? -1) &&
+    order.length >= 2 &&
+    new Set(order).size === order.length &&
+    order.every((answer) => answer < (record.draft.questions[question]?.answers.length ?? 0))
+  return lots.every(isSound) ? undefined : 'a lot must order two or more different answers of one question'
+}
+
+/** Returns the keys that hold the seats of an office in this election now. */
+export function seatHolders(record: ElectionRecord, office: ElectionOffice): readonly Uint8Array[] {
+  if (office === 'administrator') return [administratorOf(record)]
+  const draft = presentDraft(record)
+  return office === 'registrar' ? draft.registrars : allTrustees(draft).map(({ publicKey }) => publicKey)
+}
+
+function faultOfSeatChange(
+  record: ElectionRecord,
+  { office, leaving, joining }: SuccessionAct,
+): string | undefined {
+  const holders = seatHolders(record, office)
+  const earlier = successionsOf(record)
+  if (!holders.some((key) => equalBytes(key, leaving)))
+    return `the leaving ${office} has no seat in this election`
+  const former = earlier.filter((one) => one.office === office).map((one) => one.leaving)
+  if ([...holders, ...former].some((key) => equalBytes(key, joining)))
+    return 'the successor has or had a seat in this election'
+  return earlier.length < MAX_SUCCESSIONS ? undefined : `${MAX_SUCCESSIONS} seats have got successors already`
+}
+
+/**
+ * Describes why one request cannot name exactly these elections; undefined if it can. `find` must know all of
+ * them, and the other members of their poll or series.
+ */
+export function faultOfScope(parts: readonly RequestPart[], find: FindRecord): string | undefined {
+  const [first] = parts
+  if (first === undefined) return 'the request names no election'
+  const { act } = first
+  if (parts.length > 1 && (!isWholeAct(act) || act.kind === 'totals'))
+    return 'this act belongs to one election'
+  if (parts.some((part, i) => part.act.kind !== act.kind || part.uuid <= (parts[i - 1]?.uuid ?? '')))
+    return 'the parts of a request must have one kind of act, and ascending uuids'
+  const records = parts.map(({ uuid }) => find(uuid)!)
+  const lead = records[0]!
+  if (new Set(records.map((record) => familyOf(record, find))).size > 1)
+    return 'the elections of a request must belong to one poll or series'
+  const reopened = act.kind === 'move' ? records.find(awaitsCount) : undefined
+  if (reopened && countedWith(reopened, find).some((one) => !isVoid(one) && one.ending?.totals !== undefined))
+    return 'paper ballots of this poll or series are counted, so the voting cannot reopen'
+  if (act.kind !== 'withdraw' && act.kind !== 'declare') return undefined
+  return faultOfWholePoll(parts, electoratesOf(lead, find))
+}
+
+/** A poll's verdict needs the same candidates and lots in all its electorates. */
+function faultOfWholePoll(
+  parts: readonly RequestPart[],
+  electorates: readonly ElectionRecord[],
+): string | undefined {
+  if (electorates.length === 0) return undefined
+  const wanted = new Set(electorates.filter((one) => !isVoid(one)).map(({ draft }) => draft.uuid))
+  if (parts.length !== wanted.size || parts.some(({ uuid }) => !wanted.has(uuid)))
+    return 'this act holds for a whole poll, so its request must name all electorates'
+  const common = parts.map(({ act }) =>
+    act.kind === 'declare' ? { ...act, figures: new Uint8Array(32) } : act,
+  )
+  return common.every((act) => isSameAct(act, common[0]!))
+    ? undefined
+    : 'the act must be the same in all electorates'
+}

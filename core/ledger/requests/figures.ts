@@ -1,0 +1,23 @@
+/**
+ * Hashes the figures that registrars see before they release a count or declare a result. Their signatures
+ * name the hash, so they are void once a figure changes. One registrar alone cannot change it.
+ */
+import { concat, toBigEndian, utf8 } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import { agreedTotals } from '../paper/paper-totals.ts'
+import { actBytes } from '../record/requests-ssz.ts'
+import { ZERO_ROOT } from '../trees/merkle.ts'
+import type { ElectionRecord } from '../types.ts'
+
+/** Covers the board with all its ballots, and the number of strikes and changes that were made. */
+export function releaseFigures({ board, ending }: ElectionRecord): Uint8Array {
+  const revision = toBigEndian(BigInt(ending?.revision ?? 0), 4)
+  return sha256(concat(utf8('psephos/release/1'), board?.hash ?? ZERO_ROOT, revision))
+}
+
+/** Also covers the agreed paper totals. By then the board ends with the result. */
+export function resultFigures(record: ElectionRecord): Uint8Array {
+  const totals = agreedTotals(record)
+  const paper = totals === undefined ? [] : [actBytes({ kind: 'totals', totals })]
+  return sha256(concat(utf8('psephos/declaration/1'), releaseFigures(record), ...paper))
+}

@@ -1,0 +1,86 @@
+/** Checks and applies a request that strikes off voters, by their credentials or their tickets. */
+import { refuse } from '../../base/index.ts'
+import { compareCredentials } from '../../election/index.ts'
+import { MAX_STRIKE_RETRACTIONS, MAX_STRIKES } from '../limits.ts'
+import { applyStrike, checkStrike } from '../paper/paper.ts'
+import type { Striker } from '../paper/waiting-strikes.ts'
+import { seatOf } from '../record/registrars.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import { vacantSeats } from '../state/offices.ts'
+import { requestsOf, withRequests } from '../state/update.ts'
+import { applyTickets, checkTickets } from '../tickets/tickets.ts'
+import type { Applying, Checking } from '../transactions/kind.ts'
+import { checkStep } from '../transactions/steps.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import type { ElectionRecord, Strike } from '../types.ts'
+
+type Signature = TransactionOf<'request'>
+
+function strikerOf({ record }: ElectionState, { registrar, isRetraction }: Signature, at: Checking): Striker {
+  return {
+    seat: seatOf(record, registrar),
+    isRetraction,
+    vacant: vacantSeats(at.state, record),
+    time: at.time,
+  }
+}
+
+export function checkStrikes(
+  election: ElectionState,
+  act: Strike,
+  signature: Signature,
+  at: Checking,
+): Checked {
+  const by = strikerOf(election, signature, at)
+  const stepped = checkStep(act, requestsOf(election.record).strikeSteps[by.seat]!)
+  if (!stepped.ok) return stepped
+  if (by.isRetraction && act.step >= MAX_STRIKE_RETRACTIONS)
+    return refuse('strike-invalid', `this registrar has retracted ${MAX_STRIKE_RETRACTIONS} lists`)
+  const checked =
+    act.kind === 'strike'
+      ? checkStrike(election, act.voters, by)
+      : checkTickets(election, act.voters, by, at.find)
+  const hasNothingToRetract = !checked.ok && checked.error.code === 'already-struck' && by.isRetraction
+  return hasNothingToRetract
+    ? refuse(
+        'already-struck',
+        'no voter of the list has a strike of this registrar that still lacks signatures',
+      )
+    : checked
+}
+
+/** Applies a checked request. `id` is that of its transaction. */
+export function applyStrikes(
+  election: ElectionState,
+  act: Strike,
+  signature: Signature,
+  id: Uint8Array,
+  block: Applying,
+): ElectionState {
+  const by = strikerOf(election, signature, block)
+  const next =
+    act.kind === 'strike'
+      ? applyStrike(election, act.voters, by, block)
+      : applyTickets(election, act.voters, by, id, block)
+  if (!by.isRetraction) return next
+  return withRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.with(by.seat, act.step + 1) }))
+}
+
+/**
+ * Splits voters, in any order, into the acts of a registrar's next requests. A retraction advances the step, so
+ * retract one list at a time, each with the newest record.
+ */
+export function strikeActs(
+  record: ElectionRecord,
+  registrar: Uint8Array,
+  kind: Strike['kind'],
+  voters: readonly Uint8Array[],
+): readonly Strike[] {
+  const step = requestsOf(record).strikeSteps[seatOf(record, registrar)] ?? 0
+  const sorted = voters.toSorted(compareCredentials)
+  return Array.from({ length: Math.ceil(sorted.length / MAX_STRIKES) }, (_, i) => ({
+    kind,
+    voters: sorted.slice(i * MAX_STRIKES, (i + 1) * MAX_STRIKES),
+    step,
+  }))
+}

@@ -1,0 +1,65 @@
+/**
+ * Gives a seat of an election to a successor. Two parties must agree: the validators decide that the old key
+ * leaves its office and that the new one holds it, and the election's registrars sign the succession. So
+ * neither can take over a seat alone.
+ *
+ * A trustee's shares stay with the key that made them. Its successor takes part in later motions and copies.
+ */
+import { equalBytes } from '../../base/index.ts'
+import { presentDraft, seatOf } from '../record/registrars.ts'
+import { allTrustees } from '../record/trustees.ts'
+import { withoutSignature } from '../roll/roll-signature.ts'
+import { type Amended, holdersOf } from '../state/amendments.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import { decidedOffices, hasLeft, replacementOf } from '../state/offices.ts'
+import { removeChunks, withRequests } from '../state/update.ts'
+import type { Applying } from '../transactions/kind.ts'
+import type { Agreed, ElectionRecord, Party, SuccessionAct } from '../types.ts'
+import { withoutSeats } from './waiting.ts'
+
+function successorIn(network: Amended, { office, leaving, joining }: SuccessionAct): Party | undefined {
+  // Registrars cannot choose a trustee, because trustees keep the ballots secret from them, too.
+  const possible =
+    office === 'trustee'
+      ? [replacementOf(network, leaving) ?? []].flat()
+      : holdersOf(decidedOffices(network), office)
+  return possible.find(({ publicKey }) => equalBytes(publicKey, joining))
+}
+
+/** Describes why the validators' decisions do not allow a succession; undefined if they do. */
+export function faultOfSuccessor(
+  network: Amended,
+  record: ElectionRecord,
+  act: SuccessionAct,
+): string | undefined {
+  const { office, leaving } = act
+  if (!hasLeft(network, office, leaving, Number.POSITIVE_INFINITY))
+    return `the validators have not removed the leaving ${office}`
+  const successor = successorIn(network, act)
+  if (successor === undefined) return `the validators have not admitted the successor as this ${office}`
+  const others = office === 'trustee' ? allTrustees(presentDraft(record)) : []
+  const isNamesake = others.some(
+    ({ name, publicKey }) => name === successor.name && !equalBytes(publicKey, leaving),
+  )
+  return isNamesake ? `another trustee of the election is called "${successor.name}"` : undefined
+}
+
+export function withSuccessor(
+  election: ElectionState,
+  act: SuccessionAct,
+  agreed: Agreed,
+  { state, log }: Applying,
+): ElectionState {
+  const { office, leaving, joining } = act
+  const succession = { office, leaving, joining, name: successorIn(state, act)!.name, ...agreed }
+  const vacated = office === 'registrar' ? withoutRegistrar(election, leaving, log) : election
+  return withRequests(vacated, ({ successions }) => ({ successions: [...successions, succession] }))
+}
+
+/** Drops all that a registrar has begun, so that none of it counts for the successor. */
+function withoutRegistrar(before: ElectionState, registrar: Uint8Array, log: Applying['log']): ElectionState {
+  const election = withoutSeats(withoutSignature(before, registrar), [seatOf(before.record, registrar)])
+  const own = election.rolls.find((roll) => equalBytes(roll.registrar, registrar))
+  if (own !== undefined) removeChunks(election, own, log)
+  return { ...election, rolls: election.rolls.filter((roll) => roll !== own) }
+}

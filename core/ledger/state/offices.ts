@@ -1,0 +1,54 @@
+/** Says which keys still hold their office, for the rule that a removed key signs nothing. */
+import { equalBytes } from '../../base/index.ts'
+import { applies } from '../protocol-version.ts'
+import { registrarsOf } from '../record/registrars.ts'
+import type { ElectionOffice, ElectionRecord, Genesis, Party } from '../types.ts'
+import { type Amended, genesisAt, holdersOf } from './amendments.ts'
+import type { OfficeChange } from './measure.ts'
+import { isRegistered, nextBlock, type State } from './state.ts'
+
+/**
+ * Whether a key has lost its office by `height`. Trustees from outside the network hold no office, so only a
+ * trustee that the validators have removed counts.
+ */
+export function hasLeft(network: Amended, office: ElectionOffice, key: Uint8Array, height: number): boolean {
+  if (isRegistered(holdersOf(genesisAt(network, height), office), key)) return false
+  return office !== 'trustee' || trusteeChanges(network, height).some((change) => isLeaving(change, key))
+}
+
+/** Whether the next block refuses the signatures of this key. */
+export function isRemoved(state: State, office: ElectionOffice, key: Uint8Array): boolean {
+  return applies('successors', nextBlock(state)) && hasLeft(state, office, key, state.head.height + 1)
+}
+
+/** Returns the registrars' seats whose keys are removed. */
+export function vacantSeats(state: State, record: ElectionRecord): readonly number[] {
+  return registrarsOf(record).flatMap((key, seat) => (isRemoved(state, 'registrar', key) ? [seat] : []))
+}
+
+/** Returns the offices as they are once all decisions of the validators are in force. */
+export function decidedOffices(network: Amended): Genesis {
+  return genesisAt(network, Number.POSITIVE_INFINITY)
+}
+
+/** Returns the trustee that the validators have put in the place of a removed one, after any further changes. */
+export function replacementOf(network: Amended, leaving: Uint8Array): Party | undefined {
+  let key: Uint8Array | undefined = leaving
+  for (const change of trusteeChanges(network, Number.POSITIVE_INFINITY))
+    if (key !== undefined && isLeaving(change, key)) key = change.joining?.publicKey
+  return decidedOffices(network).trustees.find(
+    ({ publicKey }) => key !== undefined && equalBytes(publicKey, key),
+  )
+}
+
+function trusteeChanges({ inside }: Amended, height: number): readonly OfficeChange[] {
+  return inside.amendments
+    .flatMap(({ measure, isAccepted }) =>
+      isAccepted && measure.kind === 'offices' && measure.from <= height ? measure.changes : [],
+    )
+    .filter(({ office }) => office === 'trustee')
+}
+
+function isLeaving({ leaving }: OfficeChange, key: Uint8Array): boolean {
+  return leaving !== undefined && equalBytes(leaving, key)
+}

@@ -1,0 +1,62 @@
+/** How an election of protocol version 5 comes to its end. */
+import type { Cause } from '../reasons.ts'
+import type { Withdrawal } from './changes.ts'
+import type { Lot } from './requests.ts'
+
+/** Why the count of a closed election has not begun. */
+export type Awaited =
+  /** Another member of its poll or series can still get ballots. */
+  | 'voting'
+  /** Fewer ballots count than the draft's minimum. The election fails at its deadline. */
+  | 'ballots'
+  /** The draft asks for the registrars' release. */
+  | 'release'
+  /** A strike lacks signatures, or a copy lacks strikes of its original. */
+  | 'strikes'
+  /** Another request lacks signatures. */
+  | 'request'
+  /** The network stood still, and the registrars get time to react. */
+  | 'standstill'
+  /** Another member was just cancelled, and may get a copy. */
+  | 'copy'
+  /** This election is ready, but another member is not. */
+  | 'others'
+
+/** An act that registrars made: when, and with the signatures of which seats. */
+export interface Agreed {
+  readonly time: number
+  readonly signers: readonly number[]
+}
+
+export interface Declaration extends Agreed {
+  readonly lots: readonly Lot[]
+  /** A public remark, such as an explanation of the paper ballots. May be empty. */
+  readonly reason: string
+}
+
+/** This part of a record is small, so summaries of elections include it. */
+export interface Ending {
+  /** The number of electorates, if the election is one of a poll and all of them are drafted. */
+  readonly electorates?: number
+  /** Counts the strikes and changes of plans that were made. A release names it. */
+  readonly revision: number
+  /** Set while the election is closed. `course.heldUntil` is then its deadline. */
+  readonly awaits?: Awaited
+  /** The time until which the count waits because of a standstill. */
+  readonly calmAt?: number
+  /** Dropped by any later strike or change of plans. */
+  readonly release?: Agreed
+  /** Set when the count begins. `failsAt` moves if the network stalls. */
+  readonly count?: { readonly begunAt: number; readonly failsAt: number }
+  /** The number of strikes that were missing when the deadline began the count. Their voters may count twice. */
+  readonly unfinishedStrikes?: number
+  /** The act that made the present paper totals. */
+  readonly totals?: Agreed
+  readonly declaration?: Declaration
+  /** The phase in which the count failed. `open` means that it never began. */
+  readonly failedIn?: 'open' | 'sorting' | 'decrypting'
+  /** Why the election has no result. */
+  readonly cause?: Cause
+  /** The withdrawals of a poll that the copy of an electorate has taken over. */
+  readonly withdrawals?: readonly Withdrawal[]
+}

@@ -1,6 +1,6 @@
 /** Holds whole elections with spare codes, for the verifiers that are not the product's. */
 import { sha256 } from '../../../core/crypto/index.ts'
-import { closingOf, type PlanChange } from '../../../core/ledger/index.ts'
+import type { PlanChange } from '../../../core/ledger/index.ts'
 import { agreed, credentialOf, frozenWith, RANGE, replacing } from './changes.ts'
 import { aDraftWith } from './companions.ts'
 import {
@@ -8,9 +8,9 @@ import {
   aDecryption,
   aStrike,
   cast,
+  closeElection,
   extend,
   QUESTIONS,
-  recordOf,
   type TestChain,
 } from './ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from './mixing-builders.ts'
@@ -51,7 +51,7 @@ export function aChangeableElection(kind: Kind): Changeable {
       extend(chain, signatures)
     },
     count: () => {
-      extend(chain, [], closingOf(recordOf(chain, uuid)))
+      closeElection(chain, uuid)
       if (kind === 'plain') for (const name of TRUSTEES) extend(chain, [aDecryption(chain, uuid, name)])
       else
         for (const publish of [aShuffle, aLongDecryption])

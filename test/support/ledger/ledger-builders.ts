@@ -31,6 +31,7 @@ import {
   type Block,
   buildBlock,
   type Change,
+  closingOf,
   commitmentTo,
   draftBody,
   type ElectionDraft,
@@ -60,10 +61,10 @@ import {
   requestToSign,
   restsUntil,
   type State,
+  seatOf,
   splitRoll,
   splitStrikes,
   stateRoot,
-  strikeActs,
   type Transaction,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
@@ -435,7 +436,7 @@ export function anOpenElection(chain: TestChain, options: ElectionOptions = {}):
 /** Adds a block at the closing time. Any standstill ends before it, so that the count does not wait for that. */
 export function closeElection(chain: TestChain, uuid: string): void {
   const record = recordOf(chain, uuid)
-  const { closesAt } = record.draft
+  const closesAt = closingOf(record)
   if (applies('endings', record) && closesAt - chain.state.head.time > MIN_STANDSTILL_MS)
     extend(chain, [], closesAt - 1)
   extend(chain, [], closesAt)
@@ -518,6 +519,12 @@ export function anAct(
   return aRequestSignature(chain, name, aRequestFor(chain, name, [{ uuid, act }]), isRetraction)
 }
 
+/** Returns the step that a registrar's next strike must name. */
+export function strikeStepOf({ state }: Pick<TestChain, 'state'>, uuid: string, name: string): number {
+  const record = electionRecord(state, uuid)
+  return record?.requests?.strikeSteps[seatOf(record, keyOf(name))] ?? 0
+}
+
 /** Creates a registrar's list of voters who voted on paper, in the form that the election takes. */
 export function aStrike(
   chain: Pick<TestChain, 'networkId' | 'state'>,
@@ -530,8 +537,7 @@ export function aStrike(
   const [list] = splitStrikes(uuid, keyOf(name), credentials)
   assert.ok(list)
   if (!takesRequests(chain, uuid)) return signed(chain.networkId, list, name)
-  const record = electionRecord(chain.state, uuid)
-  const step = (record && strikeActs(record, keyOf(name), 'strike', credentials)[0]?.step) ?? 0
+  const step = strikeStepOf(chain, uuid, name)
   return anAct(chain, uuid, name, { kind: 'strike', voters: list.credentials, step }, isRetraction)
 }
 

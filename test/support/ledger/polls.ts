@@ -9,6 +9,7 @@ import {
   aStrike,
   beleniosOf,
   cast,
+  closeElection,
   extend,
   keyOf,
   recordOf,
@@ -81,7 +82,7 @@ export function aTalliedPoll(
       ['registrar 1', 'registrar 2'].map((registrar) => aStrike(chain, uuid, registrar, [last])),
     )
   }
-  extend(chain, [], drafts[0]!.closesAt)
+  closeElection(chain, drafts[0]!.uuid)
   for (const { uuid, mandatoryTrustees } of ready)
     extend(
       chain,

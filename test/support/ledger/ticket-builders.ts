@@ -36,6 +36,7 @@ import {
   aChain,
   aDraft,
   aGenesis,
+  anAct,
   anOpenElection,
   anyBeleniosOf,
   aPreparation,
@@ -48,7 +49,9 @@ import {
   secretOf,
   seededRandom,
   signed,
+  strikeStepOf,
   type TestChain,
+  takesRequests,
   thresholdTrustees,
   trusteeScalar,
 } from './ledger-builders.ts'
@@ -177,15 +180,18 @@ export function openElection(chain: TestChain): void {
   extend(chain, [], recordOf(chain, ELECTION).draft.opensAt)
 }
 
-/** Creates a registrar's list of tickets to strike off. */
+/** Creates a registrar's list of tickets to strike off, in the form that the election takes. */
 export function aTicketStrike(
-  { networkId }: Pick<TestChain, 'networkId'>,
+  chain: Pick<TestChain, 'networkId' | 'state'>,
   name: string,
   voters: readonly number[],
+  isRetraction = false,
 ): Transaction {
   const [list] = splitTicketStrikes(ELECTION, keyOf(name), voters.map(ticketOf))
   assert.ok(list)
-  return signed(networkId, list, name)
+  if (!takesRequests(chain, ELECTION)) return signed(chain.networkId, list, name)
+  const step = strikeStepOf(chain, ELECTION, name)
+  return anAct(chain, ELECTION, name, { kind: 'ticketStrike', voters: list.tickets, step }, isRetraction)
 }
 
 /** Lets enough registrars name the tickets of these voters. */

@@ -60,7 +60,8 @@ async function freezeOn(
 
 /** Lets enough registrars name the tickets of these voters. */
 export async function strikeOn(on: NodeChain, voters: readonly number[]): Promise<void> {
-  await on.extend(['registrar 1', 'registrar 2'].map((name) => aTicketStrike(on, name, voters)))
+  const chain = { networkId: on.networkId, state: on.chain.state() }
+  await on.extend(['registrar 1', 'registrar 2'].map((name) => aTicketStrike(chain, name, voters)))
   await on.clock.settle()
 }
 

@@ -10,7 +10,7 @@ import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { officialRefusals } from './official-tool.ts'
 import { psephosJson, requireBuild, until } from './processes.ts'
-import { aRoll, aTownHere, draft, statusOf, untilFrozen } from './town.ts'
+import { aRoll, aTownHere, draft, skipToClosing, statusOf, untilFrozen } from './town.ts'
 
 describe('an election with files @long', () => {
   before(requireBuild)
@@ -36,11 +36,11 @@ describe('an election with files @long', () => {
         await town.start(3)
         const { credentials } = await aRoll(town, uuid, 3)
         await untilFrozen(town, uuid)
-        const { opensAt, closesAt } = (await town.client.election(uuid)).record.draft
+        const { opensAt } = (await town.client.election(uuid)).record.draft
         skipTo(opensAt)
         await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS)
         await town.client.vote(uuid, credentials[0]!, [Array(31).fill(0).with(7, 1)], MAX_WAIT_MS)
-        skipTo(closesAt)
+        await skipToClosing(town, uuid, skipTo)
         const { height } = await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)
         await until(
           'the late node has the result',

@@ -12,7 +12,7 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aBrowser, type Browser, PASSPHRASE } from '../support/desk/desk.ts'
 import { psephosJson, requireBuild } from './processes.ts'
-import { anOpenElection, aTownHere, type Prepared, type Town } from './town.ts'
+import { anOpenElection, aTownHere, type Prepared, skipToClosing, type Town } from './town.ts'
 
 /**
  * Two of three voters vote at home. The second one then votes on paper, so that the electronic ballot does
@@ -28,7 +28,7 @@ async function hold(town: Town, skipTo: SkipTo): Promise<Prepared> {
   const register = join(town.directory, `letters-${uuid}`, 'register.csv')
   const strike = ['roll', 'strike', uuid, list, '--register', register, '--yes', '--home', town.homes[0]!]
   await Promise.all(town.registrarKeys.map((key) => psephosJson([...strike, '--key', key])))
-  skipTo(election.closesAt)
+  await skipToClosing(town, uuid, skipTo)
   return election
 }
 

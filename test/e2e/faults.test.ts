@@ -12,7 +12,7 @@ import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
 import { has } from '../support/programs/needs.ts'
 import { officialRefusals } from './official-tool.ts'
 import { requireBuild, until } from './processes.ts'
-import { anElectionOpenAtOnce, aTown, type Prepared, statusOf, type Town } from './town.ts'
+import { anElectionOpenAtOnce, aTown, type Prepared, skipToClosing, statusOf, type Town } from './town.ts'
 
 const VALIDATORS = 4
 /** Longer than a height takes with every round's timer running out once. */
@@ -33,7 +33,7 @@ describe('an election whose daemons die @long', () => {
         const victim = await killOneWhileVoting(town, election, reported)
         await catchUp(town, victim)
         await loseTwo(town, election, reported)
-        skipTo(election.closesAt)
+        await skipToClosing(town, election.uuid, skipTo)
         await finish(town, election, reported)
       } finally {
         await town.close()

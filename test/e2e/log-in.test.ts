@@ -29,7 +29,7 @@ import {
 } from './log-in-office.ts'
 import { reservePorts } from './ports.ts'
 import { type CommandRun, psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTownHere, untilFrozen } from './town.ts'
+import { aTownHere, skipToClosing, untilFrozen } from './town.ts'
 
 const VOTERS: readonly string[] = ['ada', 'ben', 'cleo', 'dora']
 const TIMES: LogInTimes = { enrolled: 3600, exchange: [7200, 10_800], vote: [14_400, 18_000] }
@@ -78,7 +78,7 @@ async function holdElection(office: LogInOffice, skipTo: SkipTo): Promise<void> 
     skipToSecond(TIMES.vote[0])
     assert.equal(await settled(office, uuid, 'open'), 'open')
     await voteAll(office, uuid, files)
-    skipToSecond(TIMES.vote[1])
+    await skipToClosing(town, uuid, skipTo)
     assert.equal(await settled(office, uuid, 'tallied'), 'tallied')
     const credentials = files.map((file) => readFileSync(file, 'utf8').trim())
     await checkArchives(office, election, credentials)

@@ -8,7 +8,7 @@ import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } f
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { aTownWithPages } from '../browser/town.ts'
+import { aTownWithPages, skipToClosing } from '../browser/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -37,9 +37,9 @@ describe('the web pages of a node @long', () => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       try {
         const [site = ''] = town.pages
-        const { uuid, credentials, closesAt } = await anElectionOpenAtOnce(town, 1, skipTo)
+        const { uuid, credentials } = await anElectionOpenAtOnce(town, 1, skipTo)
         await town.client.vote(uuid, credentials[0] ?? '', [[1, 0]], MAX_WAIT_MS)
-        skipTo(closesAt)
+        await skipToClosing(town, uuid, skipTo)
         const result = await until('the result', async () => {
           const answer = await fetch(`${site}api/elections/${uuid}/result.json`)
           return answer.ok ? ((await answer.json()) as { questions: unknown }) : undefined

@@ -10,7 +10,7 @@ import type { ElectionRecord } from '../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTownHere, DRAFT, draft, publish, type Town, untilFrozen } from './town.ts'
+import { aTownHere, DRAFT, draft, publish, skipToClosing, type Town, untilFrozen } from './town.ts'
 
 /** Waits until voting begins, or for the result. Fails if the election was abandoned, or is already over. */
 async function reaches({ client }: Town, uuid: string, phase: 'open' | 'tallied'): Promise<ElectionRecord> {
@@ -78,7 +78,7 @@ async function holdElection(town: Town, directory: string, skipTo: SkipTo): Prom
   const strike = ['roll', 'strike', uuid, path('paper.csv'), '--register', path('tickets/register.csv')]
   for (const key of town.registrarKeys) await psephosJson([...strike, '--yes', '--key', key, ...network])
 
-  skipTo(hour(4))
+  await skipToClosing(town, uuid, skipTo)
   const { result, paper, tickets: opened } = await reaches(town, uuid, 'tallied')
   assert.deepEqual([result, paper?.struck, paper?.leftOut, opened?.opened], [[[0n, 1n]], 1, 1, 1])
   const verified = await psephos(['verify', uuid, ...network])

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client, Trust } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
-import { type ElectionRecord, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
 import { createLibp2pTransport, type Transport } from '../../network/index.ts'
 import { type Diagnostics, readHome } from '../../node/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
@@ -334,12 +334,37 @@ export async function anElectionOpenAtOnce(
   return { ...prepared, closesAt: (await town.client.election(uuid)).record.draft.closesAt }
 }
 
+/** How long before a closing the last block is made. A gap of this length is no standstill. */
+const BEFORE_CLOSING_MS = 6000
+
+/**
+ * Skips to the closing of an election, but lets the network make a block shortly before it. One jump would be a
+ * standstill over the closing, after which the count waits for the registrars.
+ */
+export async function skipToClosing(
+  { client }: { readonly client: Pick<Client, 'election'> },
+  uuid: string,
+  skipTo: (time: number) => unknown,
+): Promise<void> {
+  const closesAt = closingOf((await client.election(uuid)).record)
+  const before = closesAt - BEFORE_CLOSING_MS
+  if (Date.now() < before) {
+    await skipTo(before)
+    await until('a block shortly before the closing', async () => {
+      // Hold the clock, so that a slow machine does not reach the closing first.
+      if (Date.now() > closesAt - BEFORE_CLOSING_MS / 3) await skipTo(before)
+      return (await client.election(uuid)).time >= before || undefined
+    })
+  }
+  if (Date.now() < closesAt) await skipTo(closesAt)
+}
+
 /** Skips to the closing of an election, and returns its record as soon as it has a result. */
 export async function skipToResult(
-  { client }: Offices,
+  town: Offices,
   uuid: string,
   skipTo: (time: number) => unknown,
 ): Promise<ElectionRecord> {
-  await skipTo((await client.election(uuid)).record.draft.closesAt)
-  return (await client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)).record
+  await skipToClosing(town, uuid, skipTo)
+  return (await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)).record
 }

@@ -32,6 +32,7 @@ import {
   DRAFT,
   draft,
   type Prepared,
+  skipToClosing,
   skipToOpening,
   statusOf,
   type Town,
@@ -82,7 +83,7 @@ describe('an election whose trustees die @long', () => {
         await skipToOpening(town, uuid, skipTo)
         await vote(town, election)
         await kill(trustees, 'Paper')
-        skipTo((await town.client.election(uuid)).record.draft.closesAt)
+        await skipToClosing(town, uuid, skipTo)
         await waitForThreshold(town, trustees, uuid)
         await trustees.start('Paper')
         await tally(town, uuid)

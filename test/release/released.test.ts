@@ -11,6 +11,7 @@ import {
   aStartedTown,
   type OpenElection,
   type Prepared,
+  skipToClosing,
   someOffices,
   type Town,
 } from '../e2e/town.ts'
@@ -43,7 +44,7 @@ describe('a released version and this one @long', () => {
             psephosJson([...verify, receipts[0]], young),
             psephosJson([...verify, receipts[1]], old),
           ])
-          skipTo(election.closesAt)
+          await skipToClosing(town, election.uuid, skipTo)
           await assertTallied(town, election)
           const archives = await Promise.all([archive(town, election, old), archive(town, election, young)])
           assert.deepEqual(readFileSync(archives[0]), readFileSync(archives[1]))
@@ -72,7 +73,7 @@ describe('a released version and this one @long', () => {
       const town = await aStartedTown(offices)
       try {
         await vote(town, election, 1, { program: MAIN, peers: town.addresses })
-        skipTo(election.closesAt)
+        await skipToClosing(town, election.uuid, skipTo)
         await assertTallied(town, election)
       } finally {
         await town.close()

@@ -74,8 +74,9 @@ describe('a preview that another window has made stale', () => {
         }
         await useList(browser, election, names)
         const stale = await browser.post('compare', { election, ...files, passphrase: PASSPHRASE })
+        // The new list fits the roll, too, so only the plan's hash can refuse it.
         await assertStaleSignsNothing({ browser, chain }, stale, () =>
-          useList(browser, election, ['ada', 'ben', 'cy']),
+          useList(browser, election, names.toReversed()),
         )
         await useList(browser, election, names)
         await browser.send('compare', { election, ...files, passphrase: PASSPHRASE })

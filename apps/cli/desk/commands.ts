@@ -16,7 +16,7 @@ page for each election says what to do next. It does what the other commands do,
 into the folder.
 
 Only the browser that opened the address can use the desk, and only on this machine. Do not give the address
-to others. Keys are locked with a passphrase, which the desk asks for each time and never keeps.
+to others. Keys are locked with a passphrase, which unlocks them for 15 minutes, or for a meeting.
 
 You can close the desk at any time with Ctrl-C, or with the button below each page. It goes on where it was
 when you start it again with the same folder. While a desk is open, the same command leads to it, and opens

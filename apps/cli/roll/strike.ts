@@ -1,7 +1,14 @@
 /** Implements `psephos roll strike`. */
 
-import type { CertifiedElection } from '../../../client/index.ts'
-import { isSeriesId, MIN_BATCH_TICKETS, provisionsOf, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { type CertifiedElection, readSeries } from '../../../client/index.ts'
+import { fromHex, toHex } from '../../../core/base/index.ts'
+import {
+  firstCredential,
+  isSeriesId,
+  MIN_BATCH_TICKETS,
+  provisionsOf,
+  undecidedStrikes,
+} from '../../../core/ledger/index.ts'
 import { warn } from '../../office/message.ts'
 import type { Session } from '../../office/offices.ts'
 import { rankingsText, votersAre } from '../../office/records/paper-text.ts'
@@ -47,6 +54,8 @@ interface Electorate {
   readonly registers: readonly string[]
   readonly added: readonly Added[]
   readonly doubts: readonly string[]
+  /** The corrected ballot papers on which a registrar had named voters. */
+  readonly originals?: readonly BallotBox[]
 }
 
 export async function runStrike(
@@ -57,10 +66,19 @@ export async function runStrike(
 ): Promise<void> {
   const findVoters = await confirmPaperList(id, file, options, context)
   await withOffice('registrar', options, context, (session) =>
-    withElectorate(session, id, options, async ({ boxes, registers, added, doubts }) => {
+    withElectorate(session, id, options, async ({ boxes, registers, added, doubts, originals = [] }) => {
       const count = added.filter(({ isSeen }) => !isSeen).length
       if (count > 0) warn(context, (t) => t.spares.unseen({ count }))
-      const voters = await findVoters(registers, { ...options, added })
+      let voters = await findVoters(registers, { ...options, added })
+      // A longer list repeats the voters from before a correction, who may have to vote again.
+      for (const box of originals) {
+        const { read, acts } = await session.client.records(box.read.record.draft.uuid)
+        const keys = acts.flatMap(({ struck = [] }) => struck)
+        const named = new Set(keys.map((key) => toHex(firstCredential(read.record, fromHex(key)!))))
+        const isEarlier = ({ credential }: PaperVoter) =>
+          named.has(toHex(credentialIn(box, credential) ?? credential))
+        voters = voters.map((one) => (isEarlier(one) ? { copies: {}, ...one } : one))
+      }
       for (const { name, registered = name, lines } of voters)
         if (lines !== undefined)
           context.warn(
@@ -72,7 +90,8 @@ export async function runStrike(
           if (credentialIn(box, credential) && !answerFor(box, copies))
             context.warn(
               `${file} does not say whether "${name}" has voted on the corrected ` +
-                `"${oneLine(box.read.record.draft.name)}". If so, strike this voter off with a list of names.`,
+                `"${oneLine(box.read.record.draft.name)}". If so, strike this voter off ` +
+                `${box.read.record.draft.uuid} with a list of names.`,
             )
       const plan = await planStrikes(session, boxes, voters, context)
       const lines = [
@@ -111,11 +130,14 @@ async function withElectorate(
   const check = (read: CertifiedElection, register: readonly string[]): Promise<readonly string[]> =>
     checkRegisters(session, read, key, { ...options, register })
   if (isSeriesId(id))
-    return withPapersRegisters(client, id, options.register ?? [], async (files) => {
+    return withPapersRegisters(client, id, options.register ?? [], async (files, registered) => {
       const voters = await loadVoterRegister(files)
       const boxes = voters.boxes()
       const doubts = (await Promise.all(boxes.map(({ read, register }) => check(read, [register])))).flat()
-      await use({ boxes, registers: [files.all], added: voters.added, doubts })
+      const corrected = (await readSeries(client.election, id)).members.flatMap((one) => one.corrected)
+      const papers = corrected.filter(({ record }) => record.paper).map(registered)
+      const originals = (await loadVoterRegister({ ...files, papers })).boxes()
+      await use({ boxes, registers: [files.all], added: voters.added, doubts, originals })
     })
   const read = await client.election(id)
   const registers = await withoutUnusedRegisters(client, id, options.register ?? [], reporter)

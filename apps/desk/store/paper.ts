@@ -43,6 +43,8 @@ const PAPER_FILE = z.looseObject({
   copies: z.array(z.string()).optional(),
   /** For each copy in which earlier paper ballots count, the number of voters that its original has named. */
   carried: z.record(z.string(), z.number()).optional(),
+  /** In the copy of a plain election, the credentials of the paper voters who must vote again. */
+  again: z.array(z.string()).optional(),
   /** The network's counters of strikes when the clerk said that the undecided ones are mistakes. */
   dismissed: z.string().optional(),
 })

@@ -22,7 +22,7 @@ export async function withPapersRegisters<T>(
   client: Client,
   id: string,
   [packed, ...loose]: readonly string[],
-  use: (registers: PapersRegisters) => Promise<T>,
+  use: (registers: PapersRegisters, registered: (read: CertifiedElection) => RegisteredPaper) => Promise<T>,
 ): Promise<T> {
   if (packed === undefined)
     throw usageError(`${id} has several ballot papers; add --register ${REGISTERS_FILE}`)
@@ -40,6 +40,6 @@ export async function withPapersRegisters<T>(
       )
     }
     const [papers, cancelled] = [live.map(registered), certified.cancelled.map(registered)]
-    return use({ all: files.get(id)!.register, origin: packed, papers, cancelled })
+    return use({ all: files.get(id)!.register, origin: packed, papers, cancelled }, registered)
   })
 }

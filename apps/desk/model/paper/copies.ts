@@ -1,5 +1,11 @@
 /** A corrected copy begins without strikes. The clerk decides whether those of its original still hold. */
-import { companionOf, type ElectionRecord, isSeriesId, takesStrikes } from '../../../../core/ledger/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  hasCountBegun,
+  isSeriesId,
+  takesStrikes,
+} from '../../../../core/ledger/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
@@ -19,9 +25,10 @@ export function namedIn({ paper, tickets }: ElectionRecord): number {
   return (paper?.named ?? 0) + (tickets?.named ?? 0)
 }
 
-/** Returns the uuids of the corrected copies that take strikes. */
+/** Returns the uuids of the corrected copies that take strikes, or have closed. */
 export function copiesAmong(records: readonly ElectionRecord[]): readonly string[] {
-  return records.flatMap((one) => (takesStrikes(one) && companionOf(one).corrects ? [one.draft.uuid] : []))
+  const held = records.filter((one) => takesStrikes(one) || hasCountBegun(one))
+  return held.flatMap((one) => (companionOf(one).corrects ? [one.draft.uuid] : []))
 }
 
 /** Records in new ticks that their ballots are for the current ballot papers. */
@@ -33,6 +40,16 @@ export function votingNow(election: Members, voters: readonly KnownVoter[]): rea
 /** Returns the clerk's answers "No". They also hold for earlier ballots that this desk learns of later. */
 export function refusedIn({ copies = [], carried }: PaperFile): readonly (readonly [string, 'no'])[] {
   return copies.filter((uuid) => carried?.[uuid] === undefined).map((uuid) => [uuid, 'no'])
+}
+
+/** Keeps the answers on the voters of a list whom this desk knows, because a longer list repeats old lines. */
+export function asKnown(file: PaperFile, voters: readonly KnownVoter[]): readonly KnownVoter[] {
+  const lines = waitingIn({ waiting: [...file.sent, ...file.waiting] })
+  const known = new Map(lines.map((line) => [line.credential, line]))
+  const again = new Set(file.again)
+  return voters
+    .filter(({ credential }) => !again.has(credential) || known.has(credential))
+    .map((voter) => ({ ...voter, copies: (known.get(voter.credential) ?? voter).copies }))
 }
 
 /** Records in the ticks for an unclear name that their ballots are as old as the name's list. */
@@ -49,7 +66,7 @@ export function undecidedIn(file: PaperFile, records: readonly ElectionRecord[])
   return waitingIn({ waiting: [...file.sent, ...file.waiting].filter(isOpen) })
 }
 
-/** A corrected ballot paper that takes strikes, followed by its originals, newest first. */
+/** A corrected ballot paper, followed by its originals, newest first. */
 type Lineage = readonly [ElectionRecord, ...ElectionRecord[]]
 
 /** Writes the clerk's answer into the undecided lines. "Yes" passes on what holds for a copy's predecessor. */

@@ -10,6 +10,7 @@ import {
   takesStrikes,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
+import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
@@ -28,7 +29,7 @@ import { waitingIn } from './ticks.ts'
 export type PaperStep = 'uncopied' | 'unsent' | 'unclear' | 'awaits-me' | 'awaits-others' | 'lacking'
 
 export interface PaperStatus {
-  /** Undefined if nothing is outstanding, or if it is too late. */
+  /** Undefined if nothing is outstanding. After the closing, only `uncopied` and `unclear` remain. */
   readonly step: PaperStep | undefined
   /** At least this many paper voters can still be counted twice. */
   readonly atRisk: number
@@ -48,16 +49,21 @@ export async function paperStatus(
   id: string,
   records: readonly ElectionRecord[],
 ): Promise<PaperStatus> {
-  const file = await paperFileOf(new ElectionFolder(desk.folder, id)).read()
+  const folder = new ElectionFolder(desk.folder, id)
+  const file = await paperFileOf(folder).read()
   const open = records.filter(takesStrikes)
   const [waiting, sent] = [waitingIn(file).length, file.sent.length]
   const own = { waiting, sent, isChecked: file.twice !== undefined }
-  if (open.length === 0) return { ...own, step: undefined, atRisk: 0, deadline: undefined }
+  const { ticks, unclear, named } = await uncopiedVoters(desk, id, records)
+  const earlier = ticks.length + unclear.length
+  const doubt = earlier > 0 ? 'uncopied' : file.unclear.length > 0 ? 'unclear' : undefined
+  const isSettled = own.isChecked || (await afterwardsFile(folder).read()).destroyed.paper !== undefined
+  if (open.length === 0)
+    return { ...own, step: isSettled ? undefined : doubt, atRisk: 0, deadline: undefined }
   const isDismissed = file.dismissed === countersOf(records)
   const undecided = isDismissed ? 0 : Math.max(...open.map(undecidedStrikes))
   const isAwaited = open.some((record) => undecidedStrikes(record) > 0 && sent < namedIn(record))
-  const { ticks, unclear, named } = await uncopiedVoters(desk, id, records)
-  const uncopied = Math.max(ticks.length + unclear.length, ...Object.values(named))
+  const uncopied = Math.max(earlier, ...Object.values(named))
   const gaps = open.map((record) => (file.carried?.[record.draft.uuid] ?? 0) - namedIn(record))
   const lacking = isDismissed ? 0 : Math.max(...gaps)
   const counts: readonly (readonly [PaperStep, number])[] = [

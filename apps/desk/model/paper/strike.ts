@@ -103,7 +103,7 @@ export async function carryOver(
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
     const file = stillCount ? { ...decided, carried: { ...before.carried, ...uncopied.named } } : decided
     if (election.papers) return answered(file, lineages, stillCount)
-    if (!stillCount) return file
+    if (!stillCount) return { ...file, again: found.map(({ credential }) => credential) }
     const names = new Set([...file.unclear, ...uncopied.unclear, ...unclear])
     return { ...ticked(file, found), unclear: [...names] }
   })

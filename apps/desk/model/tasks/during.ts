@@ -35,6 +35,7 @@ const paper: Rule = (situation) => {
   if (records.every((one) => isDraft(one) || isVoid(one)) || !isRegistrar(situation)) return undefined
   const { step, waiting: unsent = 0, sent = 0, isChecked } = files.paper ?? {}
   if (hasCountBegun(slowest!.record)) {
+    if (step !== undefined) return todo('paper')
     if (unsent + sent === 0) return undefined
     return isChecked || (unsent === 0 && !mayLackStrikes(records)) ? done('paper') : todo('paper')
   }

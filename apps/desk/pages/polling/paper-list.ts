@@ -10,7 +10,7 @@ import { labelOf } from '../../../office/voters/compare.ts'
 import { type Doubt, matchPaperList, readingDoubtsOf } from '../../../office/voters/paper-list.ts'
 import type { VoterList } from '../../../office/voters/voter-list.ts'
 import { recordsOf } from '../../model/members.ts'
-import { copiesAmong, votingNow } from '../../model/paper/copies.ts'
+import { asKnown, copiesAmong, votingNow } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { ticked, tickedIn } from '../../model/paper/ticks.ts'
@@ -90,12 +90,19 @@ export async function previewScreen(
   const view = await viewList(folder, offered!)
   const isTicked = tickedIn(paper, copiesAmong(recordsOf(situation)))
   const { voters, unclear, warnings } = matchesOf(electorate, view.list.ok ? view.list.value : undefined)
-  const added = voters.filter((voter) => !isTicked(voter))
+  const isKnown = tickedIn(paper)
+  const added = asKnown(paper, voters).filter((voter) => !isKnown(voter))
+  const adds = new Set(added.map(({ credential }) => credential))
+  const again = voters.filter((voter) => !isTicked(voter) && !adds.has(voter.credential))
+  const count = voters.length - added.length - again.length
   const some = (all: readonly Part[]): Html => countedLines(all, NAMES_SHOWN)
+  const named = (all: typeof added) =>
+    some(all.map((one) => withDetail(userText(one.name), userText(one.about))))
   const found = stack([
     facts([
-      [t.matched, some(added.map(({ name, about }) => withDetail(userText(name), userText(about))))],
-      added.length < voters.length && [t.alreadyTicked, voters.length - added.length],
+      [t.matched, named(added)],
+      count > 0 && [t.alreadyTicked, count],
+      again.length > 0 && [t.again, named(again)],
       unclear.length > 0 && [t.unclear, some(unclear.map((one) => doubtText(texts, one)))],
     ]),
     ...warnings.map((warning) => paragraph(textOf(warning, texts.tag))),
@@ -148,10 +155,13 @@ export async function takeList(
       if (!list.ok) break
       const { voters, unclear } = matchesOf(electorate, list.value)
       const names = unclear.map(({ name }) => name)
-      const noted = ({ unclearOn = {} }: PaperFile) =>
-        copiesAmong(recordsOf(situation)).map((id) => [id, [...new Set(names.concat(unclearOn[id] ?? []))]])
+      const noted = ({ unclearOn = {}, unclear: old }: PaperFile) =>
+        copiesAmong(recordsOf(situation)).map((id) => [
+          id,
+          [...new Set(names.filter((name) => !old.includes(name)).concat(unclearOn[id] ?? []))],
+        ])
       await paper.change((before) => ({
-        ...ticked(before, votingNow(situation, voters)),
+        ...ticked(before, asKnown(before, votingNow(situation, voters))),
         unclear: [...new Set([...before.unclear, ...names])],
         unclearOn: { ...before.unclearOn, ...Object.fromEntries(noted(before)) },
         offered: undefined,

@@ -10,7 +10,7 @@ import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { copiesAmong, dated, undecidedIn, votingNow } from '../../model/paper/copies.ts'
+import { asKnown, copiesAmong, dated, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'
 import { doubtfulIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
@@ -107,13 +107,18 @@ async function screenOf(
     return { ...common, body: paragraph(texts.elections.obstacles['not-ready']) }
   if (!isRegistrar(situation)) return { ...common, body: paragraph(t.notRegistrar) }
   const file = await paperFileOf(folder).read()
-  if (hasCountBegun(record))
-    return { ...common, body: [heading(t.lateTitle), await lateHtml(request, election, file)] }
-  const electorate = await paperElectorateOf(election)
-  if (electorate !== undefined && file.offered !== undefined)
-    return previewScreen(request, election, electorate, file)
   const status = await paperStatus(request, uuid, recordsOf(election))
   const { step } = status
+  if (hasCountBegun(record) && step !== 'uncopied') {
+    const search = [unclearHtml(request, uuid, file), searchForm(texts, 'paper', uuid, errors), outcome.found]
+    return {
+      ...common,
+      body: [heading(t.lateTitle), step ? search : await lateHtml(request, election, file)],
+    }
+  }
+  const electorate = await paperElectorateOf(election)
+  if (electorate !== undefined && file.offered !== undefined && !hasCountBegun(record))
+    return previewScreen(request, election, electorate, file)
   const asOf =
     reading.problem && texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })
   const notices: DeskNotice[] = [
@@ -124,7 +129,7 @@ async function screenOf(
     const buttons = actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary'))
     const each = await Promise.all(recordsOf(election).map((one) => paperStatus(request, uuid, [one])))
     const copy = recordsOf(election).find((_, i) => each[i]!.step === step) ?? record
-    const voters = election.papers ? undecidedIn(file, [copy]) : []
+    const { ticks: voters } = await uncopiedVoters(request, uuid, [copy])
     const names = voters.length > 0 && list(voters.map((voter) => nameHtml(texts, voter, false)))
     const form = electionForm('paper', uuid, [
       hidden('copy', copy.draft.uuid),
@@ -190,7 +195,7 @@ function riskNotice(
       }),
     ),
   ]
-  return { rank: 'act', when: step !== undefined, deadline, content }
+  return { rank: 'act', when: step !== undefined && deadline !== undefined, deadline, content }
 }
 
 async function tickHtml(
@@ -301,7 +306,8 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   const record = situation.slowest?.record
   if (record === undefined || !isRegistrar(situation)) return { goTo }
   const does = form.text('does')
-  if (hasCountBegun(record)) {
+  // The search for double votes waits until the clerk has said who voted on paper.
+  if (hasCountBegun(record) && (!situation.files.paper?.step || does.startsWith('untick'))) {
     if (does === 'twice')
       await request.work.begin(goTo, (reporter) => lookForTwice(request, election, reporter))
     return { goTo }
@@ -333,7 +339,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
     const chosen = people.filter(({ credential }) => credential === form.text('voter'))
     const name = form.text('unclear')
     const ticksIn = (file: PaperFile) =>
-      election.papers && name ? dated(file, name, chosen) : votingNow(election, chosen)
+      name ? asKnown(file, election.papers ? dated(file, name, chosen) : chosen) : votingNow(election, chosen)
     const after = await paper.change((file) => (isBarred(file) ? file : ticked(file, ticksIn(file), [name])))
     if (isBarred(after)) return screenOf(request, election, barred, 'tick')
     // Focus the search field for the next voter.

@@ -19,6 +19,7 @@ import { LIST, withSpares } from '../../../support/desk/spares.ts'
 import {
   aPreparation,
   aRoll,
+  closeElection,
   extend,
   keyOf,
   privateKeyOf,
@@ -37,11 +38,20 @@ async function makeCodes(scene: PapersScene, election: string, list: string): Pr
   succeeded(await scene.as('registrar 2', 'roll', 'sign', election, ...files, '--voters', voters))
 }
 
-async function tickCy(scene: PapersScene, election: string, unclear = ''): Promise<Browser> {
+async function tickCy(scene: PapersScene, election: string, unclear = '', name = 'Cy'): Promise<Browser> {
   const browser = await scene.restart()
-  const { text } = await browser.send('paper', { election, does: 'find', name: 'Cy' })
+  const { text } = await browser.send('paper', { election, does: 'find', name })
   await browser.send('paper', { election, unclear, voter: /name="voter" value="(\w+)"/.exec(text)![1]! })
   return browser
+}
+
+/** Imports a station's list, and returns its preview. */
+async function bring(scene: PapersScene, election: string, ...names: readonly string[]): Promise<string> {
+  const browser = await scene.restart()
+  await browser.send('paper', { election, does: 'bring', list: Buffer.from(['Name', ...names].join('\n')) })
+  const { text } = await browser.open(`paper?election=${election}`)
+  await browser.send('paper', { election, does: 'take', seen: /name="seen" value="([^"]+)"/.exec(text)![1]! })
+  return text
 }
 
 async function strikeCy(scene: PapersScene, election: string): Promise<void> {
@@ -165,8 +175,10 @@ describe('a paper voter from before a correction', () => {
       await run('older.csv', earlier.replace(/,\w*$/gm, ''))
       assert.equal(recordOf(chain, copy).paper, undefined)
       assert.deepEqual(scene.records()[2]!.paper?.lists.slice(0, 2), [1, 1])
-      await run('plain.csv', 'Name\nCy\n')
+      await run('plain.csv', 'Name\nCy\nBen\n')
       assert.equal(recordOf(chain, copy).paper?.named, 1)
+      await strikeElsewhere(scene, copy, 'Cy')
+      assert.equal(recordOf(chain, copy).paper?.named, 2)
     }))
 
   it('who must vote again is struck off the copy by a later file, but not by an earlier one @long', () =>
@@ -218,25 +230,62 @@ describe('a paper voter from before a correction', () => {
   it('whose name was unclear is struck off the copy only if the list came after it @long', () =>
     withOpenPapers(async (scene) => {
       const { id: election, chain } = scene
-      const bring = async (name: string): Promise<void> => {
-        const browser = await scene.restart()
-        await browser.send('paper', { election, does: 'bring', list: Buffer.from(`Name\nBen\n${name}\n`) })
-        const { text } = await browser.open(`paper?election=${election}`)
-        await browser.send('paper', {
-          election,
-          does: 'take',
-          seen: /name="seen" value="([^"]+)"/.exec(text)![1]!,
-        })
-      }
-      await bring('Zed')
+      await bring(scene, election, 'Ben', 'Zed')
       const copy = await correctPaper(scene)
       await answer(scene, election, copy, 'no-carry')
       assert.match(await strike(await tickCy(scene, election, 'Zed'), election), /signed for 2 voters/)
       assert.equal(recordOf(chain, copy).paper?.named, undefined)
-      await bring('Yul')
-      await strike(await tickCy(scene, election, 'Yul'), election)
-      assert.equal(recordOf(chain, copy).paper?.named, 2)
+      await bring(scene, election, 'Ben', 'Zed', 'Yul')
+      await tickCy(scene, election, 'Zed')
+      await strike(await tickCy(scene, election, 'Yul', 'Ada'), election)
+      assert.equal(recordOf(chain, copy).paper?.named, 1)
     }))
+
+  it('who must vote again stays on the copy of a ballot paper if a longer list comes @long', () =>
+    withOpenPapers(async (scene) => {
+      const { id: election, chain } = scene
+      await strikeCy(scene, election)
+      const copy = await correctPaper(scene)
+      await answer(scene, election, copy, 'no-carry')
+      assert.match(await bring(scene, election, 'Cy', 'Ben'), /Ben.*Must vote again.*Cy/s)
+      await strike(await scene.restart(), election)
+      assert.equal(recordOf(chain, copy).paper?.named, 1)
+    }))
+
+  it('who must vote again stays on the copy of an election if a longer list comes @long', () =>
+    withSpares(async (scene) => {
+      await makeCodes(scene, scene.uuid, LIST)
+      scene.open()
+      await strikeCy(scene, scene.uuid)
+      const copy = await scene.correct()
+      await makeCodes(scene, copy, LIST)
+      await answer(scene, copy, copy, 'no-carry')
+      await bring(scene, copy, 'Cy', 'Ben')
+      await strike(await scene.restart(), copy)
+      assert.equal(recordOf(scene.chain, copy).paper?.named, 1)
+      await strike(await tickCy(scene, copy), copy)
+      assert.equal(recordOf(scene.chain, copy).paper?.named, 2)
+    }))
+
+  for (const isRenamed of [false, true])
+    it(`is looked for after the closing if ${isRenamed ? 'the name is unclear' : 'no clerk has decided'} @long`, () =>
+      withSpares(async (scene) => {
+        await makeCodes(scene, scene.uuid, LIST)
+        scene.open()
+        await strikeCy(scene, scene.uuid)
+        const copy = await scene.correct()
+        await makeCodes(scene, copy, isRenamed ? LIST.replace('Cy', 'Cy Lee') : LIST)
+        makeKey(scene, copy)
+        extend(scene.chain, [], recordOf(scene.chain, copy).draft.opensAt)
+        const carry = async () => (await scene.restart()).send('paper', { election: copy, does: 'carry' })
+        if (isRenamed) await carry()
+        closeElection(scene.chain, copy)
+        assert.doesNotMatch(await see(scene, 'election', copy), /nothing to do/)
+        const page = await see(scene, 'paper', copy)
+        assert.match(page, isRenamed ? /Still to be found.*Cy/s : /value="carry".*Cy/s)
+        await (isRenamed ? tickCy(scene, copy, /name="unclear" value="([^"]+)"/.exec(page)![1]) : carry())
+        assert.match(await see(scene, 'paper', copy), /1 voter was ticked off.*value="twice"/s)
+      }))
 
   it('is a task on the copy although the clerk dismissed as many strikes of the original @long', () =>
     withOpenPapers(async (scene) => {

@@ -1,7 +1,7 @@
 /** Implements `psephos election paper`. */
 
 import { isNumbers } from '../../../core/election/index.ts'
-import { agreedTotals, type ElectionRecord, type PaperTotals } from '../../../core/ledger/index.ts'
+import { agreedTotals, type ElectionRecord, type PaperTotals, seatOf } from '../../../core/ledger/index.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limits.ts'
 import { nameOf } from '../../office/names.ts'
@@ -17,7 +17,7 @@ import {
   sheetOf,
 } from '../../office/records/paper-figures.ts'
 import { readPaperCount, totalsFrom } from '../../office/records/paper-files.ts'
-import { fateOf, lastTotals } from '../../office/records/paper-standing.ts'
+import { fateOf } from '../../office/records/paper-standing.ts'
 import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
 import { oneLine } from '../../office/text.ts'
 import { requireApproval } from '../confirm.ts'
@@ -35,9 +35,9 @@ export async function runPaper(
   )
   await withOffice('registrar', options, context, async (session) => {
     const { client, genesis, key } = session
-    let { record } = await client.election(uuid)
+    let { record, time } = await client.election(uuid)
     const { totals, account } = await totalsFrom(file, count, record, context)
-    const plan = planTotals(record, key.publicKey, totals)
+    const plan = planTotals(record, key.publicKey, totals, Math.max(time, Date.now()))
     if (sheetOf(record).hasDetails && totals.details === undefined) context.warn(WITHOUT_RANKINGS)
     if (!plan.isStated) {
       const lines = [...account, ...planLines(session, record, plan)]
@@ -45,7 +45,7 @@ export async function runPaper(
       record = await signTotals(await requireApproval(context, plan, lines, declined), session)
     }
     const by = nameOf(genesis, 'registrar', key.publicKey)
-    const fate = fateOf(record, lastTotals(record, key.publicKey)!)
+    const fate = fateOf(record, { registrar: seatOf(record, key.publicKey), totals })
     context.say(
       `${by} says of the election "${oneLine(record.draft.name)}": ${totals.ballots} paper ballots.`,
       paperText(record) ?? '',

@@ -20,7 +20,7 @@ import {
   waitingText,
 } from '../../../client/index.ts'
 import { type Decision, decide, ENGLISH_VERDICTS, turnoutShare } from '../../../client/verdict/index.ts'
-import { isoTime, toHex } from '../../../core/base/index.ts'
+import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { splitDescription } from '../../../core/election/rules/index.ts'
 import {
@@ -35,6 +35,7 @@ import {
   madeChanges,
   missingPieces,
   openingOf,
+  registrarsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { changedFields, changedLines, openingText, statusText } from '../changes/course.ts'
@@ -116,12 +117,12 @@ export function electionJson(
     trustees: trusteeViews(read),
     trusteeThreshold: draft.trusteeThreshold,
     custody: custodyOf(read, genesis),
-    registrars: registrars(draft.registrars),
+    registrars: registrars(registrarsOf(record)),
     registrarThreshold: draft.registrarThreshold,
     rolls: record.rolls.map(({ hash, chunks, received, signers }) => {
       return { hash: toHex(hash), chunks, received, signers: registrars(signers) }
     }),
-    ...(record.paper && { paper: paperView(record, genesis) }),
+    ...present({ paper: paperView(record, genesis, time) }),
     ...(roll && {
       roll: {
         hash: toHex(roll.hash),
@@ -155,9 +156,9 @@ export function electionText(
   exchanges: readonly CertifiedExchange[] = [],
 ): string {
   const { record, height, time, ceremony } = read
-  const { draft, phase, reason } = record
+  const { draft } = record
   const roll = eligibleOf(record)
-  const registrars = namesOf(genesis, 'registrar', draft.registrars).join(', ')
+  const registrars = namesOf(genesis, 'registrar', registrarsOf(record)).join(', ')
   // Show the row `ceremony` only after the key ceremony. Until then, the row `waiting` describes it.
   const isMade = draft.trustees.length > 0 && ceremony.step === 'done'
   const custody = custodyOf(read, genesis)
@@ -167,7 +168,7 @@ export function electionText(
     ['uuid', draft.uuid],
     ['name', draft.name],
     ['organiser', companionOf(record).appearance?.organiser?.name],
-    ['phase', reason === undefined || cancellationOf(record) ? statusText(record) : `${phase}: ${reason}`],
+    ['phase', phaseText(record)],
     ['waiting', waitingText(read)],
     ['files', filesText(record)],
     ['exchange', exchangeText(draft)],
@@ -178,7 +179,7 @@ export function electionText(
     ['registrars', `${registrars} (${draft.registrarThreshold} must sign)`],
     ['roll', roll ? `${roll.voters} voters, total weight ${roll.totalWeight}` : pendingRolls(record)],
     ['ballots', turnout(record, decision)],
-    ['paper', paperText(record)],
+    ['paper', paperText(record, time)],
     ['certified', `at height ${height}, ${localTime(time)}`],
   ]
   const trustees = allTrustees(draft).map((party, i) => [
@@ -218,6 +219,13 @@ export function electionText(
   ].join('\n')
 }
 
+function phaseText(record: ElectionRecord): string {
+  const { reason } = record
+  return reason === undefined || cancellationOf(record)
+    ? statusText(record)
+    : `${statusText(record)}: ${reason}`
+}
+
 /** Lists each question with any verdict, its answers and its rule, and then the quorum. */
 export function questionsText(uuid: string, decision: Decision): string {
   const verdicts = verdictLines(decision)
@@ -248,6 +256,7 @@ function pendingRolls({ rolls }: ElectionRecord): string {
   return progress.join('; ') || 'not published yet'
 }
 
+/** Says why an election has no result, and what can be done about it. */
 export function whyNoResult(read: CertifiedElection): string {
   const { draft, reason, course = {} } = read.record
   const cancelled = cancellationOf(read.record)
@@ -260,6 +269,7 @@ export function whyNoResult(read: CertifiedElection): string {
     frozen: opening,
     open: `is open until ${localTime(closingOf(read.record))}; there is no result before then`,
     'on-hold': `is closed, but its count is on hold until ${localTime(course.heldUntil ?? 0)}`,
+    closed: `is closed, and ${waitText(read.record)}`,
     sorting:
       waiting !== undefined
         ? `is closed and ${waiting}`
@@ -267,7 +277,30 @@ export function whyNoResult(read: CertifiedElection): string {
     decrypting: `is closed and ${waiting}; ask again when they have decrypted`,
     cancelled: `was cancelled and is not counted${copy}: ${oneLine(cancelled?.request.reason ?? '')}`,
     abandoned: `was abandoned: ${reason ?? 'no reason is given'}`,
+    failed: `has failed and has no result${copy}: ${oneLine(reason ?? '')}`,
     tallied: 'has no result',
+    declared: 'has no result',
   }
   return `election ${draft.uuid} ${reasons[statusOf(read.record)]}`
+}
+
+/** Names the cause for which the count of a closed election waits, the deadline, and the way to end the wait. */
+function waitText({ draft, course, ending }: ElectionRecord): string {
+  const deadline = localTime(course?.heldUntil ?? 0)
+  const awaits = ending?.awaits ?? 'others'
+  if (awaits === 'ballots')
+    return `has too few ballots to keep them secret; it fails on ${deadline} unless the registrars reopen it`
+  const causes: Readonly<Record<typeof awaits, string>> = {
+    voting: 'another electorate or ballot paper can still get ballots',
+    release: 'the draft asks for the registrars to release it',
+    strikes: 'strikes of voters who voted on paper lack signatures',
+    request: `a request lacks signatures (psephos change list ${draft.uuid})`,
+    standstill: 'the network stood still',
+    copy: 'another electorate or ballot paper was cancelled, and may get a corrected copy',
+    others: 'the count of another electorate or ballot paper waits',
+  }
+  const wait = `its count waits because ${causes[awaits]}`
+  if (awaits === 'voting' || awaits === 'others') return `${wait}; the deadline is ${deadline}`
+  if (ending?.release !== undefined) return 'its count is released and about to begin'
+  return `${wait}; it begins by ${deadline}, or once the registrars run: psephos election release ${draft.uuid}`
 }

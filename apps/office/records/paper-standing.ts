@@ -1,6 +1,5 @@
 /** Tracks the registrars' agreement on the totals of the paper ballots, and checks totals for mistakes. */
 
-import { equalBytes } from '../../../core/base/index.ts'
 import {
   type AnyQuestion,
   choiceCount,
@@ -10,29 +9,55 @@ import {
 } from '../../../core/election/index.ts'
 import {
   agreedTotals,
+  applies,
   areSameTotals,
   type ElectionRecord,
   excessOverRoll,
   faultOfTotals,
   type PaperPile,
   type PaperTotals,
+  registrarsOf,
+  seatOf,
+  supportersOf,
   unbalancedQuestion,
   unspentStatements,
   votersOnPaper,
+  waitingRequestsOf,
 } from '../../../core/ledger/index.ts'
 import type { Problem } from '../problem.ts'
 import { oneLine } from '../text.ts'
 
 /** The latest totals of a registrar. */
-export type StatedTotals = NonNullable<ElectionRecord['paper']>['totals'][number]
+export interface StatedTotals {
+  /** The registrar's seat. */
+  readonly registrar: number
+  /** Grows with each statement of this registrar. From protocol version 5 on, its other requests count, too. */
+  readonly number: number
+  readonly totals: PaperTotals
+}
 
-/** Returns the latest totals of the registrar with this public key. */
+/**
+ * Returns the totals that each registrar stands for at `time`, in the order of the seats. From protocol version
+ * 5 on, these are the totals of a waiting request that it supports, or else the agreed ones if it signed them.
+ */
+export function statedTotals(record: ElectionRecord, time: number): readonly StatedTotals[] {
+  if (!applies('requests', record)) return record.paper?.totals ?? []
+  const bySeat = new Map((record.ending?.totals?.signers ?? []).map((seat) => [seat, agreedTotals(record)!]))
+  for (const { act, ...signatures } of waitingRequestsOf(record, time))
+    if (act.kind === 'totals') for (const seat of supportersOf(signatures)) bySeat.set(seat, act.totals)
+  return [...bySeat]
+    .map(([registrar, totals]) => ({ registrar, number: record.changes?.acts[registrar] ?? 0, totals }))
+    .sort((one, other) => one.registrar - other.registrar)
+}
+
+/** Returns the totals that the registrar with this public key stands for at `time`. */
 export function lastTotals(
-  { draft, paper }: ElectionRecord,
+  record: ElectionRecord,
   registrar: Uint8Array,
+  time: number,
 ): StatedTotals | undefined {
-  const number = draft.registrars.findIndex((key) => equalBytes(key, registrar))
-  return paper?.totals.find((stated) => stated.registrar === number)
+  const seat = seatOf(record, registrar)
+  return statedTotals(record, time).find((stated) => stated.registrar === seat)
 }
 
 /**
@@ -40,20 +65,21 @@ export function lastTotals(
  * - `agreed`: the registrars have agreed on these totals as the result of the paper ballots.
  * - `waiting`: the registrars have not agreed on any totals yet.
  * - `challenging`: the registrars have agreed on different totals. The new totals will replace the agreed
- *   ones if enough registrars state them. Only statements made after the agreement count.
+ *   ones if enough registrars state them.
  * - `overruled`: the registrars agreed on different totals after these were stated. The registrar must state
- *   these totals again for them to count.
+ *   these totals again for them to count. Only protocol version 4 has this rule.
  * - `over-roll`: the totals have more ballots or votes than the roll allows, so they never count. Such totals
  *   exist only on older networks.
  */
 export type Fate = 'agreed' | 'waiting' | 'challenging' | 'overruled' | 'over-roll'
 
 /** Returns the status of a registrar's latest totals. */
-export function fateOf(record: ElectionRecord, { registrar, totals }: StatedTotals): Fate {
+export function fateOf(record: ElectionRecord, { registrar, totals }: Omit<StatedTotals, 'number'>): Fate {
   const agreed = agreedTotals(record)
   if (agreed !== undefined && areSameTotals(agreed, totals)) return 'agreed'
   if (excessOverRoll(record, totals) !== undefined) return 'over-roll'
   if (agreed === undefined) return 'waiting'
+  if (applies('requests', record)) return 'challenging'
   return unspentStatements(record).some((open) => open.registrar === registrar) ? 'challenging' : 'overruled'
 }
 
@@ -67,16 +93,17 @@ export interface PaperStanding {
   readonly needed: number
 }
 
-export function paperStanding(record: ElectionRecord): PaperStanding {
-  const { draft, paper } = record
-  const stated = (paper?.totals ?? []).filter(({ totals }) => excessOverRoll(record, totals) === undefined)
+export function paperStanding(record: ElectionRecord, time: number): PaperStanding {
+  const stated = statedTotals(record, time).filter(
+    ({ totals }) => excessOverRoll(record, totals) === undefined,
+  )
   const sizes = stated.map(
     ({ totals }) => stated.filter((other) => areSameTotals(other.totals, totals)).length,
   )
   return {
     agreed: agreedTotals(record),
-    silent: draft.registrars.filter((_, i) => !stated.some(({ registrar }) => registrar === i)),
-    needed: Math.max(0, draft.registrarThreshold - Math.max(0, ...sizes)),
+    silent: registrarsOf(record).filter((_, i) => !stated.some(({ registrar }) => registrar === i)),
+    needed: Math.max(0, record.draft.registrarThreshold - Math.max(0, ...sizes)),
   }
 }
 

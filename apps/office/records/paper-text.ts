@@ -7,10 +7,13 @@ import { isNumbers } from '../../../core/election/index.ts'
 import {
   agreedTotals,
   applies,
+  awaitsCount,
   type ElectionRecord,
   isSorted,
   madeChanges,
   type PaperTotals,
+  provisionsOf,
+  registrarsOf,
   statusOf,
   undecidedStrikes,
   votersOnPaper,
@@ -18,10 +21,10 @@ import {
 import { namesOf } from '../names.ts'
 import { toIntegers } from '../text.ts'
 import { takesPaperRankings } from './paper-figures.ts'
-import { type Fate, fateOf } from './paper-standing.ts'
+import { type Fate, fateOf, statedTotals } from './paper-standing.ts'
 
 /** Returns the JSON about paper ballots, with the registrars' names; undefined if nobody voted on paper. */
-export function paperView(record: ElectionRecord, genesis: CertifiedGenesis): object | undefined {
+export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, time = 0): object | undefined {
   const { paper, tickets } = record
   const opening = tickets && {
     named: tickets.named,
@@ -29,28 +32,32 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis): ob
     absent: tickets.absent,
     opened: tickets.opened,
   }
-  if (paper === undefined || !usesPaper(record)) return opening && { tickets: opening }
+  const stated = statedTotals(record, time)
+  if (!usesPaper(record, time) || (paper === undefined && stated.length === 0))
+    return opening && { tickets: opening }
   const totals = agreedTotals(record)
-  const registrars = namesOf(genesis, 'registrar', record.draft.registrars)
+  const registrars = namesOf(genesis, 'registrar', registrarsOf(record))
   return {
-    named: paper.named,
-    struck: paper.struck,
+    named: paper?.named ?? 0,
+    struck: paper?.struck ?? 0,
     withdrawn: withdrawnOnPaper(record),
-    leftOut: paper.leftOut - (record.changes?.leftOut ?? 0),
+    leftOut: (paper?.leftOut ?? 0) - (record.changes?.leftOut ?? 0),
     ...(opening && { tickets: opening }),
     ...(totals && totalsView(totals)),
-    stated: paper.totals.map((stated) => ({
-      registrar: registrars[stated.registrar],
-      number: stated.number,
-      ...totalsView(stated.totals),
-      fate: fateOf(record, stated),
+    stated: stated.map((one) => ({
+      registrar: registrars[one.registrar],
+      number: one.number,
+      ...totalsView(one.totals),
+      fate: fateOf(record, one),
     })),
   }
 }
 
 /** Whether registrars have dealt with votes on paper. A revoked code's ballot alone also sets `paper`. */
-function usesPaper({ paper, tickets }: ElectionRecord): boolean {
-  return tickets !== undefined || (paper !== undefined && paper.named + paper.totals.length > 0)
+function usesPaper(record: ElectionRecord, time: number): boolean {
+  const { paper, tickets } = record
+  const voters = (paper?.named ?? 0) + undecidedStrikes(record)
+  return tickets !== undefined || voters + statedTotals(record, time).length > 0
 }
 
 /** Counts the voters on paper who had also cast an electronic ballot with their current code. */
@@ -87,9 +94,10 @@ export function votersAre(voters: number): string {
   return voters === 1 ? '1 voter is' : `${voters} voters are`
 }
 
-export function paperText(record: ElectionRecord): string | undefined {
+/** Describes the votes on paper, if there are any. Requests that have expired by `time` are left out. */
+export function paperText(record: ElectionRecord, time = 0): string | undefined {
   const { paper, draft } = record
-  if (!usesPaper(record)) return undefined
+  if (!usesPaper(record, time) && provisionsOf(record).paper !== true) return undefined
   const { struck = 0 } = paper ?? {}
   const undecided = undecidedStrikes(record)
   const struckOff =
@@ -102,7 +110,8 @@ export function paperText(record: ElectionRecord): string | undefined {
         `because fewer than ${draft.registrarThreshold} registrars have named them.`
       : ''
   const said = struckOff + ticketsText(record) + waiting
-  return isSorted(record) ? `${said} ${countText(record)}` : said
+  const takesTotals = isSorted(record) || (applies('requests', record) && awaitsCount(record))
+  return takesTotals ? `${said} ${countText(record, time)}` : said
 }
 
 /**
@@ -118,9 +127,9 @@ function ticketsText(record: ElectionRecord): string {
   ].join('')
 }
 
-function countText(record: ElectionRecord): string {
+function countText(record: ElectionRecord, time: number): string {
   const totals = agreedTotals(record)
-  const fates = (record.paper?.totals ?? []).map((stated) => fateOf(record, stated))
+  const fates = statedTotals(record, time).map((stated) => fateOf(record, stated))
   const count = (wanted: Fate): number => fates.filter((fate) => fate === wanted).length
   const { registrarThreshold } = record.draft
   if (fates.length === 0) return 'The paper ballots are not counted yet.'
@@ -160,9 +169,10 @@ export function fateText(record: ElectionRecord, fate: Fate): readonly string[] 
   if (fate === 'over-roll')
     return ['Your totals exceed the roll, so they cannot count. State the right ones.']
   if (fate === 'agreed' || fate === 'waiting') return []
-  const again = applies('standingTotals', record)
-    ? ' A registrar who stated them before the agreement must state them again.'
-    : ''
+  const again =
+    applies('standingTotals', record) && !applies('requests', record)
+      ? ' A registrar who stated them before the agreement must state them again.'
+      : ''
   return [
     'Your totals do not count: the registrars have agreed on others. ' +
       `These stand until ${draft.registrarThreshold} registrars state yours.${again}`,

@@ -199,7 +199,7 @@ function electorateText({ read, result }: Electorate): string {
     resultText(decide(recordFigures(record))),
     ballotsText(record),
     ...changedLines(record, read.time),
-    paperText(record) ?? '',
+    paperText(record, read.time) ?? '',
   ]
     .join('\n')
     .trimEnd()

@@ -14,7 +14,7 @@ import {
   recordFigures,
 } from '../../../client/index.ts'
 import { type DecisionField, decide, decisionField } from '../../../client/verdict/index.ts'
-import { isoTime, toBase64 } from '../../../core/base/index.ts'
+import { isoTime, present, toBase64 } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster, statusOf } from '../../../core/ledger/index.ts'
 import { changedFields, changedLines, statusText } from '../changes/course.ts'
 import { clockTime, localTime, machineTimeZone } from '../local-time.ts'
@@ -49,7 +49,7 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, pr
     time: isoTime(time),
     ballots: record.ballots,
     voted: record.voted,
-    ...(record.paper === undefined ? {} : { paper: paperView(record, genesis) }),
+    ...present({ paper: paperView(record, genesis, time) }),
     ...changedFields(record),
     ...standstillFields(record),
     acts: acts.map((act) => ({ ...act, time: times.get(act.height) })),
@@ -81,7 +81,7 @@ export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecor
     const line = `${times.get(act.height) ?? ''}  ${placeText(act)}  ${actText(act)}`
     return transaction === undefined ? [line] : [line, `${' '.repeat(21)}transaction ${transaction}`]
   })
-  const paper = record.paper && paperText(record)
+  const paper = record.paper && paperText(record, time)
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
   return [
     `${oneLine(record.draft.name)} (${record.draft.uuid}): ${isRoster(record) ? 'roster' : statusText(record)}`,

@@ -23,7 +23,7 @@ import {
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
 import { awaitedBy, lapsesAt, requestId, waitingRequests } from '../changes/standing.ts'
-import { fateOf, paperStanding } from '../records/paper-standing.ts'
+import { fateOf, paperStanding, statedTotals } from '../records/paper-standing.ts'
 import { type Signatures, signaturesOf } from './signatures.ts'
 
 /** A `motion` is the roll, opening, closing or cancellation of a meeting's motion. */
@@ -47,7 +47,7 @@ export function requestsOf(records: readonly ElectionRecord[], now: number): rea
       roll(record),
       returnKey(record),
       strikes(record),
-      totals(record),
+      totals(record, now),
       ...changes(record, now),
     ])
     .filter((request) => request !== undefined)
@@ -137,10 +137,10 @@ function strikes(record: ElectionRecord): SignatureRequest | undefined {
   return { kind: 'strikes', id: `strikes-${record.draft.uuid}`, record, ...signatures, missing: 1 }
 }
 
-function totals(record: ElectionRecord): SignatureRequest | undefined {
-  const stated = record.paper?.totals ?? []
+function totals(record: ElectionRecord, now: number): SignatureRequest | undefined {
+  const stated = statedTotals(record, now)
   if (!hasCountBegun(record) || votersOnPaper(record) + stated.length === 0) return undefined
-  const { agreed, needed } = paperStanding(record)
+  const { agreed, needed } = paperStanding(record, now)
   const open = stated.filter((one) => ['waiting', 'challenging'].includes(fateOf(record, one)))
   if (agreed !== undefined && open.length === 0) return undefined
   // If all registrars have stated totals and too few agree, each of them must count again.

@@ -69,7 +69,7 @@ export function signing(
   const { texts } = request
   const t = texts.paperTotals
   const { record, sheet, registrar, typed } = counting
-  const plan = planTotals(record, registrar, totalsOf(sheet, typed)!)
+  const plan = planTotals(record, registrar, totalsOf(sheet, typed)!, election.situation.now)
   const { totals } = plan.content
   const fields = { election: election.uuid }
   const page: Signing<TotalsPlan> = {
@@ -116,10 +116,10 @@ export function standing(request: PageRequest, election: DeskElection, counting:
   const { texts } = request
   const t = texts.paperTotals
   const { situation, uuid } = election
-  const own = lastTotals(record, registrar)!
+  const own = lastTotals(record, registrar, situation.now)!
   const { totals } = own
   const fate = fateOf(record, own)
-  const plan = planTotals(record, registrar, totals)
+  const plan = planTotals(record, registrar, totals, situation.now)
   const verdicts = {
     agreed: t.agreed,
     waiting: t.stated,

@@ -48,7 +48,7 @@ async function countingOf({ folder, situation }: DeskElection): Promise<Counting
   const task = findTask(situation, 'totals')
   if (!record || !task || task.state === 'blocked' || !isRegistrar(situation)) return undefined
   const typed = await typedFile(folder).read()
-  const stated = lastTotals(record, registrar!)
+  const stated = lastTotals(record, registrar!, situation.now)
   const overruled = stated && fateOf(record, stated) === 'overruled' ? stated.number : undefined
   const sheet = sheetOf(record)
   return {
@@ -102,7 +102,7 @@ async function screenOf(
 async function restart(_request: PageRequest, election: DeskElection): Promise<undefined> {
   const counting = await countingOf(election)
   if (counting === undefined) return
-  const after = lastTotals(counting.record, counting.registrar)?.number
+  const after = lastTotals(counting.record, counting.registrar, election.situation.now)?.number
   await typedFile(election.folder).change((typed) => restarted(typed, after))
 }
 

@@ -82,7 +82,7 @@ describe('totals of paper ballots', () => {
     const state = (name: string, yes: number): readonly [silent: number, needed: number, agreed: boolean] => {
       const all = totals(4, [0, yes, 4 - yes], [4, 0, 0])
       extend(own, [aPaperCount(own, election, name, all)])
-      const { silent, needed, agreed } = paperStanding(recordOf(own, election))
+      const { silent, needed, agreed } = paperStanding(recordOf(own, election), own.state.head.time)
       return [silent.length, needed, agreed !== undefined]
     }
     assert.deepEqual(state('registrar 1', 3), [2, 1, false])

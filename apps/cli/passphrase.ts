@@ -4,10 +4,10 @@
  * them.
  */
 import { stat } from 'node:fs/promises'
-import { concat, unicodeText, utf8 } from '../../core/base/index.ts'
+import { unicodeText } from '../../core/base/index.ts'
 import { faultOfPassphrase, normalisePassphrase, type Protection } from '../../node/keys/keystore.ts'
 import { OfficeError, usageError } from '../office/error.ts'
-import { readInput } from '../office/files.ts'
+import { readAtMost, readInput } from '../office/files.ts'
 import type { Context } from './context.ts'
 import { PASSPHRASE_BYTES_MAX, SECRET_BYTES_MAX } from './limits.ts'
 
@@ -104,21 +104,11 @@ async function readPassphrase(file: string, sources: Sources): Promise<string> {
 }
 
 async function readSecretText(file: string, bytesMax: number, { stdin }: Sources): Promise<string> {
-  const read = unicodeText(file === '-' ? await readStdin(stdin, bytesMax) : await readInput(file, bytesMax))
+  const bytes = await (file === '-' ? readAtMost(stdin, bytesMax) : readInput(file, bytesMax))
+  if (bytes === undefined)
+    throw new OfficeError('file-too-large', 'standard input is too long for a secret of one line')
+  const read = unicodeText(bytes)
   if (read !== undefined) return read.text
   const source = file === '-' ? 'standard input' : file
   throw new OfficeError('file-unreadable', `${source} is not a text in UTF-8; save it in that encoding`)
-}
-
-async function readStdin(stdin: Context['stdin'], bytesMax: number): Promise<Uint8Array> {
-  const pieces: Uint8Array[] = []
-  let length = 0
-  for await (const chunk of stdin) {
-    const piece = typeof chunk === 'string' ? utf8(chunk) : new Uint8Array(chunk)
-    length += piece.length
-    if (length > bytesMax)
-      throw new OfficeError('file-too-large', 'standard input is too long for a secret of one line')
-    pieces.push(piece)
-  }
-  return concat(...pieces)
 }

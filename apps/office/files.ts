@@ -4,7 +4,7 @@
  */
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
-import { concatAll, type Refusal, type Result } from '../../core/base/index.ts'
+import { concatAll, type Refusal, type Result, utf8 } from '../../core/base/index.ts'
 import { type Draft, writeAtomically, writeInPlace } from '../../node/file-system.ts'
 import { isFailure, OfficeError, ofFile } from './error.ts'
 import { readTextBytes } from './reading/text.ts'
@@ -26,14 +26,9 @@ export async function readInput(
     if (about.size > bytesMax) throw tooLarge(path, bytesMax)
     if (about.isFile() && about.size > 0) return await readWhole(file, allocate(about.size))
     // A pipe or device has no size, so it is read to its end or to the limit.
-    const pieces: Uint8Array[] = []
-    let length = 0
-    for await (const piece of file.createReadStream({ autoClose: false })) {
-      pieces.push(new Uint8Array(piece))
-      length += piece.length
-      if (length > bytesMax) throw tooLarge(path, bytesMax)
-    }
-    return concatAll(pieces)
+    const bytes = await readAtMost(file.createReadStream({ autoClose: false }), bytesMax)
+    if (bytes === undefined) throw tooLarge(path, bytesMax)
+    return bytes
   } catch (error) {
     throw isFailure(error) ? error : unreadable(path, error)
   } finally {
@@ -53,6 +48,22 @@ async function readWhole(file: FileHandle, bytes: Uint8Array): Promise<Uint8Arra
     length += bytesRead
   }
   return bytes.subarray(0, length)
+}
+
+/** Reads a stream to its end. Stops, and returns undefined, as soon as it has more than `bytesMax` bytes. */
+export async function readAtMost(
+  stream: AsyncIterable<Uint8Array | string> | Iterable<Uint8Array>,
+  bytesMax: number,
+): Promise<Uint8Array | undefined> {
+  const pieces: Uint8Array[] = []
+  let length = 0
+  for await (const chunk of stream) {
+    const piece = typeof chunk === 'string' ? utf8(chunk) : chunk
+    length += piece.length
+    if (length > bytesMax) return undefined
+    pieces.push(piece)
+  }
+  return concatAll(pieces)
 }
 
 /** Reads a text file and detects its encoding. */

@@ -3,9 +3,11 @@
  * `https://vote.athens.example/`.
  */
 import { parsePageAddress } from '../../client/index.ts'
+import { jsonOf } from '../../core/base/index.ts'
 import { isWebAddress } from '../../network/index.ts'
 import { GENESIS_FILE, parseSite, SITE_FILE, type Site } from '../../node/web/index.ts'
 import { isFailure, OfficeError, orFail } from './error.ts'
+import { readAtMost } from './files.ts'
 import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from './limits.ts'
 
 /** A site's description of its network. It must not be trusted until a person has checked the network id. */
@@ -28,7 +30,7 @@ export async function readSite(typed: string, signal: AbortSignal): Promise<Foun
   const limit = AbortSignal.any([signal, AbortSignal.timeout(SITE_TIMEOUT_MS)])
   const file = (name: string, bytesMax: number): Promise<Uint8Array> =>
     fetchFile(new URL(name, address), bytesMax, limit)
-  const site = siteIn(await file(SITE_FILE, SITE_BYTES_MAX))
+  const site = parseSite(jsonOf(new TextDecoder().decode(await file(SITE_FILE, SITE_BYTES_MAX))))
   if (site === undefined || !site.hosts.every((host) => URL.canParse(host, address))) throw notASite(address)
   const hosts = site.hosts.map((host) => new URL(host, address).href).filter(isWebAddress)
   return {
@@ -37,14 +39,6 @@ export async function readSite(typed: string, signal: AbortSignal): Promise<Foun
     peers: [...new Set([address, ...hosts])],
     hosts,
     office: site.office,
-  }
-}
-
-function siteIn(bytes: Uint8Array): Site | undefined {
-  try {
-    return parseSite(JSON.parse(new TextDecoder().decode(bytes)))
-  } catch {
-    return undefined
   }
 }
 
@@ -59,15 +53,9 @@ function notASite(address: string): OfficeError {
 async function fetchFile(url: URL, bytesMax: number, signal: AbortSignal): Promise<Uint8Array> {
   try {
     const response = await fetch(url, { signal })
-    if (!response.ok || response.body === null) throw notASite(new URL('./', url).href)
-    const pieces: Uint8Array[] = []
-    let length = 0
-    for await (const piece of response.body) {
-      length += piece.length
-      if (length > bytesMax) throw notASite(new URL('./', url).href)
-      pieces.push(piece)
-    }
-    return new Uint8Array(Buffer.concat(pieces))
+    const bytes = response.ok && response.body !== null && (await readAtMost(response.body, bytesMax))
+    if (!bytes) throw notASite(new URL('./', url).href)
+    return bytes
   } catch (error) {
     if (isFailure(error)) throw error
     throw new OfficeError(

@@ -4,9 +4,10 @@
  */
 import * as z from 'zod'
 import type { HeightReport } from '../../../consensus/index.ts'
-import { concatAll, fromJson } from '../../../core/base/index.ts'
+import { fromJson } from '../../../core/base/index.ts'
 import type { Transport } from '../../../network/index.ts'
 import type { Diagnostics } from '../../../node/diagnostics.ts'
+import { readAtMost } from '../../office/files.ts'
 import { listOf, recordOf } from '../../office/long-lists.ts'
 
 export type Report = Diagnostics
@@ -106,14 +107,9 @@ const REPORT = z.looseObject({
 const REPORT_BYTES_MAX = 4 * 1024 * 1024
 
 export async function askReport(transport: Transport, peer: string): Promise<Report> {
-  const chunks: Uint8Array[] = []
-  let length = 0
-  for await (const chunk of transport.request(peer, 'diagnostics', new Uint8Array(0))) {
-    length += chunk.length
-    if (length > REPORT_BYTES_MAX) throw new Error('its report is too long')
-    chunks.push(chunk)
-  }
-  return readReport(concatAll(chunks))
+  const bytes = await readAtMost(transport.request(peer, 'diagnostics', new Uint8Array(0)), REPORT_BYTES_MAX)
+  if (bytes === undefined) throw new Error('its report is too long')
+  return readReport(bytes)
 }
 
 export function readReport(bytes: Uint8Array): Report {

@@ -2,8 +2,8 @@
  * Fetches a site's files as a browser would, but limits their size and the waiting time, and follows no
  * redirect to another site.
  */
-import { concatAll } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
+import { readAtMost } from '../files.ts'
 import { PAGE_FILE_TIMEOUT_MS } from '../limits.ts'
 
 /** A server's answer. */
@@ -15,7 +15,7 @@ export interface Answer {
   /** The redirect target, if the server redirects to another site. */
   readonly elsewhere?: URL
   /** The body; undefined if it is longer than the limit. */
-  readonly content?: Uint8Array
+  readonly content?: Uint8Array | undefined
 }
 
 /** Maximum number of redirects within a site. Browsers give up at a similar number. */
@@ -31,7 +31,7 @@ export async function fetchPageFile(from: URL, bytesMax: number, signal: AbortSi
       const { status, headers } = response
       const location = status >= 300 && status < 400 ? headers.get('location') : null
       if (location === null || !URL.canParse(location, url.href) || redirects === REDIRECTS_MAX)
-        return { status, headers, url, ...(await contentOf(response, bytesMax)) }
+        return { status, headers, url, content: await readAtMost(response.body ?? [], bytesMax) }
       await response.body?.cancel()
       const next = new URL(location, url)
       if (next.origin !== url.origin) return { status, headers, url, elsewhere: next }
@@ -41,17 +41,6 @@ export async function fetchPageFile(from: URL, bytesMax: number, signal: AbortSi
     if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')
     throw new OfficeError('site-unreachable', reasonOf(error), error)
   }
-}
-
-async function contentOf(response: Response, bytesMax: number): Promise<Pick<Answer, 'content'>> {
-  const pieces: Uint8Array[] = []
-  let length = 0
-  for await (const piece of response.body ?? []) {
-    length += piece.length
-    if (length > bytesMax) return {}
-    pieces.push(piece)
-  }
-  return { content: concatAll(pieces) }
 }
 
 /** Maps patterns in an error's text to explanations. The first match wins. */

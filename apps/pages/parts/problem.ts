@@ -74,20 +74,17 @@ export interface Mistake {
 /** The element id of {@link mistakeSummary}. A screen that shows mistakes moves the focus to this element. */
 export const MISTAKES = 'mistakes'
 
-/** Lists the error messages at the top of a screen. Each message links to its field. */
-export function mistakeSummary(heading: string, mistakes: readonly Mistake[]): HTMLElement {
-  const line = ({ text, field }: Mistake): HTMLElement => {
-    const onclick = (event: Event): void => {
-      // Only move the focus, because following the link would change the page's address.
-      event.preventDefault()
-      document.getElementById(field)?.focus()
-    }
-    return element('li', {}, element('a', { href: `#${field}`, onclick }, text))
+/** Shows an error message at the top of a screen. The message links to its field. */
+export function mistakeSummary(heading: string, { text, field }: Mistake): HTMLElement {
+  const onclick = (event: Event): void => {
+    // Only move the focus, because following the link would change the page's address.
+    event.preventDefault()
+    document.getElementById(field)?.focus()
   }
   return element(
     'section',
     { id: MISTAKES, class: 'mistakes', 'aria-labelledby': 'mistakes-heading' },
     element('h2', { id: 'mistakes-heading' }, heading),
-    element('ul', {}, ...mistakes.map(line)),
+    element('ul', {}, element('li', {}, element('a', { href: `#${field}`, onclick }, text))),
   )
 }

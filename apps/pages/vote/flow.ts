@@ -8,6 +8,7 @@ import { takesBallots } from '../../../core/ledger/record/status.ts'
 import type { Screen } from '../parts/frame.ts'
 import { laterPart } from '../parts/opening.ts'
 import { codeOf } from '../parts/problem.ts'
+import { writeTime } from '../parts/times.ts'
 import { castNow } from './casting.ts'
 import { excessOf, NO_CHOICE } from './choices.ts'
 import { removesKey } from './enrolment/needed.ts'
@@ -60,6 +61,7 @@ export function createVisit(dependencies: Dependencies): Visit {
   const visit: Visit = {
     ...dependencies,
     texts: () => ({ ...dependencies.texts(), ...visit.notices?.wording() }),
+    time: (at) => writeTime(dependencies.language(), at),
     step: START,
     isBegun: false,
     elections: [],

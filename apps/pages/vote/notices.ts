@@ -9,7 +9,6 @@ import { isBeforeClosing, isVoid } from '../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notices.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
 import { notice } from '../parts/notices.ts'
-import { writeTime } from '../parts/times.ts'
 import type { MethodOf } from './kinds/kind.ts'
 import { lead, paragraph, reasonLine } from './screens/parts.ts'
 import { electionOf, type Notices, type Visit } from './visit.ts'
@@ -17,7 +16,6 @@ import { electionOf, type Notices, type Visit } from './visit.ts'
 /** Loads the texts of the notices in the page's language. */
 export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Notices> {
   const texts = await visit.addTexts(TEXTS, loadTexts)
-  const time = (at: number): string => writeTime(visit.language(), at)
   const withdrawnFrom = (place: number): NonNullable<Election['withdrawn']> =>
     electionOf(visit).withdrawn?.filter(({ question }) => question === place) ?? []
   return {
@@ -29,9 +27,9 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
       return [
         correction && paragraph(texts().corrected),
         reasonLine(visit, correction?.reason),
-        moved && paragraph(texts().moved({ from: time(moved.from), to: time(closesAt) })),
+        moved && paragraph(texts().moved({ from: visit.time(moved.from), to: visit.time(closesAt) })),
         reasonLine(visit, moved?.reason),
-        earliest !== undefined && paragraph(texts().mayEndEarly({ time: time(earliest) })),
+        earliest !== undefined && paragraph(texts().mayEndEarly({ time: visit.time(earliest) })),
       ]
     },
     voteAgain: (election) =>
@@ -47,8 +45,8 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
       if (heldUntil !== undefined)
         return [
           lead(ended),
-          paragraph(endedAt({ time: time(closesAt) })),
-          paragraph(texts().held({ time: time(heldUntil) })),
+          paragraph(endedAt({ time: visit.time(closesAt) })),
+          paragraph(texts().held({ time: visit.time(heldUntil) })),
         ]
       if (!awaitsOpening || isVoid(election)) return undefined
       return [lead(notOpenYet), paragraph(texts().opensByHand), paragraph(keepCode)]

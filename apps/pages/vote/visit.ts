@@ -183,6 +183,8 @@ export interface Visit {
   /** Adds the texts of a module that the page loads on demand. */
   readonly addTexts: Translation<Texts>['add']
   readonly frame: Frame
+  /** Writes a time in the chosen language. */
+  time(at: number): string
   readonly ownBallots: OwnBallots
   /**
    * The hash of the voting code that was last used in this tab, if any. The page shows the ballots of that
@@ -274,4 +276,11 @@ export function currentElection({ voter }: Visit, uuid: string): Promise<Electio
   return voter()
     .then((client) => client.election(uuid))
     .catch(() => undefined)
+}
+
+/** Forgets the current voter, and asks for a voting code. */
+export function askForOtherCode(visit: Visit): void {
+  visit.memory = emptyMemory()
+  visit.owner = undefined
+  visit.go({ name: 'code' })
 }

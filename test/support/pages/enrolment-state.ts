@@ -1,6 +1,7 @@
 /** The state of the voters' page during enrolment. */
 
 import { TEXTS } from '../../../apps/locales/compiled/vote-enrolment.ts'
+import { writeTime } from '../../../apps/pages/parts/times.ts'
 import type { State } from '../../../apps/pages/vote/enrolment/state.ts'
 import { memoryKeys } from './page-parts.ts'
 
@@ -23,6 +24,7 @@ export function aState(names: readonly string[], client: object): State {
       texts: () => words,
       common: () => ({ errors: words }),
       language: () => 'en',
+      time: (at: number) => writeTime('en', at),
       memory: {},
     },
   } as never

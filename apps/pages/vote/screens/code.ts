@@ -5,11 +5,11 @@
 import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { type Attributes, button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
-import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
+import { codeOf, errorText, MISTAKES } from '../../parts/problem.ts'
 import { typoIn, typoText } from '../typing.ts'
 import { currentElection, electionOf, emptyMemory, forgetBallot, isOneBallot, type Visit } from '../visit.ts'
 import { askCustody } from './custody.ts'
-import { actions, folded, lead, paragraph } from './parts.ts'
+import { actions, folded, formActions, formScreen, lead, paragraph } from './parts.ts'
 
 const FIELD = 'code'
 
@@ -73,26 +73,18 @@ export function codeLabel({ texts }: Visit, attributes: Attributes = {}): HTMLEl
 
 /** Asks for the voting code, and looks it up before the first question. */
 export function codeScreen(visit: Visit, mistake?: () => string): Screen {
-  const { texts, common, memory } = visit
-  const { code, codeHint, codeFromLink, checkingCode, next, back, mistakes } = texts()
+  const { texts, memory } = visit
+  const { code, codeHint, codeFromLink, checkingCode } = texts()
   const hint = memory.isFromLink && mistake === undefined ? codeFromLink : codeHint
   const fields = form(
     () => admit(visit, visit.memory.typed),
     ...codeField(visit, element('h1', {}, codeLabel(visit)), hint, mistake?.()),
     element('p', { id: 'progress', class: 'waiting', hidden: true }, checkingCode),
-    actions(
-      element('button', {}, next),
-      button(back, () => history.back(), { class: 'plain' }),
-    ),
+    formActions(visit),
     memory.isFromLink && folded(texts().shared, paragraph(texts().linkStays)),
   )
-  return mistake === undefined
-    ? { title: code, body: [fields] }
-    : {
-        title: common().errorTitle({ title: code }),
-        body: [mistakeSummary(mistakes, [{ text: mistake(), field: FIELD }]), fields, ...keyFileOffer(visit)],
-        focus: MISTAKES,
-      }
+  const offer = mistake === undefined ? [] : keyFileOffer(visit)
+  return formScreen(visit, code, mistake && { text: mistake(), field: FIELD }, [fields, ...offer])
 }
 
 /** Offers the field for a key file, if voters may have keys and this device has none. */

@@ -9,7 +9,6 @@ import { button, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { errorText } from '../../parts/problem.ts'
-import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
 import { electionOf, isOneBallot, removeReceipt, type Step, type Visit } from '../visit.ts'
 import { actions, folded, paragraph, reasonLine } from './parts.ts'
@@ -32,7 +31,6 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
   const texts = visit.texts()
   const election = electionOf(visit)
   const { name } = election
-  const time = (at: number): string => writeTime(visit.language(), at)
   const { receipt } = arrival
   const voting = visit.enrolment?.voting()
   const print = button(texts.print, () => window.print(), { class: 'secondary' })
@@ -61,7 +59,7 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
       isDone && element('p', { class: 'unprinted' }, texts.receiptWhy),
       facts([
         [texts.election, foreign(name)],
-        [texts.arrived, time(arrival.time)],
+        [texts.arrived, visit.time(arrival.time)],
         [texts.tracker, element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, arrival.tracker)],
       ]),
       element('p', { class: 'printed' }, texts.check, ': ', element('span', { dir: 'ltr' }, pageAddress())),

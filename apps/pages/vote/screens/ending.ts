@@ -1,7 +1,6 @@
 /** Warns a voter shortly before voting closes. */
 
 import { notice } from '../../parts/notices.ts'
-import { writeTime } from '../../parts/times.ts'
 import { electionOf, type Visit } from '../visit.ts'
 
 /**
@@ -15,5 +14,5 @@ export function endsSoon(visit: Visit): HTMLElement | undefined {
   const { closesAt, series } = electionOf(visit)
   // The chair closes a motion by hand, so its planned closing would mislead.
   if (series?.kind === 'meeting' || closesAt - Date.now() > SOON_MS) return undefined
-  return notice('know', visit.texts().endsSoon({ time: writeTime(visit.language(), closesAt) }))
+  return notice('know', visit.texts().endsSoon({ time: visit.time(closesAt) }))
 }

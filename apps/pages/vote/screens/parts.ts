@@ -1,6 +1,8 @@
 /** Small elements that several screens use. */
-import { type Child, element, foreign } from '../../parts/element.ts'
+import { button, type Child, element, foreign } from '../../parts/element.ts'
+import type { Screen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
+import { MISTAKES, type Mistake, mistakeSummary } from '../../parts/problem.ts'
 import type { Visit } from '../visit.ts'
 
 export const paragraph = (...content: readonly Child[]): HTMLElement => element('p', {}, ...content)
@@ -22,4 +24,22 @@ export function reasonLine({ texts }: Visit, reason: string | undefined): Child 
 /** Returns the address of the observers' page, for one election if its id is given. */
 export function resultsOf(uuid?: string): string {
   return uuid === undefined ? `results.html${location.search}` : `results.html${location.search}#${uuid}`
+}
+
+/** Draws the buttons of a form: one submits it, and one leads back. */
+export function formActions({ texts }: Visit, submit: string = texts().next): HTMLElement {
+  const back = button(texts().back, () => history.back(), { class: 'plain' })
+  return actions(element('button', {}, submit), back)
+}
+
+/** Returns the screen of a form. If there is a mistake, the title says so, and its summary gets the focus. */
+export function formScreen(
+  visit: Visit,
+  title: string,
+  mistake: Mistake | undefined,
+  body: readonly Child[],
+): Screen {
+  if (mistake === undefined) return { title, body }
+  const summary = mistakeSummary(visit.texts().mistakes, mistake)
+  return { title: visit.common().errorTitle({ title }), body: [summary, ...body], focus: MISTAKES }
 }

@@ -7,14 +7,13 @@ import type { Question } from '../../../../client/pages.ts'
 import { rangeValues } from '../../../locales/index.ts'
 import { button, element, foreign, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
-import { MISTAKES, mistakeSummary } from '../../parts/problem.ts'
 import { linked } from '../../parts/prose.ts'
 import { type Choice, excessOf, isSingle, isSkipped, NO_CHOICE } from '../choices.ts'
 import { type Asking, type Kind, rowsOf } from '../kinds/kind.ts'
 import { electionOf, forgetBallot, type Say, type Step, type Visit } from '../visit.ts'
 import { rulesAndSecurity } from './custody.ts'
 import { endsSoon } from './ending.ts'
-import { actions, strong } from './parts.ts'
+import { formActions, formScreen, strong } from './parts.ts'
 
 type QuestionStep = Extract<Step, { readonly name: 'question' }>
 
@@ -69,10 +68,7 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
     visit.rules?.sum(step.place, NO_CHOICE) !== undefined && element('p', { id: 'sum' }),
     ...(kind?.below?.(asking) ?? []),
     kind !== undefined || isSingle(question) ? clear : element('p', { id: 'count', class: 'quiet' }),
-    actions(
-      element('button', {}, texts.next),
-      button(texts.back, () => history.back(), { class: 'plain' }),
-    ),
+    formActions(visit),
     visit.rules?.counting(step.place),
     question.kind === 'numbers' && rulesAndSecurity(visit),
     visit.appearance?.progress(step.place),
@@ -81,8 +77,7 @@ export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mista
   show(visit, step, fields)
   const title = number ? `${question.question} – ${number}` : question.question
   if (mistake === undefined || wrong === undefined) return { title, body: [endsSoon(visit), fields] }
-  const summary = mistakeSummary(texts.mistakes, [{ text: wrong, field: mistake.field }])
-  return { title: visit.common().errorTitle({ title }), body: [summary, fields], focus: MISTAKES }
+  return formScreen(visit, title, { text: wrong, field: mistake.field }, [fields])
 }
 
 function row(visit: Visit, step: QuestionStep, place: number, text: HTMLElement): HTMLElement {

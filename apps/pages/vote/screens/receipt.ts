@@ -6,12 +6,12 @@ import type { Standing } from '../../../../client/pages.ts'
 import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type Child, element, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
-import { errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
+import { errorText } from '../../parts/problem.ts'
 import { searchVotes } from '../search.ts'
 import { typoIn, typoText } from '../typing.ts'
 import { isOneBallot, type Say, type Visit } from '../visit.ts'
 import { admit, codeField, codeLabel } from './code.ts'
-import { actions, lead, paragraph } from './parts.ts'
+import { actions, formScreen, lead, paragraph } from './parts.ts'
 
 /** An error message, and the field that it belongs to. */
 interface Wrong {
@@ -54,9 +54,6 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
   pasted.value = memory.receipt ?? ''
   const hint = memory.isFromLink ? texts.codeFromLink : texts.codeHint
   const body = [
-    text !== undefined &&
-      wrong !== undefined &&
-      mistakeSummary(texts.mistakes, [{ text, field: wrong.field }]),
     element('h1', {}, texts.check),
     own !== undefined && part(texts.onThisDevice, () => checkReceipt(visit, own)),
     element('h2', {}, texts.byReceipt),
@@ -77,8 +74,7 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
       ...codeField(visit, codeLabel(visit, { class: 'field' }), hint, mistakeAt('code')),
     ),
   ]
-  const title = wrong === undefined ? texts.check : visit.common().errorTitle({ title: texts.check })
-  return { title, body, focus: wrong && MISTAKES }
+  return formScreen(visit, texts.check, wrong && { text: wrong.say(texts), field: wrong.field }, body)
 }
 
 async function checkReceipt(visit: Visit, text: string): Promise<void> {

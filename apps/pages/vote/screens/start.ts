@@ -10,10 +10,9 @@ import type { Screen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { errorDetails, errorText } from '../../parts/problem.ts'
 import { prose } from '../../parts/prose.ts'
-import { writeTime } from '../../parts/times.ts'
 import { type OwnBallot, UNKNOWN_OWNER } from '../receipts.ts'
 import { plainCode } from '../typing.ts'
-import { electionOf, emptyMemory, isOneBallot, ownBallot, type Visit } from '../visit.ts'
+import { askForOtherCode, electionOf, emptyMemory, isOneBallot, ownBallot, type Visit } from '../visit.ts'
 import { admit } from './code.ts'
 import { rulesAndSecurity } from './custody.ts'
 import { actions, lead, paragraph, reasonLine, resultsOf, strong } from './parts.ts'
@@ -99,7 +98,6 @@ export function startScreen(visit: Visit): Screen {
 
 function stateOf(visit: Visit, election: Election): readonly Child[] {
   const texts = visit.texts()
-  const time = (at: number): string => writeTime(visit.language(), at)
   const { uuid, opensAt, closesAt, reason, cancelled } = election
   const more = (text: string): HTMLElement =>
     actions(element('a', { class: 'button', href: resultsOf(uuid) }, text))
@@ -108,11 +106,11 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
     case 'frozen':
       return [
         lead(texts.notOpenYet),
-        paragraph(texts.opensAt({ time: time(opensAt) })),
+        paragraph(texts.opensAt({ time: visit.time(opensAt) })),
         paragraph(texts.keepCode),
       ]
     case 'open':
-      return openState(visit, time(closesAt))
+      return openState(visit, visit.time(closesAt))
     case 'abandoned':
       return [lead(texts.abandoned), paragraph(texts.abandonedHelp), reasonLine(visit, reason)]
     case 'cancelled':
@@ -120,7 +118,7 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
     case 'tallied':
       return [
         lead(texts.ended),
-        paragraph(texts.endedAt({ time: time(closesAt) })),
+        paragraph(texts.endedAt({ time: visit.time(closesAt) })),
         more(texts.toResult),
         otherVote(visit),
       ]
@@ -129,7 +127,7 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
     case 'decrypting':
       return [
         lead(texts.ended),
-        paragraph(texts.endedAt({ time: time(closesAt) })),
+        paragraph(texts.endedAt({ time: visit.time(closesAt) })),
         paragraph(texts.resultLater),
         more(texts.toTurnout),
       ]
@@ -155,11 +153,6 @@ function openState(visit: Visit, until: string): readonly Child[] {
   const own = visit.memory.isFromLink ? ownBallot(visit) : undefined
   const hasVoted = own?.arrived !== undefined
   const begin = (): unknown => (code === undefined ? visit.go({ name: 'code' }) : admit(visit, code))
-  const beginAfresh = (): void => {
-    visit.memory = emptyMemory()
-    visit.owner = undefined
-    visit.go({ name: 'code' })
-  }
   return [
     hasOtherLink(visit) && keyInstead(visit),
     ...(own === undefined ? unclaimedPanels(visit) : ownPanels(visit, own)),
@@ -181,7 +174,8 @@ function openState(visit: Visit, until: string): readonly Child[] {
           id: 'start',
           class: hasVoted && 'secondary',
         }),
-      (hasVoted || code !== undefined) && button(texts.otherCode, beginAfresh, { class: 'plain' }),
+      (hasVoted || code !== undefined) &&
+        button(texts.otherCode, () => askForOtherCode(visit), { class: 'plain' }),
     ),
     need === undefined && !hasOtherLink(visit) && !hasVoted && paragraph(texts.needLetter),
     more,

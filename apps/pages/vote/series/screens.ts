@@ -9,7 +9,6 @@ import type { Screen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { errorText } from '../../parts/problem.ts'
 import { prose } from '../../parts/prose.ts'
-import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
 import { actions, folded, lead, paragraph, reasonLine, resultsOf, strong } from '../screens/parts.ts'
 import { otherLinks } from '../screens/start.ts'
@@ -213,7 +212,7 @@ function electionLines({ visit, isMeeting }: Way, paper: OwnPaper): readonly Chi
   const texts = visit.texts()
   const { election } = paper
   const { cancelled, opensAt, closesAt } = election
-  const time = (at: number): { readonly time: string } => ({ time: writeTime(visit.language(), at) })
+  const time = (at: number): { readonly time: string } => ({ time: visit.time(at) })
   if (isVoid(election))
     return [
       paragraph(element('strong', {}, cancelled ? texts.cancelled : texts.abandoned)),

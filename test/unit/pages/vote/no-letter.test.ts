@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { TEXTS } from '../../../../apps/locales/compiled/vote.ts'
+import { writeTime } from '../../../../apps/pages/parts/times.ts'
 import { openingScreen, startScreen } from '../../../../apps/pages/vote/screens/start.ts'
 import type { Visit } from '../../../../apps/pages/vote/visit.ts'
 
@@ -13,6 +14,7 @@ function aVisit(phase: string, stored?: string, hasDesks = true): Visit {
     ownBallots: { of: () => undefined },
     texts: () => TEXTS,
     language: () => 'en',
+    time: (at: number) => writeTime('en', at),
   } as unknown as Visit
 }
 

@@ -116,7 +116,12 @@ function aRefusingState(names: readonly string[], exchanges: readonly Exchange[]
     prepareExchange: ({ election }: { readonly election: PageError['code'] }) =>
       Promise.reject(new PageError(election, 'refused')),
   }
-  const visit = { voter: async () => client, texts: () => TEXTS, language: () => 'en' }
+  const visit = {
+    voter: async () => client,
+    texts: () => TEXTS,
+    language: () => 'en',
+    time: (at: number) => writeTime('en', at),
+  }
   return { visit, election: { uuid: 'E' }, letters: { kind: 'open', exchanges: names } } as never
 }
 
@@ -132,6 +137,7 @@ describe("the code in a link: a stranger's link to the voters' page", () => {
         ownBallots: { of: () => undefined },
         texts: () => TEXTS,
         language: () => 'en',
+        time: (at: number) => writeTime('en', at),
       }
       return JSON.stringify(startScreen(visit as unknown as Visit)).includes('"own-key"')
     }

@@ -4,10 +4,10 @@
  */
 import { button, element, form } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
-import { MISTAKES, type Mistake, mistakeSummary } from '../../../parts/problem.ts'
+import type { Mistake } from '../../../parts/problem.ts'
 import { codeField } from '../../screens/code.ts'
 import { rulesAndSecurity } from '../../screens/custody.ts'
-import { actions, folded, paragraph } from '../../screens/parts.ts'
+import { actions, folded, formActions, formScreen, paragraph } from '../../screens/parts.ts'
 import { plainCode } from '../../typing.ts'
 import { emptyMemory } from '../../visit.ts'
 import { keyInFile } from '../key-file.ts'
@@ -56,30 +56,22 @@ export function checkCopyScreen(state: State, key: Key, mistake?: () => Mistake)
   const wrong = mistake?.()
   const take = async (): Promise<void> => compare(state, FILE, await keyInFile(file.files?.[0], key.election))
   const file = element('input', { id: FILE, type: 'file', onchange: () => void take() })
-  return {
-    title: wrong === undefined ? texts.checkCopy : visit.common().errorTitle({ title: texts.checkCopy }),
-    focus: wrong && MISTAKES,
-    body: [
-      wrong && mistakeSummary(visit.texts().mistakes, [wrong]),
-      element('h1', {}, texts.checkCopy),
-      element('label', { for: FILE, class: 'field' }, texts.chooseCopy),
-      wrong?.field === FILE && element('p', { class: 'mistake' }, wrong.text),
-      paragraph(file),
-      form(
-        () => compare(state, CODE, visit.memory.typed),
-        ...codeField(
-          visit,
-          element('label', { for: CODE, class: 'field' }, texts.typeCopy),
-          texts.typeCopyHint,
-          wrong?.field === CODE ? wrong.text : undefined,
-        ),
-        actions(
-          element('button', {}, visit.texts().next),
-          button(visit.texts().back, () => history.back(), { class: 'plain' }),
-        ),
+  return formScreen(visit, texts.checkCopy, wrong, [
+    element('h1', {}, texts.checkCopy),
+    element('label', { for: FILE, class: 'field' }, texts.chooseCopy),
+    wrong?.field === FILE && element('p', { class: 'mistake' }, wrong.text),
+    paragraph(file),
+    form(
+      () => compare(state, CODE, visit.memory.typed),
+      ...codeField(
+        visit,
+        element('label', { for: CODE, class: 'field' }, texts.typeCopy),
+        texts.typeCopyHint,
+        wrong?.field === CODE ? wrong.text : undefined,
       ),
-    ],
-  }
+      formActions(visit),
+    ),
+  ])
 }
 
 /** Finishes the step if the copy has the stored key. Otherwise says what is wrong with the copy. */

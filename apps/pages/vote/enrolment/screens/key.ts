@@ -8,7 +8,6 @@ import { isUpcoming } from '../../../../../core/ledger/record/status.ts'
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { notice } from '../../../parts/notices.ts'
-import { writeTime } from '../../../parts/times.ts'
 import { rulesAndSecurity } from '../../screens/custody.ts'
 import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
 import { emptyMemory } from '../../visit.ts'
@@ -32,7 +31,7 @@ export function keyScreen(state: State, key: Key): Screen {
   const title = isFinished ? texts.enrolled : texts.deviceKey
   const lines =
     isFinished && isBefore
-      ? [texts.enrolledHelp({ time: writeTime(visit.language(), opensAt) }), texts.lookLater]
+      ? [texts.enrolledHelp({ time: visit.time(opensAt) }), texts.lookLater]
       : [texts.keyHere, key.isCopied === true && texts.copyChecked]
   const [buttons, printout] = copyControls(state, key)
   return {
@@ -87,7 +86,7 @@ export function usedLetter({ visit, texts }: State, { letter }: Key): readonly C
   const { closesAt, wasExchanged, earlier } = letter
   return [
     wasExchanged && earlier.length === 0 && notice('act', texts().letterBefore),
-    Date.now() < closesAt && background(texts().letterDone({ time: writeTime(visit.language(), closesAt) })),
+    Date.now() < closesAt && background(texts().letterDone({ time: visit.time(closesAt) })),
   ]
 }
 
@@ -118,7 +117,7 @@ function printed({ visit, election, texts }: State, key: Key): HTMLElement {
     'div',
     { class: 'printed' },
     element('p', { class: 'lead' }, foreign(election.name)),
-    paragraph(visit.texts().opensAt({ time: writeTime(visit.language(), election.opensAt) })),
+    paragraph(visit.texts().opensAt({ time: visit.time(election.opensAt) })),
     paragraph(paperHelp),
     qrCode(linkOf(key), texts().key),
     paragraph(address, ': ', element('span', { dir: 'ltr' }, location.origin + location.pathname)),

@@ -6,11 +6,10 @@
 import { joinSentences } from '../../../../../client/format/index.ts'
 import { button, type Child, element, form } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
-import { codeOf, errorDetails, errorText, MISTAKES, mistakeSummary } from '../../../parts/problem.ts'
-import { writeTime } from '../../../parts/times.ts'
+import { codeOf, errorDetails, errorText } from '../../../parts/problem.ts'
 import { codeField, codeLabel } from '../../screens/code.ts'
 import { custodyWarning, rulesAndSecurity } from '../../screens/custody.ts'
-import { actions, background, lead, paragraph } from '../../screens/parts.ts'
+import { actions, background, formActions, formScreen, lead, paragraph } from '../../screens/parts.ts'
 import { typoIn, typoText } from '../../typing.ts'
 import { emptyMemory } from '../../visit.ts'
 import { exchangeLetter, lookAtLetters, prepareLetter, reserveOpening } from '../letters.ts'
@@ -22,7 +21,6 @@ const FIELD = 'code'
 export function lettersOf(state: State): readonly Child[] {
   const { visit, letters } = state
   const texts = state.texts()
-  const time = (at: number): string => writeTime(visit.language(), at)
   switch (letters?.kind) {
     case undefined:
       return []
@@ -38,13 +36,13 @@ export function lettersOf(state: State): readonly Child[] {
       return [lead(texts.letterVoid)]
     case 'early':
       return [
-        lead(texts.letterFrom({ time: time(letters.opensAt) })),
+        lead(texts.letterFrom({ time: visit.time(letters.opensAt) })),
         paragraph(visit.texts().keepCode),
         paragraph(texts.letterWhy),
       ]
     case 'open':
       return [
-        lead(texts.letterUntil({ time: time(letters.closesAt) })),
+        lead(texts.letterUntil({ time: visit.time(letters.closesAt) })),
         paragraph(texts.letterWhy),
         paragraph(texts.usualBrowser),
         background(texts.whichBrowser, texts.hidden),
@@ -63,30 +61,22 @@ export function lettersOf(state: State): readonly Child[] {
  */
 export function letterScreen(state: State, mistake?: () => string): Screen {
   const { visit } = state
-  const { code, codeHint, codeFromLink, mistakes, back } = visit.texts()
+  const { code, codeHint, codeFromLink } = visit.texts()
   const wrong = mistake?.()
-  return {
-    title: wrong === undefined ? code : visit.common().errorTitle({ title: code }),
-    focus: wrong && MISTAKES,
-    body: [
-      wrong !== undefined && mistakeSummary(mistakes, [{ text: wrong, field: FIELD }]),
-      form(
-        () => exchange(state),
-        ...codeField(
-          visit,
-          element('h1', {}, codeLabel(visit)),
-          visit.memory.isFromLink ? codeFromLink : codeHint,
-          wrong,
-        ),
-        custodyWarning(visit),
-        actions(
-          element('button', {}, state.texts().exchange),
-          button(back, () => history.back(), { class: 'plain' }),
-        ),
+  return formScreen(visit, code, mistake && { text: mistake(), field: FIELD }, [
+    form(
+      () => exchange(state),
+      ...codeField(
+        visit,
+        element('h1', {}, codeLabel(visit)),
+        visit.memory.isFromLink ? codeFromLink : codeHint,
+        wrong,
       ),
-      rulesAndSecurity(visit),
-    ],
-  }
+      custodyWarning(visit),
+      formActions(visit, state.texts().exchange),
+    ),
+    rulesAndSecurity(visit),
+  ])
 }
 
 async function exchange(state: State): Promise<void> {
@@ -131,8 +121,7 @@ export async function mistakeOf({ visit, election }: State, error: unknown): Pro
   const later = reserveOpening(await (await clientOf(visit)).exchanges(election.uuid))
   return () => {
     const { notExchangeable, ifSameCall, ifSameLater } = visit.texts()
-    const advice =
-      later === undefined ? ifSameCall : ifSameLater({ time: writeTime(visit.language(), later) })
+    const advice = later === undefined ? ifSameCall : ifSameLater({ time: visit.time(later) })
     return joinSentences([notExchangeable, advice])
   }
 }

@@ -4,8 +4,8 @@
  */
 import { button, element, form } from '../../../parts/element.ts'
 import type { Screen } from '../../../parts/frame.ts'
-import { errorText, MISTAKES, mistakeSummary } from '../../../parts/problem.ts'
-import { actions, lead, paragraph } from '../../screens/parts.ts'
+import { errorText } from '../../../parts/problem.ts'
+import { formActions, formScreen, lead, paragraph } from '../../screens/parts.ts'
 import type { Key } from '../keys.ts'
 import { qrCode } from '../qr.ts'
 import { clientOf, type State } from '../state.ts'
@@ -46,27 +46,18 @@ export function paperScreen(state: State, key: Key, mistake?: () => string): Scr
       refuse(() => errorText(error, visit.common()))
     }
   }
-  const title = wrong === undefined ? texts.paper : visit.common().errorTitle({ title: texts.paper })
-  return {
-    title,
-    focus: wrong && MISTAKES,
-    body: [
-      wrong !== undefined && mistakeSummary(visit.texts().mistakes, [{ text: wrong, field: FIELD }]),
-      element('h1', {}, texts.paper),
-      paragraph(texts.paperWhy),
-      form(
-        show,
-        element('label', { for: FIELD, class: 'field' }, texts.station),
-        element('p', { id: 'station-hint', class: 'hint' }, texts.stationHint),
-        wrong !== undefined && element('p', { id: 'station-mistake', class: 'mistake' }, wrong),
-        station,
-        actions(
-          element('button', {}, texts.makeCode),
-          button(visit.texts().back, () => history.back(), { class: 'plain' }),
-        ),
-      ),
-    ],
-  }
+  return formScreen(visit, texts.paper, mistake && { text: mistake(), field: FIELD }, [
+    element('h1', {}, texts.paper),
+    paragraph(texts.paperWhy),
+    form(
+      show,
+      element('label', { for: FIELD, class: 'field' }, texts.station),
+      element('p', { id: 'station-hint', class: 'hint' }, texts.stationHint),
+      wrong !== undefined && element('p', { id: 'station-mistake', class: 'mistake' }, wrong),
+      station,
+      formActions(visit, texts.makeCode),
+    ),
+  ])
 }
 
 function codeScreen(state: State, station: string, code: string): Screen {

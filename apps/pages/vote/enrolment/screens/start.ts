@@ -15,10 +15,9 @@ import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import { notice } from '../../../parts/notices.ts'
 import { codeOf, errorDetails, errorText } from '../../../parts/problem.ts'
-import { writeTime } from '../../../parts/times.ts'
 import { custodyWarning } from '../../screens/custody.ts'
 import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
-import { emptyMemory } from '../../visit.ts'
+import { askForOtherCode } from '../../visit.ts'
 import type { Key } from '../keys.ts'
 import { askDesks, isOpen, leave } from '../log-in.ts'
 import { type Desks, isEnrolled, keyOf, type State, usableKey } from '../state.ts'
@@ -106,12 +105,9 @@ const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<State['status']>): bo
  * valid for voting, and in that case it must not block a voter who has a letter.
  */
 function otherCode({ visit }: State): HTMLElement {
-  const begin = (): void => {
-    visit.memory = emptyMemory()
-    visit.owner = undefined
-    visit.go({ name: 'code' })
-  }
-  return actions(button(visit.texts().otherCode, begin, { id: 'other-code', class: 'secondary' }))
+  return actions(
+    button(visit.texts().otherCode, () => askForOtherCode(visit), { id: 'other-code', class: 'secondary' }),
+  )
 }
 
 /**
@@ -128,14 +124,13 @@ function deskContent(state: State): readonly Child[] | undefined {
   const { desks, visit } = state
   const texts = state.texts()
   const common = visit.texts()
-  const time = (at: number): string => writeTime(visit.language(), at)
   switch (desks.kind) {
     case 'none':
       return undefined
     case 'asking':
       return [
         lead(common.notOpenYet),
-        paragraph(common.opensAt({ time: time(state.election.opensAt) })),
+        paragraph(common.opensAt({ time: visit.time(state.election.opensAt) })),
         element('p', { class: 'waiting' }, texts.asking),
       ]
     case 'away':
@@ -146,8 +141,11 @@ function deskContent(state: State): readonly Child[] | undefined {
       ]
     case 'there': {
       const { opensAt, closesAt } = desks.notice
-      if (Date.now() < opensAt) return [lead(texts.opensAt({ time: time(opensAt) })), paragraph(texts.why)]
-      return isOpen(desks.notice) ? logIn(state, desks, time(closesAt)) : [lead(texts.over), ...over(state)]
+      if (Date.now() < opensAt)
+        return [lead(texts.opensAt({ time: visit.time(opensAt) })), paragraph(texts.why)]
+      return isOpen(desks.notice)
+        ? logIn(state, desks, visit.time(closesAt))
+        : [lead(texts.over), ...over(state)]
     }
   }
 }
@@ -207,7 +205,7 @@ function withoutKey(state: State): readonly Child[] | undefined {
   // shut down after enrolment.
   const isForLogIns = desks.kind !== 'none' && exchange === undefined
   const { letterOver, letterOverHelp } = state.texts()
-  const opening = visit.texts().opensAt({ time: writeTime(visit.language(), election.opensAt) })
+  const opening = visit.texts().opensAt({ time: visit.time(election.opensAt) })
   return isForLogIns
     ? [lead(opening), ...over(state)]
     : [lead(letterOver), paragraph(letterOverHelp), paragraph(opening)]
@@ -239,7 +237,7 @@ function enrolled(state: State, key: Key): readonly Child[] {
   return [
     lead(texts.somebodyEnrolled),
     copyReminder(state, key),
-    paragraph(texts.ifYou({ time: writeTime(visit.language(), election.opensAt) })),
+    paragraph(texts.ifYou({ time: visit.time(election.opensAt) })),
     paragraph(texts.lookLater),
     remains(state, { hides: key.hidesWhoVotes, logIn: letter === undefined }),
     ...usedLetter(state, key),
@@ -261,7 +259,7 @@ function enrolled(state: State, key: Key): readonly Child[] {
 function onRoll(state: State, key: Key): readonly Child[] {
   const { visit, election, status, failure } = state
   const texts = state.texts()
-  const opening = paragraph(visit.texts().opensAt({ time: writeTime(visit.language(), election.opensAt) }))
+  const opening = paragraph(visit.texts().opensAt({ time: visit.time(election.opensAt) }))
   if (status === undefined)
     return failure === undefined
       ? [opening, element('p', { class: 'waiting' }, texts.lookingUp)]

@@ -11,12 +11,12 @@ import { readKeyFile } from '../../node/keys/keys.ts'
 import type { Logger } from '../../node/log.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { interrupted, isFailure, OfficeError } from '../office/error.ts'
-import { makePrivateDirectory, readBytesAs } from '../office/files.ts'
-import { readVoterList, type VoterList } from '../office/index.ts'
-import { VOTERS_BYTES_MAX } from '../office/limits.ts'
+import { makePrivateDirectory } from '../office/files.ts'
+import type { VoterList } from '../office/index.ts'
 import { type Connection, genesisPeers, readTrust, withClient } from '../office/network.ts'
 import { unclearText } from '../office/reading/table.ts'
 import type { Reporter } from '../office/reporter.ts'
+import { readVoters } from '../office/voters/voters-in.ts'
 import { missingColumn } from './entries/people.ts'
 import { missing, readEnrolmentKey } from './key.ts'
 import { FACTS_PAUSE_MS } from './limits.ts'
@@ -28,13 +28,9 @@ import type { EnrolmentSettings } from './settings.ts'
 import { type EnrolmentOptions, type RunningEnrolmentServer, startEnrolmentServer } from './start.ts'
 
 /** The validated contents of all files named in the settings. */
-export interface ServerFiles {
+export interface ServerFiles
+  extends Pick<EnrolmentOptions, 'network' | 'key' | 'voters' | 'clientSecret' | 'mailPassword'> {
   readonly trust: Trust
-  readonly network: string
-  readonly key: EnrolmentSigner
-  readonly voters: VoterList
-  readonly clientSecret?: string
-  readonly mailPassword?: string
 }
 
 /** Reads all files named in the settings. If there are errors, throws the first one. */
@@ -59,12 +55,7 @@ export async function tryServerFiles(
     await part(importClientKey(clientSecret))
   const mailPassword = await part(readSecret(confirmation === 'post' ? undefined : confirmation.passwordFile))
   if (keyed === undefined || voters === undefined || faults.length > 0) return { faults }
-  return {
-    ...keyed,
-    voters,
-    ...(clientSecret !== undefined && { clientSecret }),
-    ...(mailPassword !== undefined && { mailPassword }),
-  }
+  return { ...keyed, voters, clientSecret, mailPassword }
 }
 
 async function readKeyed(
@@ -88,9 +79,7 @@ export async function readPeople({
   person,
   confirmation,
 }: Pick<EnrolmentSettings, 'voters' | 'person' | 'confirmation'>): Promise<VoterList> {
-  const list = await readBytesAs(file, VOTERS_BYTES_MAX, (bytes) =>
-    readVoterList(bytes, { ...options, isInUse: true }),
-  )
+  const list = await readVoters(file, { ...options, isInUse: true })
   const missing = missingColumn(list, person)
   if (missing !== undefined)
     throw new OfficeError(

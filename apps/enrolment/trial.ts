@@ -6,7 +6,6 @@
 import type { DeskNotice } from '../../client/index.ts'
 import { listText, reasonOf } from '../../core/base/index.ts'
 import { readCertificate } from '../../node/web/index.ts'
-import { OfficeError } from '../office/error.ts'
 import { weightsWithoutExchange } from '../office/exchange/weights.ts'
 import { accountOf, type VoterList } from '../office/index.ts'
 import { keyGapWarnings } from '../office/key-gap.ts'
@@ -150,12 +149,9 @@ function weightProblem(exchanges: readonly string[], { voters }: VoterList): rea
   const votersHave = people === 1 ? 'voter has a weight' : 'voters have weights'
   return [
     problem(
-      new OfficeError(
-        'voters-invalid',
-        `${people} ${votersHave} for which the election has no exchange ` +
-          `(${listText(weights.map(String))}), so they cannot log in; ` +
-          'correct the list, or draft the election again with psephos election draft --voters',
-      ),
+      `${people} ${votersHave} for which the election has no exchange ` +
+        `(${listText(weights.map(String))}), so they cannot log in; ` +
+        'correct the list, or draft the election again with psephos election draft --voters',
     ),
   ]
 }
@@ -215,7 +211,7 @@ async function tryCertificate({
   address,
 }: EnrolmentSettings): Promise<readonly TrialResult[]> {
   const read = await readCertificate('.', { certificate, key, address })
-  if (!read.ok) return [problem(new Error(read.error.detail))]
+  if (!read.ok) return [problem(read.error.detail)]
   if (read.value === undefined) return []
   return [fine(`the certificate is valid until ${new Date(read.value.expiresAt).toISOString().slice(0, 10)}`)]
 }
@@ -257,7 +253,7 @@ async function tryOtherServers(
         })
         const notice = (await answer.json()) as Partial<DeskNotice>
         if (notice.election !== election || notice.network !== network)
-          return problem(new OfficeError('other-election', `${address} is a desk of another election`))
+          return problem(`${address} is a desk of another election`)
         return fine(`${address} answers: ${notice.registrar}`)
       } catch {
         return warning(`${address} does not answer yet`)

@@ -17,17 +17,12 @@ import { decodeBallotFile, type PreparedBallots, type Purpose } from './ballot-f
 import type { Percentiles } from './book.ts'
 import { reachTakers } from './offer.ts'
 import { purposeOf } from './prepare.ts'
-import { ballotsNeeded, type LoadOutcome, runLoad } from './run.ts'
+import { ballotsNeeded, type Load, type LoadOutcome, runLoad } from './run.ts'
 
-export interface LoadRunOptions extends NetworkOptions {
+export interface LoadRunOptions extends NetworkOptions, Omit<Load, 'ballots'> {
   readonly ballots: string
   /** The number of ballots to skip at the start of the file. */
   readonly skip: number
-  /** Ballots per second. */
-  readonly rate: number
-  readonly seconds: number
-  readonly warmUp: number
-  readonly settle: number
 }
 
 /** The system's clock with a resolution finer than a millisecond; it never goes back. */

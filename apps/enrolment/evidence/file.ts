@@ -8,7 +8,7 @@ import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import type { JWK } from 'jose'
 import * as z from 'zod'
-import { type DeskKey, deskKeyBytes, isSigned } from '../../../client/index.ts'
+import { deskKeyBytes, isSigned } from '../../../client/index.ts'
 import { reasonOf, toHex, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { isFailure, OfficeError } from '../../office/error.ts'
@@ -20,52 +20,39 @@ import { parseExchange, type Terms } from '../entries/terms.ts'
 import { EVIDENCE_LINE_MAX, MALFORMED_LINES_MAX } from '../limits.ts'
 import type { EnrolmentSigner } from '../serving/enrolment-server.ts'
 
-/** The first line of an evidence file. */
-export interface EvidenceHead {
-  readonly kind: 'psephos enrolment evidence'
-  readonly version: 1
-  readonly terms: Terms
-  readonly electionName: string
+const TERMS: z.ZodType<Terms> = z.object({
+  network: z.string().regex(/^[0-9a-f]{64}$/),
+  election: z.string(),
+  opensAt: z.number(),
+  closesAt: z.number(),
+  issuer: z.string(),
+  audiences: listOf(z.string()),
+  acr: listOf(z.string()),
+  person: recordOf(z.string()),
+  exchanges: listOf(z.string()),
+  backdatesTokens: z.boolean().exactOptional(),
+  acceptsSessions: z.boolean().exactOptional(),
+  signedUserinfo: z.boolean().exactOptional(),
+  assignsAddresses: z.boolean().exactOptional(),
+})
+const HEAD = z.object({
+  kind: z.literal('psephos enrolment evidence'),
+  version: z.literal(1),
+  terms: TERMS,
+  electionName: z.string(),
   /** The name of the registrar, as the enrolment server itself states it. */
-  readonly registrar: string
+  registrar: z.string(),
   /**
    * Public keys of all registrars of the election, in hexadecimal, as the network certified them. Older files
    * have none.
    */
-  readonly registrars?: readonly string[]
+  registrars: listOf(z.string()).readonly().exactOptional(),
   /** Maps each registrar's key to its name in the genesis file. Missing in older files. */
-  readonly names?: Readonly<Record<string, string>>
+  names: recordOf(z.string()).exactOptional(),
   /**
    * When the export began, by the enrolment server's clock, in milliseconds since 1970. Missing in older
    * files.
    */
-  readonly exportedAt?: number
-  readonly key: DeskKey
-  readonly providerKeys: readonly JWK[]
-}
-
-const HEAD: z.ZodType<EvidenceHead> = z.object({
-  kind: z.literal('psephos enrolment evidence'),
-  version: z.literal(1),
-  terms: z.object({
-    network: z.string().regex(/^[0-9a-f]{64}$/),
-    election: z.string(),
-    opensAt: z.number(),
-    closesAt: z.number(),
-    issuer: z.string(),
-    audiences: listOf(z.string()),
-    acr: listOf(z.string()),
-    person: recordOf(z.string()),
-    exchanges: listOf(z.string()),
-    backdatesTokens: z.boolean().exactOptional(),
-    acceptsSessions: z.boolean().exactOptional(),
-    signedUserinfo: z.boolean().exactOptional(),
-    assignsAddresses: z.boolean().exactOptional(),
-  }),
-  electionName: z.string(),
-  registrar: z.string(),
-  registrars: listOf(z.string()).exactOptional(),
-  names: recordOf(z.string()).exactOptional(),
   exportedAt: z.int().min(0).exactOptional(),
   key: z.object({
     publicKey: z.string(),
@@ -73,8 +60,12 @@ const HEAD: z.ZodType<EvidenceHead> = z.object({
     until: z.number(),
     signature: z.string(),
   }),
-  providerKeys: listOf(z.looseObject({ kty: z.string(), kid: z.string().exactOptional() })),
+  providerKeys: listOf<JWK>(z.looseObject({ kty: z.string(), kid: z.string().exactOptional() })).readonly(),
 })
+
+/** The first line of an evidence file. */
+export type EvidenceHead = Readonly<z.infer<typeof HEAD>>
+
 const TAIL = z.object({ entries: z.int(), signature: z.string() })
 
 const END = 'psephos/enrolment-evidence/1'

@@ -7,6 +7,7 @@
  * can use stolen log-ins. Or it can refuse entries for all other groups, which works because older releases
  * of the voters' page choose a new group on each attempt.
  */
+import { groupBy } from '../../../core/base/index.ts'
 import type { Exchange } from '../../../core/election/internal.ts'
 import { MAX_MIXED, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import { exchangesOf, type Terms } from '../entries/terms.ts'
@@ -32,13 +33,10 @@ export function maxTickets({ isLarge }: Exchange): number {
  */
 export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchanges'>): Capped {
   const exchanges = exchangesOf(terms)
-  const groups = new Map<string, string[]>()
-  for (const [uuid, { weight, group }] of exchanges) {
-    const name = `${weight}/${group}`
-    groups.set(name, [...(groups.get(name) ?? []), uuid])
-  }
+  const groups = groupBy(exchanges, ([, { weight, group }]) => `${weight}/${group}`)
   const dropped = new Set<Found>()
-  for (const uuids of groups.values()) {
+  for (const group of groups.values()) {
+    const uuids = group.map(([uuid]) => uuid)
     const own = entries.filter(({ tickets }) => tickets.some(({ election }) => uuids.includes(election)))
     const most = Math.min(...uuids.map((uuid) => maxTickets(exchanges.get(uuid)!)))
     if (own.length > most) for (const entry of byTurns(own).slice(most)) dropped.add(entry)

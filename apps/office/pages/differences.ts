@@ -1,5 +1,5 @@
 /** Describes the differences between a server's pages and a release, and their consequences for visitors. */
-import { listText } from '../../../core/base/index.ts'
+import { groupBy, listText } from '../../../core/base/index.ts'
 import { count } from '../text.ts'
 import type { HeaderFault } from './headers.ts'
 
@@ -63,15 +63,10 @@ export function differencesOf(files: readonly FileFault[]): readonly Difference[
 }
 
 function headerDifferences(files: readonly FileFault[]): readonly Difference[] {
-  const groups = new Map<string, { readonly header: HeaderFault; readonly names: string[] }>()
-  for (const { name, headers } of files)
-    for (const header of headers) {
-      const key = JSON.stringify(header)
-      const group = groups.get(key) ?? { header, names: [] }
-      groups.set(key, group)
-      group.names.push(name)
-    }
-  return [...groups.values()].map(({ header, names }) => {
+  const faults = files.flatMap(({ name, headers }) => headers.map((header) => ({ name, header })))
+  return [...groupBy(faults, ({ header }) => JSON.stringify(header)).values()].map((group) => {
+    const { header } = group[0]!
+    const names = group.map(({ name }) => name)
     const { name, expected, found } = header
     const where = names.length === files.length ? 'all files' : listText(names)
     const fault =

@@ -6,11 +6,10 @@ import { readdir } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { isUuid } from '../../../core/election/index.ts'
 import { exists } from '../../../node/home/home.ts'
-import { readBytesAs } from '../files.ts'
-import { VOTERS_BYTES_MAX } from '../limits.ts'
 import { personKey } from './directory.ts'
 import { readRegister } from './register.ts'
-import { readVoterList, type Voter } from './voter-list.ts'
+import type { Voter } from './voter-list.ts'
+import { readVoters } from './voters-in.ts'
 
 /**
  * Reads the lists of missing (not enrolled) voters that are stored next to these registers. Returns each
@@ -25,9 +24,7 @@ export async function missingBeside(registers: readonly string[]): Promise<reado
   for (const folder of new Set(folders))
     for (const path of [join(folder, 'missing.csv'), join(folder, 'missing.xlsx')]) {
       if (!(await exists(path))) continue
-      const list = await readBytesAs(path, VOTERS_BYTES_MAX, (bytes) =>
-        readVoterList(bytes, { nameColumn: 'name', isInUse: true }),
-      )
+      const list = await readVoters(path, { nameColumn: 'name', isInUse: true })
       for (const voter of list.voters) voters.set(personKey(voter), voter)
     }
   return [...voters.values()]

@@ -3,6 +3,7 @@
  * comes last in its line.
  */
 import {
+  type Act,
   cancellationOf,
   closingOf,
   type ElectionDraft,
@@ -10,14 +11,14 @@ import {
   isVoid,
   type MadeChange,
   madeChanges,
-  type PlanChange,
   type Withdrawal,
   type WithStatus,
 } from '../../core/ledger/index.ts'
+import { waitLines } from './count.ts'
 import { type ChangeWords, changeTime } from './words.ts'
 
 type Questions = Pick<ElectionDraft, 'questions'>
-type Changed = Pick<ElectionRecord, 'draft' | 'course' | 'changes'>
+type Changed = Pick<ElectionRecord, 'draft' | 'course' | 'changes' | 'ending'>
 
 /** Returns the name of the answer or list that withdraws. A list's candidate is followed by the list's name. */
 export function withdrawnName({ question, answer, candidate }: Withdrawal, { questions }: Questions): string {
@@ -25,14 +26,18 @@ export function withdrawnName({ question, answer, candidate }: Withdrawal, { que
   return candidate === undefined ? name : `${candidates[candidate]} (${name})`
 }
 
-/** Names a change, without saying whether it is made or only requested. */
-export function changeText(change: PlanChange, draft: Questions, words: ChangeWords): string {
+/** Names an act of the registrars, without saying whether it is made or only requested. */
+export function changeText(change: Act, draft: Questions, words: ChangeWords): string {
   const t = words.changes.kinds
   switch (change.kind) {
     case 'move':
       return t.move({ from: changeTime(change.from, words), to: changeTime(change.to, words) })
     case 'withdraw':
       return t.withdraw({ name: words.name(withdrawnName(change, draft)), number: change.question + 1 })
+    case 'ticketStrike':
+      return t.strike
+    case 'succeed':
+      return t.succeed[change.office]
     default:
       return t[change.kind]
   }
@@ -59,9 +64,11 @@ export function withdrawalLines(record: Changed, words: ChangeWords): readonly s
     .map((made) => madeText(made, record.draft, words))
 }
 
-/** Says whether an election is cancelled, waits for its opening, has another closing, or is on hold. */
+/** Says whether an election is cancelled, has failed, has another closing, or waits for its opening or count. */
 export function courseLines(record: Changed & WithStatus, words: ChangeWords): readonly string[] {
   const t = words.changes
+  // Registrars give up a count by a cancellation, but it ends as failed.
+  if (record.ending?.failedIn !== undefined) return failureLines(record, words)
   const cancellation = cancellationOf(record)
   if (cancellation !== undefined) {
     const sentence = cancellation.signers.length === 0 ? t.course.withdrawn : t.course.cancelled
@@ -71,7 +78,7 @@ export function courseLines(record: Changed & WithStatus, words: ChangeWords): r
   return [
     ...(record.course?.awaitsOpening ? [t.provisions.opensByHand] : []),
     ...movedLines(record, words),
-    ...holdLines(record, words),
+    ...waitLines(record, words),
   ]
 }
 
@@ -86,12 +93,21 @@ function movedLines(record: Changed, words: ChangeWords): readonly string[] {
   return [words.changes.course.moved(times), reasonLine(last, words)]
 }
 
-function holdLines({ course = {} }: Changed, words: ChangeWords): readonly string[] {
-  const { heldUntil, reopenUntil = 0 } = course
-  if (heldUntil === undefined) return []
-  const t = words.changes.course
-  const sentence = reopenUntil >= heldUntil ? t.heldByStandstill : t.heldByOthers
-  return [sentence({ time: changeTime(heldUntil, words) })]
+/** Says why a count has failed. Returns no line for an election that has another status. */
+export function failureLines({ ending }: Pick<Changed, 'ending'>, words: ChangeWords): readonly string[] {
+  if (ending?.failedIn === undefined || ending.cause === undefined) return []
+  const { failed: t, reason } = words.changes
+  const [first = '', second = ''] = ending.cause.values.filter((value) => typeof value === 'string')
+  switch (ending.cause.code) {
+    case 'tooFewBallots':
+      return [t.tooFewBallots({ ballots: first, least: second })]
+    case 'countTimedOut':
+      return [t.countTimedOut]
+    case 'countGivenUp':
+      return [t.countGivenUp, reason({ reason: words.name(first) })]
+    default:
+      return [t.notComputed]
+  }
 }
 
 /** Returns a line for each standstill of the network during the voting. */

@@ -4,6 +4,7 @@ import {
   type Membership,
   membershipOf,
   provisionsOf,
+  releaseMsOf,
   type WithCompanion,
 } from '../../core/ledger/index.ts'
 import { type ChangeWords, changeTime } from './words.ts'
@@ -19,10 +20,24 @@ export function provisionLines(election: WithCompanion, words: ChangeWords): rea
     ...(withdrawals ? [t.withdrawals] : []),
   ]
   return [
+    ...countLines(election, words),
     ...(oneBallot ? [t.oneBallot] : []),
     ...(returnCodes ? [t.returnCodes] : []),
     ...powers,
     ...(powers.length === 0 ? [] : [t.signatures({ count: election.draft.registrarThreshold })]),
+  ]
+}
+
+function countLines(election: WithCompanion, { changes, format }: ChangeWords): readonly string[] {
+  const t = changes.provisions
+  const { paper, release, releaseMs, countMs, leastBallots } = provisionsOf(election)
+  const wait = { duration: format.duration(releaseMsOf(election)) }
+  return [
+    ...(paper === undefined ? [] : [paper ? t.paper : t.noPaper]),
+    ...(release ? [t.release(wait)] : []),
+    ...(!release && releaseMs !== undefined ? [t.longestWait(wait)] : []),
+    ...(leastBallots === undefined ? [] : [t.leastBallots({ count: format.number(leastBallots) })]),
+    ...(countMs === undefined ? [] : [t.longestCount({ duration: format.duration(countMs) })]),
   ]
 }
 

@@ -16,12 +16,12 @@ import {
   recount,
   statusOf,
   verifyPoll,
-  votersOnPaper,
 } from '../../core/ledger/index.ts'
 import { encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE } from '../limits.ts'
 import { askProved, electionCheck, type Reader, readElection } from '../reads.ts'
+import { paperFigures } from '../records/figures.ts'
 import { gapInSum } from '../result/figures.ts'
 import type { CertifiedElection, CertifiedPoll, Electorate } from '../types.ts'
 
@@ -163,8 +163,5 @@ function sumOf([first, ...others]: readonly Counts[]): Counts | undefined {
 
 /** Says what a poll's sum lacks of an electorate. */
 export function gapOf({ read: { record } }: Pick<Electorate, 'read'>): ReturnType<typeof gapInSum> {
-  return gapInSum({
-    result: record.result,
-    paper: { struck: votersOnPaper(record), totals: agreedTotals(record) },
-  })
+  return gapInSum({ result: record.result, paper: paperFigures(record) })
 }

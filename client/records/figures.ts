@@ -10,10 +10,13 @@ import {
   type ElectionRecord,
   eligibleOf,
   hasFinalTally,
+  hasResult,
+  isBeforeCount,
   madeChanges,
   type PaperDetails,
   type PaperTotals,
   pollIdIn,
+  provisionsOf,
   resultOf,
   undecidedStrikes,
   votersOnPaper,
@@ -23,10 +26,12 @@ import {
 import { readDescription } from '../questions/translations.ts'
 import {
   type Figures,
+  type Finality,
   type Gap,
   hasExcessBallots,
   lacksPaperDetails,
   lacksPaperTotals,
+  mayCountTwice,
   type PaperFigures,
 } from '../result/figures.ts'
 import { dependsOnEligible } from '../rules/index.ts'
@@ -54,7 +59,16 @@ export function recordFigures(record: ElectionRecord): Figures {
     ...(paper && { paper }),
     ...(withdrawn.length > 0 && { withdrawn }),
     ...statedRules(draft, record.companion === undefined ? undefined : companionOf(record)),
+    ...declaredFigures(record),
   }
+}
+
+function declaredFigures(record: ElectionRecord): Pick<Figures, 'finality' | 'lots'> {
+  if (record.ending === undefined || !hasResult(record)) return {}
+  const { declaration } = record.ending
+  if (declaration === undefined) return { finality: { status: 'provisional' } }
+  const { time, reason, lots } = declaration
+  return { finality: { status: 'declared', time, remark: reason }, ...(lots.length > 0 && { lots }) }
 }
 
 function byPlaceOnBallot(one: Withdrawal, other: Withdrawal): number {
@@ -99,19 +113,23 @@ export function splitVotes(
   }
 }
 
-function paperFigures(record: ElectionRecord): PaperFigures | undefined {
-  const { paper, tickets, changes } = record
+/** Returns the figures of voting on paper; undefined if the record shows no sign of it. */
+export function paperFigures(record: ElectionRecord): PaperFigures | undefined {
+  const { paper, tickets, changes, ending } = record
   const struck = votersOnPaper(record)
   // A record also has the field `paper` if it only counts the ballots of revoked credentials.
   const isUsed = paper !== undefined && (paper.named > 0 || paper.totals.length > 0 || tickets !== undefined)
-  if (!isUsed && struck === 0) return undefined
   const totals = agreedTotals(record)
+  const isExpected = provisionsOf(record).paper === true
+  // Half-signed strikes lapse, so from the count on only the ledger's note about them holds.
+  const undecided =
+    ending === undefined || isBeforeCount(record) ? undecidedStrikes(record) : (ending.unfinishedStrikes ?? 0)
+  if (!isUsed && !isExpected && totals === undefined && struck + undecided === 0) return undefined
   const revoked = madeChanges(record).filter(({ hadBallot }) => hadBallot).length
   const leftOut = hasFinalTally(record)
     ? (paper?.leftOut ?? 0) - (changes?.leftOut ?? 0)
     : (paper?.withdrawn ?? 0) - revoked
   const offRoll = tickets?.absent ?? 0
-  const undecided = undecidedStrikes(record)
   const isRestated =
     totals && paper?.totals.some((one) => one.number > 1 || !areSameTotals(one.totals, totals))
   return {
@@ -121,6 +139,8 @@ function paperFigures(record: ElectionRecord): PaperFigures | undefined {
     leftOut,
     ...(totals && { totals }),
     ...(isRestated && { isRestated }),
+    ...(isExpected && { isExpected }),
+    ...(ending?.unfinishedStrikes !== undefined && { isCutOff: true }),
   }
 }
 
@@ -137,13 +157,16 @@ export function addFigures(electorates: readonly Figures[]): Figures | undefined
   const all = electorates.filter(({ result }) => result !== undefined)
   const [first, ...others] = all
   if (first === undefined) return undefined
-  const { gap: _, isPart, ...shared } = first
+  const { gap: _, isPart, finality: __, lots, ...shared } = first
+  const finality = pollFinality(all)
   const gap = pollGap(electorates)
   const add = (of: (figures: Figures) => number): number => all.reduce((sum, one) => sum + of(one), 0)
   const weigh = (of: (figures: Figures) => bigint): bigint => all.reduce((sum, one) => sum + of(one), 0n)
   return {
     ...shared,
     ...(gap && { gap }),
+    ...(finality && { finality }),
+    ...(lots && areAlike(all, (one) => one.lots) && { lots }),
     ...(isPart && all.length < electorates.length && { isPart }),
     result: others.reduce((sum, one) => addCounts(sum, one.result ?? []), first.result ?? []),
     // Pool the rankings and grades. Most counting methods need all ballots together, because partial results
@@ -163,15 +186,28 @@ export function addFigures(electorates: readonly Figures[]): Figures | undefined
   }
 }
 
+function areAlike(electorates: readonly Figures[], part: (figures: Figures) => unknown): boolean {
+  return new Set(electorates.map((one) => JSON.stringify(part(one)))).size === 1
+}
+
+/** A poll's result is declared once that of each electorate is. */
+function pollFinality(electorates: readonly Figures[]): Finality | undefined {
+  const all = electorates.map(({ finality }) => finality)
+  if (all.includes(undefined) && !all.some((one) => one?.status === 'provisional')) return undefined
+  const declared = all.filter((one) => one?.status === 'declared')
+  if (declared.length < all.length) return { status: 'provisional' }
+  return declared.reduce((last, one) => (one.time > last.time ? one : last))
+}
+
 function pollGap(electorates: readonly Figures[]): Gap | undefined {
   const faulty = electorates.find(({ gap }) => gap !== undefined && gap !== 'part-of-poll')
   if (faulty !== undefined) return faulty.gap
-  if (new Set(electorates.map(({ rules }) => JSON.stringify(rules))).size > 1) return 'other-rules'
+  if (!areAlike(electorates, ({ rules }) => rules)) return 'other-rules'
   if (electorates.some(({ result }) => result === undefined)) return 'electorates'
-  if (new Set(electorates.map(({ withdrawn }) => JSON.stringify(withdrawn))).size > 1)
-    return 'other-candidates'
+  if (!areAlike(electorates, ({ withdrawn }) => withdrawn)) return 'other-candidates'
   if (electorates.some(lacksPaperTotals)) return 'paper'
-  return hasExcessBallots(electorates) ? 'paper-weight' : undefined
+  if (hasExcessBallots(electorates)) return 'paper-weight'
+  return electorates.some(mayCountTwice) ? 'strikes' : undefined
 }
 
 /** Adds up the figures of a certified poll, as {@link addFigures} does. */
@@ -207,6 +243,7 @@ function addPaper(all: readonly Figures[]): PaperFigures {
     undecided: papers.reduce((sum, { undecided }) => sum + undecided, 0),
     leftOut: papers.reduce((sum, { leftOut }) => sum + leftOut, 0),
     ...(papers.some(({ isRestated }) => isRestated) && { isRestated: true }),
+    ...(papers.some(({ isExpected }) => isExpected) && { isExpected: true }),
     ...(first && {
       ...(isUnfinished && { isUnfinished }),
       totals: {

@@ -4,7 +4,7 @@
  */
 import type { AnyQuestion, Counts } from '../../core/election/index.ts'
 import type { Organiser, Rules } from '../../core/election/rules/index.ts'
-import type { PaperTotals, Withdrawal } from '../../core/ledger/index.ts'
+import type { Lot, PaperTotals, Withdrawal } from '../../core/ledger/index.ts'
 import type { Numbers } from '../counting/counted.ts'
 
 /** The figures of an election, or the sum of several elections with the same questions. */
@@ -39,13 +39,23 @@ export interface Figures {
   readonly gap?: Gap
   /** Set if the rules are those of a poll, but the figures lack some of its electorates. */
   readonly isPart?: true
+  /** The lots of the declaration. Set them to see what a declaration would decide. */
+  readonly lots?: readonly Lot[]
+  /** Missing without a result, in an archive's figures, and before protocol version 5. */
+  readonly finality?: Finality
 }
+
+/** Whether a result can still change. `remark` is the registrars' own text, and may be empty. */
+export type Finality =
+  | { readonly status: 'provisional' }
+  | { readonly status: 'declared'; readonly time: number; readonly remark: string }
 
 /**
  * The reason why a verdict is withheld:
  * - `paper`: the count of the paper ballots is missing.
  * - `paper-turnout`: paper ballots and struck-off voters differ in number, and the quorum depends on that.
  * - `paper-weight`: paper and electronic ballots together exceed the voters, in number or in weight.
+ * - `strikes`: the count began while strikes were missing, and paper ballots exceed the struck-off voters.
  * - `rules`: the election names a companion, but the companion is missing.
  * - `part-of-poll`: the figures are those of one electorate of a poll.
  * - `electorates`: an electorate of the poll has no result.
@@ -58,6 +68,7 @@ export type Gap =
   | 'paper'
   | 'paper-turnout'
   | 'paper-weight'
+  | 'strikes'
   | 'rules'
   | 'part-of-poll'
   | 'electorates'
@@ -88,18 +99,28 @@ export interface PaperFigures {
   readonly isUnfinished?: true
   /** Set if `totals` may have replaced others: a registrar has stated totals again, or different ones. */
   readonly isRestated?: true
+  /** Set if the draft says that there are paper ballots. A verdict then needs totals, even if they are zero. */
+  readonly isExpected?: true
+  /** Set if the deadline began the count while the `undecided` strikes were missing. */
+  readonly isCutOff?: true
 }
 
-type WithPaper = { readonly paper?: { readonly struck: number; readonly totals?: PaperFigures['totals'] } }
+type WithPaper = { readonly paper?: Pick<PaperFigures, 'struck' | 'totals' | 'isExpected'> | undefined }
 
 /** Whether people voted on paper. */
 export function hasPaperBallots({ paper }: WithPaper): boolean {
   return paper !== undefined && (paper.struck > 0 || (paper.totals?.ballots ?? 0) > 0)
 }
 
-/** Whether people voted on paper, but the registrars have not agreed on the totals of the paper ballots. */
+/** Whether there are or may be paper ballots, but the registrars have not agreed on their totals. */
 export function lacksPaperTotals(figures: WithPaper): boolean {
-  return hasPaperBallots(figures) && figures.paper?.totals === undefined
+  const { isExpected = false, totals } = figures.paper ?? {}
+  return (isExpected || hasPaperBallots(figures)) && totals === undefined
+}
+
+/** Whether voters whose strikes came too late may count both electronically and on paper. */
+export function mayCountTwice({ paper }: Pick<Figures, 'paper'>): boolean {
+  return paper?.isCutOff === true && (paper.totals?.ballots ?? 0) > paper.struck
 }
 
 /** Says what a poll's sum lacks of one electorate; undefined if it has all its votes. */
@@ -108,9 +129,11 @@ export function gapInSum(figures: WithPaper & { readonly result?: unknown }): 'r
   return lacksPaperTotals(figures) ? 'paper' : undefined
 }
 
-/** Whether people voted on paper, but the agreed totals have no rankings, invalid ballots and weight. */
+/** Whether the paper totals are missing, or have no rankings, invalid ballots and weight. */
 export function lacksPaperDetails(figures: Pick<Figures, 'paper'>): boolean {
-  return hasPaperBallots(figures) && figures.paper?.totals?.details === undefined
+  return (
+    lacksPaperTotals(figures) || (hasPaperBallots(figures) && figures.paper?.totals?.details === undefined)
+  )
 }
 
 /**

@@ -23,6 +23,7 @@ import {
   type Gap,
   hasExcessBallots,
   lacksPaperDetails,
+  mayCountTwice,
   type NumbersResult,
   resultModel,
   statedEligible,
@@ -38,6 +39,7 @@ const NO_VERDICT: NoVerdict = { kind: 'none', status: 'none', equal: [] }
 interface Setting {
   readonly rule: QuestionRule
   readonly withdrawn: readonly Withdrawal[]
+  readonly lot: readonly number[] | undefined
   /** Replaces the question's verdict. */
   readonly obstacle: NoDecision | NoVerdict | undefined
   /** The total weight of all ballots, of the invalid ballots, and of the eligible voters. */
@@ -58,6 +60,7 @@ export function decide(figures: Figures, source: 'network' | 'archive' = 'networ
     const setting: Setting = {
       rule: rules?.questions[i] ?? { kind: 'none' },
       withdrawn: (figures.withdrawn ?? []).filter((one) => one.question === i),
+      lot: figures.lots?.find((one) => one.question === i)?.order,
       obstacle,
       ballots: result.base?.votes,
       invalid: hasPaperVotes ? paper?.totals?.details?.invalid[i] : 0n,
@@ -70,6 +73,7 @@ export function decide(figures: Figures, source: 'network' | 'archive' = 'networ
     questions,
     ...(rules && { rules }),
     ...(result.isTallied && gap === undefined && quorum && { quorum }),
+    ...(figures.finality && { finality: figures.finality }),
     mayLackPaper: source === 'archive',
     isPaperUnfinished: paper?.isUnfinished === true,
     isPaperRestated: paper?.isRestated === true,
@@ -117,6 +121,7 @@ function gapOf(figures: Figures, result: ElectionResult, quorum: QuorumFigures |
   if (figures.gap !== undefined) return figures.gap
   if (result.lacksPaperTotals) return 'paper'
   if (hasExcessBallots([figures])) return 'paper-weight'
+  if (mayCountTwice(figures)) return 'strikes'
   if (figures.rules === undefined) return undefined
   if (lacksPaperDetails(figures)) return 'paper'
   if (figures.roll === undefined || result.base === undefined) return 'unverified'
@@ -172,7 +177,11 @@ function validVotes(result: VotesResult, { rule, ballots, invalid }: Setting): b
   return ballots - invalid - (rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n)
 }
 
-function verdictOn(result: VotesResult, { rule, withdrawn }: Setting, bases: Bases): DecidedVotes['verdict'] {
+function verdictOn(
+  result: VotesResult,
+  { rule, withdrawn, lot }: Setting,
+  bases: Bases,
+): DecidedVotes['verdict'] {
   // A withdrawn answer cannot win, just like one without votes. Its votes stay in the bases.
   const gone = withdrawnAnswers(withdrawn)
   const votes = answerRows(result).map(({ sum }, answer) => (gone.includes(answer) ? 0n : sum))
@@ -180,11 +189,11 @@ function verdictOn(result: VotesResult, { rule, withdrawn }: Setting, bases: Bas
     case 'motion':
       return decideMotion(rule, votes, bases)
     case 'seats':
-      return electAnswers(rule, votes, bases)
+      return electAnswers({ ...rule, lot }, votes, bases)
     case 'lists':
-      return apportionSeats(rule, listVotes(result, withdrawn))
+      return apportionSeats({ ...rule, lot }, listVotes(result, withdrawn))
     case 'budget':
-      return fundProjects(rule, votes)
+      return fundProjects({ ...rule, lot }, votes)
     case 'none':
     case 'ranked': {
       const groups = groupsByVotes(votes, 1n).filter(({ length }) => length > 1)

@@ -12,10 +12,11 @@ export {
   isExchange,
   publishedCount,
 } from './json.ts'
+export { type OpenTie, openTies, withLot } from './lots.ts'
 export * from './result-rows.ts'
 export { answerRows } from './rows.ts'
 export { type Sentences, verdictSentences } from './sentences.ts'
 export type * from './types.ts'
-export { resultView, turnoutShare } from './view.ts'
+export { finalityLines, resultView, turnoutShare } from './view.ts'
 export type * from './view-types.ts'
 export { countWordsOf, ENGLISH_VERDICTS, type VerdictTexts, type VerdictWords } from './words.ts'

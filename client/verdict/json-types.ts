@@ -24,6 +24,12 @@ export interface ElectionDecision {
   }
   /** True for an archive, whose decision holds only if nobody voted on paper. */
   readonly mayLackPaper: boolean
+  /** A declared result never changes. Missing for an archive, and before protocol version 5. */
+  readonly finality?: 'provisional' | 'declared'
+  /** The time of the declaration, in ISO 8601. */
+  readonly declaredAt?: string
+  /** The registrars' remark in their declaration. May be empty. */
+  readonly remark?: string
 }
 
 /** An answer, list or candidate. Numbers begin at 0 in the draft's order, and the blank vote has none. */
@@ -79,8 +85,10 @@ export interface DecidedTie {
   readonly seats?: number
   /** For rankings and grades, the step of the count in which the tie occurred. */
   readonly about?: string
-  /** The answers that the rule for ties chose; in an exclusion they drop out. Missing in an open tie. */
+  /** The answers that the rule or a lot chose; in an exclusion they drop out. Missing in an open tie. */
   readonly chosen?: readonly NamedAnswer[]
+  /** Set if the lot in the declaration chose them. */
+  readonly isByLot?: true
 }
 
 /** The seats of a list. Its candidates are numbered within the list. */

@@ -1,5 +1,6 @@
 /** Turns a decision into data for programs. */
 
+import { isoTime } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import type { Hurdle, ListsVerdict, SeatsVerdict } from '../../core/election/verdict/index.ts'
 import { blankIn, type Counted } from '../counting/counted.ts'
@@ -20,14 +21,14 @@ import { ENGLISH_VERDICTS } from './words.ts'
 
 type Fields = Partial<QuestionDecision>
 
-interface NumberedTie extends Pick<DecidedTie, 'seats' | 'about'> {
+interface NumberedTie extends Pick<DecidedTie, 'seats' | 'about' | 'isByLot'> {
   readonly answers: readonly number[]
   readonly chosen?: readonly number[]
 }
 
 /** Returns the decision of a tallied election as plain data. */
 export function decisionJson(decision: Decision): ElectionDecision {
-  const { quorum, turnout, mayLackPaper } = decision
+  const { quorum, turnout, mayLackPaper, finality } = decision
   const view = resultView(decision, ENGLISH_VERDICTS)
   return {
     questions: decision.questions.map((one, i) => {
@@ -59,6 +60,8 @@ export function decisionJson(decision: Decision): ElectionDecision {
       sentences: view.turnout,
     },
     mayLackPaper,
+    ...(finality && { finality: finality.status }),
+    ...(finality?.status === 'declared' && { declaredAt: isoTime(finality.time), remark: finality.remark }),
   }
 }
 
@@ -169,11 +172,12 @@ function named(numbers: readonly number[], names: readonly string[]): readonly N
 }
 
 function namedTies(ties: readonly NumberedTie[], names: readonly string[]): readonly DecidedTie[] {
-  return ties.map(({ answers, seats, about, chosen }) => ({
+  return ties.map(({ answers, seats, about, chosen, isByLot }) => ({
     answers: named(answers, names),
     ...(seats !== undefined && { seats }),
     ...(about !== undefined && { about }),
     ...(chosen && { chosen: named(chosen, names) }),
+    ...(isByLot && { isByLot }),
   }))
 }
 

@@ -130,7 +130,8 @@ function brokenTieLines(
   { verdict: t }: VerdictWords,
 ): readonly string[] {
   if (tie?.chosen === undefined) return []
-  return [t.tied({ names: names(tie.answers), count: tie.seats }), t.tieDecided({ names: names(tie.chosen) })]
+  const decided = tie.isByLot ? t.lotDecided : t.tieDecided
+  return [t.tied({ names: names(tie.answers), count: tie.seats }), decided({ names: names(tie.chosen) })]
 }
 
 function hurdleLines(
@@ -159,16 +160,14 @@ function budgetSentences(
   const headline = funded.length === 0 ? [] : [t.funded({ names: names(funded) })]
   if (status === 'nobody') headline.push(t.noneFunded)
   const reasons: string[] = []
-  for (const { answers, chosen } of ties) {
+  for (const { answers, chosen, isByLot } of ties) {
     const tied = t.projectsTied({ names: names(answers) })
     if (chosen === undefined) {
       headline.push(tied)
       reasons.push(t.tieOpen)
-    } else
-      reasons.push(
-        tied,
-        chosen.length === 0 ? words.rules.tooCostly.stop : t.tieDecided({ names: names(chosen) }),
-      )
+    } else if (chosen.length > 0)
+      reasons.push(tied, (isByLot ? t.lotDecided : t.tieDecided)({ names: names(chosen) }))
+    else reasons.push(tied, ...(isByLot ? [t.lotTooCostly] : []), words.rules.tooCostly.stop)
   }
   return {
     headline,

@@ -3,6 +3,7 @@ import { compareVotes } from '../../core/election/verdict/index.ts'
 import { sideOf } from '../format/shares.ts'
 import { type Amounts, amountsOf, barPercent, type ResultRow, rowCells, rowName } from '../result/index.ts'
 import { amountText, majoritiesOf } from '../rules/index.ts'
+import { openTieOf } from './lots.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
 import type { DecidedVotes, Decision } from './types.ts'
 import type { VotesRow, VotesTable } from './view-types.ts'
@@ -109,9 +110,9 @@ function answerMark(
   { verdict: { marks } }: VerdictWords,
 ): Mark {
   if (withdrawnAnswers(withdrawn).includes(answer)) return { mark: marks.withdrawn, isWinner: false }
-  const openTie =
-    verdict.status === 'tied' ? (verdict.kind === 'budget' ? verdict.ties.at(-1) : verdict.tie) : undefined
-  const others = openTie?.answers.includes(answer) === true ? { mark: marks.tied, isWinner: false } : UNMARKED
+  const others = openTieOf(verdict)?.answers.includes(answer)
+    ? { mark: marks.tied, isWinner: false }
+    : UNMARKED
   switch (verdict.kind) {
     case 'motion':
       return { isWinner: verdict.status === 'carried' && rule.kind === 'motion' && rule.yes === answer }

@@ -9,7 +9,7 @@ import type {
 } from '../../core/election/verdict/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import type { Counted } from '../counting/counted.ts'
-import type { ElectionResult, Gap, NumbersResult, VotesResult } from '../result/index.ts'
+import type { ElectionResult, Finality, Gap, NumbersResult, VotesResult } from '../result/index.ts'
 import type { BaseName } from '../rules/index.ts'
 
 export interface Decision extends ElectionResult {
@@ -17,6 +17,8 @@ export interface Decision extends ElectionResult {
   readonly rules?: Rules
   /** Missing if the rules have no quorum, or if the verdict is withheld. */
   readonly quorum?: QuorumFigures
+  /** Missing without a result, for an archive, and before protocol version 5. */
+  readonly finality?: Finality
   /** Whether the figures come from an archive, which cannot show that people voted on paper. */
   readonly mayLackPaper: boolean
   /** Whether a poll's sum has the paper ballots of only some electorates. */

@@ -2,6 +2,8 @@
 import type { CountPart } from '../counting/parts.ts'
 
 export interface ResultView {
+  /** Says that the result is provisional, or when it was declared. Empty before protocol version 5. */
+  readonly finality: readonly string[]
   readonly questions: readonly QuestionView[]
   /** Sentences about the turnout and the quorum. */
   readonly turnout: readonly string[]

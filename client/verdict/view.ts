@@ -15,9 +15,22 @@ type Content = Omit<QuestionView, 'question' | 'rule'>
 /** Returns a tallied election's result, ready to be drawn in the language of `words`. */
 export function resultView(decision: Decision, words: VerdictWords): ResultView {
   return {
+    finality: finalityLines(decision, words),
     questions: decision.questions.map((question) => questionView(question, decision, words)),
     turnout: turnoutLines(decision, words),
   }
+}
+
+/** Says that a result is provisional, or when it was declared. The registrars' remark has a line of its own. */
+export function finalityLines(
+  { finality }: Pick<Decision, 'finality'>,
+  { verdict: t, format, name, timeZone }: VerdictWords,
+): readonly string[] {
+  if (finality === undefined) return []
+  if (finality.status === 'provisional') return [t.provisional]
+  const { time, remark } = finality
+  const declared = t.declared({ time: format.timeWithZone(time, timeZone) })
+  return remark === '' ? [declared] : [declared, t.remark({ remark: name(remark) })]
 }
 
 function questionView(one: DecidedQuestion, decision: Decision, words: VerdictWords): QuestionView {

@@ -9,6 +9,8 @@ export type VerdictTexts = Texts
 export interface VerdictWords extends RuleWords {
   readonly verdict: VerdictTexts
   readonly counting: CountTexts
+  /** The zone in which the time of a declaration is written. The default is this device's own. */
+  readonly timeZone?: string | undefined
 }
 
 /** English for terminals and spreadsheets: numbers are not grouped, and names get no direction marks. */

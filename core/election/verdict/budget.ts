@@ -1,6 +1,6 @@
 /** Funds the projects of a participatory budget in the order of their votes. */
 import type { BudgetRule } from '../rules/index.ts'
-import { groupsByVotes } from './ties.ts'
+import { groupsByVotes, type SeatTie, type WithLot, winningOrder, wonBy } from './ties.ts'
 
 export interface BudgetVerdict {
   readonly kind: 'budget'
@@ -11,13 +11,13 @@ export interface BudgetVerdict {
   readonly spent: number
   readonly left: number
   /** Projects with equal votes that the money did not cover together. An open tie has no `chosen`. */
-  readonly ties: readonly { readonly answers: readonly number[]; readonly chosen?: readonly number[] }[]
+  readonly ties: readonly Omit<SeatTie, 'seats'>[]
   /** Projects with fewer votes than those of an open tie, which the count has not reached. */
   readonly undecided: readonly number[]
 }
 
 /** Funds projects from the votes for each. A project without a vote is never funded. */
-export function fundProjects(rule: BudgetRule, votes: readonly bigint[]): BudgetVerdict {
+export function fundProjects(rule: BudgetRule & WithLot, votes: readonly bigint[]): BudgetVerdict {
   const groups = groupsByVotes(votes, BigInt(rule.minimumVotes ?? 1))
   const isSkipping = rule.tooCostly === 'skip'
   const funded: number[] = []
@@ -30,7 +30,9 @@ export function fundProjects(rule: BudgetRule, votes: readonly bigint[]): Budget
   for (const [i, group] of groups.entries()) {
     const answers = isSkipping ? group.filter(fits) : group
     const isTie = answers.some(fits) && costOf(rule, answers) > left()
-    if (isTie && rule.tieOrder === undefined) {
+    // A lot orders only the projects of a tie, whereas the rule's own order also lists the other ones.
+    const inOrder = isTie || rule.tieOrder !== undefined ? winningOrder(answers, rule) : answers
+    if (inOrder === undefined) {
       ties.push({ answers })
       return verdict(
         'tied',
@@ -42,10 +44,9 @@ export function fundProjects(rule: BudgetRule, votes: readonly bigint[]): Budget
           : [],
       )
     }
-    const inOrder = rule.tieOrder?.filter((project) => answers.includes(project)) ?? answers
     const chosen = fundInOrder(rule, inOrder, left())
     funded.push(...chosen)
-    if (isTie) ties.push({ answers, chosen })
+    if (isTie) ties.push({ answers, ...wonBy(chosen, rule) })
     if (!isSkipping && chosen.length < answers.length) break
   }
   return verdict(funded.length === 0 ? 'nobody' : 'funded')

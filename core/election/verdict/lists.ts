@@ -15,6 +15,7 @@ import {
   seatGroups,
   statusOf,
   undecidedSeats,
+  type WithLot,
 } from './ties.ts'
 
 export interface ListVotes {
@@ -54,7 +55,7 @@ export interface ListsVerdict {
 }
 
 /** Shares the seats among lists, and each list's seats among its candidates. */
-export function apportionSeats(rule: ListsRule, lists: readonly ListVotes[]): ListsVerdict {
+export function apportionSeats(rule: ListsRule & WithLot, lists: readonly ListVotes[]): ListsVerdict {
   const total = sumOf(lists.map(({ votes }) => votes))
   const hurdle = rule.threshold && hurdleOf({ ...rule.threshold, base: 'valid' }, total)
   const admitted = lists.map(({ votes, isWithdrawn }) =>
@@ -85,8 +86,12 @@ export function apportionSeats(rule: ListsRule, lists: readonly ListVotes[]): Li
  * Apportions seats so that no list gets more than its size. A list that would get more, even if only by
  * winning a tie, seats all its candidates. The other lists then share the other seats anew.
  */
-function apportionUpTo(rule: ListsRule, votes: readonly bigint[], sizes: readonly number[]): Seated {
-  const { tieOrder: _, ...withOpenTies } = rule
+function apportionUpTo(
+  rule: ListsRule & WithLot,
+  votes: readonly bigint[],
+  sizes: readonly number[],
+): Seated {
+  const { tieOrder: _, lot: __, ...withOpenTies } = rule
   const outcome = apportion(withOpenTies, votes)
   const seats = seatsByList(outcome, votes.length)
   const tied = outcome.tie?.answers ?? []
@@ -98,7 +103,7 @@ function apportionUpTo(rule: ListsRule, votes: readonly bigint[], sizes: readonl
   return { ...rest, seated: [...taken, ...rest.seated] }
 }
 
-function apportion(rule: ListsRule, votes: readonly bigint[]): Seated {
+function apportion(rule: ListsRule & WithLot, votes: readonly bigint[]): Seated {
   const total = sumOf(votes)
   if (total === 0n) return { seated: [] }
   if (rule.method !== 'largest-remainder')

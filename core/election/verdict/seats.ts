@@ -1,7 +1,7 @@
 /** Elects the answers with the most votes. */
 import type { SeatsRule } from '../rules/index.ts'
 import { type Bases, type Hurdle, hurdleOf } from './shares.ts'
-import { groupsByVotes, type SeatTie, seatGroups, statusOf, undecidedSeats } from './ties.ts'
+import { groupsByVotes, type SeatTie, seatGroups, statusOf, undecidedSeats, type WithLot } from './ties.ts'
 
 export interface SeatsVerdict {
   readonly kind: 'seats'
@@ -17,7 +17,11 @@ export interface SeatsVerdict {
 }
 
 /** Fills the seats from the votes for each answer. An answer without a vote is never elected. */
-export function electAnswers(rule: SeatsRule, votes: readonly bigint[], bases: Bases): SeatsVerdict {
+export function electAnswers(
+  rule: SeatsRule & WithLot,
+  votes: readonly bigint[],
+  bases: Bases,
+): SeatsVerdict {
   const hurdle = rule.majority && hurdleOf(rule.majority, bases[rule.majority.base])
   const outcome = seatGroups(groupsByVotes(votes, hurdle?.needed ?? 1n), rule.seats, rule)
   const { seated, tie } = outcome

@@ -8,6 +8,14 @@ export interface SeatTie {
   readonly seats: number
   /** The answers that took the seats by the rule for ties. Missing if the tie is open. */
   readonly chosen?: readonly number[]
+  /** Set if a lot chose them, because the rules leave the tie open. */
+  readonly isByLot?: true
+}
+
+/** A rule, and the lot that was drawn for the ties which it leaves open. */
+export interface WithLot extends TieRule {
+  /** Tied answers, in the order in which they win. It decides a tie only if it names all answers of that tie. */
+  readonly lot?: readonly number[] | undefined
 }
 
 /** The answer that takes each seat. The seats of an open tie are not among them. */
@@ -27,21 +35,31 @@ export function groupsByVotes(votes: readonly bigint[], minimum: bigint): readon
   return groups.filter(([answer]) => votes[answer!]! >= minimum)
 }
 
+/** Returns tied answers in the order in which they win; undefined if the tie stays open. */
+export function winningOrder(
+  answers: readonly number[],
+  { tieOrder, lot }: WithLot,
+): readonly number[] | undefined {
+  const order = (tieOrder ?? lot)?.filter((answer) => answers.includes(answer))
+  return answers.every((answer) => order?.includes(answer)) ? order : undefined
+}
+
+/** Returns the fields of a tie that these answers have won. */
+export function wonBy(chosen: readonly number[], { tieOrder }: TieRule): Pick<SeatTie, 'chosen' | 'isByLot'> {
+  return tieOrder === undefined ? { chosen, isByLot: true } : { chosen }
+}
+
 /** Fills seats from groups of answers with equal claims, the strongest group first. */
-export function seatGroups(
-  groups: Iterable<readonly number[]>,
-  seats: number,
-  { tieOrder }: TieRule,
-): Seated {
+export function seatGroups(groups: Iterable<readonly number[]>, seats: number, rule: WithLot): Seated {
   const seated: number[] = []
   for (const answers of groups) {
     const left = seats - seated.length
     if (left === 0) break
     if (answers.length > left) {
-      const chosen = tieOrder?.filter((answer) => answers.includes(answer)).slice(0, left)
+      const chosen = winningOrder(answers, rule)?.slice(0, left)
       return {
         seated: [...seated, ...(chosen ?? [])],
-        tie: { answers, seats: left, ...(chosen && { chosen }) },
+        tie: { answers, seats: left, ...(chosen && wonBy(chosen, rule)) },
       }
     }
     seated.push(...answers)

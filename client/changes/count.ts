@@ -1,0 +1,92 @@
+/** Writes why the count of a closed election waits, and the figures that registrars check before it begins. */
+import { awaitsCount, type ElectionRecord, type WithStatus } from '../../core/ledger/index.ts'
+import type { Reconciliation } from '../result/index.ts'
+import { type ChangeWords, changeTime } from './words.ts'
+
+/** A figure of the reconciliation, ready to be drawn. */
+export interface ReconciliationRow {
+  readonly name: keyof ChangeWords['changes']['reconciliation']['rows']
+  readonly label: string
+  readonly value: string
+}
+
+export interface ReconciliationView {
+  readonly heading: string
+  readonly rows: readonly ReconciliationRow[]
+  /** The figures that do not fit together. Draw them as warnings. */
+  readonly doubts: readonly string[]
+  /** Whether the count is released, why it waits, and until when. */
+  readonly lines: readonly string[]
+}
+
+/** Returns a reconciliation in words. The rows about paper are left out if there is no sign of paper. */
+export function reconciliationView(figures: Reconciliation, words: ChangeWords): ReconciliationView {
+  const { changes, format } = words
+  const t = changes.reconciliation
+  const { eligible, cast, counting, leastBallots, struckOff, halfSigned, paperBallots, releasedAt } = figures
+  const row = (name: ReconciliationRow['name'], value: number | string | undefined): ReconciliationRow[] =>
+    value === undefined
+      ? []
+      : [{ name, label: t.rows[name], value: typeof value === 'string' ? value : format.number(value) }]
+  const hasPaper = figures.lacksPaperTotals || paperBallots !== undefined || struckOff + halfSigned > 0
+  const paper = [
+    ...row('struckOff', struckOff),
+    ...row('waitingTickets', figures.waitingTickets || undefined),
+    ...row('halfSigned', halfSigned),
+    ...row('paperBallots', paperBallots ?? t.notAgreed),
+  ]
+  return {
+    heading: t.heading,
+    rows: [
+      ...row('eligible', eligible),
+      ...row('cast', cast),
+      ...row('counting', counting),
+      ...row('leastBallots', leastBallots),
+      ...(hasPaper ? paper : []),
+    ],
+    doubts: doubtsOf(figures, words),
+    lines: [
+      ...(releasedAt === undefined ? [] : [t.released({ time: changeTime(releasedAt, words) })]),
+      ...awaitedLines(figures, words),
+    ],
+  }
+}
+
+function doubtsOf(
+  { struckOff, halfSigned, cutOffStrikes, paperBallots = struckOff }: Reconciliation,
+  { changes: { reconciliation: t }, format }: ChangeWords,
+): readonly string[] {
+  const doubts: string[] = []
+  if (cutOffStrikes > 0) doubts.push(t.cutOff({ voters: format.number(cutOffStrikes) }))
+  else if (halfSigned > 0) doubts.push(t.unfinished({ voters: format.number(halfSigned) }))
+  if (paperBallots !== struckOff)
+    doubts.push(t.differs({ ballots: format.number(paperBallots), voters: format.number(struckOff) }))
+  return doubts
+}
+
+/** Says why the count of a closed election waits, and what happens at its deadline. */
+export function awaitedLines(
+  { awaits, deadline }: Pick<Reconciliation, 'awaits' | 'deadline'>,
+  words: ChangeWords,
+): readonly string[] {
+  if (awaits === undefined || deadline === undefined) return []
+  const t = words.changes
+  // The others may have later deadlines, and the counts begin together.
+  if (awaits === 'others') return [t.awaited.others]
+  const end = awaits === 'ballots' ? t.course.failsAt : t.course.deadline
+  return [t.awaited[awaits], end({ time: changeTime(deadline, words) })]
+}
+
+/** Says that the voting has ended and why the count waits, in any protocol version. Takes a record or summary. */
+export function waitLines(
+  election: Pick<ElectionRecord, 'course' | 'ending'> & WithStatus,
+  words: ChangeWords,
+): readonly string[] {
+  const { heldUntil: deadline, reopenUntil = 0 } = election.course ?? {}
+  if (deadline === undefined || !awaitsCount(election)) return []
+  const t = words.changes.course
+  const awaits = election.ending?.awaits
+  if (awaits !== undefined) return [t.closed, ...awaitedLines({ awaits, deadline }, words)]
+  const sentence = reopenUntil >= deadline ? t.heldByStandstill : t.heldByOthers
+  return [sentence({ time: changeTime(deadline, words) })]
+}

@@ -1,0 +1,69 @@
+/** Collects the figures that registrars compare with their own lists before they release a count. */
+import {
+  type Awaited,
+  agreedTotals,
+  awaitsCount,
+  type ElectionRecord,
+  eligibleOf,
+  lacksTotals,
+  provisionsOf,
+  undecidedStrikes,
+  unfinishedStrikes,
+  votersOnPaper,
+} from '../../core/ledger/index.ts'
+
+export interface Reconciliation {
+  /** The people who may vote; missing until the roll is accepted. */
+  readonly eligible?: number
+  /** All electronic ballots that were cast. */
+  readonly cast: number
+  /** The ballots that count: the last one of each voter who is neither struck off nor has a revoked code. */
+  readonly counting: number
+  /** The draft's minimum of `counting`, if it has one. */
+  readonly leastBallots?: number
+  /** The voters who are struck off, including `waitingTickets`. */
+  readonly struckOff: number
+  /** The struck-off voters whose tickets the trustees have yet to decrypt. Their ballots are still `counting`. */
+  readonly waitingTickets: number
+  /** The voters whose strike lacks signatures. */
+  readonly halfSigned: number
+  /** The number of strikes that were missing when the deadline began the count. */
+  readonly cutOffStrikes: number
+  /** The number of paper ballots, once the registrars agree on it. */
+  readonly paperBallots?: number
+  /** Whether a declaration must wait for paper totals. */
+  readonly lacksPaperTotals: boolean
+  /** Why the count has not begun. Set while the election is `closed`. */
+  readonly awaits?: Awaited
+  /** The time at which the wait ends at the latest. Set while the election is `closed` or `on-hold`. */
+  readonly deadline?: number
+  readonly isReleased: boolean
+  readonly releasedAt?: number
+}
+
+/** Returns the reconciliation of an election in any status. Strikes that have lapsed by `now` are left out. */
+export function reconciliationOf(record: ElectionRecord, now: number): Reconciliation {
+  const { ending, tickets } = record
+  const { awaits, release, unfinishedStrikes: cutOffStrikes = 0 } = ending ?? {}
+  const { leastBallots } = provisionsOf(record)
+  const [roll, totals] = [eligibleOf(record), agreedTotals(record)]
+  const waitingTickets = tickets?.waiting ?? 0
+  const deadline = awaitsCount(record) ? record.course?.heldUntil : undefined
+  return {
+    ...(roll && { eligible: roll.voters }),
+    cast: record.ballots,
+    counting: record.voted,
+    ...(leastBallots !== undefined && { leastBallots }),
+    struckOff: votersOnPaper(record) + waitingTickets,
+    waitingTickets,
+    halfSigned:
+      ending === undefined ? undecidedStrikes(record) : unfinishedStrikes(record, () => undefined, now),
+    cutOffStrikes,
+    ...(totals && { paperBallots: totals.ballots }),
+    lacksPaperTotals: lacksTotals(record),
+    ...(awaits && { awaits }),
+    ...(deadline !== undefined && { deadline }),
+    isReleased: release !== undefined,
+    ...(release && { releasedAt: release.time }),
+  }
+}

@@ -1,0 +1,41 @@
+/** Finds the ties for which registrars can draw a lot. Counts of rankings and grades break all their ties. */
+import type { SeatTie } from '../../core/election/verdict/index.ts'
+import type { Lot } from '../../core/ledger/index.ts'
+import { answerNames } from '../rules/index.ts'
+import type { Decision, Verdict } from './types.ts'
+
+/** A tie that neither the rules nor a lot decide. Questions and answers count from 0. */
+export interface OpenTie {
+  readonly question: number
+  readonly answers: readonly number[]
+  /** The name of each of `answers`. */
+  readonly names: readonly string[]
+  /** The number of seats for which the answers are tied. Missing for the projects of a budget. */
+  readonly seats?: number
+}
+
+/** Returns the tie that leaves a seat or a project undecided. A verdict has at most one. */
+export function openTieOf(
+  verdict: Verdict,
+): (Omit<SeatTie, 'seats'> & { readonly seats?: number }) | undefined {
+  if (verdict.status !== 'tied') return undefined
+  return verdict.kind === 'budget' ? verdict.ties.at(-1) : verdict.tie
+}
+
+/** Lists the open ties by question. In a budget, a further tie can appear once a lot has decided the first. */
+export function openTies({ questions }: Decision): readonly OpenTie[] {
+  return questions.flatMap((one, question) => {
+    const tie = openTieOf(one.verdict)
+    if (tie === undefined) return []
+    const { answers, seats } = tie
+    const names = answers.map((answer) => answerNames(one.question)[answer]!)
+    return [{ question, answers, names, ...(seats !== undefined && { seats }) }]
+  })
+}
+
+/** Adds the lot for one tie to those drawn before, in the form that a declaration needs: one for each question. */
+export function withLot(lots: readonly Lot[], { question, order }: Lot): readonly Lot[] {
+  const before = lots.find((one) => one.question === question)?.order ?? []
+  const joined = { question, order: [...before.filter((answer) => !order.includes(answer)), ...order] }
+  return [...lots.filter((one) => one.question !== question), joined].sort((a, b) => a.question - b.question)
+}

@@ -7,6 +7,7 @@ import { awaitedExchanges, missingNames, waitingText } from '../client/index.ts'
 import type { HeightReport } from '../consensus/index.ts'
 import { present, toHex } from '../core/base/index.ts'
 import {
+  type Awaited,
   convictionOf,
   type ElectionRecord,
   type ElectionStatus,
@@ -50,6 +51,15 @@ interface WaitingElection {
   readonly status: ElectionStatus
   readonly waiting: string
   readonly missing: readonly string[]
+}
+
+/** An election whose count waits after the closing. */
+interface ClosedElection {
+  readonly uuid: string
+  readonly name: string
+  readonly awaits: Awaited
+  /** The deadline of the wait, in milliseconds since 1970. It moves if the network stalls. */
+  readonly until: number
 }
 
 export interface Diagnostics {
@@ -98,6 +108,10 @@ export interface Diagnostics {
   readonly situations: readonly Situation[]
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   readonly elections: Readonly<Record<Phase, number>>
+  /** The number of elections with each status. Absent in the reports of older releases. */
+  readonly statuses?: Readonly<Record<ElectionStatus, number>>
+  /** Up to `MAX_WAITING_ELECTIONS` closed elections. Absent in the reports of older releases. */
+  readonly closedElections?: readonly ClosedElection[]
   /**
    * Up to `MAX_WAITING_ELECTIONS` elections that wait for trustees. Elections that are being decrypted come
    * first.
@@ -134,14 +148,27 @@ const NO_ELECTIONS: Readonly<Record<Phase, number>> = {
   abandoned: 0,
 }
 
+const NO_STATUSES: Readonly<Record<ElectionStatus, number>> = {
+  draft: 0,
+  frozen: 0,
+  open: 0,
+  'on-hold': 0,
+  closed: 0,
+  sorting: 0,
+  decrypting: 0,
+  tallied: 0,
+  declared: 0,
+  cancelled: 0,
+  abandoned: 0,
+  failed: 0,
+}
+
 export function diagnose(sources: Sources): Diagnostics {
   const { genesis, self, clock, chain, pool, agreement, sync, transport, heights, journal, recovery } =
     sources
   const state = chain.state()
   const consensus = agreement.current()?.report
   const records = elections(state)
-  const phases = { ...NO_ELECTIONS }
-  for (const { phase } of records) phases[phase]++
   const waitingElections = waitingElectionsOf(state, records)
   const vitals = vitalsOf(sources)
   const slow = heights.slow()
@@ -189,10 +216,25 @@ export function diagnose(sources: Sources): Diagnostics {
     checks: checksOf(vitals),
     situations,
     pool: { transactions: pool.size, bytes: pool.bytes, verifying: pool.verifying },
-    elections: phases,
+    ...electionsReport(records),
     waitingElections,
     waiting: situations.find(({ isWaiting }) => isWaiting)?.text ?? electionsWait(waitingElections),
   })
+}
+
+function electionsReport(
+  records: readonly ElectionRecord[],
+): Required<Pick<Diagnostics, 'elections' | 'statuses' | 'closedElections'>> {
+  const [phases, statuses] = [{ ...NO_ELECTIONS }, { ...NO_STATUSES }]
+  const closedElections: ClosedElection[] = []
+  for (const record of records) {
+    phases[record.phase]++
+    statuses[statusOf(record)]++
+    const [awaits, until] = [record.ending?.awaits, record.course?.heldUntil]
+    if (awaits !== undefined && until !== undefined && closedElections.length < MAX_WAITING_ELECTIONS)
+      closedElections.push({ uuid: record.draft.uuid, name: record.draft.name, awaits, until })
+  }
+  return { elections: phases, statuses, closedElections }
 }
 
 /**

@@ -14,7 +14,7 @@ import {
   SIGNATURE_BYTES,
   sign,
 } from '../../core/crypto/index.ts'
-import { provisionsOf } from '../../core/ledger/index.ts'
+import { provisionsOf, seatOf } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/keys/keys.ts'
 import { systemRandom } from '../../node/random.ts'
 import { OfficeError, usageError } from '../office/error.ts'
@@ -53,7 +53,7 @@ export async function createEnrolmentKey(
     )
   const { draft } = record
   const registrar = toHex(signingKey.publicKey)
-  if (!draft.registrars.some((key) => toHex(key) === registrar))
+  if (seatOf(record, signingKey.publicKey) < 0)
     throw new OfficeError(
       'unknown-registrar',
       `this key belongs to no registrar of election ${election}; ` +

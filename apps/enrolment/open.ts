@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Trust } from '../../client/index.ts'
 import { toHex, unicodeText } from '../../core/base/index.ts'
-import { statusOf } from '../../core/ledger/index.ts'
+import { isVoid } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/keys/keys.ts'
 import type { Logger } from '../../node/log.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
@@ -129,7 +129,7 @@ export async function openEnrolmentServer(
     const read = await askNetwork(settings, files, reporter, ({ client }) =>
       client.election(settings.election),
     )
-    return statusOf(read.record) === 'cancelled'
+    return isVoid(read.record)
   }
   return startEnrolmentServer(options, {
     cancellation: { ask },
@@ -170,8 +170,8 @@ async function factsFor(
   const kept = await keptFacts(data, election)
   for (let isTold = false; ; isTold = true) {
     const facts = await ask().catch((error: unknown) => {
-      const isCancelled = isFailure(error, 'election-cancelled')
-      if (kept === undefined || isCancelled) throw error
+      const isOver = isFailure(error, 'election-cancelled') || isFailure(error, 'election-abandoned')
+      if (kept === undefined || isOver) throw error
       logger.warn('no node of the network answers; the desk opens with what it knew before')
       return kept
     })

@@ -1,7 +1,8 @@
 /**
  * Decides when a height begins. A height begins when a block can take a waiting transaction, or when an
- * election is due to open or close. Otherwise it begins after `heartbeatMs`, so that the chain's time keeps
- * advancing, or when a rest ends (`../rest/rest.ts`). At most one height begins in each block interval.
+ * election is due to open, close or be counted. Otherwise it begins after `heartbeatMs`, so that the chain's
+ * time keeps advancing, or when a rest ends (`../rest/rest.ts`). At most one height begins in each block
+ * interval.
  *
  * The interval grows with the size of the last block. Every height costs each validator tens of messages,
  * signatures and durable writes. This overhead is negligible for a large block, but is most of the cost of a
@@ -10,6 +11,7 @@
  */
 import {
   type ElectionRecord,
+  hasOutdatedWait,
   liveElections,
   MAX_BLOCK_BYTES,
   nextTurnOf,
@@ -74,7 +76,8 @@ export class Pace {
 
   begin(height: number): void {
     this.#height = height
-    this.#dueAt = dueAt(liveElections(this.#dependencies.chain.state()))
+    const state = this.#dependencies.chain.state()
+    this.#dueAt = hasOutdatedWait(state) ? 0 : dueAt(liveElections(state))
     this.reconsider()
   }
 

@@ -117,9 +117,12 @@ export class Reviewer {
   /** Compares this node's latest outcome with the chain. Returns the work to verify next, if there is any. */
   #advance(record: ElectionRecord, count: Progress): ReviewedWork | undefined {
     const { accepted, waiting, arriving } = record.review!
-    const work = accepted[count.verified] ?? waiting[0] ?? arriving.find(({ kind }) => kind === 'result')
+    const isCounting = statusOf(record) === 'decrypting'
+    // A count that has failed keeps the work that was never accepted, but takes no findings on it.
+    const open = isCounting ? (waiting[0] ?? arriving.find(({ kind }) => kind === 'result')) : undefined
+    const work = accepted[count.verified] ?? open
     const { latest } = count
-    if (work === undefined && statusOf(record) !== 'decrypting') this.#counts.delete(record.draft.uuid)
+    if (work === undefined && !isCounting) this.#counts.delete(record.draft.uuid)
     if (work === undefined || latest === undefined || !isSameWork(latest.work, work)) return work
     if (work.outcome === undefined) this.#stateFinding(record, latest)
     else if (!equalBytes(outcomeRoot(work.outcome), outcomeRoot(latest.outcome)))

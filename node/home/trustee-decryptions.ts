@@ -52,7 +52,8 @@ export interface DecryptionOf {
  *   instead the SHA-256 of the sums and the shuffled ciphertexts.
  * - `ceremony`: it is the hash of the step's data (`../trustee/views.ts`).
  * - `tickets`: it is the SHA-256 of the batch's shuffled ciphertexts. But in a `WaitingDecryption` it is the
- *   SHA-256 of the exchange's uuid, because the operator allows all batches of an exchange at once.
+ *   SHA-256 of the exchange's uuid and the keys of any `successors`, because the operator allows all batches
+ *   of an exchange at once.
  */
 export interface Decryption extends DecryptionOf {
   readonly hash: string
@@ -79,10 +80,12 @@ export interface WaitingDecryption extends Omit<Decryption, 'at'> {
   readonly closedAt: string
   /**
    * Why the decryption waits for the operator. `few-voters`: the tally has fewer voters than
-   * `trusteeMinVoters`. `restored`: this home was restored from a backup after the election closed.
-   * `earlier-release`: an older release of psephos began the key ceremony.
+   * the minimum. `restored`: this home was restored from a backup after the election closed.
+   * `earlier-release`: an older release of psephos began the key ceremony. `successors`: see that field.
    */
-  readonly reason: 'few-voters' | 'restored' | 'earlier-release'
+  readonly reason: 'few-voters' | 'restored' | 'earlier-release' | 'successors'
+  /** For tickets: the registrars whom the draft does not name, but who may have signed for the tickets. */
+  readonly successors?: readonly { readonly name: string; readonly publicKey: string }[]
 }
 
 type ElectionOf = Omit<DecryptionOf, 'kind'>

@@ -1,7 +1,7 @@
 /**
  * Defines the metrics that are read from the node when `/metrics` is requested. Labels name only validators,
- * phases, queues and health checks, so the number of series stays small. No label names an election, a voter,
- * a peer or a client (T38), and no metric concerns the answers that voters choose (T36).
+ * phases, statuses, queues and health checks, so the number of series stays small. No label names an election,
+ * a voter, a peer or a client (T38), and no metric concerns the answers that voters choose (T36).
  */
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
@@ -154,6 +154,11 @@ const READINGS: Readonly<Record<string, Reading>> = {
     help: 'Elections by phase.',
     label: 'phase',
     read: ({ report }) => Object.entries(report.elections),
+  },
+  elections_by_status: {
+    help: 'Elections by status, which tells closed from open, declared from tallied, and failed from cancelled.',
+    label: 'status',
+    read: ({ report }) => Object.entries(report.statuses ?? {}),
   },
   elections_waiting_for_trustees: one(
     'Elections whose key or result waits for trustees.',

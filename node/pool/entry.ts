@@ -161,8 +161,8 @@ export function isAboutValidators(transaction: Transaction): boolean {
  *
  * For example, one voter's ballots share a slot. So do a trustee's transactions for one duty, and all
  * evidence against one validator. A validator's motions, approvals and acceptances have slots too. Rolls and
- * lists of struck-off voters have no slot, because each consists of many transactions. Drafts have none,
- * because only an administrator can send them.
+ * lists of struck-off voters have no slot, because each consists of many transactions. Drafts and requests
+ * have none, because only an administrator or registrar can send them, within its own share.
  */
 export function slotOf(transaction: Transaction, state: State): Slot | undefined {
   switch (transaction.kind) {

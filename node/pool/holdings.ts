@@ -4,10 +4,13 @@
  */
 import { assert } from '../../core/base/index.ts'
 import {
+  awaitsCount,
   type Decoded,
+  type ElectionRecord,
   electionRecord,
   isBeforeCount,
   isDraft,
+  provisionsOf,
   type Rejection,
   type Transaction,
 } from '../../core/ledger/index.ts'
@@ -212,13 +215,15 @@ export class Holdings {
     for (const { id } of transactions) this.#remove(id)
     slots.noteBlock(voters, committed.state.head.time)
     for (const voter of voters) if (slots.of(voter).length > 0) this.#checkAgain(voter)
-    // Ballots stay during a hold, because they count if the registrars reopen the election.
-    const mayGetBallots = (uuid: string): boolean => {
-      const record = electionRecord(committed.state, uuid)
-      return isBeforeCount(record) && !isDraft(record)
-    }
-    for (const entry of this.#rechecks.due(shares.doubtful(mayGetBallots)))
+    const doubtful = shares.doubtful((uuid) => mayGetBallots(electionRecord(committed.state, uuid)))
+    for (const entry of this.#rechecks.due(doubtful))
       if (entry.transaction.kind === 'ballot' || this.admission(entry).code !== 'accepted')
         this.#remove(entry.id)
   }
+}
+
+/** Whether an election's ballots stay in the pool. After the closing they do if registrars can reopen it. */
+function mayGetBallots(record: ElectionRecord | undefined): boolean {
+  if (record === undefined || isDraft(record)) return false
+  return awaitsCount(record) ? provisionsOf(record).closing !== undefined : isBeforeCount(record)
 }

@@ -95,5 +95,6 @@ export const MAX_VERIFYING_BYTES: number = 8 * 2 ** 20
  */
 export const MAX_RECHECKS: ReadonlyMap<string, number> = new Map([
   ['draft', 32],
+  ['request', 32],
   ['ticketStrike', 2],
 ])

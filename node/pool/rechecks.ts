@@ -1,9 +1,9 @@
 /**
- * Limits how many waiting transactions are checked again after a block. Two kinds are costly to check. The
- * check of a draft reads all live elections, and the check of a list of struck-off tickets reads all
- * exchanges of its election. So transactions of these kinds take turns, and only a few are checked after each
- * block. An invalid transaction may therefore stay in the pool for a few more blocks, but the ledger rejects
- * it if it is picked for a block.
+ * Limits how many waiting transactions are checked again after a block. Three kinds are costly to check. The
+ * check of a draft reads all live elections, that of a request verifies its signature and may read a whole
+ * poll, and that of a list of struck-off tickets reads all exchanges of its election. So transactions of these
+ * kinds take turns, and only a few are checked after each block. An invalid transaction may therefore stay in
+ * the pool for a few more blocks, but the ledger rejects it if it is picked for a block.
  */
 import type { PoolEntry } from './entry.ts'
 import { MAX_RECHECKS } from './limits.ts'
@@ -18,9 +18,9 @@ export class Rechecks {
    * entries go first.
    */
   due(entries: readonly PoolEntry[]): readonly PoolEntry[] {
-    const due = entries.filter(({ transaction }) => !MAX_RECHECKS.has(transaction.kind))
+    const due = entries.filter((entry) => !MAX_RECHECKS.has(kindOf(entry)))
     for (const [kind, most] of MAX_RECHECKS) {
-      const ofKind = entries.filter(({ transaction }) => transaction.kind === kind)
+      const ofKind = entries.filter((entry) => kindOf(entry) === kind)
       for (const entry of ofKind) if (!this.#turns.has(entry)) this.#turns.set(entry, this.#turn++)
       ofKind.sort((a, b) => this.#turns.get(a)! - this.#turns.get(b)!)
       for (const entry of ofKind.slice(0, most)) {
@@ -30,4 +30,11 @@ export class Rechecks {
     }
     return due
   }
+}
+
+/** A list of tickets costs the same, whether it is a request or a transaction of its own kind. */
+function kindOf({ transaction }: PoolEntry): string {
+  const isTickets =
+    transaction.kind === 'request' && transaction.request.parts[0]?.act.kind === 'ticketStrike'
+  return isTickets ? 'ticketStrike' : transaction.kind
 }

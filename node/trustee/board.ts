@@ -13,6 +13,7 @@ import {
   electionCeremony,
   electionRecord,
   flatRows,
+  hasLeft,
   isLastCounting,
   liveElections,
   rowsToShuffle,
@@ -72,6 +73,8 @@ export interface TrusteeBoard {
   submit(bytes: Uint8Array): Promise<SubmitOutcome>
   /** Whether a submitted transaction is known to be still waiting for a block. */
   isWaiting(id: string): boolean
+  /** Whether the validators have removed this trustee's key. False if that is not known now. */
+  hasLeft(publicKey: Uint8Array): Promise<boolean>
 }
 
 /**
@@ -144,5 +147,6 @@ export function createChainBoard({
     },
     submit: (bytes) => pool.add(bytes, undefined, true),
     isWaiting: (id) => pool.get(id) !== undefined,
+    hasLeft: async (publicKey) => hasLeft(chain.state(), 'trustee', publicKey, chain.height() + 1),
   }
 }

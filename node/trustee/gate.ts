@@ -8,8 +8,9 @@
  * - The tally matches the valid ballots on the board. That is, the encrypted sum and the ciphertexts to be
  *   shuffled come from exactly the ballots that count. If trustees shuffle the ballots, each shuffle must be
  *   a valid shuffle of the previous one's output. The {@link TrusteeBoard} checks all this on this machine.
- * - The number of voters who voted reaches the minimum in the operator's settings, or the operator has
- *   allowed this tally. After an early closing or an opening by hand, the draft's minimum applies too.
+ * - The number of voters who voted reaches the minimum in the operator's settings and the draft's
+ *   `leastBallots`, or the operator has allowed this tally. After an early closing or an opening by hand,
+ *   the draft's `leastVoters` applies too.
  * - If the election can have closed before this home was restored, the operator has allowed this tally.
  *   This is required because the home has no record of decryptions made after the backup.
  *
@@ -27,6 +28,9 @@ import {
   type FlatRows,
   lacksCompanion,
   provisionsOf,
+  type Succession,
+  successionsOf,
+  tooFewBallots,
 } from '../../core/ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type {
@@ -49,7 +53,7 @@ interface Options {
 
 interface Dependencies {
   readonly clock: Clock
-  readonly board: Pick<TrusteeBoard, 'checkTally'>
+  readonly board: Pick<TrusteeBoard, 'checkTally' | 'isExecuted'>
   readonly decryptions: Decryptions
   readonly logger: Logger
   /** Called when something other than a new block may have made a decryption possible. */
@@ -191,25 +195,33 @@ export class DecryptionGate {
 
   /**
    * Whether the trustee may decrypt tickets from the batch's exchange. The trustee needs the operator's
-   * permission if its home was restored from a backup after the exchange closed.
+   * permission if its home was restored from a backup after the exchange closed, and if it has only the
+   * validators' word that a registrar has a successor.
    */
   async allowsTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
     const { draft } = election
-    const { decryptions } = this.#dependencies
+    const { decryptions, board } = this.#dependencies
     const { closesAt, uuid } = exchange.record.draft
     const restoredAt = await decryptions.restoredAt()
-    if (restoredAt === undefined || restoredAt < closesAt) return true
+    const isRestored = restoredAt !== undefined && closesAt <= restoredAt
+    const successors = (board.isExecuted ? [] : successorsOf(election)).map(({ name, joining }) => ({
+      name,
+      publicKey: toHex(joining),
+    }))
+    if (!isRestored && successors.length === 0) return true
     const { networkId, publicKey } = this.#options
     const [network, trustee] = [networkId, publicKey].map(toHex) as [string, string]
     const of = { network, election: draft.uuid, trustee, kind: 'tickets' } as const
-    // Hash the exchange's uuid, not the batch, so that one permission covers all batches of the exchange.
-    const hash = toHex(sha256(uuid))
+    // The hash does not name the batch, so that one permission covers all batches of the exchange.
+    const hash = toHex(sha256([uuid, ...successors.map((one) => one.publicKey)].join(' ')))
     if (await decryptions.isAllowed(of, hash)) return true
     const closedAt = new Date(closesAt).toISOString()
     const voters = batch.tickets.length
-    this.#wait(election, { ...of, hash, voters, name: draft.name, closedAt, reason: 'restored' })
+    const reason = isRestored ? 'restored' : 'successors'
+    const named = successors.length > 0 && { successors }
+    this.#wait(election, { ...of, hash, voters, name: draft.name, closedAt, reason, ...named })
     const command = `psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
-    this.#tell(draft.uuid, 'warn', TICKETS_TEXT, { voters, command })
+    this.#tell(draft.uuid, 'warn', TICKETS_TEXTS[reason], { voters, command })
     return false
   }
 
@@ -264,7 +276,9 @@ export class DecryptionGate {
     const { decryptions } = this.#dependencies
     const isShortened = closingOf(record) < draft.closesAt || record.course?.openedAt !== undefined
     const leastVoters = isShortened ? provisionsOf(record).closing?.leastVoters : undefined
-    const minVoters = Math.max(this.#options.minVoters, leastVoters ?? 0)
+    // The ledger applies this minimum itself, but a faulty quorum can certify any state.
+    const leastBallots = tooFewBallots(record) && provisionsOf(record).leastBallots
+    const minVoters = Math.max(this.#options.minVoters, leastVoters ?? 0, leastBallots ?? 0)
     const { at: _, ...rest } = decryption
     const { election, hash, voters } = decryption
     const restoredAt = await decryptions.restoredAt()
@@ -307,6 +321,11 @@ export class DecryptionGate {
   }
 }
 
+/** Returns the successions in the registrars' seats of an election. */
+export function successorsOf(record: ElectionRecord): readonly Succession[] {
+  return successionsOf(record).filter(({ office }) => office === 'registrar')
+}
+
 /** Returns the earliest closing that the draft allows. No change in the record can affect it. */
 function earliestClosing(record: ElectionRecord): number {
   return provisionsOf(record).closing?.earliest ?? record.draft.closesAt
@@ -315,9 +334,14 @@ function earliestClosing(record: ElectionRecord): number {
 const CEREMONY_TEXT =
   'trustee: an earlier release began this key ceremony and may have finished it; ' +
   'waits until the operator allows it to go on'
-const TICKETS_TEXT =
-  'trustee: this home was restored after the exchange and may have opened other tickets; waits until ' +
-  'the operator allows it to strike off voters who voted on paper'
+const TICKETS_TEXTS = {
+  restored:
+    'trustee: this home was restored after the exchange and may have opened other tickets; waits until ' +
+    'the operator allows it to strike off voters who voted on paper',
+  successors:
+    'trustee: a registrar of the election has a successor; waits until the operator has checked that, and ' +
+    'allows it to strike off voters who voted on paper',
+} as const
 const WAITING_TEXTS = {
   'few-voters': 'trustee: few voters have voted; waits until the operator allows it to decrypt the tally',
   restored:

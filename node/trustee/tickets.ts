@@ -12,6 +12,8 @@
  *    records a batch on disk before decrypting it.
  * 3. If the exchange closed before the trustee's home was restored from a backup, the operator must have
  *    allowed the decryption. The restored records lack any batch that was opened after the backup.
+ * 4. If a registrar of the election has a successor, a trustee without its own chain needs the operator's
+ *    permission, too. A faulty quorum could invent successors, and sign for any ticket in their name.
  *
  * Unlike a tally, a batch needs no minimum number of voters: it reveals no vote, and its voters are struck
  * off in public.
@@ -46,7 +48,7 @@ import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import { type Act, type Actor, type ActRefusal, decryptionKey } from './acts.ts'
 import type { Answers } from './answers.ts'
 import type { OpenBatch } from './board.ts'
-import type { DecryptionGate } from './gate.ts'
+import { type DecryptionGate, successorsOf } from './gate.ts'
 import type { Mixer } from './mixer.ts'
 import { draftHash, hashOf, stepView } from './views.ts'
 
@@ -92,6 +94,7 @@ export class TicketOpener {
     const { networkId } = this.#actor
     const key = hashOf(
       [draftHash(networkId, election), stepView(networkId, 'decryption', exchange), record.electionHash],
+      successorsOf(election).map(({ joining }) => joining),
       [isCounting, batch.number, step, batch.tickets, batch.ballots, batch.lists, batch.ciphertexts],
       batch.shuffles.map(({ transaction }) => transaction),
       batch.decryptions.map((one) => [one.owner, one.factors]),
@@ -138,22 +141,22 @@ export class TicketOpener {
     if (!open.isCounting)
       return refuse('refused', `batch ${batch.number} of tickets is of an exchange that does not count`)
     const read = async <K extends Transaction['kind']>(
-      kind: K,
       ids: readonly Uint8Array[],
+      ...kinds: readonly K[]
     ): Promise<readonly TransactionOf<K>[] | undefined> => {
       const found: TransactionOf<K>[] = []
       for (const id of ids) {
         const transaction = await actor.transaction(id)
-        if (transaction?.kind !== kind) return undefined
+        if (!kinds.some((kind) => kind === transaction?.kind)) return undefined
         found.push(transaction as TransactionOf<K>)
       }
       return found
     }
-    const lists = await read('ticketStrike', batch.lists)
-    const cast = await read('ballot', batch.ballots)
+    const lists = await read(batch.lists, 'ticketStrike', 'request')
+    const cast = await read(batch.ballots, 'ballot')
     const shuffles = await read(
-      'ticketShuffle',
       batch.shuffles.map(({ transaction }) => transaction),
+      'ticketShuffle',
     )
     if (lists === undefined || cast === undefined || shuffles === undefined)
       return refuse('later', 'a list, ballot or shuffle of the tickets cannot be read yet')

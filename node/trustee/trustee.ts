@@ -215,7 +215,12 @@ export class Trustee {
     this.#offered.set(key, { ...offered, at: clock.monotonic() })
     const { code, detail: reason } = await board.submit(offered.bytes)
     if (code === 'accepted' || code === 'known') logger.info('trustee: submitted its transaction', { code })
-    else logger.warn('trustee: its transaction was refused; submits it again', { code, reason })
+    // A peer can give any reason, so ask the board whether this one is true.
+    else if (code === 'unknown-trustee' && (await board.hasLeft(trusteePublicKey(this.#actor.seed)))) {
+      this.#offered.delete(key)
+      this.#refused.set(key, Number.POSITIVE_INFINITY)
+      logger.warn('trustee: the validators have removed its key, so it takes no part in this key ceremony')
+    } else logger.warn('trustee: its transaction was refused; submits it again', { code, reason })
     return true
   }
 

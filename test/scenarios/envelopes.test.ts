@@ -7,9 +7,9 @@ import type { PlanChange } from '../../core/ledger/index.ts'
 import { encodeEnvelopesRequest, NetworkError, type Transport } from '../../network/index.ts'
 import { MAX_OLDER_HOST_REQUESTS, MAX_OLDER_REQUESTS } from '../../node/trustee/limits.ts'
 import type { Sealer } from '../../node/trustee/sealer.ts'
-import { aRequest, credentialOf } from '../support/ledger/changes.ts'
-import { aStrike, cast, keyOf, secretOf, seededRandom, signed } from '../support/ledger/ledger-builders.ts'
-import { electionAt, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
+import { aRequest, aSignature, credentialOf } from '../support/ledger/changes.ts'
+import { aStrike, cast, secretOf, seededRandom } from '../support/ledger/ledger-builders.ts'
+import { electionAt, type NodeNetwork, nameOf, placeIn } from '../support/node/node-network.ts'
 import { aNewestNetwork, anElectionWithReturnCodes } from '../support/node/return-codes.ts'
 import { createInlineSealer } from '../support/trustees/inline-sealer.ts'
 
@@ -73,10 +73,11 @@ async function aScene(network: NodeNetwork, openMs = 60_000) {
   }
   const change = async (change: PlanChange): Promise<void> => {
     const request = aRequest(change)
-    for (const name of ['registrar 1', 'registrar 2']) {
-      const body = { kind: 'change', uuid, registrar: keyOf(name), request, isRetraction: false } as const
-      assert.equal(await network.submit(0, signed(networkId, body, name)), 'accepted')
-    }
+    for (const registrar of [1, 2])
+      assert.equal(
+        await network.submit(0, aSignature(placeIn(network), uuid, registrar, request)),
+        'accepted',
+      )
     await untilAll(({ changes }) => changes?.made.at(-1)?.request.change.kind === change.kind)
   }
   return { uuid, key, ask, aBallotFor, untilAll, vote, change }
@@ -130,7 +131,7 @@ describe('the trustees of an election with return codes', () => {
     for (const ballot of ballots) assert.ok(await ballot.isConfirmedBy([0, 1, 3]))
     await change({ kind: 'remove', credential: credentialOf(1) })
     for (const name of ['registrar 1', 'registrar 2'])
-      await network.submit(0, aStrike(network, uuid, name, [2]))
+      await network.submit(0, aStrike(placeIn(network), uuid, name, [2]))
     await untilAll(({ phase }) => phase === 'tallied')
     assert.ok(await ballots[0]!.isConfirmedBy([1, 2, 3]))
     for (const voter of [1, 2, 3, 99])

@@ -23,6 +23,7 @@ import {
   leastHeight,
   type NodeNetwork,
   nameOf,
+  placeIn,
   trusteeAt,
 } from '../support/node/node-network.ts'
 import { untilPhase } from '../support/trustees/on-network.ts'
@@ -83,7 +84,7 @@ async function vote(network: NodeNetwork, openMs: number): Promise<ElectionDraft
 /** Two registrars strike off the first voter. */
 async function strike(network: NodeNetwork, expected = 'accepted'): Promise<void> {
   for (const name of ['registrar 1', 'registrar 2'])
-    assert.equal(await network.submit(0, aTicketStrike(network, name, [0])), expected)
+    assert.equal(await network.submit(0, aTicketStrike(placeIn(network), name, [0])), expected)
 }
 
 describe('voters struck off by their tickets, in a network', () => {

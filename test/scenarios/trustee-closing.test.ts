@@ -4,19 +4,10 @@ import { choiceElectionOf, type PlanChange } from '../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../node/index.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
-import { aRequest, atSecond } from '../support/ledger/changes.ts'
+import { aRequest, aSignature, atSecond } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
-import {
-  aBallot,
-  aGenesis,
-  aPreparation,
-  aRoll,
-  aStrike,
-  cast,
-  keyOf,
-  signed,
-} from '../support/ledger/ledger-builders.ts'
-import { aNodeChain, type NodeChain } from '../support/node/node-chain.ts'
+import { aBallot, aGenesis, aPreparation, aRoll, aStrike, cast } from '../support/ledger/ledger-builders.ts'
+import { aNodeChain, type NodeChain, placeOf } from '../support/node/node-chain.ts'
 import { type AloneOptions, showChain, startAloneOn } from '../support/trustees/alone.ts'
 import { heldBy } from '../support/trustees/material.ts'
 import { finaliseWaiting, passTo, recordOn, startTrusteeOn } from '../support/trustees/on-chain.ts'
@@ -44,9 +35,8 @@ async function closedAt(to: number, onPaper: readonly number[] = []): Promise<No
   const election = choiceElectionOf(recordOn(on, uuid))!
   await on.extend([0, 1, 2].map((voter) => cast(aBallot(election, voter, [[1, 0]]))))
   const move: PlanChange = { kind: 'move', from: PLANNED, to }
-  const body = { kind: 'change', uuid, request: aRequest(move), isRetraction: false } as const
-  await on.extend(REGISTRARS.map((name) => signed(on.networkId, { ...body, registrar: keyOf(name) }, name)))
-  if (onPaper.length > 0) await on.extend(REGISTRARS.map((name) => aStrike(on, uuid, name, onPaper)))
+  await on.extend([1, 2].map((registrar) => aSignature(placeOf(on), uuid, registrar, aRequest(move))))
+  if (onPaper.length > 0) await on.extend(REGISTRARS.map((name) => aStrike(placeOf(on), uuid, name, onPaper)))
   await passTo(on, to)
   assert.equal(recordOn(on, uuid).phase, 'decrypting')
   return on

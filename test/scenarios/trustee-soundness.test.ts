@@ -11,7 +11,7 @@ import { memoryDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { createManualClock, type ManualClock } from '../support/basics/manual-clock.ts'
 import { aBallot, aGenesis, aStrike, cast } from '../support/ledger/ledger-builders.ts'
 import { aCollectedLog } from '../support/node/collected-log.ts'
-import { aNodeChain, type NodeChain } from '../support/node/node-chain.ts'
+import { aNodeChain, type NodeChain, placeOf } from '../support/node/node-chain.ts'
 import {
   type AloneOptions,
   revealed,
@@ -106,7 +106,9 @@ describe('trustees that run alone', () => {
     const stage = await aStage([0, 1, 2])
     const { network, uuid, closesAt, ballots } = stage
     for (const one of casts(ballots)) await network.extend([one])
-    await network.extend(['registrar 1', 'registrar 2'].map((name) => aStrike(network, uuid, name, [1])))
+    await network.extend(
+      ['registrar 1', 'registrar 2'].map((name) => aStrike(placeOf(network), uuid, name, [1])),
+    )
     await passTo(network, closesAt)
     const shown = await showChain(network)
     assert.deepEqual(await look(shown, stage, createManualClock(closesAt)), [])

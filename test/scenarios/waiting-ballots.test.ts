@@ -1,6 +1,6 @@
 /** A ballot that no block can take yet waits in the pool, and causes no blocks. */
 import { strict as assert } from 'node:assert'
-import { MAX_BALLOTS_PER_MINUTE } from '../../core/ledger/index.ts'
+import { MAX_BALLOTS_PER_MINUTE, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { agreed, atSecond } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import { aChain, aPreparation, aRoll } from '../support/ledger/ledger-builders.ts'
@@ -11,11 +11,14 @@ const YES = [[1, 0]]
 
 /** Runs two validators with an election that has just opened, and that registrars can reopen. */
 async function whileOpen(
-  closesAt: number,
-  travel: Travel,
+  {
+    closesAt,
+    travel,
+    version,
+  }: { readonly closesAt: number; readonly travel: Travel; readonly version: number },
   use: (network: NodeNetwork, uuid: string) => Promise<void>,
 ): Promise<void> {
-  const network = aNodeNetwork(2, undefined, travel, { heartbeatMs: HEARTBEAT_MS })
+  const network = aNodeNetwork(2, undefined, travel, { heartbeatMs: HEARTBEAT_MS, protocolVersion: version })
   for (const index of [0, 1]) await network.start(index)
   const closing = { earliest: closesAt, latest: atSecond(86_400), reopenMs: 7_200_000, leastVoters: 3 }
   const trustees = { mandatoryTrustees: [], trustees: network.genesis.trustees, trusteeThreshold: 2 }
@@ -40,9 +43,14 @@ async function blocksInHeartbeat(network: NodeNetwork): Promise<number> {
 }
 
 describe('a ballot that must wait', () => {
-  it('lets the network rest during a hold, and counts after a reopening', () => {
+  it('lets the network rest while its election is closed, and counts after a reopening', () =>
+    waitsFor(NEWEST_VERSION))
+
+  it('does the same during a hold of protocol version 4 @long', () => waitsFor(4))
+
+  function waitsFor(version: number): Promise<void> {
     const travel: Travel = (_, now) => (now > atSecond(65) && now < atSecond(110) ? undefined : 0)
-    return whileOpen(atSecond(80), travel, async (network, uuid) => {
+    return whileOpen({ closesAt: atSecond(80), travel, version }, async (network, uuid) => {
       await network.run(15_000)
       for (const index of [0, 1]) await castThrough(network, index, uuid, 0, YES)
       const isHeld = (): boolean => network.record(0, uuid)?.course?.heldUntil !== undefined
@@ -50,7 +58,7 @@ describe('a ballot that must wait', () => {
       assert.equal(await blocksInHeartbeat(network), 1)
       await network.run(120_000)
       assert.equal(await blocksInHeartbeat(network), 0)
-      assert.equal(network.record(0, uuid)?.voted, 0)
+      assert.deepEqual([network.record(0, uuid)?.voted, network.running.get(0)?.node.pool.size], [0, 1])
       for (const one of agreed(aChain(network.genesis), uuid, {
         kind: 'move',
         from: atSecond(80),
@@ -59,12 +67,11 @@ describe('a ballot that must wait', () => {
         assert.equal(await network.submit(0, one), 'accepted')
       await network.runUntil(() => network.record(0, uuid)?.voted === 1, 1000, 'the ballot')
     })
-  })
+  }
 
   it('for the next minute delays no other ballot, and is final as soon as that minute begins', () =>
     whileOpen(
-      atSecond(600),
-      () => 0,
+      { closesAt: atSecond(600), travel: () => 0, version: NEWEST_VERSION },
       async (network, uuid) => {
         const restOfMinute = (): number => 60_000 - (network.clock.now() % 60_000)
         await network.run(restOfMinute())

@@ -7,15 +7,20 @@ import { type CertifiedElection, trusteeViews } from '../../../client/index.ts'
 import { type AnyBallot, type AnyElection, credentialSecret } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
 import {
+  awaitsCount,
   type ElectionDraft,
   type ElectionRecord,
   hasResult,
   isBeforeClosing,
   isSorted,
   isUpcoming,
+  MAX_REQUEST_MS,
+  releaseFigures,
+  signTransaction,
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { OfficeError } from '../../office/error.ts'
+import { loadPartyKey } from '../../office/offices.ts'
 import { send } from '../../office/transact.ts'
 import type { IssuedCredential } from '../../office/voters/credentials.ts'
 import { pause, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
@@ -75,7 +80,10 @@ export async function awaitResult(stage: Stage, draft: ElectionDraft): Promise<C
   const { context, connection } = stage
   const leftMs = Math.max(0, draft.closesAt - Date.now())
   context.progress(`closing in ${seconds(leftMs)} s`)
-  const closed = await connection.client.waitFor(draft.uuid, isSorted, leftMs + STEP_TIMEOUT_S * 1000)
+  const isOver = (record: ElectionRecord): boolean => !isBeforeClosing(record)
+  const ended = await connection.client.waitFor(draft.uuid, isOver, leftMs + STEP_TIMEOUT_S * 1000)
+  if (awaitsCount(ended.record)) await release(stage, ended)
+  const closed = await connection.client.waitFor(draft.uuid, isSorted, STEP_TIMEOUT_S * 1000)
   const isMixed = closed.record.mixing !== undefined
   const task = isMixed ? 'shuffle and decrypt them' : 'decrypt the sum'
   context.progress(`tally: closed with ${closed.record.ballots} ballots, the trustees ${task}`)
@@ -83,6 +91,19 @@ export async function awaitResult(stage: Stage, draft: ElectionDraft): Promise<C
   if (isMixed) context.progress(`tally: shuffled by ${shufflersOf(tallied).join(', ')}`)
   context.progress(`tally: decrypted by ${decryptersOf(tallied).join(', ')}`)
   return tallied
+}
+
+/** Releases a count that waits because the network stood still, as it does while a laptop sleeps. */
+async function release({ context, connection, testnet }: Stage, read: CertifiedElection): Promise<void> {
+  context.progress('tally: the network stood still over the closing, so the registrar releases the count')
+  const [keyPath = ''] = testnet.registrarKeys
+  const { party, privateKey } = await loadPartyKey(keyPath, testnet.genesis.registrars, 'registrar')
+  const act = { kind: 'release', figures: releaseFigures(read.record) } as const
+  const parts = [{ uuid: read.record.draft.uuid, act }]
+  const request = { parts, reason: '', expiresAt: read.time + MAX_REQUEST_MS }
+  const body = { kind: 'request', registrar: party.publicKey, request, isRetraction: false } as const
+  const signed = signTransaction(connection.trust.networkId, body, privateKey)
+  await withRetries(context, () => send(connection, [signed]))
 }
 
 export function decryptersOf(read: CertifiedElection): readonly string[] {

@@ -43,6 +43,15 @@ export function reportText(report: Report): string {
         ...report.waitingElections.map(({ uuid, phase, waiting }) => [uuid, phase, waiting]),
       ]),
     )
+  const { closedElections = [] } = report
+  if (closedElections.length > 0)
+    parts.push(
+      '',
+      table([
+        ['closed election', 'its count waits because of', 'deadline'],
+        ...closedElections.map(({ uuid, awaits, until }) => [uuid, awaits, new Date(until).toISOString()]),
+      ]),
+    )
   if (report.peers.length > 0)
     parts.push(
       '',
@@ -150,9 +159,9 @@ function proofsLine({ proofsVerifiedTo, height }: Report): string {
     : `up to height ${proofsVerifiedTo}; those of ${left} more certified blocks are being verified`
 }
 
-export function electionsLine({ elections }: Report): string {
-  const present = Object.entries(elections).filter(([, count]) => count > 0)
-  return present.map(([phase, count]) => `${count} ${phase}`).join(', ') || 'none'
+export function electionsLine({ elections, statuses }: Report): string {
+  const present = Object.entries(statuses ?? elections).filter(([, count]) => count > 0)
+  return present.map(([status, count]) => `${count} ${status}`).join(', ') || 'none'
 }
 
 export function protocolText({ version, knownTo, upgrade }: Report['protocol']): string {

@@ -15,6 +15,8 @@ export type Report = Diagnostics
 const TEXT = z.string()
 const NUMBER = z.number()
 const FLAG = z.boolean()
+/** The range of a JavaScript Date. */
+const TIME = NUMBER.min(-8.64e15).max(8.64e15)
 
 /** Maps each of the named fields of `T` to the same schema. The compiler checks the field names. */
 function all<T>(type: z.ZodType, ...names: readonly (keyof T & string)[]): Record<string, z.ZodType> {
@@ -36,8 +38,7 @@ const REPORT = z.looseObject({
   isResting: FLAG.optional(),
   role: z.enum(['validator', 'observer']),
   addresses: listOf(TEXT),
-  // Limit the time to the range of a JavaScript Date.
-  blockTime: NUMBER.min(-8.64e15).max(8.64e15),
+  blockTime: TIME,
   peers: listOf(z.looseObject({ id: TEXT, addresses: listOf(TEXT), height: NUMBER.optional() })),
   validators: listOf(
     z.looseObject({
@@ -91,6 +92,8 @@ const REPORT = z.looseObject({
   situations: listOf(z.looseObject({ code: TEXT, isWaiting: FLAG, text: TEXT })),
   pool: z.looseObject(all<Report['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
   elections: recordOf(NUMBER),
+  statuses: recordOf(NUMBER).optional(),
+  closedElections: listOf(z.looseObject({ uuid: TEXT, awaits: TEXT, until: TIME })).optional(),
   waitingElections: listOf(
     z.looseObject({
       ...all<One<Report['waitingElections']>>(TEXT, 'uuid', 'name', 'phase', 'waiting'),

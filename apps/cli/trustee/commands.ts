@@ -73,9 +73,10 @@ function defineAllow(trustee: Command): void {
     .requiredOption('--home <dir>', "the trustee's home, which may also be a validator's")
     .yes()
     .explain(`
-The trustee asks in two cases: if fewer voters have voted than trusteeMinVoters in node.yaml says, and if the
-election had closed before this home was restored from a backup. Before you allow anything, the command shows
-the election, the number of voters in the sum, and the reason. It works while the trustee or daemon runs.`)
+The trustee asks if fewer voters have voted than trusteeMinVoters in node.yaml says, and if the election had
+closed before this home was restored from a backup. A trustee without a validator also asks before it opens
+tickets for a registrar's successor. Before you allow anything, the command shows the election, the number of
+voters in the sum, and the reason. It works while the trustee or daemon runs.`)
     .examples('psephos trustee allow --home ./notary', 'psephos trustee allow UUID --home ./notary --yes')
     .runs(async () => (await import('./run.ts')).runAllow)
 }

@@ -69,26 +69,21 @@ export async function runAllow(
   context.end({ ok: true, waiting, allowed })
 }
 
-function waitingText({ kind, election, name, voters, closedAt, hash, reason }: WaitingDecryption): string {
+function waitingText(waiting: WaitingDecryption): string {
+  const { kind, election, name, voters, closedAt, hash, reason } = waiting
   if (kind === 'ceremony')
     return [
       `${oneLine(name)} (${election}): the key ceremony, which an earlier release of psephos began`,
       '  Allow it only if the election with this id has never opened. Check the id with its administrator. ' +
         'If the election has opened, this is a made-up ceremony, and the answer can reveal its key.',
     ].join('\n')
-  if (kind === 'tickets')
-    return [
-      `${oneLine(name)} (${election}): voters who voted on paper, to be struck off by their tickets`,
-      `  This home was restored from a backup after the exchange of ${closedAt}. ` +
-        'If its trustee has opened other tickets since the backup was made, ' +
-        'the two together can reveal which credential is whose.',
-    ].join('\n')
+  if (kind === 'tickets') return ticketsText(waiting)
   const why =
     reason === 'restored'
       ? 'This home was restored from a backup after the closing. If its trustee has decrypted another ' +
         'tally of this election since the backup was made, the two together reveal votes. ' +
         'Check the number of voters, too: your permission also lifts trusteeMinVoters.'
-      : 'Fewer voters have voted than trusteeMinVoters in node.yaml asks for. ' +
+      : 'Fewer voters have voted than trusteeMinVoters in node.yaml or the draft asks for. ' +
         'The fewer voters there are, the more the result reveals about each of them.'
   return [
     `${oneLine(name)} (${election}), closed at ${closedAt}`,
@@ -96,4 +91,23 @@ function waitingText({ kind, election, name, voters, closedAt, hash, reason }: W
     `  encrypted tally: ${hash}`,
     `  ${why}`,
   ].join('\n')
+}
+
+function ticketsText({ election, name, closedAt, reason, successors = [] }: WaitingDecryption): string {
+  const lines = [
+    `${oneLine(name)} (${election}): voters who voted on paper, to be struck off by their tickets`,
+  ]
+  if (reason === 'restored')
+    lines.push(
+      `  This home was restored from a backup after the exchange of ${closedAt}. ` +
+        'If its trustee has opened other tickets since the backup was made, ' +
+        'the two together can reveal which credential is whose.',
+    )
+  if (successors.length > 0)
+    lines.push(
+      '  The validators state that these registrars have joined the election as successors. Compare their ' +
+        'keys with a registrar whom you know. Invented registrars could find out which credential is whose.',
+      ...successors.map((one) => `    ${oneLine(one.name)}: ${one.publicKey}`),
+    )
+  return lines.join('\n')
 }

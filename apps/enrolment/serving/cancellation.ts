@@ -1,4 +1,4 @@
-/** Notices while an enrolment server runs that its election has been cancelled. */
+/** Notices while an enrolment server runs that its election has been cancelled or abandoned. */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Logger } from '../../../node/log.ts'
 import { CANCELLATION_PAUSE_MS } from '../limits.ts'
@@ -17,7 +17,7 @@ export async function untilCancelled(
 ): Promise<boolean> {
   while (await wait(pauseMs, true, { signal }).catch(() => false)) {
     if (!(await ask().catch(() => false))) continue
-    logger.error('the election is cancelled, so the desk enrols no more voters; stop it')
+    logger.error('the election is cancelled or abandoned, so the desk enrols no more voters; stop it')
     return true
   }
   return false

@@ -249,7 +249,7 @@ export class EnrolmentServer {
   }
 
   #requireOpen(lateMs: number): void {
-    if (this.#isCancelled) throw new RefusedEntry('not-open', 'the election is cancelled')
+    if (this.#isCancelled) throw new RefusedEntry('not-open', 'the election is cancelled or abandoned')
     const { check, now } = this.#parts
     const { opensAt, closesAt } = check.terms
     if (now() < opensAt) throw new RefusedEntry('not-open', 'enrolment has not begun')

@@ -7,7 +7,14 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import type { Client } from '../../../client/index.ts'
 import { fromJson, toHex } from '../../../core/base/index.ts'
-import { cancellationOf, isVoid, membershipOf, provisionsOf } from '../../../core/ledger/index.ts'
+import {
+  cancellationOf,
+  isVoid,
+  membershipOf,
+  provisionsOf,
+  registrarsOf,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files.ts'
 import { nameOf } from '../../office/names.ts'
@@ -44,7 +51,7 @@ export async function readFacts(
   if (isVoid(election.record))
     throw new OfficeError(
       'election-abandoned',
-      `election ${uuid} was abandoned: ${reason ?? 'no reason is given'}`,
+      `election ${uuid} ${statusOf(election.record) === 'failed' ? 'has failed' : 'was abandoned'}: ${reason ?? 'no reason is given'}`,
     )
   if (provisionsOf(election.record).spares !== undefined || membershipOf(election.record) !== undefined)
     throw new OfficeError(
@@ -60,7 +67,7 @@ export async function readFacts(
       electionName: draft.name,
       opensAt: draft.opensAt,
       exchanges,
-      registrars: draft.registrars.map((key) => [toHex(key), nameOf(genesis, 'registrar', key)]),
+      registrars: registrarsOf(election.record).map((key) => [toHex(key), nameOf(genesis, 'registrar', key)]),
     }
   )
 }

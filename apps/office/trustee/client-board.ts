@@ -31,6 +31,7 @@ import {
   hasResult,
   isDraft,
   isLastCounting,
+  type Party,
   statusOf,
   type WithStatus,
 } from '../../../core/ledger/index.ts'
@@ -49,7 +50,7 @@ import { byTurns } from '../../../node/trustee/turns.ts'
 import { type Read, Reads } from './reads.ts'
 
 interface Dependencies {
-  readonly client: Pick<Client, 'elections' | 'election' | 'transaction' | 'submit'>
+  readonly client: Pick<Client, 'elections' | 'election' | 'transaction' | 'submit' | 'genesis'>
   /** Only used to schedule reads. */
   readonly clock: Pick<Clock, 'now' | 'setTimer'>
   readonly checkTally: TrusteeBoard['checkTally']
@@ -250,6 +251,11 @@ export function createClientBoard(
     // A client cannot tell whether the transaction is still in the peers' pools. Return false, so that the
     // trustee resubmits the transaction after a while.
     isWaiting: () => false,
+    hasLeft: async (key) => {
+      const read = await asResult(client.genesis())
+      const isOwn = (party: Party): boolean => equalBytes(party.publicKey, key)
+      return read.ok && read.value.everyone('trustee').some(isOwn) && !read.value.next.trustees.some(isOwn)
+    },
   }
 }
 

@@ -23,16 +23,12 @@ export function restTimesOf(state: State): RestTimes | undefined {
 /** Returns the time at which the next block is due, or undefined if it is due after a heartbeat. */
 export function restsUntil(state: State): number | undefined {
   const times = restTimesOf(state)
-  if (times === undefined || isGoverning(state)) return undefined
+  if (times === undefined || isGoverning(state) || hasOutdatedWait(state)) return undefined
   const { head, inside } = state
-  const waitOf = waitsIn(recordsIn(finderIn(state)), { time: head.time, stalledMs: 0 })
   let until = head.time + times.restMs
   for (const index of inside.live) {
     const election = elementAt(inside.elections, index)
     if (isBusy(election, head.time, times)) return undefined
-    // If the last block's transactions have changed why a count waits, the next block must note that or count.
-    const { record } = election
-    if (statusOf(record) === 'closed' && waitOf(record).awaits !== record.ending?.awaits) return undefined
     // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
     until = Math.min(until, nextDeadlineOf(election) - times.restMs)
   }
@@ -46,6 +42,15 @@ export function isGoverning(state: State): boolean {
   const { motions, upgrade } = governance(state)
   const isAhead = state.inside.amendments.some(({ measure }) => measure.from > state.head.height)
   return motions.length > 0 || upgrade !== undefined || isAhead
+}
+
+/** Whether the last block has changed why a count waits, so that the next block must note that or count. */
+export function hasOutdatedWait(state: State): boolean {
+  const waitOf = waitsIn(recordsIn(finderIn(state)), { time: state.head.time, stalledMs: 0 })
+  return state.inside.live.some((index) => {
+    const { record } = elementAt(state.inside.elections, index)
+    return statusOf(record) === 'closed' && waitOf(record).awaits !== record.ending?.awaits
+  })
 }
 
 function isBusy({ record, recent }: ElectionState, time: number, { quietMs }: RestTimes): boolean {

@@ -103,6 +103,8 @@ function turnOf(record: ElectionRecord, hasKey: boolean): Turn | undefined {
     case 'frozen':
       return opensByHand ? { at: closingOf(record), move: 'abandon' } : { at: draft.opensAt, move: 'open' }
     case 'open':
+      // The deadline of a member that is ready may have passed. Only the turns of the others matter then.
+      if (record.ending?.awaits === 'others') return undefined
       return { at: course?.heldUntil ?? closingOf(record), move: firstMoveOfCount(record) }
     case 'sorting':
     case 'decrypting':

@@ -31,6 +31,7 @@ import {
   cast,
   GENESIS_TIME,
   seededRandom,
+  type TestChain,
 } from '../ledger/ledger-builders.ts'
 import { createInlineVerifier } from './inline-verifier.ts'
 
@@ -86,6 +87,11 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
       await chain.commit(block, aCertificate(networkId, block, signers))
     },
   }
+}
+
+/** Returns the chain's present state in the form that the builders of transactions take. */
+export function placeOf({ networkId, chain }: NodeChain): Pick<TestChain, 'networkId' | 'state'> {
+  return { networkId, state: chain.state() }
 }
 
 /** Brings an election with this many voters to `open` on the chain. Returns its draft. */

@@ -52,6 +52,7 @@ import {
   keyOf,
   privateKeyOf,
   seededRandom,
+  type TestChain,
 } from '../ledger/ledger-builders.ts'
 import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
 import type { Passing } from '../network/memory-transport.ts'
@@ -339,4 +340,9 @@ export async function castThrough(
 /** Returns the public key of a validator. */
 export function validatorKey(index: number): Uint8Array {
   return keyOf(nameOf(index))
+}
+
+/** Returns a running node's present state in the form that the builders of transactions take. */
+export function placeIn(network: NodeNetwork, index = 0): Pick<TestChain, 'networkId' | 'state'> {
+  return { networkId: network.networkId, state: network.running.get(index)!.node.chain.state() }
 }

@@ -7,11 +7,15 @@ import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { countedMs } from '../../../core/ledger/ceremony/ceremony-time.ts'
 import {
+  applies,
   type Ceremony,
+  closingOf,
   type ElectionDraft,
   type ElectionRecord,
   electionCeremony,
   electionRecord,
+  liveElections,
+  MIN_STANDSTILL_MS,
   type Transaction,
   trusteePlace,
 } from '../../../core/ledger/index.ts'
@@ -132,8 +136,14 @@ export async function passDeadline(on: NodeChain, uuid: string): Promise<void> {
   }
 }
 
-/** Adds an empty block at a time, and lets the trustees react. */
+/**
+ * Adds an empty block at a time, and lets the trustees react. If an election closes at that time, any standstill
+ * ends before it, so that the count does not wait.
+ */
 export async function passTo(on: NodeChain, time: number): Promise<void> {
+  const state = on.chain.state()
+  const isClosing = liveElections(state).some((one) => applies('endings', one) && closingOf(one) === time)
+  if (isClosing && time - state.head.time > MIN_STANDSTILL_MS) await on.extend([], time - 1)
   await on.extend([], time)
   await on.clock.settle()
 }

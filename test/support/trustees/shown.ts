@@ -31,6 +31,7 @@ export async function answersTo(
       transaction: async (id) =>
         transactions.find((one) => toHex(transactionId(one)) === toHex(id)) ?? (await board.transaction(id)),
       isWaiting: () => false,
+      hasLeft: async () => false,
       submit: async (bytes) => {
         sent.push(unwrap(decodeTransaction(bytes)))
         return { code: 'accepted', detail: '' }

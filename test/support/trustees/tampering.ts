@@ -46,6 +46,7 @@ export function tampering(
     checkTally: (standing, options) => board.checkTally(standing, options),
     transaction: (id) => board.transaction(id),
     isWaiting: (id) => board.isWaiting(id),
+    hasLeft: (key) => board.hasLeft(key),
     submit: async (bytes) => {
       const changed = await change(unwrap(decodeTransaction(bytes)))
       return changed === undefined ? WITHHELD : board.submit(encodeTransaction(changed))

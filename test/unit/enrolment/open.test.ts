@@ -86,6 +86,21 @@ describe('opening an enrolment desk', () => {
     await assert.rejects(opening(draft, cancel), /was cancelled: The board has decided so/)
   })
 
+  it('fails for an abandoned election, although the desk knows it from an earlier start @long', async () => {
+    const draft = aDraft({ ...TIMES, opensAt: Date.now() + 600_000 })
+    const abandon = async (chain: TestChain, data: string): Promise<void> => {
+      await saveFacts(data, {
+        election: draft.uuid,
+        electionName: '',
+        ...TIMES,
+        registrars: [],
+        exchanges: [],
+      })
+      extend(chain, [], draft.opensAt)
+    }
+    await assert.rejects(opening(draft, abandon), /was abandoned/)
+  })
+
   it('fails for an election with spare codes @long', () =>
     assert.rejects(
       opening(aDraftWith({ provisions: { spares: 5 } }, TIMES)),

@@ -43,6 +43,7 @@ export function rushingDealer(plan: 'reveal' | 'choose', told: SubmitOutcome[] =
       checkTally: (standing, options) => board.checkTally(standing, options),
       transaction: (id) => board.transaction(id),
       isWaiting: (id) => board.isWaiting(id),
+      hasLeft: (key) => board.hasLeft(key),
       elections: async () => {
         const elections = await board.elections()
         for (const standing of elections) await decide(standing)

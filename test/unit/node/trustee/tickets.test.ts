@@ -4,6 +4,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import type { TicketBatch, Transaction } from '../../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import type { OpenBatch } from '../../../../node/trustee/board.ts'
+import { keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { ELECTION } from '../../../support/ledger/ticket-builders.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
@@ -164,6 +165,36 @@ describe('the trustees of an exchange', () => {
     }
     assert.equal(recordOn(on, ELECTION).paper?.struck, 1)
     for (const trustee of alone) await trustee.stop()
+  })
+
+  it('T22 ask their operator about a successor of a registrar, unless they execute the chain @long', async () => {
+    const decryptions = memoryDecryptions()
+    const keys = { leaving: keyOf('registrar 3'), joining: keyOf('invented') }
+    const succession = { office: 'registrar', ...keys, name: 'Invented', time: 0, signers: [0, 1] } as const
+    const lying = ({ election, ...open }: OpenBatch): OpenBatch => ({
+      ...open,
+      election: { ...election, requests: { ...election.requests!, successions: [succession] } },
+    })
+    const shown = (isExecuted: boolean): TrusteeChanges => ({
+      decryptions: isExecuted ? memoryDecryptions() : decryptions,
+      adversary: ({ board }) => ({
+        ...board,
+        isExecuted,
+        batches: async () => (await board.batches()).map(lying),
+      }),
+    })
+    const { on, trustees } = await aStage(3, { A: shown(false), C: shown(true) })
+    await trustees.B.stop()
+    await callLast(on)
+    for (let block = 0; block < 5; block++) await finaliseOne(on)
+    const [waiting] = await decryptions.waiting()
+    assert.deepEqual(
+      [waiting?.reason, waiting?.successors, openBatch(on).decryptions.length],
+      ['successors', [{ name: 'Invented', publicKey: toHex(keys.joining) }], 1],
+    )
+    await decryptions.allow(waiting!, waiting!.hash)
+    await openAll(on)
+    assert.equal(recordOn(on, ELECTION).paper?.struck, 1)
   })
 
   const LIES: readonly (readonly [string, (batch: TicketBatch) => Partial<TicketBatch>, RegExp])[] = [

@@ -5,8 +5,10 @@
  */
 export type { CastBallot, CastProgress, OwnPaper, PreparedBallot, QuestionDigits, Standing } from './api.ts'
 export { archivedBallots } from './archive/ballots.ts'
+export { createBoardCheck } from './archive/board-check.ts'
 export * from './archive/companion.ts'
 export type { CheckShuffle } from './archive/count.ts'
+export * from './archive/declaration.ts'
 export type { ArchiveSink, CertifiedExport } from './archive/export.ts'
 export { factorProofsOf, proofsFileOf } from './archive/proofs.ts'
 export { type CheckOptions, createRecount, type TallyCheck } from './archive/recount.ts'

@@ -295,3 +295,6 @@ export const FORK_CHARACTERS_MAX: number = 512 * 1024
 export const STALE_AFTER_MS = 30_000
 /** Maximum number of pieces of decrypted votes that a client keeps: 16 MB. */
 export const VOTES_PIECES_KEPT = 64
+
+/** Maximum number of elections, and of pieces of votes, in a declaration: a large poll with its copies. */
+export const DECLARATION_PARTS_MAX = 4096

@@ -26,6 +26,7 @@ import {
   decodeElectionProof,
   decodeTransaction,
   type ElectionProof,
+  type ElectionRecord,
   electionOf,
   MAX_TRANSACTION_BYTES,
   type Transaction,
@@ -222,20 +223,31 @@ export async function withVotes<T extends Pick<ElectionWithCeremony, 'record'>>(
   reader: Reader,
   read: T,
 ): Promise<T> {
-  const { review, result, draft, voted } = read.record
-  if (review === undefined || result === undefined) return read
+  if (read.record.review === undefined || read.record.result === undefined) return read
   const known = piecesOf(reader.peers)
   const pieces: Uint8Array[] = []
-  for (const id of review.accepted.at(-1)?.outcome?.pieces ?? []) {
+  for (const id of votesPiecesOf(read.record)) {
     const piece = known.get(toHex(id)) ?? credible(reader, await reader.peers.ask(pieceQuestion(id), 1))[0]!
     known.set(toHex(id), piece)
     pieces.push(piece)
   }
+  return { ...read, record: withPieces(read.record, pieces) }
+}
+
+/** Returns the ids of the transactions that hold the votes of a large count. */
+export function votesPiecesOf({ review }: ElectionRecord): readonly Uint8Array[] {
+  return review?.accepted.at(-1)?.outcome?.pieces ?? []
+}
+
+/** Adds the contents of those transactions to the record, if it has the result of a large count. */
+export function withPieces(record: ElectionRecord, pieces: readonly Uint8Array[]): ElectionRecord {
+  const { review, result, draft, voted } = record
+  if (review === undefined || result === undefined) return record
   const votes = concatAll(pieces)
   const answers = draft.questions.filter(isNumbers).reduce((sum, one) => sum + one.answers.length, 0)
   if (votes.length !== voted * answers)
     throw new PsephosError('result-wrong', `the certified votes of ${draft.uuid} are not ${voted} ballots`)
-  return { ...read, record: { ...read.record, review: { ...review, votes } } }
+  return { ...record, review: { ...review, votes } }
 }
 
 function pieceQuestion(id: Uint8Array): Question<Uint8Array> {

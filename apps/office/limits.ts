@@ -157,3 +157,6 @@ export const PROMPT_REQUEST_MS: number = 30 * 60_000
 
 /** Maximum size of the unpacked parts of a handover file: the roll and register of a million voters. */
 export const HANDOVER_BYTES_MAX: number = 512 * 1024 * 1024
+
+/** Maximum size of a declaration. Its proof has the votes of a large count, and the records of a whole poll. */
+export const DECLARATION_BYTES_MAX: number = 256 * 1024 * 1024

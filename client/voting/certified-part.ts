@@ -31,6 +31,7 @@ import {
   MAX_VALIDATOR_KEYS,
   type SentLightBlock,
 } from '../../network/index.ts'
+import type { SignedHead } from '../light/block.ts'
 import { verifyWay, type Way, withQuorum } from '../light/way.ts'
 import { LIGHT_ANSWER_BYTES_MAX, STORED_ENDS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../reads.ts'
@@ -72,14 +73,32 @@ export function certifiedPart(
   trust: Trust,
 ): CertifiedPart {
   const { absence, notOnBoard, notOnRoll, ...needed } = proof
+  return partWith(encodeBallotProof(needed), head, way, trust)
+}
+
+/** Joins any encoded proof with the head and the way that certify it. */
+export function partWith(proof: Uint8Array, head: SignedHead, way: Way, trust: Trust): CertifiedPart {
   const { header, certificate } = withQuorum(head, way, trust)
-  return {
-    path: way.path.map(encodeLightBlock),
-    header,
-    certificate,
-    validators: way.validators,
-    proof: encodeBallotProof(needed),
+  return { path: way.path.map(encodeLightBlock), header, certificate, validators: way.validators, proof }
+}
+
+/** Verifies that the head of a part descends from the genesis. The caller verifies the part's proof. */
+export function verifyHeadOf<Malformed extends string>(
+  { path, header, certificate, validators }: CertifiedPart,
+  trust: Trust,
+  malformed: Malformed,
+): Result<SignedHead, CertifiedRefusal<Malformed>> {
+  const blocks: SentLightBlock[] = []
+  for (const bytes of path) {
+    const block = decodeLightBlock(bytes)
+    if (!block.ok) return refuse(malformed, `path: ${block.error.detail}`)
+    blocks.push(block.value)
   }
+  const head = verifyWay({ path: blocks, validators }, { header, certificate }, trust)
+  if (head.ok) return head
+  const { code, detail } = head.error
+  if (code === 'malformed') return refuse(malformed, detail)
+  return refuse(code === 'wrong-network' || code === 'upgrade-needed' ? code : 'no-quorum', detail)
 }
 
 /**
@@ -87,28 +106,18 @@ export function certifiedPart(
  * and the block header that certifies it.
  */
 export function verifyCertifiedPart<Malformed extends string>(
-  { path, header, certificate, validators, proof: encoded }: CertifiedPart,
+  part: CertifiedPart,
   question: BallotQuestion,
   trust: Trust,
   malformed: Malformed,
 ): Result<{ readonly header: BlockHeader; readonly standing: BallotStanding }, CertifiedRefusal<Malformed>> {
-  const blocks: SentLightBlock[] = []
-  for (const bytes of path) {
-    const block = decodeLightBlock(bytes)
-    if (!block.ok) return refuse(malformed, `path: ${block.error.detail}`)
-    blocks.push(block.value)
-  }
-  const proof = decodeBallotProof(encoded)
+  const proof = decodeBallotProof(part.proof)
   if (!proof.ok) return refuse(malformed, `proof: ${proof.error.detail}`)
   const { absence, notOnBoard, notOnRoll } = proof.value
   if (absence !== undefined || notOnBoard !== undefined || notOnRoll !== undefined)
     return refuse(malformed, 'proof: it has more than is needed')
-  const head = verifyWay({ path: blocks, validators }, { header, certificate }, trust)
-  if (!head.ok) {
-    const { code, detail } = head.error
-    if (code === 'malformed') return refuse(malformed, detail)
-    return refuse(code === 'wrong-network' || code === 'upgrade-needed' ? code : 'no-quorum', detail)
-  }
+  const head = verifyHeadOf(part, trust, malformed)
+  if (!head.ok) return head
   const verified = verifyBallot(head.value.header.stateRoot, question, proof.value)
   if (!verified.ok) return verified
   if (verified.value === undefined) return refuse('bad-proof', 'it proves no election')

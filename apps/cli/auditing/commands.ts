@@ -30,6 +30,7 @@ When trustees have decrypted, the command also writes the proofs of their decryp
     .description('print every act of an election in order: who did what, when, and the blocks that prove it')
     .argument('<uuid>', 'the election, or a poll or series for all its parts in one report')
     .option('--html <file>', REPORT)
+    .option('--declaration <file>', 'write one page for each declared result, with its proof (FILE.html)')
     .choice(...LANGUAGE)
     .explain(`
 The acts are the draft, key ceremony, roll, signatures, changes, opening, closing, decryptions, result, and
@@ -38,6 +39,7 @@ election, which a quorum certified, shows that none is missing. Ballots are only
     .examples(
       'psephos records UUID --home ./town/node-1',
       'psephos records UUID --html report.html --home ./town/node-1',
+      'psephos records UUID --declaration declaration.html --home ./town/node-1',
     )
     .runs(async () => (await import('./records.ts')).runRecords)
 
@@ -61,11 +63,21 @@ and no other party has to be trusted. An archive alone does not fully prove its 
   program
     .command('verify')
     .network()
-    .summary('export and audit in one step')
+    .summary('export and audit in one step; check a declaration')
     .description('fetch the certified record of an election, and run every check of audit on it')
-    .argument('<uuid>', 'the election, or a series: all its ballot papers or motions')
+    .argument('<uuid>', 'the election; a poll or series for all its parts; or the file of a declaration')
+    .option(
+      '--archive <path>',
+      "with a declaration: also check that this archive, or export's directory, is its own",
+    )
     .number('--threads <n>', 'number of cores that verify (default: all)', { min: 1, max: THREADS_MAX })
-    .examples('psephos verify UUID --genesis genesis.json --peer /dns4/votes.example/tcp/7001')
+    .explain(`
+A declaration (psephos records --declaration) is verified without a network: the validators' signatures in the
+file, against the genesis file, and every word and figure of its pages.`)
+    .examples(
+      'psephos verify UUID --genesis genesis.json --peer /dns4/votes.example/tcp/7001',
+      'psephos verify declaration.html --genesis genesis.json --archive election.bel',
+    )
     .runs(async () => (await import('./verify.ts')).runVerify)
 
   program

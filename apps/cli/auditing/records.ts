@@ -15,12 +15,14 @@ import { type ExportOptions, exportArchives } from '../../office/audit/export.ts
 import { writeHints } from '../../office/audit/hints.ts'
 import { auditFailure } from '../../office/audit/verify.ts'
 import { courseFields, statusText } from '../../office/changes/course.ts'
+import { usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import type { Connection, NetworkOptions } from '../../office/network.ts'
 import { pollOf } from '../../office/records/poll-text.ts'
 import { decidedLines, recordsJson, recordsText, soundDecision } from '../../office/records/records-text.ts'
 import { type WholeSeries, wholeSeries } from '../../office/records/series.ts'
 import { reportElection, reportPoll, seriesReport } from '../../office/report/certified.ts'
+import { declarationPage } from '../../office/report/declaration.ts'
 import type { Language } from '../../office/report/languages.ts'
 import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
@@ -89,13 +91,18 @@ export async function runExport(
 export interface RecordsOptions extends NetworkOptions {
   /** The path of the HTML report. Without this option, the command prints the records as text. */
   readonly html?: string
+  /** The path of the declaration. */
+  readonly declaration?: string
   readonly language?: Language
 }
 
 export async function runRecords(id: string, options: RecordsOptions, context: Context): Promise<void> {
-  const { html, language } = options
+  const { html, declaration, language } = options
+  if (html !== undefined && declaration !== undefined)
+    throw usageError('give --html or --declaration, not both')
   await withNetwork(options, context, async (network) => {
     const { client, trust } = network
+    if (declaration !== undefined) return writeDeclaration(id, declaration, network, context, language)
     const poll = await pollOf(client, id)
     const series = await wholeSeries(client, id)
     if (html !== undefined && series !== undefined)
@@ -118,6 +125,23 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
     const electorates = views.map((view, i) => ({ electorate: poll.electorates[i]?.name, ...view }))
     context.end({ ok: true, poll: id, name: poll.name, ...soundDecision(sum), electorates })
   })
+}
+
+async function writeDeclaration(
+  id: string,
+  file: string,
+  network: Connection,
+  context: Context,
+  language?: Language,
+): Promise<void> {
+  await requireFree(file)
+  await writeNewFile(file, await declarationPage(id, network, language, context), 0o644)
+  context.say(
+    `${file}: the declaration, with its proof. Open or print it in any browser.`,
+    `Its annex: psephos records ${id} --html FILE`,
+    `To check it without a network: psephos verify ${file} --genesis genesis.json`,
+  )
+  context.end({ ok: true, id, declaration: file })
 }
 
 /**

@@ -6,6 +6,7 @@ import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import {
   type ElectionRecord,
+  isPollId,
   isRoster,
   isSeriesId,
   isUnderWay,
@@ -17,12 +18,13 @@ import { withFile } from '../../office/audit/file-source.ts'
 import { auditText } from '../../office/audit/timed-audit.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../office/audit/verify.ts'
 import { changedLines, courseFields } from '../../office/changes/course.ts'
-import { OfficeError, orFail } from '../../office/error.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { localTime } from '../../office/local-time.ts'
-import { type WholeSeries, wholeSeries } from '../../office/records/series.ts'
+import { type WholePoll, type WholeSeries, wholePoll, wholeSeries } from '../../office/records/series.ts'
 import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
+import { type DeclarationOptions, runVerifyDeclaration } from './declaration.ts'
 
 /** The JSON of a verification, and the first problem that it found. */
 interface Verified {
@@ -30,18 +32,30 @@ interface Verified {
   readonly problem: string | undefined
 }
 
-export async function runVerify(id: string, options: VerifyOptions, context: Context): Promise<void> {
-  const series =
-    isSeriesId(id) && (await withNetwork(options, context, ({ client }) => wholeSeries(client, id)))
-  const { json, problem } = await (series
-    ? verifyAll(series, options, context)
+export async function runVerify(
+  id: string,
+  options: VerifyOptions & DeclarationOptions,
+  context: Context,
+): Promise<void> {
+  // No id has a full stop or a slash.
+  if (/[./\\]/.test(id)) return runVerifyDeclaration(id, options, context)
+  if (options.archive !== undefined) throw usageError('--archive needs the file of a declaration, not an id')
+  const whole =
+    (isSeriesId(id) || isPollId(id)) &&
+    (await withNetwork(
+      options,
+      context,
+      async ({ client }) => (await wholePoll(client, id)) ?? wholeSeries(client, id),
+    ))
+  const { json, problem } = await (whole
+    ? verifyAll(whole, options, context)
     : verifyOne(id, options, context))
   context.end(json)
   if (problem !== undefined) throw auditFailure(problem)
 }
 
 async function verifyAll(
-  { id, kind, name, records, missing }: WholeSeries,
+  { id, kind, name, records, missing }: WholeSeries | WholePoll,
   options: VerifyOptions,
   context: Context,
 ): Promise<Verified> {
@@ -67,7 +81,8 @@ async function verifyAll(
         'Only the registrars can link the rolls, and enough of them have to sign each roll.',
     )
   const members = all.map(({ json }) => json)
-  return { json: { ok: problems.length === 0, series: id, name, members, unopened }, problem: problems[0] }
+  const whole = kind === 'poll' ? { poll: id } : { series: id }
+  return { json: { ok: problems.length === 0, ...whole, name, members, unopened }, problem: problems[0] }
 }
 
 async function verifyOne(uuid: string, options: VerifyOptions, context: Context): Promise<Verified> {

@@ -38,7 +38,7 @@ export const ENGLISH: Words = {
 export async function loadWords(language: Language = 'en', timeZone?: string): Promise<Words> {
   const words = await wordsIn(language)
   if (timeZone === undefined || !canShowTimesIn(timeZone)) return words
-  return { ...words, changes: { ...words.changes, timeZone } }
+  return { ...words, changes: { ...words.changes, timeZone }, verdicts: { ...words.verdicts, timeZone } }
 }
 
 /** Returns the zone of a report's times: the election's, or else this machine's. */

@@ -1,0 +1,150 @@
+/**
+ * Builds and verifies the proof that a printed declaration carries. Like a receipt, it is verified offline with
+ * the genesis file. It has the certified records of its elections, the validators' decisions (for the names of
+ * the signers), and the transactions with the votes of any large count.
+ *
+ * The maker of a proof chooses its blocks. So a verifier demands that none is older than a declaration in it:
+ * an older block could lack the copy of an electorate, or the name of a successor.
+ */
+import { equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
+import { arrayShape, base64Shape, objectShape, type Shape } from '../../core/election/index.ts'
+import {
+  decodeElectionProof,
+  decodeGovernanceProof,
+  decodeTransaction,
+  type ElectionRecord,
+  encodeElectionProof,
+  encodeGovernanceProof,
+  encodeTransaction,
+  type GovernanceProof,
+  MAX_TRANSACTION_BYTES,
+  transactionId,
+  verifyGovernance,
+  verifyRecord,
+} from '../../core/ledger/index.ts'
+import { encodeUuid, MAX_PROOF_BYTES } from '../../network/index.ts'
+import { orThrow, PsephosError } from '../error.ts'
+import type { SignedHead } from '../light/block.ts'
+import { DECLARATION_PARTS_MAX } from '../limits.ts'
+import { certifiedGenesis } from '../questions/offices.ts'
+import {
+  askProved,
+  electionCheck,
+  existing,
+  type Reader,
+  readTransaction,
+  votesPiecesOf,
+  withPieces,
+} from '../reads.ts'
+import { provingBlock } from '../records/proving.ts'
+import type { ProvingBlock } from '../records/types.ts'
+import type { CertifiedGenesis, Trust } from '../types.ts'
+import {
+  CERTIFIED_PART,
+  type CertifiedPart,
+  type CertifiedRefusal,
+  partWith,
+  verifyHeadOf,
+} from '../voting/certified-part.ts'
+
+export interface DeclarationProof {
+  readonly elections: readonly CertifiedPart[]
+  readonly offices: CertifiedPart
+  /** Encoded transactions. */
+  readonly votes: readonly Uint8Array[]
+}
+
+const PART: Shape<CertifiedPart> = objectShape({ ...CERTIFIED_PART, proof: base64Shape(MAX_PROOF_BYTES) })
+
+export const DECLARATION_PROOF: Shape<DeclarationProof> = objectShape({
+  elections: arrayShape(PART, DECLARATION_PARTS_MAX, 1),
+  offices: PART,
+  votes: arrayShape(base64Shape(MAX_TRANSACTION_BYTES), DECLARATION_PARTS_MAX),
+})
+
+/** An election's record, and the block that certifies it. */
+export interface ProvedElection {
+  readonly record: ElectionRecord
+  readonly block: ProvingBlock
+}
+
+export interface ProvedElections {
+  readonly elections: readonly ProvedElection[]
+  readonly genesis: CertifiedGenesis
+}
+
+type Verified<T> = Result<T, CertifiedRefusal<'declaration-malformed'>>
+
+/** Reads these elections with all that is needed to verify them offline. */
+export async function readDeclarationProof(
+  reader: Reader,
+  uuids: readonly string[],
+): Promise<DeclarationProof> {
+  const certified = async (proof: Uint8Array, head: SignedHead): Promise<CertifiedPart> =>
+    partWith(proof, head, orThrow(await reader.light.verifiedWay(head)), reader.trust)
+  const elections: CertifiedPart[] = []
+  const votes: Uint8Array[] = []
+  for (const uuid of uuids) {
+    const proved = await askProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
+    const { record } = existing(uuid, proved)
+    elections.push(await certified(encodeElectionProof({ record: proved.proof.record! }), proved.head))
+    for (const id of votesPiecesOf(record)) {
+      const piece = await readTransaction(reader, id)
+      if (piece === undefined)
+        throw new PsephosError('untrusted-answer', `no peer shows the votes of ${uuid}`)
+      votes.push(encodeTransaction(piece))
+    }
+  }
+  const { head, proof } = await askProved(reader, 'governance', new Uint8Array(0), {
+    decode: decodeGovernanceProof,
+    verify: ({ header }, given: GovernanceProof) => verifyGovernance(header, given),
+  })
+  return { elections, offices: await certified(encodeGovernanceProof(proof), head), votes }
+}
+
+/** Verifies a proof offline, and returns its elections. Safe to call with hostile input. */
+export function verifyDeclarationProof(proof: DeclarationProof, trust: Trust): Verified<ProvedElections> {
+  const genesis = verifyOffices(proof.offices, trust)
+  if (!genesis.ok) return genesis
+  const elections: ProvedElection[] = []
+  for (const part of proof.elections) {
+    const head = verifyHeadOf(part, trust, 'declaration-malformed')
+    if (!head.ok) return head
+    const decoded = decodeElectionProof(part.proof)
+    if (!decoded.ok || decoded.value.record === undefined)
+      return refuse('declaration-malformed', 'it has no record of an election')
+    const bare = verifyRecord(head.value.header.stateRoot, decoded.value.record)
+    if (!bare.ok) return refuse('bad-proof', `record: ${bare.error.detail}`)
+    const record = withVotesFrom(proof.votes, bare.value)
+    if (!record.ok) return record
+    elections.push({ record: record.value, block: provingBlock(head.value, genesis.value) })
+  }
+  const declaredAt = Math.max(...elections.map(({ record }) => record.ending?.declaration?.time ?? 0))
+  return [genesis.value, ...elections.map(({ block }) => block)].every(({ time }) => time >= declaredAt)
+    ? ok({ elections, genesis: genesis.value })
+    : refuse('bad-proof', 'a part of it is older than the declaration')
+}
+
+function verifyOffices(part: CertifiedPart, trust: Trust): Verified<CertifiedGenesis> {
+  const head = verifyHeadOf(part, trust, 'declaration-malformed')
+  if (!head.ok) return head
+  const { header } = head.value
+  const decoded = decodeGovernanceProof(part.proof)
+  const proved = decoded.ok ? verifyGovernance(header, decoded.value) : decoded
+  if (!proved.ok) return refuse('bad-proof', `offices: ${proved.error.detail}`)
+  return ok(certifiedGenesis(trust.genesis, { ...header, amendments: proved.value.amendments }))
+}
+
+function withVotesFrom(votes: readonly Uint8Array[], record: ElectionRecord): Verified<ElectionRecord> {
+  const ids = record.result === undefined ? [] : votesPiecesOf(record)
+  if (ids.length === 0) return ok(withPieces(record, []))
+  const pieces = votes.flatMap((bytes) => {
+    const sent = decodeTransaction(bytes)
+    if (!sent.ok || sent.value.kind !== 'mixingPiece') return []
+    return [{ id: transactionId(sent.value), content: sent.value.content }]
+  })
+  const contents = ids.flatMap((id) => pieces.find((piece) => equalBytes(piece.id, id))?.content ?? [])
+  return contents.length === ids.length
+    ? ok(withPieces(record, contents))
+    : refuse('bad-proof', `it lacks certified votes of ${record.draft.uuid}`)
+}

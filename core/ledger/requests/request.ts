@@ -9,7 +9,8 @@
  *   R3  The signatures of a removed key do not count, however old they are.
  *   R4  No signature works twice. A record remembers signers and retractions while a request waits, and
  *       afterwards its id until it expires.
- *   R5  A registrar supports one set of paper totals at a time.
+ *   R5  A registrar supports one set of paper totals at a time. Once a set is agreed, all others lose their
+ *       signatures, so that no registrar can replace it alone by joining an old mistake.
  *
  * Strikes add up for each voter instead (strikes.ts). A roll is signed by `rollSignature`, which belongs to the
  * roll's steps and lapses at the opening; a request only retracts that signature.
@@ -263,10 +264,12 @@ function withSignature(
   return noted.map(({ election, entry }, i) => {
     const { seat } = parts[i]!
     const displaces = entry.act.kind === 'totals' && !signature.isRetraction
+    const displaced = (one: WaitingRequest): WaitingRequest =>
+      (isMade ? one.signers : [seat]).reduce(retractedBy, one) // [R5]
     const others = (waiting: readonly WaitingRequest[]): readonly WaitingRequest[] =>
       waiting
         .filter((one) => !equalBytes(one.id, entry.id))
-        .map((one) => (displaces && one.act.kind === 'totals' ? retractedBy(one, seat) : one)) // [R5]
+        .map((one) => (displaces && one.act.kind === 'totals' ? displaced(one) : one))
     if (!isMade) return withWaiting(election, (waiting) => [...others(waiting), entry])
     const { id, expiresAt } = entry
     const done = withRequests(withWaiting(election, others), ({ spent }) => ({

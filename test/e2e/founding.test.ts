@@ -13,6 +13,7 @@ import { commandsOf } from '../support/source/document-commands.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { reservePorts } from './ports.ts'
 import { type CommandRun, MAIN, psephosJson, requireBuild, until } from './processes.ts'
+import { skipToClosingAt, statusOf } from './town.ts'
 
 /** Maximum time for one script. */
 const LIMIT_MS = 600_000
@@ -49,14 +50,15 @@ async function followManual(directory: string, skipTo: SkipTo): Promise<void> {
     .replace(/(?<=\/tcp\/)\d+/g, (written) => String(port + documented.indexOf(written)))
     .replace(/(?<="\+\d+)s"/g, 'm"')
     .replace(/^until psephos (?:vote|election result) /gm, `echo ${WAITING}; read -r; $&`)
-  const [opens = 0, closes = 0] = (script.match(/(?<="\+)\d+(?=m")/g) ?? []).map(Number)
-  const skips = [opens, closes - opens]
   const show = ['election', 'show', 'TheBridgeVote27', '--genesis', join(directory, 'work/genesis.json')]
-  const hasKey = async (): Promise<true | undefined> =>
-    (await psephosJson<{ phase: string }>(show)).phase !== 'draft' || undefined
+  const blockTime = async (): Promise<number> => (await statusOf(join(directory, 'work/city'))).blockTime
   const { exitCode, stdout, stderr } = await runScript(script, directory, async () => {
-    await until('the trustees have made the key', hasKey)
-    skipTo(Date.now() + (skips.shift() ?? 0) * 60_000)
+    const { phase, opensAt, closesAt } = await until('the trustees have made the key', async () => {
+      const shown = await psephosJson<Record<'phase' | 'opensAt' | 'closesAt', string>>(show)
+      return shown.phase === 'draft' ? undefined : shown
+    })
+    if (phase === 'frozen') skipTo(Date.parse(opensAt))
+    else await skipToClosingAt(Date.parse(closesAt), blockTime, skipTo)
   })
   assert.equal(exitCode, 0, `${exitCode}: ${stderr.slice(-4000)}\n${stdout.slice(-4000)}`)
   assert.match(stdout, /^validators +4, of which 3 decide/m)

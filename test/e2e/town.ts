@@ -338,25 +338,34 @@ export async function anElectionOpenAtOnce(
 const BEFORE_CLOSING_MS = 6000
 
 /**
- * Skips to the closing of an election, but lets the network make a block shortly before it. One jump would be a
- * standstill over the closing, after which the count waits for the registrars.
+ * Skips to a closing, but lets the network make a block shortly before it. One jump would be a standstill over
+ * the closing, after which the count waits for the registrars. `blockTime` reads the time of the newest block.
  */
-export async function skipToClosing(
-  { client }: { readonly client: Pick<Client, 'election'> },
-  uuid: string,
+export async function skipToClosingAt(
+  closesAt: number,
+  blockTime: () => Promise<number>,
   skipTo: (time: number) => unknown,
 ): Promise<void> {
-  const closesAt = closingOf((await client.election(uuid)).record)
   const before = closesAt - BEFORE_CLOSING_MS
   if (Date.now() < before) {
     await skipTo(before)
     await until('a block shortly before the closing', async () => {
       // Hold the clock, so that a slow machine does not reach the closing first.
       if (Date.now() > closesAt - BEFORE_CLOSING_MS / 3) await skipTo(before)
-      return (await client.election(uuid)).time >= before || undefined
+      return (await blockTime()) >= before || undefined
     })
   }
   if (Date.now() < closesAt) await skipTo(closesAt)
+}
+
+/** Like {@link skipToClosingAt}, for the closing of an election. */
+export async function skipToClosing(
+  { client }: { readonly client: Pick<Client, 'election'> },
+  uuid: string,
+  skipTo: (time: number) => unknown,
+): Promise<void> {
+  const closesAt = closingOf((await client.election(uuid)).record)
+  await skipToClosingAt(closesAt, async () => (await client.election(uuid)).time, skipTo)
 }
 
 /** Skips to the closing of an election, and returns its record as soon as it has a result. */

@@ -1,6 +1,6 @@
 /**
- * Daemons of 30508cf and of this release in one network, and its upgrade to protocol version 4 during
- * elections.
+ * Daemons of an earlier release and of this one in one network, and its upgrade to the next protocol version
+ * during elections.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
@@ -8,7 +8,7 @@ import { officialRefusals } from '../e2e/official-tool.ts'
 import { MAIN, psephos, requireBuild, until } from '../e2e/processes.ts'
 import { statusOf, testnet } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
+import { atHour, type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { requireReleased } from '../support/releases/released.ts'
@@ -49,7 +49,7 @@ describe('30508cf and this release @long', () => {
           await holdTogether(both, ids)
           await both.old.stop()
           await both.young.start(`start ${HOME}`)
-          await upgrade(both.young)
+          await upgrade(both.young, 4)
           await assertOldClientStops(both.old, ids)
           await finish(both, ids)
         } finally {
@@ -74,8 +74,116 @@ describe('30508cf and this release @long', () => {
     }))
 })
 
+describe('48e3addb and this release @long', () => {
+  it('hold an election together, end an open and a held one after the upgrade, and declare a new one', function () {
+    requireBuild()
+    requireBeleniosTool(this)
+    const released = requireReleased(this, '48e3addb')
+    return inTemporaryDirectory((directory) =>
+      withShiftedClock(0, async (setHour) => {
+        const both = { old: new Stage(directory, released), young: new Stage(directory, MAIN), setHour }
+        try {
+          const ids = await holdOnVersion4(both)
+          await both.old.stop()
+          await both.young.start(`start ${HOME}`)
+          await upgrade(both.young, 5)
+          await endAfterUpgrade(both, ids)
+          await assertAccepted(both.young, { ...ids, declared: await declareOnVersion5(both) })
+        } finally {
+          await Promise.all([both.old.stop(), both.young.stop()])
+        }
+      }),
+    )
+  })
+})
+
+type OlderIds = Readonly<Record<'early' | 'open' | 'held', string>>
+
+/** Leaves one election counted, one open, and one on hold after a standstill over its closing. */
+async function holdOnVersion4(both: Releases): Promise<OlderIds> {
+  const { old, young, setHour } = both
+  await startBoth(both)
+  const reopening = { earliestClosing: atHour(3), latestClosing: atHour(30), reopenWithin: '20h' }
+  const [early, open, held] = await Promise.all([
+    prepared(young, 'early', { ...DRAFTS.past }),
+    prepared(young, 'open', { ...DRAFTS.paper, closesAt: atHour(30) }),
+    prepared(old, 'held', { ...DRAFTS.past, ...reopening }),
+  ])
+  await young.reach(HOME, 'key', early, open, held)
+  setHour(2)
+  await young.reach(HOME, 'open', early, open, held)
+  await Promise.all([
+    old.run(voting(early, letterOf('early', 0), '[[1,0]]')),
+    old.run(voting(open, letterOf('open', 0), '[[1,0]]')),
+    young.run(voting(held, letterOf('held', 0), '[[1,0]]')),
+  ])
+  setHour(4)
+  await young.reach(HOME, 'tallied', early)
+  await young.reach(SECOND, 'on-hold', held)
+  await Promise.all([old.run(`verify ${early} ${SECOND}`), young.run(`verify ${early} ${HOME}`)])
+  return { early, open, held }
+}
+
+/** Both elections keep the rules of version 4, so a standstill over the latest closing does not delay them. */
+async function endAfterUpgrade({ young, setHour }: Releases, { open, held }: OlderIds): Promise<void> {
+  await young.reach(HOME, 'on-hold', held)
+  await young.run(`change closing ${held} --to ${atHour(30)} --reason Outage --yes ${REGISTRAR}`)
+  young.write('on-paper.csv', 'Ada\n')
+  await young.run(`roll strike ${open} ./on-paper.csv --register ./open/register.csv --yes ${REGISTRAR}`)
+  for (const [name, uuid] of Object.entries({ open, held }))
+    await young.run(voting(uuid, letterOf(name, 1), '[[0,1]]'))
+  setHour(31)
+  await young.reach(HOME, 'tallied', open, held)
+  assert.deepEqual(await young.outcome(HOME, open), [[0, 1]])
+  assert.deepEqual(await young.outcome(HOME, held), [[1, 1]])
+}
+
+async function declareOnVersion5({ young, setHour }: Releases): Promise<string> {
+  const times = { opensAt: atHour(33), closesAt: atHour(34) }
+  const uuid = await prepared(young, 'declared', { ...DRAFTS.paper, ...times, release: true })
+  await young.reach(HOME, 'key', uuid)
+  setHour(33)
+  await young.reach(HOME, 'open', uuid)
+  for (const voter of [0, 1] as const) await young.run(voting(uuid, letterOf('declared', voter), '[[1,0]]'))
+  setHour(35)
+  await young.reach(HOME, 'closed', uuid)
+  await young.run(`election release ${uuid} --yes ${REGISTRAR}`)
+  await young.reach(HOME, 'tallied', uuid)
+  await young.run(`election declare ${uuid} --yes ${REGISTRAR}`)
+  await young.reach(SECOND, 'declared', uuid)
+  assert.deepEqual(await young.outcome(HOME, uuid), [[2, 0]])
+  await young.run(`verify ${uuid} ${HOME}`)
+  return uuid
+}
+
+function draft(by: Stage, name: string, file: object): Promise<Drafted> {
+  by.write(`${name}.json`, { name, ...file })
+  return by.run(`election draft ./${name}.json --key ./town/administrator.key --yes ${HOME}`)
+}
+
+async function publish(by: Stage, name: string, uuid: string): Promise<void> {
+  await by.run(`credentials generate --voters ./voters.csv --election ${uuid} --out ./${name} --yes`)
+  await by.run(`roll publish ${uuid} ./${name}/roll.json ${REGISTRAR}`)
+}
+
+/** Drafts an election and publishes its roll. Returns its uuid. */
+async function prepared(by: Stage, name: string, file: object): Promise<string> {
+  const { election } = await draft(by, name, file)
+  await publish(by, name, election)
+  return election
+}
+
+/** Audits the archives of elections, with this release and with the official tool. */
+async function assertAccepted(stage: Stage, ids: Readonly<Record<string, string>>): Promise<void> {
+  for (const [name, uuid] of Object.entries(ids)) {
+    await stage.run(`export ${uuid} --out ./${name}.bel ${HOME}`)
+    await stage.run(`audit ./${name}.bel`)
+    assert.deepEqual(officialRefusals(readFileSync(stage.path(`${name}.bel`)), uuid), [], name)
+  }
+}
+
 /** Node 1 runs the old release, and node 2 this one. Every block and every decryption needs both. */
-async function openElections({ old, young, setHour }: Releases): Promise<Ids> {
+async function startBoth({ old, young }: Releases): Promise<void> {
   await old.run((await testnet('./town', 2)).join(' '))
   await Promise.all([old.start(`start ${HOME}`), young.start(`start ${SECOND}`)])
   for (const home of ['town/node-1', 'town/node-2'])
@@ -84,10 +192,12 @@ async function openElections({ old, young, setHour }: Releases): Promise<Ids> {
       async () => (await statusOf(young.path(home))).height > 0 || undefined,
       MAX_WAIT_MS,
     )
-  const draft = (by: Stage, name: string, file: object): Promise<Drafted> => {
-    by.write(`${name}.json`, { name, ...file })
-    return by.run(`election draft ./${name}.json --key ./town/administrator.key --yes ${HOME}`)
-  }
+  young.write('voters.csv', 'name\nAda\nBen\nCy\n')
+}
+
+async function openElections(both: Releases): Promise<Ids> {
+  const { old, young, setHour } = both
+  await startBoth(both)
   const questions = [DRAFTS.paper, DRAFTS.ranked].flatMap((one) => one?.questions ?? [])
   const [early, ranked, exchanged] = await Promise.all([
     draft(young, 'early', { ...DRAFTS.past, questions }),
@@ -96,12 +206,11 @@ async function openElections({ old, young, setHour }: Releases): Promise<Ids> {
   ])
   const exchange = exchanged.exchanges?.[0]?.uuid ?? ''
   const ids = { early: early.election, ranked: ranked.election, exchanged: exchanged.election, exchange }
-  young.write('voters.csv', 'name\nAda\nBen\nCy\n')
-  const publish = async (by: Stage, name: keyof Ids): Promise<void> => {
-    await by.run(`credentials generate --voters ./voters.csv --election ${ids[name]} --out ./${name} --yes`)
-    await by.run(`roll publish ${ids[name]} ./${name}/roll.json ${REGISTRAR}`)
-  }
-  await Promise.all([publish(young, 'early'), publish(old, 'ranked'), publish(young, 'exchange')])
+  await Promise.all([
+    publish(young, 'early', ids.early),
+    publish(old, 'ranked', ids.ranked),
+    publish(young, 'exchange', exchange),
+  ])
   await young.reach(HOME, 'key', ...Object.values(ids))
   setHour(2)
   await young.reach(HOME, 'open', ids.early, ids.ranked, exchange)
@@ -120,20 +229,20 @@ async function holdTogether({ old, young, setHour }: Releases, ids: Ids): Promis
   await Promise.all([old.run(`verify ${ids.early} ${SECOND}`), young.run(`verify ${ids.early} ${HOME}`)])
 }
 
-/** Has both validators decide on version 4, and waits for a block of it. */
-async function upgrade(stage: Stage): Promise<void> {
+/** Has both validators decide on a version, and waits for a block of it. */
+async function upgrade(stage: Stage, wanted: number): Promise<void> {
   const status = (): ReturnType<typeof statusOf> => statusOf(stage.path('town/node-1'))
   for (const ahead of BLOCKS_AHEAD) {
     const at = (await status()).height + ahead
     const proposed = await psephos(
-      stage.words(`governance propose upgrade --protocol 4 --at ${at} ${HOME} --json`),
+      stage.words(`governance propose upgrade --protocol ${wanted} --at ${at} ${HOME} --json`),
     )
     if (proposed.exitCode !== 0) continue
     await psephos(stage.words(`governance approve ${JSON.parse(proposed.stdout).motion} ${SECOND}`))
     const { upgrade: decided, version } = (await status()).protocol
-    if (decided === undefined && version < 4) continue
-    await until('version 4 has begun', async () => (await status()).height > at || undefined)
-    return assert.equal((await status()).protocol.version, 4)
+    if (decided === undefined && version < wanted) continue
+    await until('the version has begun', async () => (await status()).height > at || undefined)
+    return assert.equal((await status()).protocol.version, wanted)
   }
   assert.fail('this machine is too busy to decide on an upgrade')
 }
@@ -173,11 +282,7 @@ async function finish({ young, setHour }: Releases, ids: Ids): Promise<void> {
   assert.deepEqual(await young.outcome(HOME, ids.early), [[2, 0], ['East']])
   assert.deepEqual(await young.outcome(HOME, ids.ranked), [['West']])
   assert.deepEqual(await young.outcome(HOME, ids.exchanged), [[0, 2]])
-  for (const [name, uuid] of Object.entries(ids)) {
-    await young.run(`export ${uuid} --out ./${name}.bel ${HOME}`)
-    await young.run(`audit ./${name}.bel`)
-    assert.deepEqual(officialRefusals(readFileSync(young.path(`${name}.bel`)), uuid), [], name)
-  }
+  await assertAccepted(young, ids)
 }
 
 const exchanging = ({ exchange }: Ids, voter: 0 | 1): string =>

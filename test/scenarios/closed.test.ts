@@ -6,9 +6,10 @@ import {
   type AccompaniedDraft,
   encodeTransaction,
   liveElections,
-  pollDrafts,
+  memberUuid,
   releaseFigures,
   restsUntil,
+  seriesId,
   statusOf,
 } from '../../core/ledger/index.ts'
 import { dueAt } from '../../node/agreement/pace.ts'
@@ -160,13 +161,17 @@ describe('a count that waits for its release', () => {
       },
     ))
 
-  it('needs no blocks for an electorate whose own deadline has passed @long', () => {
+  it('needs no blocks for a ballot paper whose own deadline has passed @long', () => {
     const chain = ledger.aChain()
-    const wanted = [1000, HOUR_MS].map((releaseMs) =>
-      aDraftWith({ provisions: { release: true, releaseMs } }),
+    const terms = ledger.aDraft()
+    const series = { kind: 'papers', name: 'Town', nonce: terms.uuid, papers: ['Mayor', 'Council'] } as const
+    const id = seriesId(chain.networkId, ledger.keyOf('administrator 1'), terms, series)
+    const drafts = [1000, HOUR_MS].map((releaseMs, i) =>
+      aDraftWith(
+        { series, provisions: { release: true, releaseMs } },
+        { uuid: memberUuid(id, i), name: series.papers[i]! },
+      ),
     )
-    const names = { poll: 'The bridge', electorates: ['Athens', 'Piraeus'] }
-    const { drafts } = pollDrafts(chain.networkId, ledger.keyOf('administrator 1'), names, wanted)
     const all = drafts.map((draft) => ledger.aPreparation(chain.networkId, draft, ledger.aRoll(3)))
     ledger.extend(
       chain,

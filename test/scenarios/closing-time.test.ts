@@ -1,5 +1,6 @@
 /** When an election closes although a validator lies about the time, and although honest clocks are wrong. */
 import { strict as assert } from 'node:assert'
+import { awaitsCount, isBeforeClosing } from '../../core/ledger/index.ts'
 import type { Clock } from '../../node/index.ts'
 import { aBallot, cast } from '../support/ledger/ledger-builders.ts'
 import {
@@ -44,8 +45,7 @@ describe('the closing time', () => {
     const late = aBallot(electionAt(network, faulty!, uuid), 1, [[0, 1]])
     assert.equal(await network.submit(faulty!, cast(late)), 'accepted')
     for (const index of away) await network.start(index)
-    const hasClosed = (): boolean =>
-      ['decrypting', 'tallied'].includes(network.record(honest!, uuid)?.phase ?? '')
+    const hasClosed = (): boolean => awaitsCount(network.record(honest!, uuid))
     await network.runUntil(hasClosed, 60_000, 'the closing')
     assert.equal(network.record(honest!, uuid)?.ballots, 1)
     await network.stopAll()
@@ -67,7 +67,7 @@ describe('the closing time', () => {
       await network.runUntil(() => network.record(0, uuid)?.ballots === voter + 1, 20_000, `ballot ${voter}`)
     }
     await network.run(draft.closesAt - clock.now())
-    await network.runUntil(() => network.record(0, uuid)?.phase !== 'open', 20_000, 'the closing')
+    await network.runUntil(() => !isBeforeClosing(network.record(0, uuid)), 20_000, 'the closing')
     await network.stopAll()
   })
 
@@ -82,7 +82,7 @@ describe('the closing time', () => {
     await castThrough(network, 0, uuid, 0, [[1, 0]])
     await network.runUntil(() => network.record(1, uuid)?.ballots === 1, 3000, 'the ballot')
     await network.run(draft.closesAt - clock.now())
-    await network.runUntil(() => network.record(1, uuid)?.phase !== 'open', 3000, 'the closing')
+    await network.runUntil(() => !isBeforeClosing(network.record(1, uuid)), 3000, 'the closing')
     await network.stopAll()
   })
 })

@@ -137,7 +137,8 @@ the node of an institution that has left. Never copy a key to another home.
        $ psephos governance propose join ./new-theatre/card.json --in-place-of "The theatre" --home ./theatre
 
 Administrators and registrars join, leave and get new keys in the same way, with their cards (psephos keys
-create) and without a node.
+create) and without a node. From protocol version 5 on, a removed key signs nothing, so give its seats in
+unfinished elections and meetings to successors: psephos change successor --help
 
 How to upgrade the protocol: psephos governance propose upgrade --help`
 
@@ -156,7 +157,7 @@ How four institutions upgrade the protocol of their network without stopping it:
      a second when it is quiet, and up to ten when it is busy, so a day has at
      least 86,400. The height must leave all the others time to approve, and an
      hour (3,600 blocks) after that.
-       $ psephos governance propose upgrade --protocol 2 --at 1300000 --home ./node
+       $ psephos governance propose upgrade --protocol 5 --at 1300000 --home ./node
   3. The others look at the proposal and approve it. It is decided once three of
      the four have approved.
        $ psephos governance list --home ./node
@@ -167,4 +168,8 @@ How four institutions upgrade the protocol of their network without stopping it:
 A node without the new release warns in its log and in psephos status. It stops before that height with the
 error upgrade-needed. Install the release and start the node again; its home needs no change. The network
 goes on as long as three of the four nodes do. With fewer, it waits for the third; it never splits. To move
-the height, propose the same version with another height, and have it approved.`
+the height, propose the same version with another height, and have it approved.
+
+Version 5 gives new elections an end: they are closed, counted and declared. Elections that were drafted
+before keep their rules, but keys that the validators have removed can no longer sign for them. Their seats
+can get successors. docs/operating.md says what each version brings.`

@@ -5,6 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { ElectionStatus } from '../../../core/ledger/index.ts'
 import { HERE, MAIN, type NodeProcess, psephosJson, startProcess, until } from '../../e2e/processes.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 
@@ -26,6 +27,8 @@ interface Result {
 /** What `election show` prints, as far as these tests read it. */
 interface Shown {
   readonly phase: string
+  /** Absent in older releases. */
+  readonly status?: string
   readonly ceremony?: { readonly step: string }
 }
 
@@ -102,13 +105,16 @@ export class Stage {
     return [...sums, ...counts.map(({ winners }) => winners)]
   }
 
-  /** Waits until the trustees have made the key of an election, or until it is in a phase. */
-  async reach(network: string, goal: 'key' | 'open' | 'tallied', ...uuids: readonly string[]): Promise<void> {
+  /** Waits until the trustees have made the key of an election, or until it has a phase or status. */
+  async reach(network: string, goal: 'key' | ElectionStatus, ...uuids: readonly string[]): Promise<void> {
     for (const uuid of uuids) {
       const isThere = async (): Promise<true | undefined> => {
         const shown = await psephosJson<Shown>(this.words(`election show ${uuid} ${network}`))
         assert.notEqual(shown.phase, 'abandoned', JSON.stringify(shown))
-        return (goal === 'key' ? shown.ceremony?.step === 'done' : shown.phase === goal) || undefined
+        return (
+          (goal === 'key' ? shown.ceremony?.step === 'done' : [shown.phase, shown.status].includes(goal)) ||
+          undefined
+        )
       }
       // Each look makes a new client and a new connection.
       await until(`${uuid} reaches "${goal}"`, isThere, MAX_WAIT_MS, 1500)

@@ -28,6 +28,8 @@ function opening(
       'enrolment',
       'key',
       draft.uuid,
+      '--until',
+      isoTime(TIMES.opensAt),
       '--out',
       path('desk.json'),
       '--key',

@@ -127,7 +127,9 @@ describe('the pace of blocks', () => {
     await on.extend([])
     assert.equal(dueAt(elections(on.chain.state())), draft.closesAt)
     await on.extend([], draft.closesAt)
-    assert.equal(dueAt(elections(on.chain.state())), Number.POSITIVE_INFINITY)
+    const [counting] = elections(on.chain.state())
+    assert.equal(dueAt([counting!]), counting?.ending?.count?.failsAt)
+    assert.equal(dueAt([{ ...counting!, phase: 'tallied' }]), Number.POSITIVE_INFINITY)
   })
 
   it('does not rest while ballots are sorted', async () => {

@@ -27,6 +27,7 @@ describe('/metrics', () => {
       'validator',
       'check',
       'phase',
+      'status',
       'queue',
       'step',
       'kind',

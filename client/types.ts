@@ -49,7 +49,10 @@ export interface CertifiedElection extends api.ReadAt, ElectionWithCeremony {}
 /** One electorate of a poll. */
 export interface Electorate {
   readonly name: string
+  /** The electorate's election, or its latest corrected copy. */
   readonly read: CertifiedElection
+  /** The void elections that led to `read`, oldest first. The poll's id covers the first. Missing if none. */
+  readonly corrected?: readonly CertifiedElection[]
   /** The result, recomputed on this device; absent until the election is tallied. */
   readonly result?: Counts
   /** The totals of the paper ballots, if there are any, as soon as enough registrars agree on them. */

@@ -10,6 +10,7 @@ interface Act {
   readonly text: string
   readonly roll?: { readonly voters?: number; readonly hasSpares?: true; readonly spares?: number }
   readonly struck?: readonly string[]
+  readonly retracted?: readonly string[]
   readonly isChangeable?: true
 }
 
@@ -27,15 +28,22 @@ const DETAILED: ReadonlySet<Act['kind']> = new Set([
   'change',
   'retraction',
   'changed',
+  'request',
+  'succeeded',
+  'declared',
+  'failed',
 ])
 
 /** Describes an act in one sentence, without saying who did it. In English, this is the act's own `text`. */
-export function actText({ tag, records }: Texts, { kind, text, roll, struck, isChangeable }: Act): string {
+export function actText(
+  { tag, records }: Texts,
+  { kind, text, roll, struck, retracted, isChangeable }: Act,
+): string {
   if (tag === 'en') return text
   if (isChangeable && (kind === 'draft' || kind === 'frozen')) return records.changeable[kind]
   const sentence = records.acts[kind]
   if (roll?.spares !== undefined) return `${sentence} (${records.actSpares} ${roll.spares})`
   if (DETAILED.has(kind)) return `${sentence} (${text})`
-  const voters = struck?.length ?? (roll?.hasSpares ? undefined : roll?.voters)
+  const voters = (struck ?? retracted)?.length ?? (roll?.hasSpares ? undefined : roll?.voters)
   return voters === undefined ? sentence : `${sentence} (${records.actVoters} ${voters})`
 }

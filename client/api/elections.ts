@@ -1,6 +1,6 @@
 /** The types of `psephos/client` for elections, polls and their results. */
 import type { Companion } from '../../core/election/rules/index.ts'
-import type { ElectionStatus } from '../../core/ledger/index.ts'
+import type { ElectionStatus, Ending, Lot } from '../../core/ledger/index.ts'
 import type { ReadAt } from './light-client.ts'
 
 /** A question on the ballot. */
@@ -29,7 +29,7 @@ export interface Question {
 
 export type { ElectionStatus }
 
-/** The ledger's phases. `open` includes a hold and `abandoned` a cancellation, so show the `status`. */
+/** The ledger's phases. `open`, `tallied` and `abandoned` each have several meanings, so show the `status`. */
 export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
 
 /** An entry in the certified list of all elections. */
@@ -59,6 +59,7 @@ export interface WithdrawnAnswer {
   readonly question: number
   /** The index in `Question.answers`. */
   readonly answer: number
+  /** Empty if the withdrawal was made in the poll before this copy of an electorate existed. */
   readonly reason: string
 }
 
@@ -68,7 +69,7 @@ export interface ChangedPlans {
   readonly awaitsOpening?: true
   /** The closing that the draft planned, and the reason for the latest move. */
   readonly moved?: { readonly from: number; readonly reason: string }
-  /** Set in the status `on-hold`. The count begins at this time, unless the registrars reopen the election. */
+  /** Set in the statuses `closed` and `on-hold`. The count waits until this time, unless plans change. */
   readonly heldUntil?: number
   /** Set in the status `cancelled`, in which no ballot counts. */
   readonly cancelled?: { readonly time: number; readonly reason: string }
@@ -110,8 +111,16 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
   readonly telephone?: string
   readonly phase: Phase
   readonly status: ElectionStatus
-  /** Why the election was abandoned. */
+  /** Why the election was abandoned, or its count has failed. */
   readonly reason?: string
+  /** Why the count has not begun. Set in the status `closed`. Later releases may add values. */
+  readonly awaits?: NonNullable<Ending['awaits']>
+  /** When the registrars released the count, if they did. */
+  readonly releasedAt?: number
+  /** Set with the result, from protocol version 5 on. A declared result never changes. */
+  readonly finality?: 'provisional' | 'declared'
+  /** Set in the status `declared`. `remark` may be empty. A lot numbers answers or lists as `rules` do. */
+  readonly declaration?: { readonly time: number; readonly remark: string; readonly lots: readonly Lot[] }
   readonly questions: readonly Question[]
   /** When voting begins, in milliseconds since 1970. */
   readonly opensAt: number
@@ -149,7 +158,7 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
   readonly exchangeFor?: string
 }
 
-/** One electorate of a poll: an election with its own voters and its own result. */
+/** One electorate of a poll: an election, or its corrected copy, with its own voters and its own result. */
 export interface Electorate {
   readonly name: string
   readonly election: Election
@@ -172,7 +181,7 @@ export interface Poll {
   readonly otherDescriptions?: readonly string[]
   /**
    * Whether the sums `result` and `paper` are complete. Each electorate needs a result, and an electorate
-   * with struck-off voters also needs a count of its paper ballots.
+   * with struck-off voters or announced paper ballots also needs a count of its paper ballots.
    */
   readonly isComplete: boolean
 }

@@ -1,84 +1,131 @@
 /**
- * Verifies the changes of plans in a certified record without trusting the validators: enough registrars have
- * signed each change and the spares, the draft allows them, and the number of eligible voters follows from
- * them. Only the times, and the order of ballots and changes, rest on the validators' word.
+ * Verifies the registrars' acts in a certified record without trusting the validators. Enough registrars have
+ * signed each change of plans, the spares, each succession, the release, the paper totals and the declaration.
+ * The draft allows them, and the number of eligible voters follows from them. Only the times, the order of
+ * ballots and changes, and the holders of offices rest on the validators' word.
  */
 import { fromHex, toHex } from '../../core/base/index.ts'
 import type { RollEntry } from '../../core/election/index.ts'
 import type { Provisions } from '../../core/election/rules/index.ts'
 import {
+  agreedTotals,
   CLOSING_NOTICE_MS,
-  cancellationOf,
   closingOf,
   type ElectionRecord,
   eligibleOf,
+  hasResult,
+  isSameAct,
   isVoterChange,
+  isWholeAct,
   type MadeChange,
   madeChanges,
+  missingSignatures,
   provisionsOf,
-  type TransactionOf,
+  type Transaction,
+  tooFewBallots,
   verifyAuthor,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { type Reader, readTransaction } from '../reads.ts'
-import { actsOfChanges } from '../records/changes.ts'
+import {
+  type Agreement,
+  agreementsIn,
+  isChange,
+  type Signature,
+  type SignatureTransaction,
+  seatOfAuthor,
+  signatureIn,
+  withSuccessions,
+} from '../records/registrars.ts'
 import type { Act } from '../records/types.ts'
 
 /** For each spare in hexadecimal, the number of ballots before it was given out; infinite if it is unused. */
 export type Spares = ReadonlyMap<string, number>
 
-const NAMES = {
-  rollStrike: 'list of struck-off voters',
-  rollSignature: 'signature under the roll',
-  change: 'request for a change',
-} as const
-
 export function wrongUrn(detail: string): PsephosError {
   return new PsephosError('urn-wrong', detail)
 }
 
-/** Fetches the transaction of an act, and verifies that one of the election's registrars has signed it. */
-export async function signedAct<K extends keyof typeof NAMES>(
-  reader: Reader,
-  { draft }: ElectionRecord,
-  kind: K,
-  { transaction: id = '', height, by }: Act,
-): Promise<TransactionOf<K>> {
-  const name = `${NAMES[kind]} in block ${height}`
-  const found = await readTransaction(reader, fromHex(id, 32) ?? new Uint8Array(32))
-  if (found === undefined || found.kind !== kind)
+/** Fetches the transaction of a registrar's act, and verifies that one of the election's registrars signed it. */
+export async function signedAct(reader: Reader, record: ElectionRecord, act: Act): Promise<Transaction> {
+  const name = `${NAMES[act.kind] ?? 'request'} in block ${act.height}`
+  // The transaction's id is its hash, so the transaction is the one from which the act was made.
+  const found = await readTransaction(reader, fromHex(act.transaction ?? '', 32) ?? new Uint8Array(32))
+  if (found === undefined || !('registrar' in found))
     throw new PsephosError('untrusted-answer', `no peer shows the ${name}`)
-  const isRegistrar = draft.registrars.some((key) => toHex(key) === by?.publicKey)
-  if (!isRegistrar || !verifyAuthor(reader.trust.networkId, found as TransactionOf<K>).ok)
+  if (seatOfAuthor(record, act) < 0 || !verifyAuthor(reader.trust.networkId, found).ok)
     throw wrongUrn(`the ${name} is not signed by its registrar`)
-  return found as TransactionOf<K>
+  return found
 }
 
-/** Verifies each change of an election that has opened, and its closing. Fails with `urn-wrong`. */
+const NAMES: Readonly<Partial<Record<Act['kind'], string>>> = {
+  rollStrike: 'list of struck-off voters',
+  rollSignature: 'signature under the roll',
+  change: 'request for a change',
+}
+
+/** Verifies all that registrars have agreed in an election that has opened. Fails with `urn-wrong`. */
 export async function verifyChanges(
   reader: Reader,
   record: ElectionRecord,
   acts: readonly Act[],
 ): Promise<void> {
-  const used = new Set<number>()
-  for (const [i, [made, places]] of [...actsOfChanges(record, acts)].entries()) {
+  for (const [i, made] of madeChanges(record).entries()) {
     const name = `change ${i + 1} (${made.request.change.kind})`
     if (!isProvidedFor(made, provisionsOf(record))) throw wrongUrn(`the draft does not allow ${name}`)
-    if (made.time >= made.request.expiresAt) throw wrongUrn(`${name} was made after its request had expired`)
-    const [signed, retracted] = [new Set<string>(), new Set<string>()]
-    for (const place of places.filter((one) => !used.has(one))) {
-      used.add(place)
-      const { registrar, isRetraction } = await signedAct(reader, record, 'change', acts[place]!)
-      const group = isRetraction ? retracted : signed
-      group.add(toHex(registrar))
-    }
-    if ([...signed].filter((key) => !retracted.has(key)).length < record.draft.registrarThreshold)
-      throw wrongUrn(`too few registrars have signed ${name}`)
+  }
+  const used = new Set<number>()
+  let successions = 0
+  for (const agreement of agreementsIn(record, acts)) {
+    const name = isChange(agreement) ? `${agreement.name} (${agreement.act.kind})` : agreement.name
+    const own = agreement.places.filter((place) => !used.has(place))
+    for (const place of own) used.add(place)
+    const then = withSuccessions(record, agreement.act.kind === 'succeed' ? successions++ : 0)
+    await verifyAgreement(
+      reader,
+      { record, then },
+      { ...agreement, name },
+      own.map((place) => acts[place]!),
+    )
   }
   if (closingOf(record) !== madeChanges(record).reduce(closingAfter, record.draft.closesAt))
     throw wrongUrn('the closing in the record does not follow from the draft and the signed changes')
-  if (record.course?.cancelledAt !== cancellationOf(record)?.time)
+  const cancel = madeChanges(record).find(({ request }) => request.change.kind === 'cancel')
+  const isGivenUp = record.ending?.cause?.code === 'countGivenUp'
+  if (isGivenUp ? cancel === undefined : record.course?.cancelledAt !== cancel?.time)
     throw wrongUrn('the record and the signed changes disagree on whether the election is cancelled')
+  if (hasResult(record) && tooFewBallots(record) !== undefined)
+    throw wrongUrn('fewer ballots were decrypted than the draft allows')
+  if (provisionsOf(record).paper === false && agreedTotals(record) !== undefined)
+    throw wrongUrn('the record has paper totals, but the draft allows no paper ballots')
+}
+
+/** `then` is the record with the seats as they were, because a succession needs no signature of its own seat. */
+async function verifyAgreement(
+  reader: Reader,
+  { record, then }: { readonly record: ElectionRecord; readonly then: ElectionRecord },
+  { name, act, terms, time }: Agreement,
+  acts: readonly Act[],
+): Promise<void> {
+  const expiresAt = terms.expiresAt ?? acts[0]?.request?.expiresAt ?? Number.POSITIVE_INFINITY
+  if (time >= expiresAt) throw wrongUrn(`${name} was made after its request had expired`)
+  const supporters = new Map<number, Signature>()
+  // A poll's request can also have the signatures of registrars who sit only in other electorates.
+  for (const one of acts.filter((own) => seatOfAuthor(record, own) >= 0)) {
+    const transaction = (await signedAct(reader, record, one)) as SignatureTransaction
+    const signature = signatureIn(transaction, record.draft.uuid)
+    const isAlike = act.kind === 'release' || isSameAct(act, signature.act)
+    if (signature.isRetraction) supporters.delete(seatOfAuthor(record, one))
+    else if (isAlike) supporters.set(seatOfAuthor(record, one), signature)
+  }
+  const signed = [...supporters.values()][0]?.act
+  const signatures = { signers: [...supporters.keys()], retracted: [] }
+  if (
+    signed === undefined ||
+    !isWholeAct(signed) ||
+    missingSignatures(then, { act: signed, ...signatures }) > 0
+  )
+    throw wrongUrn(`too few registrars have signed ${name}`)
 }
 
 function isProvidedFor({ request: { change }, time }: MadeChange, provisions: Provisions): boolean {
@@ -120,10 +167,13 @@ export async function verifySpares(
     throw wrongUrn('the record has more spare codes than the draft allows')
   const places = credentials.flatMap((credential, place) => (spares.has(credential) ? [place] : [])).join()
   const hash = record.roll && toHex(record.roll.hash)
-  const signers = new Set<string>()
-  for (const act of acts.filter(({ kind, roll: part }) => kind === 'rollSignature' && part?.hash === hash)) {
-    const signature = await signedAct(reader, record, 'rollSignature', act)
-    if ((signature.spares ?? []).join() === places) signers.add(toHex(signature.registrar))
+  const signers = new Set<number>()
+  for (const act of acts) {
+    if (act.request?.kind === 'roll') signers.delete(seatOfAuthor(record, act))
+    if (act.kind !== 'rollSignature' || act.roll?.hash !== hash) continue
+    const signature = await signedAct(reader, record, act)
+    if (signature.kind === 'rollSignature' && (signature.spares ?? []).join() === places)
+      signers.add(seatOfAuthor(record, act))
   }
   if (signers.size < record.draft.registrarThreshold)
     throw wrongUrn('too few registrars have signed the spare codes that the record names')

@@ -24,8 +24,8 @@ import { LEFT_OUT_BYTES_MAX, LEFT_OUT_CHUNKS_MAX } from '../limits.ts'
 import type { Question } from '../peers.ts'
 import { credible, type Reader } from '../reads.ts'
 import { needsUrn } from '../records/audited.ts'
-import { namedByEnough } from '../records/changes.ts'
 import { readActs } from '../records/read.ts'
+import { namedByEnough } from '../records/strikes.ts'
 import type { Act, ElectionRecords } from '../records/types.ts'
 import type { ShortQuestion } from '../request.ts'
 import { type ArchivedBallot, archivedBallots, archivedRoll } from './ballots.ts'
@@ -64,7 +64,7 @@ export async function readUrn(
   const spares = await sparesOf(reader, record, records.acts, source)
   const isFinal = hasFinalTally(record)
   const hasLeftOut = (record.paper?.leftOut ?? 0) > 0
-  // A cancellation has interrupted the sorting, so the archive is incomplete. None of its ballots counts.
+  // A cancellation or failure has interrupted the sorting, so the archive is incomplete. None of its ballots counts.
   if (hasLeftOut && !isFinal) return undefined
   const struck = isFinal ? await verifiedStrikes(reader, record, records) : new Set<string>()
   const revoked = new Set(isFinal ? revokedCredentials(record) : [])
@@ -106,13 +106,14 @@ function revokedCredentials(record: ElectionRecord): readonly string[] {
 async function verifiedStrikes(
   reader: Reader,
   record: ElectionRecord,
-  { read, acts }: Pick<ElectionRecords, 'read' | 'acts'>,
+  history: Pick<ElectionRecords, 'read' | 'genesis' | 'acts'>,
 ): Promise<ReadonlySet<string>> {
-  for (const act of acts) if (act.kind === 'rollStrike') await signedAct(reader, record, act.kind, act)
-  const struck = namedByEnough(record, acts)
+  for (const act of history.acts)
+    if (act.kind === 'rollStrike' || act.kind === 'strikeRetraction') await signedAct(reader, record, act)
+  const struck = namedByEnough(record, history)
   if (record.tickets !== undefined) {
     const { readOpened } = await import('../records/opened.ts')
-    for (const credential of await readOpened(reader, read, acts)) struck.add(credential)
+    for (const credential of await readOpened(reader, history)) struck.add(credential)
   }
   const stated = record.paper?.struck ?? 0
   if (struck.size === stated) return struck

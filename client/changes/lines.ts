@@ -57,24 +57,25 @@ export function historyLines(record: Changed, words: ChangeWords): readonly stri
   return madeChanges(record).map((made) => madeText(made, record.draft, words))
 }
 
-/** Returns a line for each candidate who has withdrawn. */
+/** Returns a line for each candidate who has withdrawn. The copy of an electorate lacks earlier reasons. */
 export function withdrawalLines(record: Changed, words: ChangeWords): readonly string[] {
-  return madeChanges(record)
-    .filter(({ request }) => request.change.kind === 'withdraw')
-    .map((made) => madeText(made, record.draft, words))
+  const inherited = record.ending?.withdrawals ?? []
+  const own = madeChanges(record).filter(({ request }) => request.change.kind === 'withdraw')
+  return [
+    ...inherited.map((withdrawal) => changeText(withdrawal, record.draft, words)),
+    ...own.map((made) => madeText(made, record.draft, words)),
+  ]
 }
 
 /** Says whether an election is cancelled, has failed, has another closing, or waits for its opening or count. */
 export function courseLines(record: Changed & WithStatus, words: ChangeWords): readonly string[] {
   const t = words.changes
-  // Registrars give up a count by a cancellation, but it ends as failed.
-  if (record.ending?.failedIn !== undefined) return failureLines(record, words)
   const cancellation = cancellationOf(record)
   if (cancellation !== undefined) {
     const sentence = cancellation.signers.length === 0 ? t.course.withdrawn : t.course.cancelled
     return [sentence({ time: changeTime(cancellation.time, words) }), reasonLine(cancellation, words)]
   }
-  if (isVoid(record)) return []
+  if (isVoid(record)) return failureLines(record, words)
   return [
     ...(record.course?.awaitsOpening ? [t.provisions.opensByHand] : []),
     ...movedLines(record, words),

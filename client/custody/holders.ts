@@ -11,6 +11,7 @@ import {
   memberNumber,
   type Party,
   provisionsOf,
+  registrarsOf,
 } from '../../core/ledger/index.ts'
 import type { Custody, KeyHolder } from '../api.ts'
 import type { CertifiedGenesis } from '../types.ts'
@@ -18,7 +19,7 @@ import { loneValidatorOf } from './lone.ts'
 
 /** An election, or a draft that is not published yet. */
 export interface Drafted {
-  readonly record: Pick<ElectionRecord, 'draft' | 'companion' | 'course'> & {
+  readonly record: Pick<ElectionRecord, 'draft' | 'companion' | 'course' | 'requests'> & {
     readonly administrator?: Uint8Array | undefined
   }
   /**
@@ -57,7 +58,7 @@ export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Cust
   )
   const nameOf = (office: 'administrator' | 'registrar', key: Uint8Array): string =>
     offices.nameOf(office, key) ?? toHex(key).slice(0, 16)
-  const registrars = draft.registrars.map((key) => nameOf('registrar', key))
+  const registrars = registrarsOf(record).map((key) => nameOf('registrar', key))
   const signer = administrator && nameOf('administrator', administrator)
   const { administratorName = '', credentialAuthorityName = '' } = draft
   const loneValidator = loneValidatorOf(record, offices.lone)

@@ -4,6 +4,7 @@
  */
 import { toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
+import { registrarsOf } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { electionWithoutVotes, type Reader } from '../reads.ts'
 import { handInAt } from './desks.ts'
@@ -24,10 +25,10 @@ export async function handIn(
   const uuid = /"election":"(\w+)"/.exec(entry.entry)?.[1]
   if (uuid === undefined)
     throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
-  const { draft } = (await electionWithoutVotes(reader, uuid)).record
+  const { record } = await electionWithoutVotes(reader, uuid)
   return handInAt(desks, entry, {
     network: toHex(reader.trust.networkId),
-    election: exchangeIn(draft.questions)?.election ?? uuid,
-    registrars: draft.registrars.map(toHex),
+    election: exchangeIn(record.draft.questions)?.election ?? uuid,
+    registrars: registrarsOf(record).map(toHex),
   })
 }

@@ -10,7 +10,7 @@ import { PsephosError } from '../error.ts'
 import { existing, type Reader, readBallot, readTransaction, requireUuid } from '../reads.ts'
 import type { CertifiedElection, VoterStanding } from '../types.ts'
 import { withoutBlanks } from '../voting/ballot-name.ts'
-import { electionStatusAt, knownOrRead, whyInvalidOf } from './status.ts'
+import { knownOrRead, readElectionStatus, whyInvalidOf } from './status.ts'
 
 /**
  * Reads whether a public credential (32 bytes) is on the roll, what weight it has, and which of its ballots
@@ -44,7 +44,7 @@ export async function readStatus(
   const standing = await readVoter(reader, uuid, credential)
   const mayBeInvalid = standing.isOnRoll && standing.tracker === undefined
   const read = mayBeInvalid ? await knownOrRead(reader, uuid, known) : known
-  const status = electionStatusAt(standing, read)
+  const status = await readElectionStatus(reader, standing, read)
   if (!standing.isOnRoll) return { ...standing, ...status }
   const { weight, place, tracker, ...voter } = { ...standing, ...status }
   if (tracker !== undefined) return isVoid(voter) ? voter : { ...voter, tracker }
@@ -112,7 +112,7 @@ export async function readStanding(
   const about = { election: uuid, tracker: trackerOf(id), height, time, phase: election.phase }
   return {
     ...about,
-    ...electionStatusAt(about, known),
+    ...(await readElectionStatus(reader, about, known)),
     isOnBoard,
     counts: isLast && !isCancelled,
     isStruckOff: isStruckOff && whyInvalid === undefined,

@@ -70,7 +70,8 @@ export async function waitFor(
     if (!(read instanceof PsephosError)) {
       const { reason = 'no reason is given' } = read.record
       if (condition(read.record, read.ceremony)) return read
-      if (isVoid(read.record)) throw new PsephosError('refused', `election ${uuid} was abandoned: ${reason}`)
+      const end = statusOf(read.record) === 'failed' ? 'has failed' : 'was abandoned'
+      if (isVoid(read.record)) throw new PsephosError('refused', `election ${uuid} ${end}: ${reason}`)
       last = `its status is ${statusOf(read.record)} at height ${read.height}`
     }
     if (reader.now() >= deadline)

@@ -17,6 +17,8 @@ import {
 import type { Client } from '../client.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
 import type { CertifiedElection } from '../types.ts'
+import { latestCopy } from './series.ts'
+import { isUnsettled } from './status.ts'
 
 /** A meeting as far as it has come. */
 export interface Proceedings {
@@ -45,7 +47,10 @@ export type MotionStage =
   | 'cancelled'
   | 'lapsed'
 
-/** Reads a meeting. Motions that had ended in `before` are not read again. */
+/**
+ * Reads a meeting, with corrected copies in the places of their originals. Of the motions that had ended in
+ * `before`, it reads only one again, and the others if that one has changed.
+ */
 export async function followMeeting(
   client: Pick<Client, 'election'>,
   id: string,
@@ -58,16 +63,25 @@ export async function followMeeting(
   // Load the arithmetic before the count, so that the first verdict does not wait for it.
   if (before === undefined) await loadArithmetic()
   const motions = [...(before?.motions ?? [])]
-  for (const [i, uuid] of uuids.entries()) {
+  const update = async (i: number): Promise<void> => {
     const known = motions[i]
-    if (known !== undefined && hasEnded(known.record)) continue
-    const read = await unlessUnknown(client.election(uuid))
-    if (read === undefined) break
-    if (known !== undefined && read.height < known.height) continue
+    const first = await unlessUnknown(client.election(known?.record.draft.uuid ?? uuids[i]!))
+    if (first === undefined) return
+    const { read } = await latestCopy((uuid) => client.election(uuid), first)
+    if (known !== undefined && read.height < known.height) return
     const counts = hasResult(read.record) ? recount(read.record, read.ceremony) : undefined
-    if (counts?.ok === false) throw new PsephosError('result-wrong', `${uuid}: ${counts.error.detail}`)
+    if (counts?.ok === false)
+      throw new PsephosError('result-wrong', `${read.record.draft.uuid}: ${counts.error.detail}`)
     motions[i] = { ...read, number: i + 1, stage: stageOf(read) }
   }
+  // The motion with the oldest read comes first, so that each gets its turn. One request often declares all.
+  const unsettled = motions.filter(({ record }) => isUnsettled(record)).sort((a, b) => a.height - b.height)
+  for (const { number, record } of unsettled) {
+    await update(number - 1)
+    if (statusOf(motions[number - 1]!.record) === statusOf(record)) break
+  }
+  for (let i = 0; i < uuids.length && i <= motions.length; i++)
+    if (!hasEnded(motions[i]?.record)) await update(i)
   const isOlder = before !== undefined && roster.height < before.roster.height
   return { id, roster: isOlder ? before.roster : roster, uuids, motions }
 }
@@ -82,12 +96,15 @@ function stageOf({ record, time }: CertifiedElection): MotionStage {
       // A signed closing takes effect after a short notice.
       return time + CLOSING_NOTICE_MS < closingOf(record) ? 'open' : 'counting'
     case 'on-hold':
+    case 'closed':
     case 'sorting':
     case 'decrypting':
       return 'counting'
     case 'tallied':
+    case 'declared':
       return 'decided'
     case 'abandoned':
+    case 'failed':
       return 'lapsed'
     case 'cancelled':
       return 'cancelled'

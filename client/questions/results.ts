@@ -4,9 +4,12 @@
  */
 import { loadArithmetic } from '../../core/crypto/index.ts'
 import { addCounts, type Counts } from '../../core/election/index.ts'
+import { splitDescription } from '../../core/election/rules/index.ts'
 import {
   agreedTotals,
   canSharePoll,
+  companionOf,
+  type ElectionRecord,
   electorateUuid,
   givesPollId,
   isIdTaken,
@@ -24,6 +27,7 @@ import { askProved, electionCheck, type Reader, readElection } from '../reads.ts
 import { paperFigures } from '../records/figures.ts'
 import { gapInSum } from '../result/figures.ts'
 import type { CertifiedElection, CertifiedPoll, Electorate } from '../types.ts'
+import { latestCopy } from './series.ts'
 
 /**
  * Reads a result. Fails with `not-tallied` if there is none yet, and with `result-wrong` if it does not
@@ -67,17 +71,26 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
   if (!names.ok) throw new PsephosError('unknown-election', names.error.detail)
   // Check the id again: an election may have taken it while the electorates were being read.
   await requireOwnId(reader, id, names.value.electorates.length)
+  const holders: Holder[] = []
+  for (const read of reads.slice(0, names.value.electorates.length))
+    holders.push(await holderOf(reader, read))
   const electorates = names.value.electorates.map((name, number): Electorate => {
-    const read = reads[number]!
+    const { read, corrected } = holders[number]!
     const [result, paper] = [resultOf(read), agreedTotals(read.record)]
-    return { name, read, ...(result && { result }), ...(paper && { paper }) }
+    return {
+      name,
+      read,
+      ...(corrected.length > 0 && { corrected }),
+      ...(result && { result }),
+      ...(paper && { paper }),
+    }
   })
   const sum = sumOf(electorates.flatMap(({ result }) => (result === undefined ? [] : [result])))
   const papers = electorates.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
   const counts = sumOf(papers.map((paper) => paper.counts))
   const ballots = papers.reduce((all, paper) => all + paper.ballots, 0)
-  const { description } = records[0]!.draft
-  const others = electorates.filter(({ read }) => read.record.draft.description !== description)
+  const wording = wordingOf(electorates[0]!.read.record)
+  const others = electorates.filter(({ read }) => wordingOf(read.record) !== wording)
   return {
     id,
     name: names.value.poll,
@@ -87,6 +100,19 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
     ...(sum && { sum }),
     ...(counts && { paper: { ballots, counts } }),
   }
+}
+
+type Holder = Awaited<ReturnType<typeof latestCopy>>
+
+/** Follows an electorate to its copy. Before protocol version 5, a copy can ask other questions, and stands alone. */
+async function holderOf(reader: Reader, read: CertifiedElection): Promise<Holder> {
+  if (read.record.ending?.electorates === undefined) return { read, corrected: [] }
+  return latestCopy((uuid) => readElection(reader, uuid), read)
+}
+
+/** Returns what an electorate tells its voters beside the questions. A copy has a companion of its own. */
+function wordingOf(record: ElectionRecord): string {
+  return JSON.stringify([splitDescription(record.draft.description).text, companionOf(record).translations])
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   type ElectionRecord,
   type ElectionSummary,
   eligibleOf,
+  hasResult,
   madeChanges,
   membershipOf,
   openingOf,
@@ -68,6 +69,7 @@ export function shownElection({ record, height, time }: CertifiedElection): Elec
     opensAt: openingOf(record),
     closesAt: closingOf(record),
     ...changedPlans(record),
+    ...endingOf(record),
     voters: eligibleOf(record)?.voters ?? 0,
     voted,
     ballots,
@@ -76,13 +78,28 @@ export function shownElection({ record, height, time }: CertifiedElection): Elec
     ...((record.review ?? record.mixing)?.votes && { numbers: numbersIn(record) }),
     ...(paper && { paper: paperOf(paper) }),
     ...(exchange && { exchangeFor: exchange.election }),
-    ...pollOf(uuid),
+    ...pollOf(record.ending?.electorates === undefined ? uuid : (companionOf(record).corrects ?? uuid)),
     ...(member && { seriesId: member.id }),
     height,
     time,
   }
   records.set(election, record)
   return election
+}
+
+function endingOf(
+  record: ElectionRecord,
+): Pick<Election, 'awaits' | 'releasedAt' | 'finality' | 'declaration'> {
+  if (record.ending === undefined) return {}
+  const { awaits, release, declaration } = record.ending
+  return {
+    ...(awaits && { awaits }),
+    ...(release && { releasedAt: release.time }),
+    ...(hasResult(record) && { finality: declaration ? 'declared' : 'provisional' }),
+    ...(declaration && {
+      declaration: { time: declaration.time, remark: declaration.reason, lots: declaration.lots },
+    }),
+  }
 }
 
 function changedPlans(record: ElectionRecord): ChangedPlans {
@@ -104,14 +121,17 @@ function changedPlans(record: ElectionRecord): ChangedPlans {
 }
 
 function withdrawnAnswers(record: ElectionRecord): readonly WithdrawnAnswer[] {
-  return madeChanges(record).flatMap(({ request: { change, reason } }) => {
-    if (change.kind !== 'withdraw') return []
-    const { question, answer, candidate } = change
-    const asked = record.draft.questions[question]!
-    if (!isLists(asked)) return { question, answer, reason }
-    const list = asked.answers.slice(0, answer).flat().length
-    return { question, answer: candidate === undefined ? list : list + 1 + candidate, reason }
-  })
+  const inherited = (record.ending?.withdrawals ?? []).map((change) => ({ change, reason: '' }))
+  return [...inherited, ...madeChanges(record).map(({ request }) => request)].flatMap(
+    ({ change, reason }) => {
+      if (change.kind !== 'withdraw') return []
+      const { question, answer, candidate } = change
+      const asked = record.draft.questions[question]!
+      if (!isLists(asked)) return { question, answer, reason }
+      const list = asked.answers.slice(0, answer).flat().length
+      return { question, answer: candidate === undefined ? list : list + 1 + candidate, reason }
+    },
+  )
 }
 
 /** Reads why the election that this one replaces has ended. Empty unless the registrars accepted this copy. */
@@ -132,20 +152,21 @@ export function listedElections(
   summaries: readonly ElectionSummary[],
   exchanges: ReadonlyMap<string, string>,
 ): readonly ListedElection[] {
-  // A corrected copy comes after its original, and belongs to the same series.
-  const inherited = new Map<string, string | undefined>()
+  // A corrected copy comes after its original, and belongs to the same series or poll.
+  const origins = new Map<string, string>()
   return summaries.map((summary) => {
     const { uuid, name, phase, roll } = summary
     const { cancelledAt, successor } = summary.course ?? {}
     const exchangeFor = exchanges.get(uuid)
-    const seriesId = seriesIdIn(uuid) ?? inherited.get(uuid)
-    if (successor !== undefined) inherited.set(successor, seriesId)
+    const origin = origins.get(uuid) ?? uuid
+    const seriesId = seriesIdIn(uuid) ?? seriesIdIn(origin)
+    if (successor !== undefined) origins.set(successor, origin)
     return {
       uuid,
       name,
       phase,
       status: statusOf(summary),
-      ...pollOf(uuid),
+      ...pollOf(summary.ending?.electorates === undefined ? uuid : origin),
       ...(exchangeFor !== undefined && { exchangeFor }),
       ...(seriesId !== undefined && { seriesId }),
       ...(roll && cancelledAt !== undefined && { cancelledAt }),

@@ -6,7 +6,10 @@
 import {
   CLOSING_NOTICE_MS,
   closingOf,
+  type ElectionRecord,
   type ElectionStatus,
+  hasEnded,
+  hasResult,
   isUnderWay,
   isUnusedSpare,
   isVoid,
@@ -56,13 +59,35 @@ export function electionStatusAt(
   proved: Pick<VoterStatus, 'election' | 'phase' | 'height' | 'time'>,
   known?: CertifiedElection,
 ): { readonly status?: ElectionStatus } {
-  if (!isUnderWay(proved) && !isVoid(proved)) return { status: statusOf(proved) }
+  if (!isUnderWay(proved) && !hasEnded(proved)) return { status: statusOf(proved) }
   const { election, height, time } = proved
   if (known?.record.draft.uuid !== election) return {}
   if (isVoid(proved)) return isVoid(known.record) ? { status: statusOf(known.record) } : {}
+  if (hasResult(proved)) {
+    const { ending } = known.record
+    if (ending?.declaration) return { status: ending.declaration.time <= time ? 'declared' : 'tallied' }
+    return ending === undefined || known.height >= height ? { status: 'tallied' } : {}
+  }
   if (known.height < height && time >= earliestClosing(known)) return {}
-  // The record may be of another block than the proof, but only a hold delays the count past the closing.
-  return { status: time < closingOf(known.record) ? 'open' : 'on-hold' }
+  // The record may be of another block than the proof, but past the closing the count can only be waiting.
+  if (time < closingOf(known.record)) return { status: 'open' }
+  return { status: known.record.ending === undefined ? 'on-hold' : 'closed' }
+}
+
+/** Like {@link electionStatusAt}, but reads the election if only that shows whether a result is declared. */
+export async function readElectionStatus(
+  reader: Reader,
+  proved: Parameters<typeof electionStatusAt>[0],
+  known?: CertifiedElection,
+): Promise<ReturnType<typeof electionStatusAt>> {
+  const shown = electionStatusAt(proved, known)
+  if (shown.status !== undefined || !hasResult(proved)) return shown
+  return electionStatusAt(proved, await electionSince(reader, proved.election, proved.height))
+}
+
+/** Whether an election has ended, but can still be declared or get a copy. Never before protocol version 5. */
+export function isUnsettled(record: ElectionRecord): boolean {
+  return record.ending !== undefined && hasEnded(record) && statusOf(record) !== 'declared'
 }
 
 /** Returns the earliest closing that changes after this read can give an election. */

@@ -6,12 +6,16 @@ import { toHex, unreachable } from '../../core/base/index.ts'
 import {
   allTrustees,
   type ElectionDraft,
+  isPlanChange,
+  isStrike,
+  type Strike,
   type Transaction,
   type TransactionOf,
 } from '../../core/ledger/index.ts'
 import { ACT_TEXTS } from '../compiled/acts.ts'
 import type { CertifiedGenesis } from '../types.ts'
-import { actRequest, reasonText, requestText } from './changes.ts'
+import { reasonText, requestText } from './changes.ts'
+import { actFields, type SignatureTransaction, signatureIn } from './registrars.ts'
 import type { Act, Actor, ActTransaction } from './types.ts'
 
 /**
@@ -57,15 +61,14 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
       return act('registrar', transaction.registrar, ...signatureAct(transaction))
     case 'returnKey':
       return act('registrar', transaction.registrar, ACT_TEXTS.returnKey)
-    case 'rollStrike': {
-      const struck = transaction.credentials.map(toHex)
-      const text = `struck off ${counted(struck.length, 'voter')} who voted on paper`
-      return act('registrar', transaction.registrar, text, { struck })
-    }
-    case 'ticketStrike': {
-      const { registrar, tickets } = transaction
-      const text = `named ${counted(tickets.length, 'voter')} who voted on paper by their tickets, to be struck off`
-      return act('registrar', registrar, text, { tickets: tickets.length })
+    case 'rollStrike':
+    case 'ticketStrike':
+    case 'change':
+    case 'request':
+      return act('registrar', transaction.registrar, ...registrarAct(transaction, registers.draft))
+    case 'paperTotals': {
+      const [text] = registrarAct(transaction, registers.draft)
+      return act('registrar', transaction.registrar, text, { number: transaction.number })
     }
     case 'ticketShuffle': {
       const { trustee, batch, tickets } = transaction
@@ -80,19 +83,12 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
       const text = `${part}, which named ${counted(struck.length, 'credential')} to be struck off`
       return act('trustee', trustee, text, { batch, struck })
     }
-    case 'paperTotals': {
-      const { registrar, number, totals } = transaction
-      const text = `stated the count of ${counted(totals.ballots, 'paper ballot')}`
-      return act('registrar', registrar, text, { number })
-    }
     case 'draftWithdrawal':
       return act(
         'administrator',
         transaction.administrator,
         `${ACT_TEXTS.draftWithdrawal}. ${reasonText(transaction.reason)}`,
       )
-    case 'change':
-      return act('registrar', transaction.registrar, ...changeAct(transaction, registers.draft))
     case 'partialDecryption':
       return act('trustee', transaction.trustee, ACT_TEXTS.partialDecryption)
     case 'mixingPart': {
@@ -135,10 +131,32 @@ function signatureAct({ rollHash, spares = [] }: TransactionOf<'rollSignature'>)
   ]
 }
 
-function changeAct({ request, isRetraction }: TransactionOf<'change'>, draft: ElectionDraft): Told {
-  const verb = isRetraction ? 'retracted its signature under' : 'signed'
-  const kind = isRetraction ? 'retraction' : 'change'
-  return [`${verb} a request: ${requestText(request, draft)}`, { kind, request: actRequest(request) }]
+function registrarAct(transaction: SignatureTransaction, draft: ElectionDraft): Told {
+  const { act, isRetraction, terms } = signatureIn(transaction, draft.uuid)
+  if (isStrike(act)) return strikeAct(act, isRetraction)
+  const request = terms && { request: { ...actFields(act), ...terms } }
+  const { reason = '', elections = 1 } = terms ?? {}
+  const what = `a request${elections > 1 ? ` for ${elections} elections` : ''}: ${requestText(act, reason, draft)}`
+  if (isRetraction) return [`retracted its signature under ${what}`, { kind: 'retraction', ...request }]
+  if (act.kind === 'totals')
+    return [
+      `stated the count of ${counted(act.totals.ballots, 'paper ballot')}`,
+      { kind: 'paperTotals', ...request },
+    ]
+  return [`signed ${what}`, { kind: isPlanChange(act) ? 'change' : 'request', ...request }]
+}
+
+function strikeAct({ kind, voters }: Strike, isRetraction: boolean): Told {
+  const some = counted(voters.length, 'voter')
+  const tickets = voters.length
+  if (isRetraction)
+    return [
+      `retracted its strikes of ${some}, unless they had enough signatures`,
+      { kind: 'strikeRetraction', ...(kind === 'strike' ? { retracted: voters.map(toHex) } : { tickets }) },
+    ]
+  return kind === 'strike'
+    ? [`struck off ${some} who voted on paper`, { kind: 'rollStrike', struck: voters.map(toHex) }]
+    : [`named ${some} who voted on paper by their tickets, to be struck off`, { kind, tickets }]
 }
 
 /**

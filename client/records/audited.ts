@@ -4,27 +4,38 @@ import type { AuditReport } from '../../core/election/audit/index.ts'
 import type { AnyResult } from '../../core/election/internal.ts'
 import {
   type ElectionRecord,
+  hasFinalTally,
   isUnderWay,
+  isVoid,
   madeChanges,
   provisionsOf,
   resultOf,
   statusOf,
+  successionsOf,
 } from '../../core/ledger/index.ts'
+
+/** Whether an election was cancelled, or its count failed, before the ballots that count were fixed. */
+function isStopped(record: ElectionRecord): boolean {
+  return isVoid(record) && !hasFinalTally(record)
+}
 
 /** Counts the ballots in an election's archive. Those of struck-off voters leave it after the closing. */
 export function ballotsOnBoard(record: ElectionRecord): number {
   const { ballots, paper, board } = record
-  // A cancellation can interrupt the sorting. The board then has only its setup and some of the ballots.
-  if (statusOf(record) === 'cancelled') return board?.height ?? 0
+  // If the sorting was interrupted, the board has only its setup and some of the ballots.
+  if (isStopped(record)) return board?.height ?? 0
   return ballots - (paper?.leftOut ?? 0)
 }
 
 /** Whether `client.urn` has anything to verify that an audit of the archive does not cover. */
 export function needsUrn(record: ElectionRecord): boolean {
-  const { paper, course } = record
+  const { paper, course, ending } = record
   if (statusOf(record) === 'sorting') return false
   const hasProvisions = Object.keys(provisionsOf(record)).length > 0
-  return (paper?.leftOut ?? 0) > 0 || hasProvisions || course !== undefined || madeChanges(record).length > 0
+  const hasAgreements =
+    madeChanges(record).length + successionsOf(record).length > 0 ||
+    (ending?.release ?? ending?.totals ?? ending?.declaration) !== undefined
+  return (paper?.leftOut ?? 0) > 0 || hasProvisions || course !== undefined || hasAgreements
 }
 
 /**
@@ -39,9 +50,8 @@ export function differenceOf(record: ElectionRecord, report: AuditReport): strin
     return `the archive has ${report.ballots} ballots, but the validators' state has ${onBoard}`
   // The ballots of struck-off voters stay on the board until the closing. In `sorting`, the board is rebuilt
   // without them, so it may still lack ballots that count.
-  const isCancelled = statusOf(record) === 'cancelled'
-  const isPartial = statusOf(record) === 'sorting' || (isCancelled && onBoard < record.ballots)
-  const isUnsorted = !isPartial && (isUnderWay(record) || isCancelled)
+  const isPartial = statusOf(record) === 'sorting' || (isStopped(record) && onBoard < record.ballots)
+  const isUnsorted = !isPartial && (isUnderWay(record) || isStopped(record))
   const counted = record.voted + (isUnsorted ? (record.paper?.withdrawn ?? 0) : 0)
   if (isPartial ? report.counted > counted : report.counted !== counted)
     return `${report.counted} ballots count in the archive, but ${counted} in the validators' state`

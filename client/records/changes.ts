@@ -1,34 +1,27 @@
-/** Links the changes in an election's record to the acts that made them. */
-import { fromHex, toHex } from '../../core/base/index.ts'
+/** Words the requests of registrars for an election's records. */
 import {
-  type ChangeRequest,
-  currentCredential,
   type ElectionDraft,
   type ElectionRecord,
-  type MadeChange,
+  type Act as LedgerAct,
   madeChanges,
   provisionsOf,
 } from '../../core/ledger/index.ts'
 import { changeText, ENGLISH_CHANGES } from '../changes/index.ts'
-import type { Act, ActRequest } from './types.ts'
+import { answerNames } from '../rules/index.ts'
 
-export function actRequest({ change, reason, expiresAt }: ChangeRequest): ActRequest {
-  const fields = Object.entries(change).map(([key, value]) => [
-    key,
-    value instanceof Uint8Array ? toHex(value) : value,
-  ])
-  return { ...Object.fromEntries(fields), reason, expiresAt }
+/** Names an act. The reason comes last, because it is the signer's own text. */
+export function requestText(act: LedgerAct, reason: string, draft: ElectionDraft): string {
+  const named = changeText(act, draft, { ...ENGLISH_CHANGES, timeZone: 'UTC' }) + detailsOf(act, draft)
+  return reason === '' ? named : `${named}. ${reasonText(reason)}`
 }
 
-/** Returns a text that is the same for two requests exactly if they are equal. */
-export function requestKey(request: ActRequest): string {
-  return JSON.stringify(request, Object.keys(request).sort())
-}
-
-/** Names a change. The reason comes last, because it is the signer's own text. */
-export function requestText({ change, reason }: ChangeRequest, draft: ElectionDraft): string {
-  const named = changeText(change, draft, { ...ENGLISH_CHANGES, timeZone: 'UTC' })
-  return `${named}. ${reasonText(reason)}`
+function detailsOf(act: LedgerAct, { questions }: ElectionDraft): string {
+  if (act.kind !== 'declare') return ''
+  const lots = act.lots.map(({ question, order }) => {
+    const names = answerNames(questions[question]!)
+    return `, with a lot in question ${question + 1}: ${order.map((answer) => `“${names[answer]}”`).join(' before ')}`
+  })
+  return lots.join('')
 }
 
 export function reasonText(reason: string): string {
@@ -37,42 +30,7 @@ export function reasonText(reason: string): string {
 
 /** Whether the draft provides for changes, or the election was cancelled. */
 export function isChangeable(record: ElectionRecord): boolean {
-  const { oneBallot: _, ...powers } = provisionsOf(record)
-  return Object.keys(powers).length > 0 || madeChanges(record).length > 0
-}
-
-/** Returns, for each change, the indexes in `acts` of its signatures and retractions. The last one made it. */
-export function actsOfChanges(
-  record: ElectionRecord,
-  acts: readonly Act[],
-): ReadonlyMap<MadeChange, readonly number[]> {
-  const places = new Map<string, readonly number[]>()
-  for (const [place, { request, by }] of acts.entries()) {
-    if (request === undefined || by === undefined) continue
-    const key = requestKey(request)
-    places.set(key, [...(places.get(key) ?? []), place])
-  }
-  return new Map(
-    madeChanges(record).map((made) => [made, places.get(requestKey(actRequest(made.request))) ?? []]),
-  )
-}
-
-/**
- * Returns the current credentials, in hexadecimal, of the voters whom enough registrars have named in their
- * lists. Like the ledger, it skips removed voters.
- */
-export function namedByEnough(record: ElectionRecord, acts: readonly Act[]): Set<string> {
-  const voterOf = (hex: string): string | undefined => {
-    if (record.changes === undefined) return hex
-    const current = currentCredential(record, fromHex(hex)!)
-    return current && toHex(current)
-  }
-  const strikers = new Map<string, Set<string>>()
-  for (const { kind, by, struck = [] } of acts) {
-    if (kind !== 'rollStrike') continue
-    for (const voter of struck.flatMap((hex) => voterOf(hex) ?? []))
-      strikers.set(voter, (strikers.get(voter) ?? new Set()).add(by?.publicKey ?? ''))
-  }
-  const needed = record.draft.registrarThreshold
-  return new Set([...strikers].flatMap(([voter, { size }]) => (size >= needed ? [voter] : [])))
+  const { closing, opensByHand, spares, withdrawals, returnCodes } = provisionsOf(record)
+  const powers = [closing, opensByHand, spares, withdrawals, returnCodes]
+  return powers.some((power) => power !== undefined) || madeChanges(record).length > 0
 }

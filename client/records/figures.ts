@@ -45,6 +45,7 @@ export function recordFigures(record: ElectionRecord): Figures {
   const { uuid, name, description, questions } = draft
   const known = { ...splitVotes(questions, resultOf(record)), ...(roll && { roll }) }
   const paper = paperFigures(record)
+  const isPart = pollIdIn(uuid) !== undefined || record.ending?.electorates !== undefined
   const organiser = companionOf(record).appearance?.organiser
   return {
     uuid,
@@ -58,7 +59,7 @@ export function recordFigures(record: ElectionRecord): Figures {
     votedWeight,
     ...(paper && { paper }),
     ...(withdrawn.length > 0 && { withdrawn }),
-    ...statedRules(draft, record.companion === undefined ? undefined : companionOf(record)),
+    ...statedRules(draft, record.companion === undefined ? undefined : companionOf(record), isPart),
     ...declaredFigures(record),
   }
 }
@@ -84,20 +85,25 @@ export function ruleFigures(
   election: Pick<Figures, 'uuid' | 'description'>,
   companion: Companion | undefined,
 ): Pick<Figures, 'rules' | 'gap' | 'isPart'> {
-  const { provisions = {}, rules } = companion ?? {}
+  const { provisions = {}, rules, corrects = '' } = companion ?? {}
   const needsVoters = provisions.spares !== undefined && rules !== undefined && dependsOnEligible(rules)
-  const stated = statedRules(election, companion)
+  const stated = statedRules(
+    election,
+    companion,
+    (pollIdIn(election.uuid) ?? pollIdIn(corrects)) !== undefined,
+  )
   return provisions.withdrawals || needsVoters ? { ...stated, gap: 'changes' } : stated
 }
 
 function statedRules(
-  { uuid, description }: Pick<Figures, 'uuid' | 'description'>,
+  { description }: Pick<Figures, 'description'>,
   companion: Companion | undefined,
+  isPart: boolean,
 ): Pick<Figures, 'rules' | 'gap' | 'isPart'> {
   if (companion === undefined) return splitDescription(description).hash === undefined ? {} : { gap: 'rules' }
   const { rules } = companion
   if (rules === undefined) return {}
-  return pollIdIn(uuid) === undefined ? { rules } : { rules, gap: 'part-of-poll', isPart: true }
+  return isPart ? { rules, gap: 'part-of-poll', isPart } : { rules }
 }
 
 /** Splits a result into the summed votes (`result`) and the individual rankings and grades (`numbers`). */

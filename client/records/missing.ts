@@ -5,7 +5,8 @@
  *
  * The following acts leave no trace in the record, so this module cannot detect that they are missing:
  * - rolls and signatures that were replaced before a roll was accepted
- * - paper totals that their registrar has since corrected
+ * - paper totals that their registrar has since corrected, before protocol version 5
+ * - signatures under a poll's request by registrars who have a seat only in other electorates
  * - key shares from a ceremony attempt that was ended by a complaint
  */
 import { assert, toHex } from '../../core/base/index.ts'
@@ -20,12 +21,12 @@ import {
   madeChanges,
   type Party,
   placeOfOwner,
-  printerOf,
+  registrarsOf,
 } from '../../core/ledger/index.ts'
 import type { CertifiedElection } from '../types.ts'
 import { counted } from './acts.ts'
-import { actsOfChanges } from './changes.ts'
 import { workParts } from './mixing.ts'
+import { agreementsIn, seatOfAuthor } from './registrars.ts'
 import type { Act, ActKind } from './types.ts'
 
 /**
@@ -66,8 +67,8 @@ export function missingActs(read: CertifiedElection, acts: readonly Act[]): read
   const { draft, roll, rolls, paper } = record
   const keyOf = (kind: ActKind, author = '', of: string | number = ''): string => `${kind} ${author} ${of}`
   const found = new Set(
-    acts.map(({ kind, by, attempt, roll, number, work }) =>
-      keyOf(kind, by?.publicKey, attempt ?? roll?.hash ?? number ?? (work && `${work.hash} ${work.index}`)),
+    acts.map(({ kind, by, attempt, roll, work }) =>
+      keyOf(kind, by?.publicKey, attempt ?? roll?.hash ?? (work && `${work.hash} ${work.index}`)),
     ),
   )
   const missing: string[] = []
@@ -79,7 +80,12 @@ export function missingActs(read: CertifiedElection, acts: readonly Act[]): read
   for (const { hash, signers } of roll === undefined ? rolls : [...rolls, roll])
     for (const signer of signers)
       expect('rollSignature', signer, `the signature of ${registrarOf(signer)} under the roll`, toHex(hash))
-  if (record.returnKey !== undefined) expect('returnKey', printerOf(draft), 'the key of the return codes')
+  // The authors of the following acts may be successors, so their keys are not compared.
+  const expectAny = (name: string, isAct: (act: Act) => boolean): void => {
+    if (!acts.some(isAct)) missing.push(name)
+  }
+  if (record.returnKey !== undefined)
+    expectAny('the key of the return codes', ({ kind }) => kind === 'returnKey')
   const trusteeOf = (owner: number): Party => {
     const trustee = allTrustees(draft)[placeOfOwner(draft, ceremony, owner)]
     assert(trustee !== undefined, 'an owner number is that of a trustee')
@@ -93,12 +99,13 @@ export function missingActs(read: CertifiedElection, acts: readonly Act[]): read
     const { publicKey, name } = trusteeOf(owner)
     expect('mixingPart', publicKey, `part ${index + 1} of the ${what} of ${name}`, `${hash} ${index}`)
   }
-  for (const { registrar, number } of paper?.totals ?? []) {
-    const key = draft.registrars[registrar] ?? new Uint8Array(0)
-    expect('paperTotals', key, `what ${registrarOf(key)} says of the paper ballots`, number)
-  }
+  for (const { registrar, number } of paper?.totals ?? [])
+    expectAny(
+      `what ${holderOf(record, registrar)} says of the paper ballots`,
+      (act) => act.kind === 'paperTotals' && act.number === number && seatOfAuthor(record, act) === registrar,
+    )
   if (madeChanges(record).some(({ signers }) => signers.length === 0))
-    expect('draftWithdrawal', record.administrator, 'the withdrawal of the draft')
+    expectAny('the withdrawal of the draft', ({ kind }) => kind === 'draftWithdrawal')
   return [
     ...missing,
     ...requests(record, acts),
@@ -110,6 +117,10 @@ export function missingActs(read: CertifiedElection, acts: readonly Act[]): read
 
 function registrarOf(key: Uint8Array): string {
   return `registrar ${toHex(key).slice(0, 16)}`
+}
+
+function holderOf(record: ElectionRecord, seat: number): string {
+  return registrarOf(registrarsOf(record)[seat] ?? new Uint8Array(0))
 }
 
 function expectCeremony(draft: ElectionDraft, ceremony: Ceremony, expectAct: Expect): void {
@@ -154,29 +165,32 @@ export function accuserOf({ kind, place, other }: CeremonyFault): number | undef
 /**
  * Describes the lists of struck-off voters that exist according to the record but are missing from `acts`.
  */
-function strikes({ draft, paper, tickets }: ElectionRecord, acts: readonly Act[]): readonly string[] {
-  const missingOf = (of: ActKind, numbers: readonly number[] = []): readonly string[] =>
-    numbers.flatMap((lists, registrar) => {
-      const key = draft.registrars[registrar] ?? new Uint8Array(0)
-      const found = acts.filter(({ kind, by }) => kind === of && by?.publicKey === toHex(key)).length
-      return found === lists
+function strikes(record: ElectionRecord, acts: readonly Act[]): readonly string[] {
+  const lists = acts.filter(({ kind }) => ['rollStrike', 'ticketStrike', 'strikeRetraction'].includes(kind))
+  const missingOf = (areTickets: boolean, numbers: readonly number[] = []): readonly string[] =>
+    numbers.flatMap((stated, seat) => {
+      const found = lists.filter(
+        (act) => (act.tickets !== undefined) === areTickets && seatOfAuthor(record, act) === seat,
+      )
+      return found.length === stated
         ? []
-        : [`${counted(lists - found, 'list')} of voters that ${registrarOf(key)} struck off`]
+        : [`${counted(stated - found.length, 'list')} of voters that ${holderOf(record, seat)} struck off`]
     })
-  return [...missingOf('rollStrike', paper?.lists), ...missingOf('ticketStrike', tickets?.lists)]
+  return [...missingOf(false, record.paper?.lists), ...missingOf(true, record.tickets?.lists)]
 }
 
-/** Describes the signatures and retractions under requests for changes that are missing from `acts`. */
+/** Describes the signatures and retractions under requests, other than strikes, that are missing from `acts`. */
 function requests(record: ElectionRecord, acts: readonly Act[]): readonly string[] {
-  const changes = [...actsOfChanges(record, acts)]
-  return record.draft.registrars.flatMap((key, registrar) => {
-    const author = toHex(key)
-    const found = acts.filter(({ request, by }) => request !== undefined && by?.publicKey === author)
-    const lacking = (record.changes?.acts[registrar] ?? 0) - found.length
-    if (lacking > 0) return [`${counted(lacking, 'act')} of ${registrarOf(key)} about changes of plans`]
-    return changes.flatMap(([{ signers }, places], i) =>
-      signers.includes(registrar) && !places.some((place) => acts[place]!.by?.publicKey === author)
-        ? [`the signature of ${registrarOf(key)} under change ${i + 1}`]
+  const agreements = agreementsIn(record, acts)
+  const seats = acts.map((act) => (act.request === undefined ? -1 : seatOfAuthor(record, act)))
+  return record.draft.registrars.flatMap((_, seat) => {
+    const registrar = holderOf(record, seat)
+    const lacking = (record.changes?.acts[seat] ?? 0) - seats.filter((one) => one === seat).length
+    if (lacking > 0)
+      return [`${counted(lacking, 'act')} of ${registrar} about changes of plans or other requests`]
+    return agreements.flatMap(({ name, signers, places }) =>
+      signers.includes(seat) && !places.some((place) => seats[place] === seat)
+        ? [`the signature of ${registrar} under ${name}`]
         : [],
     )
   })

@@ -11,19 +11,22 @@ import type { AnyBallot } from '../../core/election/index.ts'
 import { groupOf, isReserveOf } from '../../core/election/internal.ts'
 import {
   hasResult,
+  isStrike,
   isVoid,
   provenCiphertexts,
   provenCredentials,
   strikesWeight,
   type Transaction,
   type TransactionOf,
+  ticketsNamedBy,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { readCounting, readVoter } from '../questions/ballots.ts'
 import { type CertifiedExchange, readExchanges } from '../questions/exchanges.ts'
 import { type Reader, readTransaction } from '../reads.ts'
-import type { CertifiedElection } from '../types.ts'
-import type { Act } from './types.ts'
+import { signatureIn } from './registrars.ts'
+import { madeStrikes } from './strikes.ts'
+import type { Act, ElectionRecords } from './types.ts'
 
 /** Maximum number of requests that are sent to peers in parallel. */
 const AT_ONCE = 8
@@ -34,11 +37,18 @@ const AT_ONCE = 8
  */
 export async function readOpened(
   reader: Reader,
-  election: CertifiedElection,
-  acts: readonly Act[],
+  history: Pick<ElectionRecords, 'read' | 'genesis' | 'acts'>,
 ): Promise<ReadonlySet<string>> {
+  const { read: election, acts } = history
+  const { uuid } = election.record.draft
   const exchanges = await readExchanges(reader, election)
-  const lists = await transactionsOf(reader, acts, 'ticketStrike')
+  const listActs = acts.filter(({ by, tickets }) => by?.office === 'registrar' && tickets !== undefined)
+  const lists = await transactionsOf(reader, listActs, 'ticketStrike', 'request')
+  const listOf = new Map(listActs.map((act, i) => [act, signatureIn(lists[i]!, uuid).act]))
+  const struck = madeStrikes(election.record, history, (act) => {
+    const list = listOf.get(act)
+    return list && isStrike(list) ? list.voters.map(toHex) : undefined
+  })
   const opened = new Set<string>()
   const tickets = new Set<string>()
   const isOpen = new Set(election.record.tickets?.open.map(({ number }) => number))
@@ -46,9 +56,10 @@ export async function readOpened(
     acts.flatMap(({ batch }) => (batch === undefined || isOpen.has(batch) ? [] : [batch])),
   )
   for (const batch of batches) {
-    const own = acts.filter((act) => act.batch === batch)
-    const shuffles = await transactionsOf(reader, own, 'ticketShuffle')
-    const decryptions = await transactionsOf(reader, own, 'ticketDecryption')
+    const own = (kind: Act['kind']): readonly Act[] =>
+      acts.filter((act) => act.batch === batch && act.kind === kind)
+    const shuffles = await transactionsOf(reader, own('ticketShuffle'), 'ticketShuffle')
+    const decryptions = await transactionsOf(reader, own('ticketDecryption'), 'ticketDecryption')
     const named = shuffles[0]?.tickets ?? []
     for (const ticket of named.map(toHex)) {
       if (tickets.has(ticket)) throw wrong(batch, `the ticket ${ticket} was opened before`)
@@ -61,14 +72,17 @@ export async function readOpened(
     const isNamed = new Set(named.map(toHex))
     const proven = provenCiphertexts(place, {
       tickets: named,
-      lists: lists.filter((list) => list.tickets.some((ticket) => isNamed.has(toHex(ticket)))),
+      lists: lists.filter((list) => ticketsNamedBy(list, uuid)?.some((ticket) => isNamed.has(toHex(ticket)))),
       ballots,
       shuffles,
     })
     const credentials = proven.ok ? provenCredentials(place, proven.value, decryptions) : proven
     if (!credentials.ok) throw wrong(batch, credentials.error.detail)
+    const lapsed = [...isNamed].find((ticket) => !struck.has(ticket))
+    if (lapsed !== undefined)
+      throw wrong(batch, `signatures for the ticket ${lapsed} were retracted or had lapsed`)
     await inGroups(credentials.value, async (credential) => {
-      const voter = await readVoter(reader, election.record.draft.uuid, credential)
+      const voter = await readVoter(reader, uuid, credential)
       if (voter.isOnRoll && strikesWeight(election.record, exchange.read.record, voter.weight))
         opened.add(toHex(credential))
     })
@@ -83,19 +97,17 @@ function wrong(batch: number, detail: string): PsephosError {
   )
 }
 
-async function transactionsOf<K extends Transaction['kind'] & Act['kind']>(
+/** Fetches the transactions of acts. Each must have one of these kinds. */
+async function transactionsOf<K extends Transaction['kind']>(
   reader: Reader,
   acts: readonly Act[],
-  kind: K,
+  ...kinds: readonly K[]
 ): Promise<readonly TransactionOf<K>[]> {
-  return inGroups(
-    acts.filter((act) => act.kind === kind),
-    async ({ transaction: id = '', height }) => {
-      const found = await readTransaction(reader, fromHex(id, 32) ?? new Uint8Array(32))
-      if (found?.kind === kind) return found as TransactionOf<K>
-      throw new PsephosError('untrusted-answer', `no peer shows the ${kind} in block ${height}`)
-    },
-  )
+  return inGroups(acts, async ({ kind, transaction: id = '', height }) => {
+    const found = await readTransaction(reader, fromHex(id, 32) ?? new Uint8Array(32))
+    if (kinds.some((one) => one === found?.kind)) return found as TransactionOf<K>
+    throw new PsephosError('untrusted-answer', `no peer shows the ${kind} in block ${height}`)
+  })
 }
 
 /**

@@ -7,12 +7,10 @@
 import { equalBytes, refuse, toHex } from '../../core/base/index.ts'
 import {
   type Conviction,
-  closingOf,
   decodeTransaction,
   hasEnded,
   isElectionAct,
   isEncodedBallot,
-  openingOf,
   provisionsOf,
   type Transaction,
   transactionId,
@@ -60,9 +58,9 @@ export async function readActs(
   reader: Reader,
   uuid: string,
   height = 0,
-): Promise<Pick<ElectionRecords, 'read' | 'acts'>> {
-  const { read, collection } = await findActs(reader, uuid, height)
-  return { read, acts: collection.acts() }
+): Promise<Pick<ElectionRecords, 'read' | 'genesis' | 'acts'>> {
+  const { read, genesis, collection } = await findActs(reader, uuid, height)
+  return { read, genesis, acts: collection.acts() }
 }
 
 interface FoundActs extends Pick<ElectionRecords, 'read' | 'genesis'> {
@@ -104,13 +102,18 @@ function createCollection(registers: Registers, convictions: readonly Conviction
   const isAct = (transaction: Transaction, id: Uint8Array): transaction is ActTransaction => {
     if (transaction.kind === 'evidence') return convictions.some(({ evidence }) => equalBytes(evidence, id))
     if (transaction.kind === 'draft') return transaction.draft.uuid === uuid
+    if (transaction.kind === 'request') return transaction.request.parts.some((part) => part.uuid === uuid)
     return isElectionAct(transaction) && transaction.uuid === uuid
   }
   // Keep only one copy of each credential string, to save memory. A registrar can repeat almost all voters in
   // each of its lists of struck-off voters.
   const credentials = new Map<string, string>()
   const shared = (hex: string): string => credentials.get(hex) ?? credentials.set(hex, hex).get(hex)!
-  const compact = (act: Act): Act => (act.struck ? { ...act, struck: act.struck.map(shared) } : act)
+  const compact = (act: Act): Act => ({
+    ...act,
+    ...(act.struck && { struck: act.struck.map(shared) }),
+    ...(act.retracted && { retracted: act.retracted.map(shared) }),
+  })
   const taken = new Map<number, readonly Act[]>()
   /** The blocks that contain acts, by height. */
   const blocks = new Map<number, ProvingBlock>()
@@ -132,7 +135,9 @@ function createCollection(registers: Registers, convictions: readonly Conviction
         const transaction = isEncodedBallot(bytes) ? undefined : decodeTransaction(bytes)
         if (!transaction?.ok) continue
         const id = transactionId(transaction.value)
-        if (isAct(transaction.value, id)) acts.push(actOf(transaction.value, toHex(id), height, registers))
+        if (!isAct(transaction.value, id)) continue
+        const act = actOf(transaction.value, toHex(id), height, registers)
+        acts.push(transaction.value.kind === 'request' ? { ...act, signedAt: head.header.time } : act)
       }
       if (!isMeanwhile && acts.length > 0 && acts.every(({ kind }) => kind === 'evidence')) return false
       taken.set(height, acts.map(compact))
@@ -221,7 +226,7 @@ export async function readHeights(
 }
 
 /**
- * Completes an election's records with the opening, the closing, and any evidence against validators from the
+ * Completes an election's records with the blocks of its turns, and any evidence against validators from the
  * time of the election.
  */
 async function complete(
@@ -240,8 +245,7 @@ async function complete(
   }
   const turns: { -readonly [K in keyof Turns]: number } = {}
   const blocks = new Map(collection.blocks)
-  for (const turn of turnsOf(read)) {
-    const time = turn === 'opening' ? openingOf(read.record) : closingOf(read.record)
+  for (const [turn, time] of turnsOf(read)) {
     const block = await firstBlockAt(reader, time, { above: first, upTo: read.height }, genesis)
     turns[turn] = block.height
     blocks.set(block.height, block)

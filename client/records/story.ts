@@ -1,11 +1,11 @@
 /**
  * Adds derived events to an election's acts: the key is made, the roll is accepted, a trustee is left out, or
- * the election is frozen, opened, closed, tallied or abandoned. These events are not signed, and no
- * transaction contains them. The certified record shows that they happened, and the rules in `core/ledger/`
+ * the election is frozen, opened, closed, counted, declared or abandoned. These events are not signed, and
+ * no transaction contains them. The certified record shows that they happened, and the rules in `core/ledger/`
  * determine when. An event happens either with the last act that it requires, or in the first block at or
  * after a certain time.
  */
-import { assert, toHex } from '../../core/base/index.ts'
+import { assert, equalBytes, toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import {
   allTrustees,
@@ -13,23 +13,31 @@ import {
   closingOf,
   type ElectionRecord,
   faultText,
+  hasCountBegun,
+  hasFinalTally,
   isRoster,
   lacksReturnKey,
+  openingOf,
   placeOfOwner,
   statusOf,
+  successionsOf,
 } from '../../core/ledger/index.ts'
 import { ACT_TEXTS } from '../compiled/acts.ts'
 import type { CertifiedElection } from '../types.ts'
 import { counted, inAttempt } from './acts.ts'
-import { actRequest, actsOfChanges, isChangeable, requestText } from './changes.ts'
+import { isChangeable, requestText } from './changes.ts'
 import { accuserOf } from './missing.ts'
 import { faultOfMixing, joinedWork } from './mixing.ts'
+import { type Agreement, agreementsIn, seatOfAuthor } from './registrars.ts'
 import type { Act } from './types.ts'
 
-/** Heights of the first blocks that reached an election's opening time and its closing time. */
+/** Heights of the first blocks that reached the times at which the clock moved an election. */
 export interface Turns {
   readonly opening?: number
   readonly closing?: number
+  /** From protocol version 5 on: the beginning of the count, and the end of its time. */
+  readonly count?: number
+  readonly timeout?: number
 }
 
 /**
@@ -41,36 +49,34 @@ interface Placed {
   readonly order: number
 }
 
-/**
- * Returns which of an election's scheduled times (opening and closing) have taken effect. The caller looks up
- * the first block at or after each of these times.
- */
-export function turnsOf(read: CertifiedElection): readonly (keyof Turns)[] {
+/** Returns the turns that an election has made, with their times. The caller looks up their blocks. */
+export function turnsOf(read: CertifiedElection): readonly (readonly [keyof Turns, number])[] {
   const { record, ceremony } = read
-  const { board, course = {} } = record
-  if (board !== undefined)
-    return (course.cancelledAt ?? read.time) < closingOf(record) ? ['opening'] : ['opening', 'closing']
-  if (statusOf(record) !== 'abandoned' || wasGivenUp(read)) return []
-  return course.awaitsOpening && ceremony.step === 'done' ? ['closing'] : ['opening']
+  const { board, course = {}, ending } = record
+  const opening = ['opening', openingOf(record)] as const
+  const closing = ['closing', closingOf(record)] as const
+  if (board === undefined) {
+    if (statusOf(record) !== 'abandoned' || wasGivenUp(read)) return []
+    return [course.awaitsOpening && ceremony.step === 'done' ? closing : opening]
+  }
+  if ((course.cancelledAt ?? read.time) < closingOf(record)) return [opening]
+  if (ending?.count === undefined) return [opening, closing]
+  const { begunAt, failsAt } = ending.count
+  const timeout = ending.cause?.code === 'countTimedOut' ? [['timeout', failsAt] as const] : []
+  return [opening, closing, ['count', begunAt], ...timeout]
 }
 
 /** Returns all events of an election in order. `all` must hold every act that has a transaction, in order. */
 export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Turns): readonly Act[] {
   const acts = joinedWork(read, all)
   const { record, ceremony } = read
-  const { roll, board, ballots, voted } = record
+  const { roll, board, voted } = record
   const placed: Placed[] = acts.map((act, order) => ({ act, order }))
   const add = (kind: Act['kind'], text: string, place: number): void => {
     placed.push(after(acts, place, kind, text))
   }
-  /**
-   * Adds an event that happens at a scheduled time, such as the opening. It comes before all acts of its
-   * block.
-   */
   const addAt = (kind: Act['kind'], text: string, height: number | undefined): void => {
-    assert(height !== undefined, 'the first block of a time was found')
-    const next = acts.findIndex((act) => act.height >= height)
-    placed.push({ act: { kind, text, height }, order: next < 0 ? acts.length : next - 0.5 })
+    placed.push(before(acts, height, kind, text))
   }
   const hash = roll && toHex(roll.hash)
   const lastSignature = acts.findLastIndex((act) => act.kind === 'rollSignature' && act.roll?.hash === hash)
@@ -89,23 +95,13 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   if (ceremony.step === 'done') add('keyMade', ACT_TEXTS.keyMade, lastPart)
   if (roll !== undefined) add('rollAccepted', rollText(roll, acts[lastSignature]), lastSignature)
   if (record.electionKey !== undefined) add('frozen', ACT_TEXTS.frozen, whenReady)
-  const changes = changesIn(record, acts)
+  const changes = agreedEvents(record, acts)
   placed.push(...changes)
   const byHand = changes.find(({ act }) => act.request?.kind === 'open')
   if (byHand !== undefined) add('opened', `The ${voting} began`, Math.floor(byHand.order))
   else if (board !== undefined) addAt('opened', `The ${voting} began`, turns.opening)
-  const isCancelled = statusOf(record) === 'cancelled'
-  const hasEnded = board !== undefined && turns.closing !== undefined
-  if (hasEnded && (statusOf(record) === 'on-hold' || isCancelled))
-    addAt('held', `The voting ended with ${counted(ballots, 'ballot')}; no count began`, turns.closing)
-  else if (hasEnded) {
-    const fixed = record.mixing === undefined ? 'their encrypted sum was fixed' : 'these were fixed'
-    // In `sorting`, more voters can still be struck off by their tickets.
-    const counting = statusOf(record) === 'sorting' ? '' : `, of which ${voted} count; ${fixed}`
-    const text = `The ${voting} ended with ${counted(ballots, 'ballot')}${counting}`
-    addAt('closed', text, turns.closing)
-    placed.push(...passedOver(read, acts, turns.closing ?? 0))
-  }
+  if (board !== undefined && turns.closing !== undefined)
+    placed.push(...countEvents(read, acts, turns, voting))
   if (record.result !== undefined)
     add(
       'tallied',
@@ -126,6 +122,7 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
       placed.push({ act: { ...act, kind: 'abandoned', text }, order })
     }
   }
+  if (statusOf(record) === 'failed') placed.push(failure(record, acts, turns))
   const story = placed.sort((a, b) => a.order - b.order).map(({ act }) => act)
   return isChangeable(record) ? story.map(asChangeable) : story
 }
@@ -148,20 +145,89 @@ function rollText(
   return spares === 0 ? text : `${text} and ${counted(spares, 'spare code')}`
 }
 
-/** Returns an event for each change that registrars have made, after its last signature. */
-function changesIn(record: ElectionRecord, acts: readonly Act[]): readonly Placed[] {
-  const { draft } = record
-  return [...actsOfChanges(record, acts)].flatMap(([{ request, signers, hadBallot }, places]) => {
+/** Returns the events of the closing and of the count's beginning. They are one if the count did not wait. */
+function countEvents(
+  read: CertifiedElection,
+  acts: readonly Act[],
+  { closing, count = closing }: Turns,
+  voting: string,
+): readonly Placed[] {
+  const { record } = read
+  const { ballots, voted, mixing, ending } = record
+  const ended = `The ${voting} ended with ${counted(ballots, 'ballot')}`
+  const held = before(acts, closing, 'held', `${ended}; no count began`)
+  const hasBegun = ending ? ending.count !== undefined : hasCountBegun(record) || hasFinalTally(record)
+  if (!hasBegun) return [held]
+  // Until the tally is final, more voters can still be struck off by their tickets.
+  const fixed = mixing === undefined ? 'their encrypted sum was fixed' : 'these were fixed'
+  const counting = hasFinalTally(record) ? `, of which ${voted} count; ${fixed}` : ''
+  const begun = `${ACT_TEXTS.countBegun} with ${counted(ballots, 'ballot')}${counting}`
+  const own =
+    count === closing
+      ? [before(acts, closing, 'closed', ended + counting)]
+      : [held, before(acts, count, 'countBegun', begun)]
+  return [...own, ...passedOver(read, acts, count ?? 0)]
+}
+
+/** Returns the event that ends a failed count. Some causes leave no trace of their block. */
+function failure(record: ElectionRecord, acts: readonly Act[], turns: Turns): Placed {
+  const text = `${ACT_TEXTS.failed}: ${record.reason}`
+  if (turns.timeout !== undefined) return before(acts, turns.timeout, 'failed', text)
+  const givenUp = agreementsIn(record, acts)
+    .find(({ act }) => act.kind === 'cancel')
+    ?.places.at(-1)
+  if (givenUp !== undefined) return after(acts, givenUp, 'failed', text)
+  // A failed election still takes successions, retractions and evidence.
+  const last = acts.findLastIndex(({ kind }) => !['request', 'retraction', 'evidence'].includes(kind))
+  const [afterAct, atTurn] = [
+    after(acts, last, 'failed', text),
+    before(acts, turns.count ?? turns.closing, 'failed', text),
+  ]
+  const { act, order } = afterAct.order > atTurn.order ? afterAct : atTurn
+  return { act: { ...act, bound: 'earliest' }, order }
+}
+
+/** Returns an event for each act that had enough signatures, after the last of them. */
+function agreedEvents(record: ElectionRecord, acts: readonly Act[]): readonly Placed[] {
+  return agreementsIn(record, acts).flatMap((agreement) => {
+    const { places, signers } = agreement
     const last = places.at(-1)
     if (last === undefined) return []
-    const keys = draft.registrars.filter((_, registrar) => signers.includes(registrar)).map(toHex)
-    const authors = places.flatMap((place) => acts[place]!.by ?? [])
-    const names = authors.filter(({ publicKey }) => keys.includes(publicKey)).map(({ name }) => name)
-    const effect = hadBallot ? 'took a ballot out of the count' : 'took effect'
-    const text = `A change signed by ${names.join(' and ')} ${effect}: ${requestText(request, draft)}`
-    const { act, order } = after(acts, last, 'changed', text)
-    return [{ act: { ...act, request: actRequest(request) }, order }]
+    const signatures = places.map((place) => acts[place]!).filter(({ kind }) => kind !== 'retraction')
+    // The last signature of a seat is the one that counts. An earlier one is that of a predecessor.
+    const bySeat = new Map(signatures.map((act) => [seatOfAuthor(record, act), act.by!.name]))
+    const names = [...bySeat].flatMap(([seat, name]) => (signers.includes(seat) ? [name] : []))
+    const { act, order } = after(acts, last, ...agreedText(record, agreement, names.join(' and ')))
+    return [{ act: { ...act, request: acts[last]!.request! }, order }]
   })
+}
+
+function agreedText(
+  record: ElectionRecord,
+  { act, terms: { reason = '' }, hadBallot }: Agreement,
+  names: string,
+): readonly [Act['kind'], string] {
+  switch (act.kind) {
+    case 'release':
+      return ['released', `${names} released the count`]
+    case 'totals':
+      return [
+        'totalsAgreed',
+        `${names} agreed on the count of ${counted(act.totals.ballots, 'paper ballot')}`,
+      ]
+    case 'declare':
+      return ['declared', `${names} made the result final: ${requestText(act, reason, record.draft)}`]
+    case 'succeed': {
+      const { name } = successionsOf(record).find(
+        ({ office, joining }) => office === act.office && equalBytes(joining, act.joining),
+      )!
+      return ['succeeded', `${name} took the seat of a former ${act.office}, as signed by ${names}`]
+    }
+    default: {
+      const effect = hadBallot ? 'took a ballot out of the count' : 'took effect'
+      return ['changed', `A change signed by ${names} ${effect}: ${requestText(act, reason, record.draft)}`]
+    }
+  }
 }
 
 /**
@@ -239,4 +305,11 @@ function after(acts: readonly Act[], place: number, kind: Act['kind'], text: str
   const cause = acts[place]
   assert(cause !== undefined, 'what follows from an act has that act before it')
   return { act: { kind, text, height: cause.height }, order: place + 0.1 }
+}
+
+/** Returns an event that the clock causes, such as the opening. It comes before all acts of its block. */
+function before(acts: readonly Act[], height: number | undefined, kind: Act['kind'], text: string): Placed {
+  assert(height !== undefined, 'the first block of a time was found')
+  const next = acts.findIndex((act) => act.height >= height)
+  return { act: { kind, text, height }, order: next < 0 ? acts.length : next - 0.5 }
 }

@@ -5,25 +5,26 @@
 
 import { errorOf } from '../error.ts'
 import { electionWithoutVotes, type Reader } from '../reads.ts'
-import { namedByEnough } from './changes.ts'
 import { readActs } from './read.ts'
+import { namedByEnough } from './strikes.ts'
 
 /** Returns the current public credentials, in hexadecimal, of the voters that enough registrars have struck off. */
 export async function readStruckOff(reader: Reader, uuid: string): Promise<ReadonlySet<string>> {
   const { paper } = (await electionWithoutVotes(reader, uuid)).record
   if (paper === undefined || paper.struck === 0) return new Set()
-  const { read, acts } = await readActs(reader, uuid)
+  const history = await readActs(reader, uuid)
+  const { read, acts } = history
   const certified = read.record.paper
   // These credentials were decrypted from tickets that enough registrars named.
   const opened = acts.flatMap(({ kind, struck = [] }) => (kind === 'ticketDecryption' ? struck : []))
-  const named = namedByEnough(read.record, acts)
+  const named = namedByEnough(read.record, history)
   let all = new Set([...named, ...opened])
   // A decrypted ticket can contain a credential that is not on the roll, or that belongs to another voter.
   // The ledger may have skipped such a credential, but `opened` includes it. So if the total differs from the
   // certified number of struck-off voters, verify the batches of tickets to find out which credentials count.
   if (opened.length > 0 && all.size !== certified?.struck) {
     const { readOpened } = await import('./opened.ts')
-    all = new Set([...named, ...(await readOpened(reader, read, acts))])
+    all = new Set([...named, ...(await readOpened(reader, history))])
   }
   if (all.size === certified?.struck) return all
   throw errorOf({

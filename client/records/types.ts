@@ -1,5 +1,5 @@
 /** The types of an election's records. */
-import type { ElectionAct, PlanChange, Transaction } from '../../core/ledger/index.ts'
+import type { ElectionAct, Act as LedgerAct, Lot, Transaction } from '../../core/ledger/index.ts'
 import type { CertifiedHead } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../types.ts'
@@ -8,11 +8,14 @@ import type { CertifiedElection, CertifiedGenesis } from '../types.ts'
  * The transactions that an election's records show: its own transactions, and evidence against validators
  * that is published during the election.
  */
-export type ActTransaction = ElectionAct | Extract<Transaction, { readonly kind: 'draft' | 'evidence' }>
+export type ActTransaction =
+  | ElectionAct
+  | Extract<Transaction, { readonly kind: 'draft' | 'evidence' | 'request' }>
 
 /**
  * The kind of an act: either the kind of its transaction, or an event that follows from the ledger's rules
- * and that nobody signs.
+ * and that nobody signs. A `request` that strikes off voters, states paper totals or changes plans has the
+ * kind that earlier protocol versions use for that act.
  */
 export type ActKind =
   | ActTransaction['kind']
@@ -27,6 +30,12 @@ export type ActKind =
    * a meeting's roster expires.
    */
   | ('retraction' | 'changed' | 'held' | 'meetingEnded')
+  /** A registrar takes back strikes that lack signatures. */
+  | 'strikeRetraction'
+  /** A succession, a release, paper totals or a declaration have enough signatures. */
+  | ('succeeded' | 'released' | 'totalsAgreed' | 'declared')
+  /** A count begins after it has waited, or fails. */
+  | ('countBegun' | 'failed')
 
 /** The author of an act. */
 export interface Actor {
@@ -65,14 +74,16 @@ export interface Act {
    * skips the invalid ones.
    */
   readonly struck?: readonly string[]
+  /** The public credentials whose strikes this act takes back, in hexadecimal. */
+  readonly retracted?: readonly string[]
   /**
    * The sequence number of the batch of tickets that this act shuffles or decrypts. The tickets belong to
    * voters who voted on paper.
    */
   readonly batch?: number
   /**
-   * The number of tickets in a registrar's list of paper voters. For the first shuffle of a batch, the number
-   * of tickets in the batch.
+   * The number of tickets in a registrar's list of paper voters, or in its retraction. For the first shuffle
+   * of a batch, the number of tickets in the batch.
    */
   readonly tickets?: number
   /**
@@ -81,22 +92,27 @@ export interface Act {
    */
   readonly work?: { readonly hash: string; readonly index: number; readonly step?: number }
   /**
-   * For paper totals: the sequence number of this report. Each registrar's reports are numbered separately.
+   * For paper totals before protocol version 5: the sequence number of this report among its registrar's.
    */
   readonly number?: number
-  /** The change of plans that this act signs, retracts or makes. */
+  /** The time of the block, if the act is a transaction `request`. */
+  readonly signedAt?: number
+  /** The request that this act signs, retracts or makes. Strikes have none. */
   readonly request?: ActRequest
   /** Set on the draft and the freezing if the draft provides for changes, or the election was cancelled. */
   readonly isChangeable?: true
 }
 
-/** A request for a change. It also has the fields of its kind of change, with bytes in hexadecimal. */
+/** A registrar's request. It also has the fields of its kind of act, with bytes in hexadecimal. */
 export interface ActRequest {
-  readonly kind: PlanChange['kind']
+  readonly kind: LedgerAct['kind']
   readonly reason: string
   /** The time from which its signatures are void, in milliseconds since 1970. */
   readonly expiresAt: number
-  readonly [field: string]: string | number
+  /** From protocol version 5 on: its id in hexadecimal, and the number of elections that it names. */
+  readonly id?: string
+  readonly elections?: number
+  readonly [field: string]: string | number | readonly Lot[] | undefined
 }
 
 /** Identifies a roll and, if the act published one part of the roll, that part. */

@@ -15,8 +15,10 @@ import { encodeUuid, type PeerName } from '../../network/index.ts'
 import type { Election, Following, OwnPaper } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { MEETING_PAUSE_MS, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'
+import { recordBehind } from '../questions/shown-election.ts'
+import { isUnsettled } from '../questions/status.ts'
 import { askCertified, credible, provedQuestion, type Reader } from '../reads.ts'
-import { meetingSoFar, membersOf, motionsAmong, paperOf, unlessMissing } from './papers.ts'
+import { meetingSoFar, membersOf, motionOf, motionsAmong } from './papers.ts'
 import { credentialOf } from './prepare.ts'
 
 /** Reports the motions until the meeting has ended or the signal aborts. */
@@ -29,9 +31,10 @@ export async function followMeeting(reader: Reader, following: Following): Promi
   const glance = createGlance(reader)
   let hasNews = true
   const update = async (number: number, peers: number): Promise<void> => {
-    const [uuid, before] = [uuids[number], members[number]?.election]
+    const before = members[number]?.election
+    const uuid = before?.uuid ?? uuids[number]
     if (uuid === undefined || !differs(await glance(uuid, peers), before)) return
-    const member = await paperOf(reader, uuid, credential).catch(unlessMissing)
+    const member = await motionOf(reader, uuid, credential)
     if (member === undefined || member.election.height <= (before?.height ?? 0)) return
     members[number] = member
     hasNews = true
@@ -43,8 +46,11 @@ export async function followMeeting(reader: Reader, following: Following): Promi
       const isSurvey = round % MEETING_ROUNDS_PER_SURVEY === 0
       const [urgent, others] = awaited(members, round)
       for (const number of urgent) await update(number, isSurvey ? READ_PEERS : 1)
-      const other = others[(round / MEETING_ROUNDS_PER_SURVEY) % others.length]
-      if (isSurvey && other !== undefined) await update(other, 1)
+      const unsettled = [...members.keys()].filter((i) => isUnsettled(recordBehind(members[i]!.election)!))
+      for (const numbers of isSurvey ? [others, unsettled] : []) {
+        const number = numbers[(round / MEETING_ROUNDS_PER_SURVEY) % numbers.length]
+        if (number !== undefined) await update(number, 1)
+      }
       if (hasNews && !signal.aborted) onChange(motionsAmong(members))
       hasNews = false
       if (members.length > 0 && members.every(({ election }) => hasEnded(election))) return
@@ -72,13 +78,16 @@ function awaited(
   // The chair may open motions in any order, so also ask about each of the other waiting ones in turn.
   const waiting = motionsIn('open').length > 0 ? [] : motionsIn('frozen', 'draft').slice(1)
   const inTurn = waiting.filter((_, place) => place === round % waiting.length)
-  const urgent = [next, ...inTurn, ...motionsIn('on-hold', 'sorting', 'decrypting').slice(-1)]
+  const urgent = [next, ...inTurn, ...motionsIn('on-hold', 'closed', 'sorting', 'decrypting').slice(-1)]
   return [urgent, [...live, members.length].filter((number) => !urgent.includes(number))]
 }
 
 function differs(summary: ElectionSummary | undefined, known: Election | undefined): boolean {
   if (summary === undefined) return false
-  return statusOf(summary) !== known?.status || summary.course?.heldUntil !== known.heldUntil
+  const { heldUntil, successor } = summary.course ?? {}
+  const { awaits } = summary.ending ?? {}
+  if (statusOf(summary) !== known?.status) return true
+  return heldUntil !== known.heldUntil || successor !== known.successor || awaits !== known.awaits
 }
 
 /** Returns a function that reads an election's summary from some peers. It asks the peers in turn. */

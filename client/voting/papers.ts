@@ -77,6 +77,13 @@ export async function paperOf(reader: Reader, uuid: string, code: string): Promi
   return { election, status: await readStatus(reader, uuid, credential, read) }
 }
 
+/** Reads a member of a meeting, or its latest corrected copy; undefined if it is not drafted. */
+export async function motionOf(reader: Reader, uuid: string, code: string): Promise<OwnPaper | undefined> {
+  const member = await paperOf(reader, uuid, code).catch(unlessMissing)
+  const successor = member?.election.successor
+  return successor === undefined ? member : motionOf(reader, successor, code)
+}
+
 /** Reads a meeting's roster and its motions, up to the first number that is not drafted yet. */
 export async function meetingSoFar(
   reader: Reader,
@@ -85,7 +92,7 @@ export async function meetingSoFar(
 ): Promise<OwnPaper[]> {
   const members: OwnPaper[] = []
   for (const uuid of uuids) {
-    const member = await paperOf(reader, uuid, code).catch(unlessMissing)
+    const member = await motionOf(reader, uuid, code)
     if (member === undefined) break
     members.push(member)
   }

@@ -11,6 +11,7 @@ import {
   isVoid,
   openingOf,
   provisionsOf,
+  statusOf,
   takesBallots,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
@@ -20,7 +21,7 @@ import type { CertifiedElection } from '../types.ts'
 
 /** Returns why an election takes no ballots now; undefined if it takes them. */
 export function notOpenText(record: ElectionRecord): string | undefined {
-  const { draft, course } = record
+  const { draft, course, ending } = record
   const election = `election ${draft.uuid}`
   if (isVoid(record)) return `${election} ${endText(record)}`
   if (course?.awaitsOpening) return `${election} opens when the registrars open it`
@@ -28,16 +29,19 @@ export function notOpenText(record: ElectionRecord): string | undefined {
   if (takesBallots(record)) return undefined
   const closed = `${election} closed at ${isoTime(closingOf(record))}`
   if (course?.heldUntil === undefined) return closed
-  return (
-    `${closed}, and its count is on hold until ${isoTime(course.heldUntil)}. ` +
-    'If the registrars reopen it, a ballot that was sent too late can still arrive'
-  )
+  const wait = ending === undefined ? `is on hold until ${isoTime(course.heldUntil)}` : 'has not begun'
+  const canReopen = (provisionsOf(record).closing?.latest ?? 0) > closingOf(record)
+  const late = canReopen
+    ? '. If the registrars reopen it, a ballot that was sent too late can still arrive'
+    : ''
+  return `${closed}, and its count ${wait}${late}`
 }
 
 function endText(record: ElectionRecord): string {
   const { reason = 'no reason is given', course } = record
   const cancellation = cancellationOf(record)?.request
-  const end = cancellation ? `was cancelled: "${cancellation.reason}"` : `was abandoned: ${reason}`
+  const otherwise = statusOf(record) === 'failed' ? 'has failed' : 'was abandoned'
+  const end = cancellation ? `was cancelled: "${cancellation.reason}"` : `${otherwise}: ${reason}`
   if (course?.successor === undefined) return end
   return (
     `${end}. No ballot of it counts. Vote in its corrected copy, ${course.successor}. ` +

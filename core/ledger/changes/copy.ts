@@ -55,5 +55,7 @@ export function inPlaceOfOriginal(copy: ElectionState, { find, touch }: Applying
   const lists = electoratesOf(original.record, recordsIn(find)).map(withdrawalsOf)
   const withdrawals = lists.reduce((most, list) => (list.length > most.length ? list : most), [])
   touch(withCourse(original, { successor: copy.record.draft.uuid }))
-  return withdrawals.length === 0 ? copy : withEnding(copy, { withdrawals })
+  if (lists.length === 0) return copy
+  // The copy's own record must show that it is only a part of a poll, and so decides nothing alone.
+  return withEnding(copy, { electorates: lists.length, ...(withdrawals.length > 0 && { withdrawals }) })
 }

@@ -28,7 +28,10 @@ export function waitingRequestsOf(record: ElectionRecord, time: number): readonl
 }
 
 /** Returns how many more signatures a request needs in this election. */
-export function missingSignatures(record: ElectionRecord, waiting: WaitingRequest): number {
+export function missingSignatures(
+  record: ElectionRecord,
+  waiting: Pick<WaitingRequest, 'act' | 'signers' | 'retracted'>,
+): number {
   const { registrars, registrarThreshold } = record.draft
   const supporters = supportersOf(waiting)
   const usual = Math.max(0, registrarThreshold - supporters.length)

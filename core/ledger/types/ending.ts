@@ -36,7 +36,7 @@ export interface Declaration extends Agreed {
 
 /** This part of a record is small, so summaries of elections include it. */
 export interface Ending {
-  /** The number of electorates, if the election is one of a poll and all of them are drafted. */
+  /** The number of electorates, if the election is one of a completely drafted poll, or its accepted copy. */
   readonly electorates?: number
   /** Counts the strikes and changes of plans that were made. A release names it. */
   readonly revision: number

@@ -1,0 +1,158 @@
+/**
+ * Reads what registrars have signed. Protocol version 5 has one transaction for all their acts, and earlier
+ * versions have one for each. {@link signatureIn} gives them one form, so that no other file tells them apart.
+ */
+import { fromHex, toHex } from '../../core/base/index.ts'
+import {
+  agreedTotals,
+  type ElectionRecord,
+  everSeatOf,
+  isPlanChange,
+  type Act as LedgerAct,
+  madeChanges,
+  requestId,
+  resultFigures,
+  successionsOf,
+  type TransactionOf,
+  type WholeAct,
+} from '../../core/ledger/index.ts'
+import type { Act, ActRequest } from './types.ts'
+
+export type SignatureTransaction = TransactionOf<
+  'rollStrike' | 'ticketStrike' | 'paperTotals' | 'change' | 'request'
+>
+
+/** A registrar's signature under an act in one election, or its retraction. */
+export interface Signature {
+  readonly act: LedgerAct
+  readonly isRetraction: boolean
+  /** Missing for the strikes and paper totals of earlier versions, which neither expire nor have a reason. */
+  readonly terms?: Terms
+}
+
+interface Terms {
+  readonly reason: string
+  readonly expiresAt: number
+  /** From protocol version 5 on: the request's id in hexadecimal, and the number of elections that it names. */
+  readonly id?: string
+  readonly elections?: number
+}
+
+/** Returns what a transaction signs for this election, which it must name. */
+export function signatureIn(transaction: SignatureTransaction, uuid: string): Signature {
+  switch (transaction.kind) {
+    case 'rollStrike':
+      return { act: { kind: 'strike', voters: transaction.credentials, step: 0 }, isRetraction: false }
+    case 'ticketStrike':
+      return { act: { kind: 'ticketStrike', voters: transaction.tickets, step: 0 }, isRetraction: false }
+    case 'paperTotals':
+      return { act: { kind: 'totals', totals: transaction.totals }, isRetraction: false }
+    case 'change': {
+      const { change: act, ...terms } = transaction.request
+      return { act, isRetraction: transaction.isRetraction, terms }
+    }
+    case 'request': {
+      const { request, isRetraction } = transaction
+      const { parts, reason, expiresAt } = request
+      const terms = { reason, expiresAt, id: toHex(requestId(request)), elections: parts.length }
+      return { act: parts.find((part) => part.uuid === uuid)!.act, isRetraction, terms }
+    }
+  }
+}
+
+/** Returns the fields of an act as plain data. Paper totals keep only their number of ballots. */
+export function actFields(act: LedgerAct): Pick<ActRequest, 'kind'> {
+  const fields = act.kind === 'totals' ? { kind: act.kind, ballots: act.totals.ballots } : act
+  const plain = Object.entries(fields).map(([key, value]) => [
+    key,
+    value instanceof Uint8Array ? toHex(value) : value,
+  ])
+  return Object.fromEntries(plain)
+}
+
+/** Returns the seat that the author of an act has or had among the registrars; -1 if there is none. */
+export function seatOfAuthor(record: ElectionRecord, { by }: Act): number {
+  return by?.office === 'registrar' ? everSeatOf(record, fromHex(by.publicKey)!) : -1
+}
+
+/** Returns a record with only its first successions, so that it shows who held the seats at an earlier time. */
+export function withSuccessions(record: ElectionRecord, count: number): ElectionRecord {
+  const { requests } = record
+  return requests
+    ? { ...record, requests: { ...requests, successions: successionsOf(record).slice(0, count) } }
+    : record
+}
+
+/** An act that had enough signatures, according to the record. */
+export interface Agreement {
+  /** Names the act in error messages. */
+  readonly name: string
+  /** A release has no `figures`, because the count changes the board that they cover. */
+  readonly act: Exclude<WholeAct, { readonly kind: 'release' }> | { readonly kind: 'release' }
+  /** The terms of the request, as far as the record keeps them. */
+  readonly terms: Partial<Terms>
+  readonly signers: readonly number[]
+  readonly time: number
+  /** Whether the act took a ballot out of the tally. */
+  readonly hadBallot?: boolean
+  /** The indexes, in the list of acts, of its signatures and retractions. The last one made it. */
+  readonly places: readonly number[]
+}
+
+/** Lists the changes of plans, successions, release, paper totals and declaration that a record states. */
+export function agreementsIn(record: ElectionRecord, acts: readonly Act[]): readonly Agreement[] {
+  const requests = new Map<string, readonly number[]>()
+  for (const [place, { request, by }] of acts.entries()) {
+    if (request === undefined || by === undefined) continue
+    const key = JSON.stringify(request)
+    requests.set(key, [...(requests.get(key) ?? []), place])
+  }
+  const byKind = (kind: string): readonly (readonly number[])[] =>
+    [...requests.values()].filter(([first]) => acts[first!]!.request!.kind === kind)
+  return statedIn(record).map((stated) => {
+    const { act, terms, signers, time } = stated
+    const wanted = Object.entries({ ...(act.kind === 'release' ? act : actFields(act)), ...terms })
+    const alike = byKind(act.kind).filter(([first]) =>
+      wanted.every(([field, value]) => isSameValue(acts[first!]!.request![field], value)),
+    )
+    // Requests can look alike in the record, for example if they differ only in their other elections.
+    const signed = alike.filter((places) =>
+      signers.every((seat) => places.some((place) => seatOfAuthor(record, acts[place]!) === seat)),
+    )
+    const timely = signed.findLast((places) => acts[places.at(-1)!]!.signedAt === time)
+    return { ...stated, places: timely ?? signed.at(-1) ?? alike.at(-1) ?? [] }
+  })
+}
+
+function isSameValue(one: unknown, other: unknown): boolean {
+  return typeof one === 'object' ? JSON.stringify(one) === JSON.stringify(other) : one === other
+}
+
+function statedIn(record: ElectionRecord): readonly Omit<Agreement, 'places'>[] {
+  const stated = madeChanges(record).map((made, i): Omit<Agreement, 'places'> => {
+    const { request, signers, time, hadBallot } = made
+    const { change: act, ...terms } = request
+    return { name: `change ${i + 1}`, act, terms, signers, time, hadBallot }
+  })
+  for (const [i, { office, leaving, joining, signers, time }] of successionsOf(record).entries()) {
+    const act = { kind: 'succeed', office, leaving, joining } as const
+    stated.push({ name: `succession ${i + 1}`, act, terms: {}, signers, time })
+  }
+  const { release, totals, declaration } = record.ending ?? {}
+  if (release) stated.push({ name: 'the release', act: { kind: 'release' }, terms: {}, ...release })
+  if (totals) {
+    const act = { kind: 'totals', totals: agreedTotals(record)! } as const
+    stated.push({ name: 'the paper totals', act, terms: {}, ...totals })
+  }
+  if (declaration) {
+    const { lots, reason, ...agreed } = declaration
+    const act = { kind: 'declare', figures: resultFigures(record), lots } as const
+    stated.push({ name: 'the declaration', act, terms: { reason }, ...agreed })
+  }
+  return stated
+}
+
+/** Whether an agreement is one of the record's list of changes. */
+export function isChange({ act }: Agreement): boolean {
+  return act.kind !== 'release' && isPlanChange(act)
+}

@@ -1,0 +1,60 @@
+/**
+ * Works out which voters enough registrars have struck off. The record only counts them, so this file replays
+ * the registrars' lists by the ledger's own rule.
+ */
+import { equalBytes, fromHex, toHex } from '../../core/base/index.ts'
+import {
+  afterStriker,
+  applies,
+  currentCredential,
+  type ElectionRecord,
+  registrarsOf,
+  type WaitingStrike,
+} from '../../core/ledger/index.ts'
+import { agreementsIn, seatOfAuthor, withSuccessions } from './registrars.ts'
+import type { Act, ElectionRecords } from './types.ts'
+
+type History = Pick<ElectionRecords, 'acts' | 'genesis'>
+
+/** Returns the current credentials, in hexadecimal, of the struck-off voters. Skips removed voters. */
+export function namedByEnough(record: ElectionRecord, history: History): Set<string> {
+  const voterOf = (hex: string): string | undefined => {
+    if (record.changes === undefined) return hex
+    const current = currentCredential(record, fromHex(hex)!)
+    return current && toHex(current)
+  }
+  return madeStrikes(record, history, ({ kind, struck, retracted }) =>
+    (kind === 'rollStrike' ? struck : retracted)?.flatMap((hex) => voterOf(hex) ?? []),
+  )
+}
+
+/** Returns the voters whose strike was made. `votersOf` gives the voters of a list or of its retraction. */
+export function madeStrikes(
+  record: ElectionRecord,
+  { acts, genesis }: History,
+  votersOf: (act: Act) => readonly string[] | undefined,
+): Set<string> {
+  const successions = agreementsIn(record, acts).filter(({ act }) => act.kind === 'succeed')
+  const made = new Set<string>()
+  const waiting = new Map<string, WaitingStrike | undefined>()
+  for (const [place, act] of acts.entries()) {
+    const voters = votersOf(act)
+    const seat = voters === undefined ? -1 : seatOfAuthor(record, act)
+    if (voters === undefined || seat < 0) continue
+    // In an older election, a signature outlasts its key and never lapses: its act has no `signedAt`.
+    const isStrict = applies('requests', record)
+    const passed = successions.filter(({ places }) => isStrict && (places.at(-1) ?? place) < place)
+    const then = withSuccessions(record, passed.length)
+    const { registrars } = genesis.at(act.height)
+    const vacant = registrarsOf(then).flatMap((key, own) =>
+      isStrict && !registrars.some(({ publicKey }) => equalBytes(publicKey, key)) ? [own] : [],
+    )
+    const by = { seat, vacant, isRetraction: act.kind === 'strikeRetraction', time: act.signedAt ?? 0 }
+    for (const voter of voters) {
+      const signed = made.has(voter) ? undefined : afterStriker(then, waiting.get(voter), by)
+      if (signed?.isMade) made.add(voter)
+      if (signed !== undefined) waiting.set(voter, signed.waiting)
+    }
+  }
+  return made
+}

@@ -33,7 +33,8 @@ gives the same run, on every machine, to the last byte of its trace.
   --seeds N          so many seeds (${DEFAULT_SEEDS})
   --from F           beginning with this one (1)
   --seed S           this one alone
-  --profile NAME     faults of this kind instead of those that the seed chooses; with --elections, a trick
+  --profile NAME     faults of this kind instead of those that the seed chooses; with --elections, a trick,
+                     and perhaps a protocol version: thief@4
   --jobs J           processes (as many as the machine has processors)
   --until-violation  stop at the first seed that fails
   --trace FILE       write what happens as lines to read; with one seed

@@ -2,10 +2,10 @@
 import { ADVERSARIES } from './adversaries/index.ts'
 import { CHECKERS } from './checkers/index.ts'
 import { CHECKERS as ELECTION_CHECKERS } from './elections/checkers/index.ts'
+import { PROFILES as ELECTION_PROFILES } from './elections/plan.ts'
 import { PLANTED_IN_ELECTIONS } from './elections/planted/index.ts'
 import { electionsReport, electionsReportText } from './elections/report.ts'
 import { runElection } from './elections/run.ts'
-import { TRICKS } from './elections/tricks/index.ts'
 import type { Outcome as ElectionOutcome } from './elections/types.ts'
 import { PLANTED } from './planted/index.ts'
 import type { Suite } from './planted/types.ts'
@@ -44,7 +44,7 @@ export const NETWORKS: Simulation<Outcome> = {
 export const ELECTIONS: Simulation<ElectionOutcome> = {
   name: 'elections',
   words: ['--elections'],
-  profiles: Object.keys(TRICKS),
+  profiles: ELECTION_PROFILES,
   bugs: PLANTED_IN_ELECTIONS,
   checkers: Object.keys(ELECTION_CHECKERS),
   run: ({ seed, profile }, write) => runElection({ seed, profile, write }),

@@ -8,7 +8,16 @@ import { GENERAL_TRICKS, TRICKS } from './tricks/index.ts'
 import { RETURN_CODE_TRICKS } from './tricks/return-codes.ts'
 import type { Trick } from './tricks/trick.ts'
 import type { Kind, Plan, Role, Setting, TrusteeSet } from './types.ts'
-import { ADMINISTRATOR, DESKS, PRINTER, REGISTRARS, TRUSTEE_SETS, VOTERS } from './world/cast.ts'
+import {
+  ADMINISTRATOR,
+  DESKS,
+  ENDINGS_VERSION,
+  PRINTER,
+  REGISTRARS,
+  SAFE_VERSION,
+  TRUSTEE_SETS,
+  VOTERS,
+} from './world/cast.ts'
 
 export const KINDS: readonly Kind[] = ['plain', 'weighted', 'lists', 'ranked', 'exchanged', 'paper', 'poll']
 
@@ -21,13 +30,23 @@ const SETS: readonly TrusteeSet[] = [
 ]
 /** One in so many seeds has return codes. */
 const RETURN_CODES_EVERY = 11
+/** The share of the seeds whose parties cheat under protocol version 4. */
+const OLDER_CHANCE = 0.2
 const MAX_FURTHER_TRICKS = 3
 const IN_BLOCKS: readonly string[] = ['false-factor', 'own-shuffles', 'one-voter']
 
 type Played = Plan['tricks'][number]
 
-/** Returns the plan of a seed. `first` names a trick that it must have. */
-export function planOf(seed: number, first?: string): Plan {
+/** What `--profile` can name: a trick, and after `@` the protocol version if the seed shall not choose it. */
+export const PROFILES: readonly string[] = Object.keys(TRICKS).flatMap((name) => [
+  name,
+  `${name}@${SAFE_VERSION}`,
+  `${name}@${ENDINGS_VERSION}`,
+])
+
+/** Returns the plan of a seed, with one of the {@link PROFILES} if it is given. */
+export function planOf(seed: number, profile?: string): Plan {
+  const [first, version] = profile?.split('@') ?? []
   const dice = createDice(`election ${seed}`)
   const all = Object.entries(TRICKS).flatMap(([name, { roles }]) => roles.map((role) => ({ name, role })))
   const canBegin = ({ name }: Played): boolean =>
@@ -51,7 +70,26 @@ export function planOf(seed: number, first?: string): Plan {
   const isMixed = setting.kind === 'ranked' || setting.kind === 'exchanged'
   const isReviewed =
     isMixed && tricks.every(({ name }) => !IN_BLOCKS.includes(name)) && dice.fork('review').chance(0.5)
-  return { ...setting, seed, isReviewed, faulty, tricks, hasRests: !setting.changesPlans && seed % 3 === 0 }
+  const hasRests = !setting.changesPlans && seed % 3 === 0
+  const course = courseOf(setting, version, dice.fork('course'))
+  return { ...setting, ...course, seed, isReviewed, faulty, tricks, hasRests }
+}
+
+/** Picks the protocol version, and what only runs of version 5 have. */
+function courseOf(
+  { kind, changesPlans, hasReturnCodes, ...setting }: Setting,
+  named: string | undefined,
+  dice: Dice,
+): Pick<Plan, 'version' | 'upgrades' | 'hasEndings' | 'isMeeting' | 'hasCopy'> {
+  const drawn = dice.chance(OLDER_CHANCE) ? SAFE_VERSION : ENDINGS_VERSION
+  const version = Number(named ?? drawn)
+  // Version 3 has no changes of plans, so only the upgrade to version 5 can meet them.
+  const upgrades = changesPlans ? version === ENDINGS_VERSION && dice.chance(0.1) : setting.upgrades
+  const hasEndings = version === ENDINGS_VERSION && !upgrades
+  const hasMore = hasEndings && changesPlans && !hasReturnCodes
+  const isMeeting = hasMore && kind !== 'poll' && dice.chance(0.25)
+  const hasCopy = hasMore && !isMeeting && dice.chance(kind === 'poll' ? 0.5 : 0.25)
+  return { version, upgrades, hasEndings, isMeeting, hasCopy }
 }
 
 function pickTrick(dice: Dice, all: readonly Played[]): Played {

@@ -1,4 +1,5 @@
 /** Sums up the runs: the violations, and how often each kind of election, role and trick occurred. */
+import { ENDING_NAMES } from './occurred.ts'
 import { KINDS } from './plan.ts'
 import { TRICKS } from './tricks/index.ts'
 import type { Outcome, Violation } from './types.ts'
@@ -26,6 +27,7 @@ export function electionsReport(
     kinds: none(KINDS),
     roles: none(Object.values(TRICKS).flatMap(({ roles }) => roles)),
     tricks: none(Object.keys(TRICKS)),
+    endings: none(ENDING_NAMES),
   }
   const sorted = outcomes.toSorted((a, b) => a.seed - b.seed)
   for (const [heading, names] of sorted.flatMap((outcome) => Object.entries(outcome.occurred))) {

@@ -4,12 +4,15 @@
  */
 import {
   awaitedTrustees,
+  awaitsCount,
   closingOf,
-  type ElectionRecord,
+  hasEnded,
+  hasResult,
   MAX_BLOCK_BYTES,
   MAX_BLOCK_TRANSACTIONS,
   protocolVersionAt,
   restsUntil,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import type { Clock } from '../../../node/index.ts'
 import { ALWAYS_REVIEWING } from '../../support/ledger/review-builders.ts'
@@ -17,8 +20,10 @@ import { createDice } from '../dice.ts'
 import { processClock, VirtualClock } from '../world/clock.ts'
 import type { WriteLine } from '../world/trace.ts'
 import { CHECKERS, SECRECY_CHECKERS } from './checkers/index.ts'
-import { startAdministrator } from './parties/administrator.ts'
+import { occurredIn } from './occurred.ts'
+import { heldContests, startAdministrator } from './parties/administrator.ts'
 import { startChanges } from './parties/changes.ts'
+import { startEnding, struckIn } from './parties/ending.ts'
 import { startOperator } from './parties/operator.ts'
 import { startRegistrars } from './parties/registrars.ts'
 import { startReturnCodes } from './parties/return-codes.ts'
@@ -27,8 +32,8 @@ import { startValidators } from './parties/validators.ts'
 import { startVoters } from './parties/voters.ts'
 import { planOf } from './plan.ts'
 import { TRICKS } from './tricks/index.ts'
-import type { Checker, Final, Outcome, Plan } from './types.ts'
-import { genesisOf, VERSION, WAITING_MS } from './world/cast.ts'
+import type { Checker, Contest, Final, Outcome } from './types.ts'
+import { COUNT_MS, genesisOf, WAITING_MS } from './world/cast.ts'
 import { contestsOf, exchangesIn } from './world/contests.ts'
 import { withRemembered } from './world/remembered.ts'
 import { electionsIn, openSite } from './world/site.ts'
@@ -43,6 +48,7 @@ const PARTIES = [
   startChanges,
   startOperator,
   startReturnCodes,
+  startEnding,
 ]
 
 /** How long a block takes while honest parties are at work. */
@@ -54,20 +60,24 @@ const BUSY_MS = 1000
 const IDLE_BLOCKS = 2
 /** How long after the last ballot a rest can begin. */
 const QUIET_MS = 120_000
-/** How long after its closing an election must have ended. */
-const COUNT_MS = 90_000
+/** A block so long before a closing keeps the jump to the closing from being a standstill. */
+const LAST_JUMP_MS = 20_000
+/** How long after its latest closing a run waits for an election that is closed. */
+const MAX_CLOSED_MS = 1_800_000
 
 export interface RunOptions {
   readonly seed: number
-  /** A trick that the run must have. */
+  /** A trick that the run must have, and perhaps a protocol version. */
   readonly profile?: string | undefined
   readonly write?: WriteLine | undefined
+  /** Sees the world at the end of a run without a violation. */
+  readonly inspect?: (world: World) => Promise<void>
 }
 
-export function runElection({ seed, profile, write }: RunOptions): Promise<Outcome> {
+export function runElection({ seed, profile, write, inspect }: RunOptions): Promise<Outcome> {
   return withRemembered(async () => {
     const plan = planOf(seed, profile)
-    const genesis = genesisOf(plan.upgrades ? VERSION - 1 : VERSION)
+    const genesis = genesisOf(plan.upgrades ? plan.version - 1 : plan.version)
     const time = new VirtualClock(genesis.time + 1)
     const clock: Clock = {
       ...processClock(
@@ -95,6 +105,7 @@ export function runElection({ seed, profile, write }: RunOptions): Promise<Outco
       world.addPlay(party, TRICKS[name]!.play(scene))
     }
     await hold(world, time).catch((error: unknown) => world.crash(error))
+    if (world.violation === undefined) await inspect?.(world)
     const occurred = occurredIn(world, [...tried])
     return { seed, hash: world.traceHash(), violation: world.violation, blocks: world.height, occurred }
   })
@@ -145,13 +156,19 @@ async function finalise(world: World): Promise<Final> {
   for (const play of plays) candidates = play.proposes?.(candidates) ?? candidates
   const time = clock.now()
   const followsRest = time === restsUntil(world.state)
+  const struckBefore = new Map(wantedIn(world).map(({ record }) => [record.draft.uuid, struckIn(record)]))
   const transactions = await site.extend(candidates, time)
   const { state, height } = world
   const elections = electionsIn(state)
+  for (const { record } of elections)
+    if (awaitsCount(record) && struckIn(record) > (struckBefore.get(record.draft.uuid) ?? 0))
+      world.lateStrikes.add(record.draft.uuid)
   const taken = transactions
     .slice(0, 20)
     .map(({ transaction, id }) => `${transaction.kind} ${id.slice(0, 8)}`)
-  const phases = elections.slice(0, 6).map(({ record }) => record.reason ?? record.phase)
+  const phases = elections
+    .slice(0, 6)
+    .map(({ record }) => record.reason ?? record.ending?.awaits ?? statusOf(record))
   world.note(
     `block ${height} ${Buffer.from(state.head.id).toString('hex', 0, 8)} [${taken.join(', ')}]`,
     phases.join(),
@@ -169,14 +186,22 @@ function wantedIn(world: World) {
 function nextBlockTime(world: World): number {
   const now = world.clock.now()
   if (world.idleBlocks < IDLE_BLOCKS) return now + BUSY_MS
-  const live = wantedIn(world).filter(
-    ({ record }) => record.phase !== 'tallied' && record.phase !== 'abandoned',
-  )
+  const live = wantedIn(world).filter(({ record }) => !hasEnded(record))
+  // The deadline of a closed election only comes nearer while the network runs.
   const isWaiting = live.some(
-    ({ record, ceremony }) => record.phase === 'sorting' || awaitedTrustees(record, ceremony).length > 0,
+    ({ record, ceremony }) =>
+      record.phase === 'sorting' ||
+      (record.ending?.awaits ?? 'voting') !== 'voting' ||
+      awaitedTrustees(record, ceremony).length > 0,
   )
+  const avoidsStandstill = world.plan.hasEndings && world.plan.seed % 5 > 0
   const moments = live
-    .flatMap(({ record }) => [record.draft.opensAt, closingOf(record), record.course?.heldUntil ?? 0])
+    .flatMap(({ record }) => [
+      record.draft.opensAt,
+      avoidsStandstill && record.phase === 'open' ? closingOf(record) - LAST_JUMP_MS : 0,
+      closingOf(record),
+      record.course?.heldUntil ?? 0,
+    ])
     .filter((at) => at > now)
   if (moments.length === 0) return now + WAITING_MS
   const isOpen = live.some(({ record }) => record.phase === 'open')
@@ -186,47 +211,19 @@ function nextBlockTime(world: World): number {
 
 function isOver(world: World): boolean {
   if (world.isCutShort) return true
-  const records = world.contests.map(({ draft }) => world.record(draft.uuid))
-  const hasEnded = records.every((record) => record?.phase === 'tallied' || record?.phase === 'abandoned')
-  if (hasEnded && world.isUnderAttack && world.idleBlocks > IDLE_BLOCKS) return true
-  return world.contests.every(
-    ({ draft, provisions }) => world.clock.now() > (provisions?.closing?.latest ?? draft.closesAt) + COUNT_MS,
-  )
+  const held = heldContests(world)
+  const areAllEnded = held.every(({ draft }) => hasEnded(world.record(draft.uuid)))
+  if (areAllEnded && world.isUnderAttack && world.idleBlocks > IDLE_BLOCKS) return true
+  return held.every((contest) => world.clock.now() > lastMomentOf(world, contest))
 }
 
-const FEATURES: Readonly<Record<string, keyof Plan>> = {
-  'voters on paper': 'hasPaper',
-  'log-in': 'hasLogIn',
-  'groups and reserves': 'hasGroups',
-  'trustee without a validator': 'hasOutsideTrustee',
-  'corrected roll': 'correctsRoll',
-  'leaving validator': 'losesValidator',
-  upgrade: 'upgrades',
-  rests: 'hasRests',
-  'reviewed count': 'isReviewed',
-  'changed plans': 'changesPlans',
-  'return codes': 'hasReturnCodes',
-}
-
-/** Names the changes in a record. */
-function changesIn({ changes }: ElectionRecord): readonly string[] {
-  return (changes?.made ?? []).map(({ request: { change }, signers, time, hadBallot }) => {
-    if (signers.length === 0) return 'withdrawn draft'
-    if (change.kind === 'move' && change.from <= time) return 'reopening'
-    return hadBallot ? `${change.kind} after a ballot` : change.kind
-  })
-}
-
-function occurredIn(world: World, tricks: readonly string[]): Outcome['occurred'] {
-  const { plan, site, contests } = world
-  return {
-    kinds: [plan.kind],
-    trustees: [plan.trustees],
-    features: Object.keys(FEATURES).filter((name) => plan[FEATURES[name]!] === true),
-    roles: [...plan.faulty.keys()],
-    tricks,
-    transactions: [...new Set([...site.final.values()].map(({ transaction }) => transaction.kind))],
-    changes: [...new Set(wantedIn(world).flatMap(({ record }) => changesIn(record)))],
-    ends: [...new Set(contests.map(({ draft }) => world.record(draft.uuid)?.phase ?? 'not drafted'))],
-  }
+/** Returns the time by which an election must have ended. */
+function lastMomentOf(world: World, { draft, provisions }: Contest): number {
+  const closing = provisions.closing?.latest ?? draft.closesAt
+  const record = world.record(draft.uuid)
+  if (record?.ending === undefined) return closing + COUNT_MS
+  const { begunAt = 0, failsAt = 0 } = record.ending.count ?? {}
+  const from = Math.max(closing, record.course?.heldUntil ?? 0, begunAt, provisions.countMs ? failsAt : 0)
+  // A late result still leaves time for its declaration.
+  return Math.min(from, closing + MAX_CLOSED_MS) + (hasResult(record) ? 2 : 1) * COUNT_MS
 }

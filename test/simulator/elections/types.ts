@@ -37,7 +37,7 @@ export interface Setting {
   readonly correctsRoll: boolean
   /** A validator leaves while a motion is open. */
   readonly losesValidator: boolean
-  /** The network begins with protocol version 3, and its validators decide on version 4. */
+  /** The network begins with the protocol version before the plan's, and its validators decide on that one. */
   readonly upgrades: boolean
   /** The draft has provisions, and registrars change the election. */
   readonly changesPlans: boolean
@@ -47,6 +47,14 @@ export interface Setting {
 
 export interface Plan extends Setting {
   readonly seed: number
+  /** The protocol version under which parties cheat. */
+  readonly version: number
+  /** The elections are drafted under protocol version 5: registrars act by requests, release and declare. */
+  readonly hasEndings: boolean
+  /** Plans change, and the elections are the roster and two motions of a meeting. */
+  readonly isMeeting: boolean
+  /** Plans change, and the first election gets a corrected copy if it ends without a result in time. */
+  readonly hasCopy: boolean
   /** Whether the election is open so long that the network rests. */
   readonly hasRests: boolean
   /** Validators review the count, as they do if there are many rankings. */
@@ -69,7 +77,7 @@ export interface Enrolment {
   entry(name: string, holder: Person, claims?: object, inReserve?: Person): Promise<Entry>
 }
 
-/** What a faulty party does besides its honest work. All of it begins with protocol version 4. */
+/** What a faulty party does besides its honest work. All of it begins with the plan's version. */
 export interface Play {
   /** Acts before each block. */
   step?(): void | Promise<void>
@@ -113,11 +121,15 @@ export interface Contest {
   readonly exchange: ElectionDraft | undefined
   /** The exchanges of other groups and in reserve. Honest voters have no tickets for them. */
   readonly otherExchanges: readonly ElectionDraft[]
+  /** If plans change, people vote at random, and have no `choices`. */
   readonly people: readonly Person[]
-  /** The true count of the paper ballots. */
+  /** The true count of the paper ballots, unless plans change. */
   readonly paper: PaperTotals | undefined
-  /** Set if plans change. People then vote at random, and have no `choices`. */
-  readonly provisions?: Provisions
+  readonly provisions: Provisions
+  /** What the election is in its poll or series. A copy is the same as its original. */
+  readonly part?: 'electorate' | 'paper' | 'roster' | 'motion'
+  /** The election of which this one is the corrected copy. */
+  readonly original?: Contest
   /** The spare codes on the roll. */
   readonly spares?: readonly Person[]
 }
@@ -173,6 +185,7 @@ export interface Glance {
 
 /** What the checkers know and no party does. */
 export interface Truth {
+  readonly plan: Plan
   readonly contests: readonly Contest[]
   /** The content of each ballot that a voter has made, by its id. */
   readonly ballots: ReadonlyMap<string, Cast>

@@ -1,6 +1,6 @@
 /** A cancelled election stays abandoned. No honest trustee decrypts it, before or after the cancellation. */
 import type { CreateChecker } from '../types.ts'
-import { byMinutes } from './minutes.ts'
+import { byMinutes } from './proceedings.ts'
 
 export const cancelled: CreateChecker = byMinutes((minutes) => {
   let isCounted = false

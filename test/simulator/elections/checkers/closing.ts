@@ -5,9 +5,10 @@
  */
 import type { PlanChange } from '../../../../core/ledger/index.ts'
 import type { CreateChecker } from '../types.ts'
-import { byMinutes, type Minutes } from './minutes.ts'
+import type { Minutes } from './minutes.ts'
+import { byMinutes } from './proceedings.ts'
 
-export const closing: CreateChecker = byMinutes((minutes, all) => {
+export const closing: CreateChecker = byMinutes((minutes, proceedings) => {
   let isCounted = false
   return {
     transaction: ({ kind }) =>
@@ -19,9 +20,13 @@ export const closing: CreateChecker = byMinutes((minutes, all) => {
       const { time, closing, reopenUntil } = minutes
       if ((course?.closesAt ?? draft.closesAt) !== closing) return 'the record has another closing'
       if (!['sorting', 'decrypting', 'tallied'].includes(phase)) return undefined
-      if (!isCounted && time < reopenUntil) return 'the count has begun while registrars may still reopen it'
+      // From protocol version 5 on, a release ends this wait, and `release` judges that.
+      if (!isCounted && !minutes.hasEnding && time < reopenUntil)
+        return 'the count has begun while registrars may still reopen it'
       isCounted = true
-      const voting = all.find((one) => one.isVotingAt(time))
+      const voting = proceedings
+        .membersWith(minutes)
+        .find((one) => !one.contest.original && one.isVotingAt(time))
       return voting && `the count has begun, and ${voting.contest.draft.uuid} still takes ballots`
     },
     count: (kind) =>
@@ -33,8 +38,11 @@ export const closing: CreateChecker = byMinutes((minutes, all) => {
 
 function changeFault(minutes: Minutes, change: PlanChange): string | undefined {
   const { provisions, contest, counting, time } = minutes
-  if (time >= minutes.closing && !['cancel', 'move', 'close'].includes(change.kind))
-    return `"${change.kind}" was made after the voting had ended`
+  const isForClosed = minutes.hasEnding
+    ? change.kind !== 'close' && change.kind !== 'open'
+    : ['cancel', 'move', 'close'].includes(change.kind)
+  if (time >= minutes.closing && !isForClosed) return `"${change.kind}" was made after the voting had ended`
+  if (change.kind !== 'cancel' && minutes.hasCountBegun) return `"${change.kind}" was made during the count`
   const to = minutes.closingAfter(change)
   if (to === minutes.closing || provisions.closing === undefined) return undefined
   const { earliest, latest, leastVoters } = provisions.closing

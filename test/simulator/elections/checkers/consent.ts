@@ -6,7 +6,8 @@ import type { Provisions } from '../../../../core/election/rules/index.ts'
 import type { ElectionRecord, PlanChange } from '../../../../core/ledger/index.ts'
 import type { CreateChecker } from '../types.ts'
 import { hex } from './chain.ts'
-import { byMinutes, textOf } from './minutes.ts'
+import { textOf } from './minutes.ts'
+import { byMinutes } from './proceedings.ts'
 
 const NEEDED: Readonly<Record<Exclude<PlanChange['kind'], 'cancel'>, keyof Provisions>> = {
   open: 'opensByHand',

@@ -4,19 +4,18 @@
  */
 import type { CreateChecker, Glance } from '../types.ts'
 import { hex } from './chain.ts'
-import { type Minutes, minutesOf } from './minutes.ts'
+import type { Minutes } from './minutes.ts'
+import { Proceedings } from './proceedings.ts'
 
 export const digits: CreateChecker = ({ truth, fail }) => {
-  const all = [...minutesOf(truth).values()]
+  const proceedings = new Proceedings(truth)
   /** The answers that voters have found confirmed, by election and credential. */
   const confirmed = new Map<string, string>()
   return {
-    block: (final) => {
-      for (const minutes of all) minutes.add(final)
-    },
+    block: (final) => proceedings.add(final),
     glance: (glance) => {
       const { uuid, id, credential, wanted, shown, answering } = glance
-      const counting = countingBallot(all.find(({ contest }) => contest.draft.uuid === uuid)!, credential)
+      const counting = countingBallot(proceedings.of(uuid)!, credential)
       const honest = answering.find((name) => !truth.isFaulty(name))
       if (counting === undefined)
         return void (honest && fail(`${honest} answers for a ballot that does not count`))

@@ -1,7 +1,7 @@
 /** The record has the true number and weight of the people who may vote, and each of them can vote. */
 import type { CreateChecker } from '../types.ts'
 import { hex } from './chain.ts'
-import { byMinutes } from './minutes.ts'
+import { byMinutes } from './proceedings.ts'
 
 const DENIALS = ['not-open', 'unknown-credential', 'spare-unused', 'revoked', 'struck-off', 'already-voted']
 

@@ -1,22 +1,25 @@
 /**
  * Every election gets its result. Only a mandatory trustee can prevent that, and the API must then name it
- * and no honest one.
+ * and no honest one. From protocol version 5 on, the result is declared, and a count that cannot finish fails.
  */
 import type { CreateChecker } from '../types.ts'
 import { electionIn } from './chain.ts'
-import { type Minutes, minutesOf } from './minutes.ts'
+import type { Minutes } from './minutes.ts'
+import { Proceedings } from './proceedings.ts'
 
 export const ending: CreateChecker = ({ truth, ask, fail }) => {
-  const changing = minutesOf(truth)
+  const proceedings = new Proceedings(truth)
   return {
-    block: (final) => {
-      for (const minutes of changing.values()) minutes.add(final)
-    },
+    block: (final) => proceedings.add(final),
     end: async (last) => {
-      for (const contest of truth.contests) {
-        const { draft, exchange } = contest
-        const minutes = changing.get(contest)
-        if (minutes !== undefined && needsNoResult(minutes)) continue
+      const isOver = proceedings.all.every(({ isLive }) => !isLive)
+      for (const minutes of proceedings.all) {
+        const { draft, exchange, provisions } = minutes.contest
+        if (truth.plan.hasEndings && isOver && minutes.phase === 'tallied' && !minutes.declaration)
+          fail(`the result of election ${draft.uuid} is not declared`)
+        if (provisions.countMs !== undefined && minutes.isLive)
+          fail(`election ${draft.uuid} has not ended, in phase ${minutes.phase}`)
+        if (truth.plan.changesPlans && needsNoResult(minutes)) continue
         const stuck = [exchange ?? draft, draft].find(
           ({ uuid }) => electionIn(last, uuid)?.record.phase !== 'tallied',
         )
@@ -33,7 +36,9 @@ export const ending: CreateChecker = ({ truth, ask, fail }) => {
   }
 }
 
-/** Whether registrars have cancelled the election or never opened it, or trustees wait for their operators. */
-function needsNoResult({ isCancelled, opening, closing, hasTooFewBallots }: Minutes): boolean {
-  return isCancelled || opening > closing || hasTooFewBallots
+/** Whether the election was never drafted or opened, is cancelled, or has too few ballots to keep them secret. */
+function needsNoResult(minutes: Minutes): boolean {
+  const { contest, phase, isCancelled, opening, closing, hasTooFewBallots, isBelowMinimum } = minutes
+  if (phase === undefined) return contest.original !== undefined || contest.part === 'motion'
+  return isCancelled || opening > closing || hasTooFewBallots || isBelowMinimum
 }

@@ -10,7 +10,7 @@ export const inclusion: CreateChecker = ({ truth, fail }) => {
   return {
     block: (final) => boards.add(final),
     end: (last) => {
-      for (const { draft, people, provisions } of truth.contests) {
+      for (const { draft, people } of truth.contests) {
         const record = electionIn(last, draft.uuid)?.record
         if (record?.board === undefined) continue
         const roll = (boards.rollOf(record) ?? []).map(({ credential }) => hex(credential))
@@ -19,7 +19,7 @@ export const inclusion: CreateChecker = ({ truth, fail }) => {
           if (truth.isFaulty(name)) continue
           if (!roll.includes(hex(credential))) fail(`${name} is not on the roll of ${draft.uuid}`)
           // If plans change, `eligible` and `one-vote` judge the ballots.
-          if (onPaper !== undefined || provisions !== undefined) continue
+          if (onPaper !== undefined || truth.plan.changesPlans) continue
           const counting = truth.ballots.get(boards.lastBallots(draft.uuid).get(hex(credential)) ?? '')
           if (counting?.answers !== choices.at(-1)) fail(`the last ballot of ${name} does not count`)
         }

@@ -5,6 +5,7 @@ import { blame } from './blame.ts'
 import { cancelled } from './cancelled.ts'
 import { closing } from './closing.ts'
 import { consent } from './consent.ts'
+import { declaration } from './declaration.ts'
 import { digits } from './digits.ts'
 import { eligible } from './eligible.ts'
 import { ending } from './ending.ts'
@@ -12,9 +13,11 @@ import { inclusion } from './inclusion.ts'
 import { limits } from './limits.ts'
 import { once } from './once.ts'
 import { oneVote } from './one-vote.ts'
+import { release } from './release.ts'
 import { rests } from './rests.ts'
 import { result } from './result.ts'
 import { secrecy } from './secrecy.ts'
+import { together } from './together.ts'
 
 export const CHECKERS: Readonly<Record<string, CreateChecker>> = {
   answers,
@@ -27,6 +30,9 @@ export const CHECKERS: Readonly<Record<string, CreateChecker>> = {
   'one-vote': oneVote,
   digits,
   closing,
+  release,
+  together,
+  declaration,
   rests,
   secrecy,
   inclusion,

@@ -1,8 +1,8 @@
 /** No party passes its limits. The numbers are those of docs/protocol.md, written down again. */
 import { createHash } from 'node:crypto'
-import type { Transaction } from '../../../../core/ledger/index.ts'
+import type { PaperTotals, Transaction } from '../../../../core/ledger/index.ts'
 import type { CreateChecker, Final, Truth } from '../types.ts'
-import { VERSION } from '../world/cast.ts'
+import { SAFE_VERSION } from '../world/cast.ts'
 import { electionIn, hex } from './chain.ts'
 
 const LAST_TIME = Date.UTC(10_000, 0)
@@ -21,7 +21,7 @@ export const limits: CreateChecker = ({ truth, fail }) => {
   const lastRolls = new Map<string, string>()
   return {
     block: (final) => {
-      if (final.version < VERSION) return
+      if (final.version < SAFE_VERSION) return
       for (const { transaction } of final.transactions) {
         const fault = valueFault(transaction, final, truth)
         if (fault !== undefined) fail(fault)
@@ -43,13 +43,18 @@ export const limits: CreateChecker = ({ truth, fail }) => {
   }
 }
 
+function totalsFault(uuid: string, { ballots, details }: PaperTotals, final: Final): string | undefined {
+  if (details !== undefined && details.weight !== BigInt(ballots))
+    return `${ballots} paper ballots of equal voters weigh ${details.weight}`
+  const voters = electionIn(final, uuid)?.record.roll?.voters ?? 0
+  return ballots > voters ? `${ballots} paper ballots are stated for ${voters} voters` : undefined
+}
+
 function valueFault(transaction: Transaction, final: Final, { institutions }: Truth): string | undefined {
-  if (transaction.kind === 'paperTotals') {
-    const { ballots, details } = transaction.totals
-    if (details !== undefined && details.weight !== BigInt(ballots))
-      return `${ballots} paper ballots of equal voters weigh ${details.weight}`
-    const voters = electionIn(final, transaction.uuid)?.record.roll?.voters ?? 0
-    return ballots > voters ? `${ballots} paper ballots are stated for ${voters} voters` : undefined
+  if (transaction.kind === 'paperTotals') return totalsFault(transaction.uuid, transaction.totals, final)
+  if (transaction.kind === 'request') {
+    const { uuid, act } = transaction.request.parts[0]!
+    return act.kind === 'totals' ? totalsFault(uuid, act.totals, final) : undefined
   }
   if (transaction.kind !== 'draft') return undefined
   const { uuid, closesAt, mandatoryTrustees, trustees } = transaction.draft

@@ -1,23 +1,25 @@
 /**
- * Takes the minutes of an election whose plans change, from its transactions alone: who has signed what, who
- * holds which code, and when the voting ends. The minutes accept every transaction in a block. Checkers say
- * whether it should be there.
+ * Takes the minutes of an election: who has signed what, who holds which code, and when the voting ends. They
+ * follow from the transactions, apart from the phase and the acceptance of the roll. The minutes accept every
+ * transaction in a block. Checkers say whether it should be there.
  */
 import type { Provisions } from '../../../../core/election/rules/index.ts'
 import type {
-  ChangeRequest,
+  Act,
+  DeclarationAct,
   ElectionRecord,
+  PaperTotals,
+  Phase,
   PlanChange,
-  Transaction,
-  TransactionOf,
 } from '../../../../core/ledger/index.ts'
-import type { Contest, CreateChecker, Final, Truth } from '../types.ts'
+import type { Contest } from '../types.ts'
 import { WAITING_MS } from '../world/cast.ts'
-import { electionIn, hex } from './chain.ts'
+import { hex } from './chain.ts'
 
 /** These numbers are those of docs/protocol.md, written down again. */
-const STANDSTILL_MS = 15_000 + WAITING_MS
+const STANDSTILL_MS = 15_000
 const NOTICE_MS = 1000
+const CHANGES = ['cancel', 'open', 'close', 'move', 'replace', 'proxy', 'add', 'remove', 'withdraw']
 
 export interface Voter {
   readonly name: string
@@ -30,9 +32,29 @@ export interface Voter {
   ballot: string | undefined
 }
 
+/** A registrar's signature under a request, or its retraction. */
+export interface Signature {
+  /** The same for all signatures under one request. */
+  readonly request: string
+  readonly registrar: string
+  readonly expiresAt: number
+  readonly isRetraction: boolean
+}
+
+interface Asked {
+  readonly kind: Act['kind']
+  readonly expiresAt: number
+  readonly supporters: Set<string>
+  /** The revision and the paper totals at the first signature. */
+  readonly revision: number
+  readonly totals: PaperTotals | undefined
+}
+
 export class Minutes {
   readonly contest: Contest
   readonly provisions: Provisions
+  /** Whether the election is drafted under protocol version 5. */
+  readonly hasEnding: boolean
   /** The voter of each credential that is or was valid. */
   readonly holders: Map<string, Voter> = new Map()
   /** The changes that enough registrars have signed, or the administrator's withdrawal of the draft. */
@@ -40,16 +62,25 @@ export class Minutes {
   opening: number
   closing: number
   reopenUntil = 0
-  /** The time of the last block. */
+  cancelledAt = 0
+  isReleased = false
+  /** The paper totals that enough registrars have signed in a request. */
+  totals: PaperTotals | undefined
+  declaration: DeclarationAct | undefined
+  /** The phase after the last whole block; undefined before the draft. */
+  phase: Phase | undefined
+  hasRoll = false
+  /** The time of the last block, and how much of the time before it the network has lost. */
   time = 0
-  readonly #requests = new Map<
-    string,
-    { readonly kind: PlanChange['kind']; readonly supporters: Set<string> }
-  >()
+  stalledMs = 0
+  /** Counts the strikes and changes that were made. */
+  #revision = 0
+  readonly #requests = new Map<string, Asked>()
 
-  constructor(contest: Contest) {
+  constructor(contest: Contest, hasEnding: boolean) {
     this.contest = contest
-    this.provisions = contest.provisions ?? {}
+    this.provisions = contest.provisions
+    this.hasEnding = hasEnding
     this.opening = this.provisions.opensByHand ? Number.POSITIVE_INFINITY : contest.draft.opensAt
     this.closing = contest.draft.closesAt
     for (const { name, credential } of contest.people) this.#admit(name, credential)
@@ -57,6 +88,19 @@ export class Minutes {
 
   get isCancelled(): boolean {
     return this.made.some(({ kind }) => kind === 'cancel')
+  }
+
+  /** Whether the election is drafted and has not ended. */
+  get isLive(): boolean {
+    return this.phase !== undefined && this.phase !== 'tallied' && this.phase !== 'abandoned'
+  }
+
+  get hasCountBegun(): boolean {
+    return this.phase === 'sorting' || this.phase === 'decrypting' || this.phase === 'tallied'
+  }
+
+  get hasStoodStill(): boolean {
+    return this.stalledMs >= STANDSTILL_MS
   }
 
   get eligible(): readonly Voter[] {
@@ -68,14 +112,42 @@ export class Minutes {
     return this.eligible.filter((voter) => voter.ballot !== undefined && !this.#isOnPaper(voter))
   }
 
+  get onPaper(): readonly Voter[] {
+    return this.eligible.filter((voter) => this.#isOnPaper(voter))
+  }
+
+  /** The voters whose strike has signatures, but too few. No run is so long that they lapse. */
+  get halfStruck(): readonly Voter[] {
+    return this.eligible.filter((voter) => voter.strikers.size > 0 && !this.#isOnPaper(voter))
+  }
+
   /** Whether trustees must ask their operators before they decrypt. */
   get hasTooFewBallots(): boolean {
     const isShortened = this.closing < this.contest.draft.closesAt || this.provisions.opensByHand === true
     return isShortened && this.counting.length < (this.provisions.closing?.leastVoters ?? 0)
   }
 
+  /** Whether the draft forbids a count of so few ballots. */
+  get isBelowMinimum(): boolean {
+    const { length } = this.counting
+    return length > 0 && length < (this.provisions.leastBallots ?? 0)
+  }
+
   isVotingAt(time: number): boolean {
-    return !this.isCancelled && this.opening <= time && time < this.closing
+    return this.phase !== undefined && !this.isCancelled && this.opening <= time && time < this.closing
+  }
+
+  /** Whether a request of this kind has a signature that holds. */
+  isAskedFor(kind: Act['kind']): boolean {
+    return [...this.#requests.values()].some(
+      (one) => one.kind === kind && one.supporters.size > 0 && this.time < one.expiresAt,
+    )
+  }
+
+  /** Whether the figures have changed since the first signature under a release or a declaration. */
+  isOutdated(request: string): boolean {
+    const { kind, revision, totals } = this.#requests.get(request)!
+    return revision !== this.#revision || (kind === 'declare' && totals !== this.totals)
   }
 
   weightOf(credential: Uint8Array): bigint | undefined {
@@ -97,25 +169,61 @@ export class Minutes {
     return change.kind === 'close' ? Math.min(this.closing, this.time + NOTICE_MS) : this.closing
   }
 
-  /** Adds a block. `before` sees each of the election's transactions, and the change that it completes. */
-  add(final: Final, before?: (transaction: Transaction, change: PlanChange | undefined) => void): void {
+  /** Begins a block. */
+  begin(time: number): void {
     const { reopenMs = 0, latest = 0 } = this.provisions.closing ?? {}
-    if (final.time - this.time >= STANDSTILL_MS && final.time >= this.opening) {
-      this.reopenUntil = Math.min(latest, final.time + reopenMs)
-      this.#voidSignatures('close')
+    const isClosed = this.hasEnding && this.time >= this.closing
+    this.stalledMs = Math.max(0, time - this.time - WAITING_MS)
+    this.time = time
+    if (!this.hasStoodStill || time < this.opening || isClosed) return
+    this.reopenUntil = Math.min(latest, time + reopenMs)
+    this.#voidSignatures('close')
+  }
+
+  /** Ends a block. */
+  end({ phase, roll }: ElectionRecord): void {
+    this.phase = phase
+    this.hasRoll = roll !== undefined
+  }
+
+  cast(credential: Uint8Array, id: string): void {
+    if (this.faultOf(credential) === undefined) this.holders.get(hex(credential))!.ballot = id
+  }
+
+  strike(credentials: readonly Uint8Array[], registrar: string, isRetraction: boolean): void {
+    for (const credential of credentials) {
+      const voter = this.holders.get(hex(credential))
+      if (voter?.credential === undefined || this.#isOnPaper(voter)) continue
+      if (isRetraction) voter.strikers.delete(registrar)
+      else voter.strikers.add(registrar)
+      if (this.#isOnPaper(voter)) this.#revise()
     }
-    this.time = final.time
-    for (const { transaction, id } of final.transactions) {
-      if (uuidOf(transaction) !== this.contest.draft.uuid) continue
-      const change = this.#completedBy(transaction)
-      before?.(transaction, change)
-      if (change !== undefined) this.#make(change)
-      if (transaction.kind === 'rollStrike')
-        for (const one of transaction.credentials)
-          this.holders.get(hex(one))?.strikers.add(hex(transaction.registrar))
-      if (transaction.kind === 'ballot' && this.faultOf(transaction.ballot.credential) === undefined)
-        this.holders.get(hex(transaction.ballot.credential))!.ballot = id
+  }
+
+  /** Notes a signature or retraction. Returns whether the request now has enough signatures in this election. */
+  sign({ kind }: Act, { request, registrar, expiresAt, isRetraction }: Signature): boolean {
+    const fresh = {
+      kind,
+      expiresAt,
+      supporters: new Set<string>(),
+      revision: this.#revision,
+      totals: this.totals,
     }
+    const { supporters } = this.#requests.get(request) ?? this.#requests.set(request, fresh).get(request)!
+    // A registrar supports one set of paper totals at a time.
+    if (kind === 'totals' && !isRetraction)
+      for (const one of this.#requests.values()) if (one.kind === kind) one.supporters.delete(registrar)
+    if (isRetraction) supporters.delete(registrar)
+    else if (this.time < expiresAt) supporters.add(registrar)
+    return !isRetraction && supporters.size >= this.contest.draft.registrarThreshold
+  }
+
+  /** Notes an act that enough registrars have signed. */
+  make(act: Act): void {
+    if (isChange(act)) this.#change(act)
+    if (act.kind === 'totals') this.totals = act.totals
+    if (act.kind === 'release') this.isReleased = true
+    if (act.kind === 'declare') this.declaration = act
   }
 
   #isOnPaper({ strikers }: Voter): boolean {
@@ -127,32 +235,26 @@ export class Minutes {
     this.holders.set(credential, { name, weight, credential, strikers: new Set(), ballot: undefined })
   }
 
-  #completedBy(transaction: Transaction): PlanChange | undefined {
-    if (transaction.kind === 'draftWithdrawal') return { kind: 'cancel' }
-    return transaction.kind === 'change' && this.#sign(transaction) ? transaction.request.change : undefined
-  }
-
-  /** Notes a signature or retraction. Returns whether the request now has enough signatures. */
-  #sign({ request, registrar, isRetraction }: TransactionOf<'change'>): boolean {
-    const supporters = this.#requests.get(textOf(request))?.supporters ?? new Set()
-    this.#requests.set(textOf(request), { kind: request.change.kind, supporters })
-    if (isRetraction) supporters.delete(hex(registrar))
-    else if (this.time < request.expiresAt) supporters.add(hex(registrar))
-    return supporters.size >= this.contest.draft.registrarThreshold
+  #revise(): void {
+    this.#revision += 1
+    this.isReleased = false
   }
 
   /** Voids the signatures under waiting requests, because their signers meant another situation. */
-  #voidSignatures(...kinds: readonly PlanChange['kind'][]): void {
+  #voidSignatures(...kinds: readonly Act['kind'][]): void {
     for (const { kind, supporters } of this.#requests.values()) if (kinds.includes(kind)) supporters.clear()
   }
 
-  #make(change: PlanChange): void {
+  #change(change: PlanChange): void {
     this.made.push(change)
+    this.#revise()
     this.closing = this.closingAfter(change)
     if (change.kind === 'move' || change.kind === 'close') {
       this.reopenUntil = 0
       this.#voidSignatures('close', 'move')
     }
+    if (change.kind === 'close' && this.contest.part === 'motion') this.isReleased = true
+    if (change.kind === 'cancel') this.cancelledAt = this.time
     if (change.kind === 'open') this.opening = this.time
     if (change.kind === 'add') this.#admit(hex(change.person), change.spare)
     const voter = 'credential' in change ? this.holders.get(hex(change.credential)) : undefined
@@ -163,67 +265,15 @@ export class Minutes {
   }
 }
 
-export function textOf(value: ChangeRequest | readonly PlanChange[]): string {
-  return JSON.stringify(value, (_, part) => (part instanceof Uint8Array ? hex(part) : part))
+export function isChange(act: Act): act is PlanChange {
+  return CHANGES.includes(act.kind)
 }
 
-function uuidOf(transaction: Transaction): string | undefined {
-  if (transaction.kind === 'ballot') return transaction.ballot.uuid
-  return 'uuid' in transaction ? transaction.uuid : undefined
-}
-
-/** Starts the minutes of each election of a run whose plans change. */
-export function minutesOf({ contests }: Truth): ReadonlyMap<Contest, Minutes> {
-  return new Map(contests.filter((one) => one.provisions).map((one) => [one, new Minutes(one)]))
-}
-
-/** The rules for one election. Each returns a violation, or undefined. */
-interface Rules {
-  /** Judges a final transaction, before the minutes have it. */
-  transaction?(transaction: Transaction): string | undefined
-  /** Judges a change, before the minutes have it. */
-  change?(change: PlanChange): string | undefined
-  /** Judges the record after a block. */
-  record?(record: ElectionRecord): string | undefined
-  /** Judges that an honest trustee shuffles or decrypts. */
-  count?(kind: 'shuffle' | 'decryption'): string | undefined
-  /** Judges the pool's answer to a ballot. */
-  answer?(credential: Uint8Array, code: string, time: number): string | undefined
-}
-
-/** Makes a checker that applies rules to each election whose plans change. */
-export function byMinutes(rulesFor: (minutes: Minutes, all: readonly Minutes[]) => Rules): CreateChecker {
-  return ({ truth, fail }) => {
-    const all = [...minutesOf(truth).values()]
-    const judged = all.map((minutes) => {
-      const { uuid } = minutes.contest.draft
-      const report = (fault: string | undefined): void => {
-        if (fault !== undefined) fail(`election ${uuid}: ${fault}`)
-      }
-      return { uuid, minutes, rules: rulesFor(minutes, all), report }
-    })
-    const about = (transaction: Transaction) => judged.find(({ uuid }) => uuid === uuidOf(transaction))
-    return {
-      block: (final) => {
-        for (const { minutes, rules, report } of judged)
-          minutes.add(final, (one, change) =>
-            report(rules.transaction?.(one) ?? (change && rules.change?.(change))),
-          )
-        for (const { uuid, rules, report } of judged) {
-          const record = electionIn(final, uuid)?.record
-          report(record && rules.record?.(record))
-        }
-      },
-      act: ({ transaction, shown }) => {
-        const one = about(transaction)
-        if (transaction.kind === 'partialDecryption' || transaction.kind === 'mixingPart')
-          one?.report(one.rules.count?.(shown?.record.mixing?.turn ? 'shuffle' : 'decryption'))
-      },
-      answer: (transaction, code, time) => {
-        const one = about(transaction)
-        if (transaction.kind === 'ballot')
-          one?.report(one.rules.answer?.(transaction.ballot.credential, code, time))
-      },
-    }
+/** Returns a text that is the same for equal values. */
+export function textOf(value: unknown): string {
+  const plain = (_: string, part: unknown): unknown => {
+    if (part instanceof Uint8Array) return hex(part)
+    return typeof part === 'bigint' ? `${part}` : part
   }
+  return JSON.stringify(value ?? null, plain)
 }

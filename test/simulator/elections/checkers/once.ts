@@ -1,6 +1,6 @@
 /** No transaction is in the chain twice, so a stranger gains nothing by sending one again. */
 import type { CreateChecker } from '../types.ts'
-import { VERSION } from '../world/cast.ts'
+import { SAFE_VERSION } from '../world/cast.ts'
 
 export const once: CreateChecker = ({ fail }) => {
   const heights = new Map<string, number>()
@@ -8,7 +8,7 @@ export const once: CreateChecker = ({ fail }) => {
     block: ({ height, version, transactions }) => {
       for (const { id, transaction } of transactions) {
         const before = heights.get(id)
-        if (before !== undefined && version >= VERSION)
+        if (before !== undefined && version >= SAFE_VERSION)
           fail(`block ${height} has the ${transaction.kind} of block ${before} again`)
         heights.set(id, height)
       }

@@ -2,7 +2,8 @@
 import type { PlanChange } from '../../../../core/ledger/index.ts'
 import type { CreateChecker } from '../types.ts'
 import { hex } from './chain.ts'
-import { byMinutes, type Minutes } from './minutes.ts'
+import type { Minutes } from './minutes.ts'
+import { byMinutes } from './proceedings.ts'
 
 export const oneVote: CreateChecker = byMinutes((minutes) => ({
   transaction: (transaction) => {

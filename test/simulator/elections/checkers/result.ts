@@ -6,19 +6,19 @@
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Answers, Ask, Contest, CreateChecker, Truth } from '../types.ts'
 import { Boards, electionIn, hex } from './chain.ts'
-import { minutesOf } from './minutes.ts'
+import { Proceedings } from './proceedings.ts'
 
 export const result: CreateChecker = ({ truth, ask, fail }) => {
   const boards = new Boards()
-  const changing = minutesOf(truth)
+  const proceedings = new Proceedings(truth)
   const hadPaper = new Set<Contest>()
   const judged = new Map<Contest, ElectionRecord>()
   return {
     block: async (final) => {
       boards.add(final)
+      proceedings.add(final)
       for (const contest of truth.contests) {
-        const minutes = changing.get(contest)
-        minutes?.add(final)
+        const minutes = truth.plan.changesPlans ? proceedings.of(contest.draft.uuid) : undefined
         const record = electionIn(final, contest.draft.uuid)?.record
         if (record === undefined || record === judged.get(contest)) continue
         judged.set(contest, record)

@@ -8,8 +8,9 @@ import { keyOf } from '../../../support/basics/parties.ts'
 import { createDice } from '../../dice.ts'
 import type { Dice } from '../../types.ts'
 import type { Contest, Person } from '../types.ts'
-import { answersTo } from '../world/contests.ts'
+import { answersTo, totalsOf } from '../world/contests.ts'
 import type { World } from '../world/world.ts'
+import { signedRequest, signedStrike } from './requests.ts'
 import { aBallotOf } from './voters.ts'
 
 export interface Stage {
@@ -18,7 +19,7 @@ export interface Stage {
   readonly dice: Dice
 }
 
-export type ChangeKind = ledger.PlanChange['kind']
+export type ChangeKind = ledger.PlanChange['kind'] | 'release' | 'totals' | 'declare'
 
 const MISTAKE_CHANCE = 0.25
 /** The kinds of change other than `cancel`, as often as registrars want them. */
@@ -52,7 +53,7 @@ function usually({ contest, dice }: Stage, codes: readonly Person[]): Uint8Array
   return dice.pick(codes.length === 0 || dice.chance(MISTAKE_CHANCE) ? codesOf(contest) : codes).credential
 }
 
-function aChange(stage: Stage, kind: ChangeKind): ledger.PlanChange {
+function anAct(stage: Stage, kind: ChangeKind): ledger.Act {
   const { world, contest, dice } = stage
   const [credential, spare] = [usually(stage, validCodes(stage)), usually(stage, unusedSpares(stage))]
   switch (kind) {
@@ -70,23 +71,53 @@ function aChange(stage: Stage, kind: ChangeKind): ledger.PlanChange {
       const near = [now + 3000, now + 6000, now + 9000, from + 10_000, contest.draft.closesAt]
       return { kind, from, to: dice.pick([...near, now + 200_000]) }
     }
+    case 'release':
+      return { kind, figures: ledger.releaseFigures(recordOn(stage)) }
+    case 'totals':
+      return { kind, totals: totalsOf(contest.draft, dice.between(0, 2)) }
+    case 'declare':
+      return { kind, figures: ledger.resultFigures(recordOn(stage)), lots: [] }
     default:
       return { kind }
   }
 }
 
-export function aRequest(stage: Stage, kind: ChangeKind = stage.dice.pick(WANTED)): ledger.ChangeRequest {
-  const expiresAt = stage.world.clock.now() + stage.dice.pick([3000, 600_000, 600_000])
-  return { change: aChange(stage, kind), reason: 'The board has decided so', expiresAt }
+/** Returns a request for the stage's election, or at times for all members of its poll or series. */
+export function aRequest(stage: Stage, kind: ChangeKind = stage.dice.pick(WANTED)): ledger.Request {
+  const { world, contest, dice } = stage
+  const expiresAt = world.clock.now() + dice.pick([3000, 600_000, 600_000])
+  const terms = { reason: 'The board has decided so', expiresAt }
+  const isWhole = world.plan.hasEndings && dice.chance(kind === 'withdraw' ? 0.7 : 0.4)
+  const members = isWhole ? membersOn(world) : []
+  if (members.length < 2) return { parts: [{ uuid: contest.draft.uuid, act: anAct(stage, kind) }], ...terms }
+  // The same dice give each member the same act, with its own credentials.
+  const label = `act ${dice.between(0, 1_000_000)}`
+  const parts = members.map((member) => ({
+    uuid: member.draft.uuid,
+    act: anAct({ world, contest: member, dice: createDice(label) }, kind),
+  }))
+  return { parts: parts.sort((one, other) => (one.uuid < other.uuid ? -1 : 1)), ...terms }
 }
 
+function membersOn(world: World): readonly Contest[] {
+  return world.contests.filter(({ draft, part }) => {
+    const record = world.record(draft.uuid)
+    return record !== undefined && !ledger.isVoid(record) && part !== 'roster'
+  })
+}
+
+/** Signs a request in the form that the stage's election takes. */
 export function aSignature(
   { world, contest: { draft } }: Stage,
   name: string,
-  request: ledger.ChangeRequest,
+  request: ledger.Request,
   isRetraction = false,
 ): ledger.Transaction {
-  return world.sign(name, { kind: 'change', uuid: draft.uuid, registrar: keyOf(name), request, isRetraction })
+  if (world.plan.hasEndings) return signedRequest(world, name, request, isRetraction)
+  const { parts, ...terms } = request
+  const asked = { change: parts[0]!.act as ledger.PlanChange, ...terms }
+  const body = { uuid: draft.uuid, registrar: keyOf(name), request: asked, isRetraction }
+  return world.sign(name, { kind: 'change', ...body })
 }
 
 export function aDraftWithdrawal({ world, contest: { draft } }: Stage, name: string): ledger.Transaction {
@@ -95,13 +126,13 @@ export function aDraftWithdrawal({ world, contest: { draft } }: Stage, name: str
 }
 
 /** Returns a strike of any credential that the holder of a code has had, and at times another. */
-export function aStrike(stage: Stage, name: string, code: Person): ledger.Transaction {
+export function aStrike(stage: Stage, name: string, code: Person, isRetraction = false): ledger.Transaction {
   const { world, contest, dice } = stage
   const firstOf = (one: Person): string => ledger.firstCredential(recordOn(stage), one.credential).join()
   const { credential } = dice.pick(codesOf(contest).filter((one) => firstOf(one) === firstOf(code)))
   const other = dice.chance(MISTAKE_CHANCE) ? dice.pick(codesOf(contest)).credential : credential
   const list = [...new Set([credential, other])]
-  return world.sign(name, ledger.splitStrikes(contest.draft.uuid, keyOf(name), list)[0]!)
+  return signedStrike(world, name, contest.draft.uuid, 'strike', list, isRetraction)
 }
 
 /** Returns a new ballot with a code. Its answers depend only on its number, so that runs can share it. */

@@ -1,17 +1,21 @@
 /**
  * The life of an election whose plans change. Registrars sign, retract and strike, and the holders of codes
- * vote, all in random order. The network may stand still over the closing.
+ * vote, all in random order. The network may stand still over the closing. From protocol version 5 on, the
+ * acts go on while the election is closed, and include hasty releases, paper totals and declarations.
  */
-import { closingOf, type Transaction } from '../../../../core/ledger/index.ts'
+import { awaitsCount, closingOf, isUpcoming, type Transaction } from '../../../../core/ledger/index.ts'
 import { choose } from '../../dice.ts'
 import type { Dice } from '../../types.ts'
 import type { Person } from '../types.ts'
 import { ADMINISTRATOR, REGISTRARS } from '../world/cast.ts'
 import type { World } from '../world/world.ts'
 import * as acts from './acts.ts'
+import { signedStrike } from './requests.ts'
 
 /** Maximum number of holds in which registrars consider a reopening. */
 const MAX_HOLDS = 2
+/** How often the chair of a meeting asks the registrars to open a motion. */
+const MOTION_ATTEMPTS = 3
 
 export function startChanges(world: World, dice: Dice): undefined {
   if (!world.plan.changesPlans) return
@@ -25,27 +29,60 @@ async function live(stage: acts.Stage): Promise<void> {
   await world.until(() => phase() !== undefined)
   if (dice.chance(0.04)) sendSoon(stage, ADMINISTRATOR, () => acts.aDraftWithdrawal(stage, ADMINISTRATOR))
   await world.until(() => acts.recordOn(stage).roll !== undefined)
+  if (contest.part === 'roster') return request(stage, dice.pick(['open', 'replace', 'remove']))
   await act(stage, dice.between(0, 2))
-  if (contest.provisions?.opensByHand) {
-    await world.until(() => world.clock.now() >= contest.draft.opensAt)
-    request(stage, 'open')
-    await act(stage, 3)
-  }
+  if (contest.provisions.opensByHand) await openByHand(stage)
   await world.until(() => phase() === 'open')
   for (const code of acts.validCodes(stage)) if (dice.chance(0.85)) vote(stage, code)
+  if (contest.original !== undefined && dice.chance(0.6)) carryStrikes(stage)
   await act(stage, dice.between(3, 8))
-  if (dice.chance(0.4)) {
+  const isFlawed = world.contests.some(({ original }) => original === contest)
+  if (isFlawed && dice.chance(0.5)) cancel(stage)
+  if (dice.chance(contest.part === 'motion' ? 0.8 : 0.4)) {
     request(stage, 'close')
     await act(stage, 2)
   }
   for (let holds = 0; holds < MAX_HOLDS && phase() === 'open'; holds++) {
     if (dice.chance(0.35)) world.stillUntil = closingOf(acts.recordOn(stage)) + dice.pick([0, 30_000, 30_000])
     await world.until(() => phase() !== 'open' || acts.recordOn(stage).course?.heldUntil !== undefined)
-    request(stage, dice.pick(['move', 'move', 'move', 'move', 'close', 'cancel']))
+    if (isFlawed) cancel(stage)
+    else request(stage, dice.pick(world.plan.hasEndings ? WHEN_CLOSED : ON_HOLD))
     if (phase() === 'open') await act(stage, 4)
   }
   await world.until(() => phase() !== 'open')
   request(stage, dice.pick(['cancel', 'replace', 'remove']))
+  if (world.plan.hasEndings) request(stage, dice.pick(['totals', 'declare']))
+}
+
+const ON_HOLD: readonly acts.ChangeKind[] = ['move', 'move', 'move', 'move', 'close', 'cancel']
+const WHEN_CLOSED: readonly acts.ChangeKind[] = [...ON_HOLD, 'release', 'totals', 'replace', 'withdraw']
+
+async function openByHand(stage: acts.Stage): Promise<void> {
+  const { world, contest } = stage
+  const isMotion = contest.part === 'motion'
+  await world.until(() =>
+    isMotion ? acts.recordOn(stage).phase !== 'draft' : world.clock.now() >= contest.draft.opensAt,
+  )
+  for (let left = isMotion ? MOTION_ATTEMPTS : 1; left > 0; left--) {
+    request(stage, 'open')
+    await act(stage, 3)
+    if (!isUpcoming(acts.recordOn(stage))) return
+  }
+}
+
+/** All registrars cancel an election, because it needs a corrected copy. */
+function cancel(stage: acts.Stage): void {
+  const asked = acts.aRequest(stage, 'cancel')
+  for (const name of REGISTRARS) sendSoon(stage, name, () => acts.aSignature(stage, name, asked))
+}
+
+/** Strikes off as many voters in a copy as its original had. The ledger cannot tell who they were. */
+function carryStrikes(stage: acts.Stage): void {
+  const { world, contest } = stage
+  const struck = world.record(contest.original!.draft.uuid)!.paper?.struck ?? 0
+  const voters = contest.people.slice(0, struck).map(({ credential }) => credential)
+  for (const name of struck === 0 ? [] : REGISTRARS)
+    sendSoon(stage, name, () => signedStrike(world, name, contest.draft.uuid, 'strike', voters))
 }
 
 /** Performs random acts for some blocks. */
@@ -54,12 +91,20 @@ async function act(stage: acts.Stage, blocks: number): Promise<void> {
   for (let i = 0; i < blocks; i++) {
     if (dice.chance(0.7)) request(stage, dice.chance(0.04) ? 'cancel' : undefined)
     if (dice.chance(0.6)) vote(stage, dice.pick(acts.validCodes(stage)))
-    if (dice.chance(0.2)) {
-      const code = dice.pick(acts.codesOf(contest))
-      for (const name of someRegistrars(dice)) sendSoon(stage, name, () => acts.aStrike(stage, name, code))
-    }
+    if (dice.chance(0.2)) strike(stage, dice.pick(acts.codesOf(contest)))
+    if (world.plan.hasEndings && awaitsCount(acts.recordOn(stage)) && dice.chance(0.25))
+      request(stage, 'release')
     world.stayAwake()
     await world.nextBlock()
+  }
+}
+
+function strike(stage: acts.Stage, code: Person): void {
+  const { world, dice } = stage
+  for (const name of someRegistrars(dice)) {
+    sendSoon(stage, name, () => acts.aStrike(stage, name, code))
+    if (world.plan.hasEndings && dice.chance(0.3))
+      sendSoon(stage, name, () => acts.aStrike(stage, name, code, true), 1)
   }
 }
 

@@ -1,6 +1,6 @@
 /**
  * The registrars publish and sign rolls with the functions of `apps/office/`, strike off voters on paper, and
- * state the paper count.
+ * before protocol version 5 state the paper count. `ending.ts` has their later acts.
  */
 
 import { withNetwork } from '../../../../apps/cli/connect.ts'
@@ -25,9 +25,8 @@ import {
 } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
+  awaitsCount,
   type ElectionRecord,
-  splitStrikes,
-  splitTicketStrikes,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { keyOf, privateKeyOf } from '../../../support/basics/parties.ts'
@@ -38,15 +37,21 @@ import { atOffice, listOf } from '../world/office.ts'
 import { NODE } from '../world/site.ts'
 import type { World } from '../world/world.ts'
 import { enrolledRolls, type Rolls } from './desks.ts'
+import { signedStrike, signedTotals } from './requests.ts'
 
 /** How long a registrar waits for a transaction to become final, in seconds. */
 const TIMEOUT_S = 3
 /** How many blocks a registrar leaves to the one before it. */
 const TURN_BLOCKS = 2
 
-export function startRegistrars(world: World, dice: Dice): Step {
+/** Returns the registrars in the order in which they act. */
+export function registrarsInTurn(dice: Dice): readonly string[] {
   const first = dice.between(0, REGISTRARS.length - 1)
-  const inTurn = [...REGISTRARS.slice(first), ...REGISTRARS.slice(0, first)]
+  return [...REGISTRARS.slice(first), ...REGISTRARS.slice(0, first)]
+}
+
+export function startRegistrars(world: World, dice: Dice): Step {
+  const inTurn = registrarsInTurn(dice)
   /** How the registrars find the rolls that they do not know yet. All honest ones find the same. */
   const missing = new Set<() => Promise<Rolls | undefined>>()
   for (const contest of world.contests) {
@@ -54,7 +59,10 @@ export function startRegistrars(world: World, dice: Dice): Step {
     missing.add(() => firstRolls(world, contest))
     if (exchange !== undefined) missing.add(() => exchangedRoll(world, contest))
     if (paper === undefined) continue
-    for (const [turn, name] of inTurn.entries()) world.start(() => handlePaper(world, name, turn, contest))
+    // If the count waits for their release, the registrars may finish their strikes after the closing.
+    const lateFrom = contest.provisions.release ? dice.between(0, 2) : REGISTRARS.length
+    for (const [turn, name] of inTurn.entries())
+      world.start(() => handlePaper(world, name, turn, contest, turn >= lateFrom))
   }
   const found: string[] = []
   return async () => {
@@ -183,28 +191,28 @@ async function unlessRefused(work: Promise<unknown>): Promise<void> {
   }
 }
 
-async function handlePaper(world: World, name: string, turn: number, contest: Contest): Promise<void> {
+async function handlePaper(
+  world: World,
+  name: string,
+  turn: number,
+  contest: Contest,
+  isLate: boolean,
+): Promise<void> {
   const { uuid } = contest.draft
-  const registrar = keyOf(name)
   const isIn = (...phases: readonly string[]): boolean => phases.includes(world.record(uuid)?.phase ?? '')
-  await world.until(() => isIn('open'))
+  await world.until(() => (isLate ? awaitsCount(world.record(uuid)) : isIn('open')))
   for (let i = 0; i < turn; i++) await world.nextBlock()
   const onPaper = contest.people.filter((person) => person.onPaper !== undefined)
-  const lists = contest.exchange
-    ? splitTicketStrikes(
-        uuid,
-        registrar,
-        onPaper.map(({ ticket }) => publicCredential(ticket)),
-      )
-    : splitStrikes(uuid, registrar, [
-        ...onPaper.map(({ credential }) => credential),
-        ...handedStrikes(world, contest),
-      ])
-  for (const list of lists) await world.insist(name, world.sign(name, list), () => isIn('open'))
+  const voters = contest.exchange
+    ? onPaper.map(({ ticket }) => publicCredential(ticket))
+    : [...onPaper.map(({ credential }) => credential), ...handedStrikes(world, contest)]
+  const list = signedStrike(world, name, uuid, contest.exchange ? 'ticketStrike' : 'strike', voters)
+  await world.insist(name, list, () => isIn('open'))
+  if (world.plan.hasEndings) return
   await world.until(() => isIn('sorting', 'decrypting', 'tallied'))
   // The last registrar states the count only if it is still needed.
   if (turn === REGISTRARS.length - 1) for (let i = 0; i < TURN_BLOCKS; i++) await world.nextBlock()
-  const stated = world.sign(name, { kind: 'paperTotals', uuid, registrar, number: 1, totals: contest.paper! })
+  const stated = signedTotals(world, name, uuid, contest.paper!, 1)
   await world.insist(name, stated, () => agreedTotals(world.record(uuid)!) === undefined)
 }
 

@@ -2,7 +2,7 @@
 import { atStep, governance, type Measure, motionStep, transactionId } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import type { Dice } from '../../types.ts'
-import { VALIDATORS, VERSION } from '../world/cast.ts'
+import { VALIDATORS } from '../world/cast.ts'
 import type { World } from '../world/world.ts'
 
 /**
@@ -13,11 +13,11 @@ const LEAD_BLOCKS = 6
 const MAX_UPGRADE_HEIGHT = 20
 
 export function startValidators(world: World, dice: Dice): undefined {
-  const { upgrades, losesValidator } = world.plan
+  const { upgrades, version, losesValidator } = world.plan
   world.start(async () => {
     const from = upgrades ? dice.between(0, MAX_UPGRADE_HEIGHT) : 0
     await world.until(() => world.height >= from)
-    if (upgrades) await decide(world, (at) => ({ kind: 'upgrade', version: VERSION, from: at }))
+    if (upgrades) await decide(world, (at) => ({ kind: 'upgrade', version, from: at }))
     await world.until(() => world.isUnderAttack)
     if (!losesValidator) return
     const changes = [{ office: 'validator', leaving: keyOf(VALIDATORS.at(-1)!) }] as const

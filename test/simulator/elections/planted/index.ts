@@ -4,6 +4,7 @@
  */
 import type { PlantedBug } from '../../planted/types.ts'
 import { CHANGES } from './changes.ts'
+import { ENDINGS } from './endings.ts'
 import { LIMITS } from './limits.ts'
 import { PROOFS } from './proofs.ts'
 import { REPLAYS } from './replays.ts'
@@ -16,5 +17,6 @@ export const PLANTED_IN_ELECTIONS: readonly PlantedBug[] = [
   ...SIGNATURES,
   ...LIMITS,
   ...CHANGES,
+  ...ENDINGS,
   ...RETURN_CODES,
 ]

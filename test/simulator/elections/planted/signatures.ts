@@ -58,7 +58,11 @@ export const SIGNATURES: readonly PlantedBug[] = [
     name: 'institution-named-falsely',
     rule: "a draft cannot give an institution's name to another key",
     edits: [
-      { file: 'core/ledger/drafts/new-draft.ts', find: 'faultOfNames(draft, genesis) ??', replace: '' },
+      {
+        file: 'core/ledger/drafts/new-draft.ts',
+        find: 'faultOfNames(chosenTrustees(transaction, at), genesis) ??',
+        replace: '',
+      },
     ],
     convictedBy: ['limits'],
     profile: 'false-name',

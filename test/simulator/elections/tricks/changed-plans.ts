@@ -1,5 +1,11 @@
 /** Attacks on elections whose plans change. */
-import type { ChangeRequest, Transaction } from '../../../../core/ledger/index.ts'
+import {
+  type ChangeRequest,
+  type Request,
+  requestId,
+  type Transaction,
+} from '../../../../core/ledger/index.ts'
+import { waitingRequest } from '../../../../core/ledger/requests/waiting.ts'
 import * as acts from '../parties/acts.ts'
 import type { Play } from '../types.ts'
 import type { Scene, Trick } from './trick.ts'
@@ -30,7 +36,7 @@ export const thief: Trick = {
 }
 
 export const loneRegistrar: Trick = {
-  describe: 'changes plans alone, completes old requests, and signs other spares with the roll',
+  describe: 'acts alone, completes old requests, and signs other spares with the roll',
   roles: ['registrar'],
   needs: CHANGING,
   weight: 5,
@@ -55,11 +61,23 @@ function loneActs(stage: acts.Stage, party: string): readonly Transaction[] {
   const { world, dice, contest } = stage
   if (dice.chance(0.1)) return [acts.aDraftWithdrawal(stage, party)]
   if (dice.chance(0.2)) return [acts.aStrike(stage, party, dice.pick(acts.codesOf(contest)))]
-  const own = acts.aRequest(stage, dice.chance(0.2) ? 'cancel' : undefined)
-  const waiting = acts.recordOn(stage).changes?.pending.map(({ request }) => request) ?? []
-  const earlier: readonly ChangeRequest[] = [...world.seen.values()].flatMap(({ transaction }) =>
-    transaction.kind === 'change' ? [transaction.request] : [],
-  )
+  const isEnding = world.plan.hasEndings && dice.chance(0.3)
+  const kind = isEnding ? dice.pick(['release', 'totals', 'declare'] as const) : undefined
+  const own = acts.aRequest(stage, dice.chance(0.2) ? 'cancel' : kind)
+  const { uuid } = contest.draft
+  const requestOf = ({ change, ...terms }: ChangeRequest): Request => ({
+    parts: [{ uuid, act: change }],
+    ...terms,
+  })
+  const earlier = [...world.seen.values()].flatMap(({ transaction }) => {
+    if (transaction.kind === 'change') return [requestOf(transaction.request)]
+    return transaction.kind === 'request' ? [transaction.request] : []
+  })
+  const record = acts.recordOn(stage)
+  const waiting = [
+    ...(record.changes?.pending ?? []).map(({ request }) => requestOf(request)),
+    ...earlier.filter((one) => world.plan.hasEndings && waitingRequest(record, requestId(one))),
+  ]
   return [own, dice.pick([own, ...waiting]), dice.pick([own, ...earlier])].map((request) =>
     acts.aSignature(stage, party, request, dice.chance(0.2)),
   )

@@ -17,7 +17,7 @@ export type Replacements = (value: unknown) => readonly unknown[]
 /** How many changes are tried, because many have no encoding. */
 const ATTEMPTS = 8
 /** These fields travel as numbers, so no party can put another text there. */
-const KINDS = ['kind', 'request.change.kind']
+const KINDS = /^(request\.(change|parts\.\d+\.act)\.)?kind$/
 
 /**
  * A party that sends changed transactions, before or in place of some of its own. A stranger changes those of
@@ -43,7 +43,7 @@ export function changing(scene: Scene, replacements: Replacements): Play {
 function changed(scene: Scene, original: Transaction, replacements: Replacements): readonly Transaction[] {
   const { dice, tried } = scene
   const places = placesIn(original, []).filter(
-    ({ path, value }) => !KINDS.includes(path.join('.')) && replacements(value).length > 0,
+    ({ path, value }) => !KINDS.test(path.join('.')) && replacements(value).length > 0,
   )
   for (let attempt = 0; attempt < ATTEMPTS && places.length > 0; attempt++) {
     const { path, value } = dice.pick(places)

@@ -1,7 +1,6 @@
 /** A registrar gives the others files in which the numbers are right and the people are not. */
 import { toHex } from '../../../../core/base/index.ts'
-import { splitStrikes } from '../../../../core/ledger/index.ts'
-import { keyOf } from '../../../support/basics/parties.ts'
+import { signedStrike } from '../parties/requests.ts'
 import { aPerson } from '../world/contests.ts'
 import type { Trick } from './trick.ts'
 
@@ -30,7 +29,7 @@ export const falseStrike: Trick = {
     world.start(async () => {
       await world.until(() => world.record(draft.uuid)?.phase === 'open')
       tried()
-      await world.deliver(party, world.sign(party, splitStrikes(draft.uuid, keyOf(party), [credential])[0]!))
+      await world.deliver(party, signedStrike(world, party, draft.uuid, 'strike', [credential]))
     })
     return {}
   },

@@ -1,5 +1,5 @@
 import { agreedTotals } from '../../../../core/ledger/index.ts'
-import { keyOf } from '../../../support/basics/parties.ts'
+import { signedTotals } from '../parties/requests.ts'
 import type { Trick } from './trick.ts'
 
 export const otherTotals: Trick = {
@@ -17,16 +17,9 @@ export const otherTotals: Trick = {
         const details = paper!.details && { ...paper!.details, weight: BigInt(ballots) }
         const totals = { ballots, counts: [[BigInt(ballots), 0n]], ...(details && { details }) }
         number += 1
-        const body = {
-          kind: 'paperTotals',
-          uuid: draft.uuid,
-          registrar: keyOf(party),
-          number,
-          totals,
-        } as const
         tried()
         world.stayAwake()
-        await world.deliver(party, world.sign(party, body))
+        await world.deliver(party, signedTotals(world, party, draft.uuid, totals, number))
       },
     }
   },

@@ -37,8 +37,15 @@ export const TRUSTEE_SETS: Readonly<
   'mandatory and two of three': { mandatory: TRUSTEES.slice(3), members: TRUSTEES.slice(0, 3), threshold: 2 },
 }
 
-/** The protocol version under which parties cheat. */
-export const VERSION = 4
+/** The first protocol version that withstands faulty parties. */
+export const SAFE_VERSION = 4
+/** The first protocol version in which registrars act by requests, release the count and declare the result. */
+export const ENDINGS_VERSION = 5
+
+/** How long a ceremony may take. A member can use up four fifths of it, and a second attempt still fits. */
+export const CEREMONY_MS = 300_000
+/** How long a count may take. */
+export const COUNT_MS = 90_000
 
 /** A long heartbeat lets a deadline pass in few blocks. */
 const TIMING = { heartbeatMs: 10_000, roundTimeoutMs: 1000 }

@@ -3,6 +3,7 @@
 import { exchangeDrafts } from '../../../../apps/office/drafts/exchange-drafts.ts'
 import {
   type AnyQuestion,
+  choiceCount,
   createCredential,
   credentialSecret,
   isLists,
@@ -10,6 +11,7 @@ import {
   publicCredential,
 } from '../../../../core/election/index.ts'
 import { exchangeUuid, groupOf } from '../../../../core/election/internal.ts'
+import type { Provisions } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   type ElectionDraft,
@@ -21,11 +23,9 @@ import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../support/ledg
 import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
 import type { Answers, Contest, Kind, Person, Plan } from '../types.ts'
-import { ADMINISTRATOR, SPARES, TRUSTEE_SETS, VOTERS } from './cast.ts'
-import { draftsWith, provisionsFor } from './provisions.ts'
+import { ADMINISTRATOR, CEREMONY_MS, SPARES, TRUSTEE_SETS, VOTERS } from './cast.ts'
+import { aCopyOf, changingElections, type Planned } from './provisions.ts'
 
-/** How long a ceremony may take. A member can use up four fifths of it, and a second attempt still fits. */
-const CEREMONY_MS = 300_000
 const OPEN_MS = 30_000
 /** Long enough for two rests. */
 const OPEN_WITH_RESTS_MS = 1_800_000
@@ -73,9 +73,11 @@ export function contestsOf(
     ...changes,
   })
   if (plan.changesPlans) return changingContests(plan, bare, networkId, dice)
-  // A network that upgrades drafts its elections under version 3, which has no companions.
+  // A network that upgrades may draft its elections under version 3, which has no companions.
   const hasRules = !plan.upgrades && plan.seed % 2 === 0
-  const draft = hasRules ? withRules(bare) : bare
+  const provisions: Provisions =
+    hasRules && plan.hasEndings && plan.hasPaper ? { paper: true, release: true } : {}
+  const draft = hasRules ? withRules(bare, provisions) : bare
   const people = VOTERS.map((_, number) => personOf(number, plan, draft, dice))
   if (kind === 'poll') {
     const names = { poll: 'The bridge', electorates: ['Athens', 'Piraeus'] }
@@ -86,6 +88,8 @@ export function contestsOf(
       otherExchanges: [],
       people: people.slice(2 * i, 2 * i + 2),
       paper: undefined,
+      provisions,
+      part: 'electorate',
     }))
   }
   const reserve = { opensAt: first.closesAt, closesAt: first.closesAt + OPEN_MS }
@@ -93,9 +97,8 @@ export function contestsOf(
     ? { sizes: [{ weight: 1n, groups: GROUPS }], first, reserve }
     : { sizes: [{ weight: 1n, groups: 1 }], first }
   const [exchange, ...otherExchanges] = kind === 'exchanged' ? exchangeDrafts(bare, rounds) : []
-  return [
-    { draft, exchange, otherExchanges, people, paper: plan.hasPaper ? paperOf(people, hasRules) : undefined },
-  ]
+  const paper = plan.hasPaper ? paperOf(people, hasRules) : undefined
+  return [{ draft, exchange, otherExchanges, people, paper, provisions }]
 }
 
 function changingContests(
@@ -104,22 +107,25 @@ function changingContests(
   networkId: Uint8Array,
   dice: Dice,
 ): readonly Contest[] {
-  const provisions = provisionsFor(bare, plan, dice)
-  return draftsWith(provisions, bare, plan, networkId).map((draft) => {
+  const contestOf = (planned: Planned): Contest => {
     const codesOf = (names: readonly string[]): readonly Person[] =>
       names.map((name, i) => ({
-        ...aPerson(name, draft.uuid),
+        ...aPerson(name, planned.draft.uuid),
         weight: plan.kind === 'weighted' ? WEIGHTS[i % 2]! : 1n,
       }))
-    const [people, spares] = [codesOf(VOTERS), codesOf(provisions.spares ? SPARES : [])]
-    return { draft, exchange: undefined, otherExchanges: [], people, paper: undefined, provisions, spares }
-  })
+    const [people, spares] = [codesOf(VOTERS), codesOf(planned.provisions.spares ? SPARES : [])]
+    return { ...planned, exchange: undefined, otherExchanges: [], people, paper: undefined, spares }
+  }
+  const contests = changingElections(bare, plan, networkId, dice).map(contestOf)
+  const original = contests[0]!
+  return plan.hasCopy ? [...contests, { ...contestOf(aCopyOf(original, bare)), original }] : contests
 }
 
 /** Adds a companion with a quorum and a time zone to a draft. */
-export function withRules(draft: ElectionDraft): AccompaniedDraft {
+export function withRules(draft: ElectionDraft, provisions: Provisions = {}): AccompaniedDraft {
   const questions = draft.questions.map(() => ({ kind: 'none' }) as const)
-  return aDraftWith({ rules: { questions, quorum: { counts: 'people', needs: 2 } }, timeZone: 'UTC' }, draft)
+  const rules = { questions, quorum: { counts: 'people', needs: 2 } } as const
+  return aDraftWith({ rules, timeZone: 'UTC', ...(provisions.paper && { provisions }) }, draft)
 }
 
 /** Returns the exchanges of a contest, in the order of their numbers. */
@@ -173,6 +179,15 @@ export function answersTo({ questions }: ElectionDraft, dice: Dice): Answers {
     if (isLists(question)) return isFirst ? [1, 1, 0, 0] : [0, 0, 1, 1]
     return question.answers.map((_, i) => Number(i === (isFirst ? 0 : 1)))
   })
+}
+
+/** Returns the totals of so many paper ballots, which all have the first answer or list. */
+export function totalsOf({ questions }: ElectionDraft, ballots: number): PaperTotals {
+  const rowOf = (question: AnyQuestion): readonly bigint[] =>
+    Array.from({ length: choiceCount(question) }, (_, i) =>
+      i === 0 && !isNumbers(question) ? BigInt(ballots) : 0n,
+    )
+  return { ballots, counts: questions.map(rowOf) }
 }
 
 function paperOf(people: readonly Person[], hasDetails: boolean): PaperTotals {

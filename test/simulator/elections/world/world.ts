@@ -30,7 +30,7 @@ import type {
   Truth,
   Violation,
 } from '../types.ts'
-import { signedBy, VERSION } from './cast.ts'
+import { signedBy } from './cast.ts'
 import { NODE, type Site, transportTo } from './site.ts'
 
 /** A party sends a transaction again after so many blocks without it. */
@@ -49,6 +49,8 @@ export class World implements Truth {
   /** The answers that the voter chose, by the id of each ballot in which the device has put others. */
   readonly falsified: Map<string, Answers> = new Map()
   readonly loot: bigint[] = []
+  /** The elections in which voters were struck off after the closing, for the report. */
+  readonly lateStrikes: Set<string> = new Set()
   readonly minVoters: number
   /** Every transaction that a party has made, also if it was held back or refused, by id. */
   readonly seen: Map<string, Decoded> = new Map()
@@ -105,7 +107,7 @@ export class World implements Truth {
 
   /** Whether the next block has the protocol version under which parties cheat. */
   get isUnderAttack(): boolean {
-    return protocolVersionAt(this.state, this.height + 1) >= VERSION
+    return protocolVersionAt(this.state, this.height + 1) >= this.plan.version
   }
 
   /** The number of blocks since a party last sent something or said that it has more to do. */

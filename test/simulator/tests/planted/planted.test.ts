@@ -3,8 +3,8 @@ import { existsSync, lstatSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { CHECKERS } from '../../../simulator/checkers/index.ts'
 import { CHECKERS as ELECTION_CHECKERS } from '../../../simulator/elections/checkers/index.ts'
+import { PROFILES } from '../../../simulator/elections/plan.ts'
 import { PLANTED_IN_ELECTIONS } from '../../../simulator/elections/planted/index.ts'
-import { TRICKS } from '../../../simulator/elections/tricks/index.ts'
 import { copyWith, edited } from '../../../simulator/planted/copy.ts'
 import { PLANTED } from '../../../simulator/planted/index.ts'
 import { runPlanted, verdictOn } from '../../../simulator/planted/run.ts'
@@ -52,7 +52,7 @@ describe('the planted bugs', () => {
 describe('the planted bugs of elections', () => {
   it('each have a name of their own, and a trick that there is', () => {
     assert.equal(new Set(PLANTED_IN_ELECTIONS.map(({ name }) => name)).size, PLANTED_IN_ELECTIONS.length)
-    for (const { name, profile = '' } of PLANTED_IN_ELECTIONS) assert.ok(Object.hasOwn(TRICKS, profile), name)
+    for (const { name, profile = '' } of PLANTED_IN_ELECTIONS) assert.ok(PROFILES.includes(profile), name)
   })
 
   it('name every checker, and no other', () => {

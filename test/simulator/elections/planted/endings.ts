@@ -1,0 +1,202 @@
+/** Faults in the rules of protocol version 5: requests, the release of a count, polls, and the declaration. */
+import type { PlantedBug } from '../../planted/types.ts'
+
+const REQUEST = 'core/ledger/requests/request.ts'
+const ACTS = 'core/ledger/requests/acts.ts'
+const ALLOWED = 'core/ledger/changes/allowed.ts'
+const CLOSED = 'core/ledger/count/closed.ts'
+
+const seedsFrom = (from: number): PlantedBug['seeds'] => ({ from, count: 250 })
+
+export const ENDINGS: readonly PlantedBug[] = [
+  {
+    name: 'one-registrar-acts',
+    rule: 'a request needs as many registrars as the roll',
+    edits: [
+      {
+        file: 'core/ledger/requests/waiting.ts',
+        find: 'Math.max(0, registrarThreshold - supporters.length)',
+        replace: 'Math.max(0, 1 - supporters.length)',
+      },
+    ],
+    convictedBy: ['consent', 'declaration', 'release'],
+    profile: 'lone-registrar@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'request-made-in-one-member',
+    rule: 'a request is made in all of its elections, or in none',
+    edits: [
+      {
+        file: REQUEST,
+        find: 'if (!isMade) return withWaiting',
+        replace: 'if (!isMade || i > 0) return withWaiting',
+      },
+    ],
+    convictedBy: ['consent', 'declaration', 'together'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'made-request-replayed',
+    rule: 'a record remembers a request that is made',
+    edits: [{ file: REQUEST, find: 'isSpent(election.record, id)', replace: 'false' }],
+    convictedBy: ['once', 'consent'],
+    profile: 'lone-registrar@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'retracted-strike-counts',
+    rule: 'a retraction takes the signature from under a strike',
+    edits: [
+      {
+        file: 'core/ledger/paper/waiting-strikes.ts',
+        find: 'const seats = (valid ^ (1 << by.seat)) >>> 0',
+        replace: 'const seats = (valid | (1 << by.seat)) >>> 0',
+      },
+    ],
+    convictedBy: ['one-vote', 'eligible'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'count-without-release',
+    rule: 'a count waits for the release that its draft asks for',
+    edits: [{ file: CLOSED, find: "if (provisionsOf(record).release) return 'release'", replace: '' }],
+    convictedBy: ['release'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'count-before-late-strike',
+    rule: 'a count waits while a strike is half signed',
+    edits: [
+      { file: CLOSED, find: "if (unfinishedStrikes(record, find, time) > 0) return 'strikes'", replace: '' },
+    ],
+    convictedBy: ['release'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'outage-forces-count',
+    rule: 'a count waits after a standstill over its closing',
+    edits: [
+      { file: CLOSED, find: 'time < Math.max(calmAt, record.course?.reopenUntil ?? 0)', replace: 'false' },
+    ],
+    convictedBy: ['release'],
+    profile: 'replay@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'deadline-runs-in-standstill',
+    rule: 'a deadline counts only while the network runs',
+    edits: [{ file: CLOSED, find: 'before + stalledMs', replace: 'before' }],
+    convictedBy: ['release'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'deadline-never-comes',
+    rule: 'one registrar can delay a count, but not block it',
+    edits: [{ file: CLOSED, find: 'time >= deadline || ', replace: '' }],
+    convictedBy: ['ending'],
+    profile: 'lone-registrar@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'outdated-release-counts',
+    rule: 'a signature under a release is void once the figures change',
+    edits: [{ file: ACTS, find: 'equalBytes(figures, releaseFigures(record))', replace: 'true' }],
+    convictedBy: ['release'],
+    profile: 'lone-registrar@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'too-few-ballots-counted',
+    rule: "no count has fewer ballots than the draft's minimum",
+    edits: [
+      {
+        file: 'core/ledger/mixing/mixing.ts',
+        find: 'if (shortage !== undefined) return failed(closed, shortage)',
+        replace: '',
+      },
+    ],
+    convictedBy: ['release'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'count-never-ends',
+    rule: 'a count that cannot finish fails',
+    edits: [
+      {
+        file: 'core/ledger/state/life.ts',
+        find: 'failsAt: time + countMsOf(record)',
+        replace: 'failsAt: time + 1000 * countMsOf(record)',
+      },
+    ],
+    convictedBy: ['ending'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'count-given-up-at-once',
+    rule: 'registrars cannot give up a count that has just begun',
+    edits: [{ file: ALLOWED, find: 'time < (givingUpFrom(record) ?? 0)', replace: 'false' }],
+    convictedBy: ['cancelled'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'counts-begin-apart',
+    rule: 'the counts of a poll or series begin in one block',
+    edits: [{ file: CLOSED, find: 'own.awaits === undefined && !areAllDue', replace: 'false' }],
+    convictedBy: ['together'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'withdrawal-in-one-electorate',
+    rule: 'a candidate withdraws from all electorates of a poll',
+    edits: [
+      {
+        file: ACTS,
+        find: "if (act.kind !== 'withdraw' && act.kind !== 'declare')",
+        replace: "if (act.kind !== 'declare')",
+      },
+    ],
+    convictedBy: ['together'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'copy-ignores-strikes',
+    rule: 'a copy waits for as many strikes as its original had',
+    edits: [{ file: CLOSED, find: 'struckOf(original) - struckOf(record)', replace: '0' }],
+    convictedBy: ['release'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'totals-after-declaration',
+    rule: 'a declared result never changes',
+    edits: [
+      {
+        file: ALLOWED,
+        find: "totals: ['closed', ...COUNTING, 'tallied']",
+        replace: "totals: ['closed', ...COUNTING, 'tallied', 'declared']",
+      },
+    ],
+    convictedBy: ['declaration'],
+    profile: 'replay@5',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'declared-without-paper',
+    rule: 'a declaration needs the paper totals',
+    edits: [{ file: ACTS, find: 'if (lacksTotals(record)) return', replace: 'if (false) return' }],
+    convictedBy: ['declaration'],
+    profile: 'thief@5',
+    seeds: seedsFrom(1),
+  },
+]

@@ -5,7 +5,7 @@ import { isoTime } from '../../../core/base/index.ts'
 import { hasResult } from '../../../core/ledger/index.ts'
 import { checkArchives } from '../../office/audit/declared-archives.ts'
 import { OfficeError } from '../../office/error.ts'
-import { readText } from '../../office/files.ts'
+import { readInput } from '../../office/files.ts'
 import { DECLARATION_BYTES_MAX } from '../../office/limits.ts'
 import { type NetworkOptions, trustOf } from '../../office/network.ts'
 import { soundDecision } from '../../office/records/records-text.ts'
@@ -27,8 +27,9 @@ export async function runVerifyDeclaration(
   context: Context,
 ): Promise<void> {
   const trust = await trustOf(options)
+  const text = new TextDecoder().decode(await readInput(file, DECLARATION_BYTES_MAX))
   const { id, results, difference } = await verifyDeclaration(
-    await readText(file, DECLARATION_BYTES_MAX),
+    text,
     trust,
   )
   const records = results.flatMap(({ parts }) => parts.map(({ record }) => record)).filter(hasResult)

@@ -10,6 +10,7 @@ import {
   isRoster,
   isSeriesId,
   isUnderWay,
+  isVoid,
   madeChanges,
   provisionsOf,
   statusOf,
@@ -97,7 +98,7 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: Context)
   const hasPaper = hasPaperBallots(recordFigures(record))
   const isEarly = problem === undefined && isUnderWay(record) && (record.paper?.withdrawn ?? 0) > 0
   const counted = isEarly ? record.voted : audit.report.counted
-  context.say(auditText(audit, statusOf(record) === 'cancelled' ? 'cancelled' : counted))
+  context.say(auditText(audit, isVoid(record) ? 'void' : counted))
   const hasRevoked = madeChanges(record).some(({ hadBallot }) => hadBallot)
   const whose = hasRevoked ? 'revoked codes and of any struck-off voters' : 'struck-off voters'
   if (hasPaper && audit.report.result !== undefined)
@@ -148,8 +149,11 @@ function urnText({ ballots, leftOut, revoked = 0, struck }: Urn): string {
 /** Says what was verified about the provisions and changes. */
 function checkedLines(record: ElectionRecord): readonly string[] {
   const { spares, oneBallot } = provisionsOf(record)
-  const signed = madeChanges(record).length > 0 ? ['Enough registrars have signed each change.'] : []
-  if (statusOf(record) === 'cancelled') return signed
+  const signed = [
+    ...(madeChanges(record).length > 0 ? ['Enough registrars have signed each change.'] : []),
+    ...(record.ending?.declaration ? ['Enough registrars have signed the declaration.'] : []),
+  ]
+  if (isVoid(record)) return signed
   return [
     ...signed,
     ...(spares ? ['By the certified order of ballots, no spare code voted before it was given out.'] : []),

@@ -60,20 +60,24 @@ export async function exportArchives(
   const poll = await pollOf(client, id)
   const series = await wholeSeries(client, id)
   const parts =
-    poll?.electorates.map(({ name, read }) => ({ name, record: read.record })) ??
+    poll?.electorates.flatMap(({ name, corrected = [], read }, number) =>
+      [...corrected, read].map(({ record }, copy) => {
+        // A copy gets a file of its own, because its archive does not extend that of its original.
+        const place = String(number + 1).padStart(String(poll.electorates.length).length, '0')
+        return { name, record, prefix: copy === 0 ? place : `${place}-${record.draft.uuid}` }
+      }),
+    ) ??
+    // A series can grow, so its files are named by uuids and not by places.
     series?.records
       .filter((record) => !isRoster(record))
-      .map((record) => ({ name: record.draft.name, record }))
+      .map((record) => ({ name: record.draft.name, record, prefix: record.draft.uuid }))
   if (parts === undefined) return { of: 'election', archives: [await exportTo(client, id, out, reporter)] }
   await makePrivateDirectory(out)
   for (const name of series?.missing ?? [])
     reporter.warn(`${oneLine(name)} has no archive: it is not drafted`)
   const archives: Exported[] = []
-  const digits = String(parts.length).length
-  for (const [i, { name, record }] of parts.entries()) {
+  for (const { name, record, prefix } of parts) {
     const { uuid } = record.draft
-    // A series can grow, so its files are named by uuids and not by places.
-    const prefix = poll === undefined ? uuid : String(i + 1).padStart(digits, '0')
     const path = join(out, `${prefix}-${fileName(name)}.bel`)
     if (record.board === undefined)
       reporter.warn(`${oneLine(name)} has no archive: it is ${statusText(record)}`)

@@ -101,13 +101,13 @@ const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
 /** Formats an audit's findings as text. `counted` replaces the archive's number of ballots that count. */
 export function auditText(
   { report, summary, companion, resultText }: TimedAudit,
-  counted: number | 'cancelled' = report.counted,
+  counted: number | 'void' = report.counted,
 ): string {
   const { ok, result } = report
   const note = companionNote(companion.status)
   const verdict = ok ? 'All checks passed' : 'NOT SOUND'
   const pending = result === undefined ? ', no result yet' : ''
-  const outcome = counted === 'cancelled' ? 'none counted' : `${counted} counted${pending}`
+  const outcome = counted === 'void' ? 'none counted' : `${counted} counted${pending}`
   return [
     `${oneLine(report.name)} (${report.election})`,
     checksTable(report.checks),

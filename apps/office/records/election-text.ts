@@ -2,6 +2,7 @@
  * Describes a certified election as text and as JSON, including the parties that the election is waiting for.
  */
 
+import { awaitedLines, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
 import {
   type CertifiedElection,
@@ -13,13 +14,20 @@ import {
   keyHolder,
   missingNames,
   partText,
+  reconciliationOf,
   recordFigures,
   roleText,
   thresholdText,
   trusteeViews,
   waitingText,
 } from '../../../client/index.ts'
-import { type Decision, decide, ENGLISH_VERDICTS, turnoutShare } from '../../../client/verdict/index.ts'
+import {
+  type Decision,
+  decide,
+  ENGLISH_VERDICTS,
+  finalityLines,
+  turnoutShare,
+} from '../../../client/verdict/index.ts'
 import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { splitDescription } from '../../../core/election/rules/index.ts'
@@ -71,7 +79,8 @@ export function ballotsText(record: ElectionRecord): string {
   const { ballots, voted, roll, draft } = record
   if (exchangeIn(draft.questions) !== undefined)
     return `${voted} of ${count(roll?.voters ?? 0, 'ticket')} were exchanged, with ${count(ballots, 'ballot')}.`
-  if (cancellationOf(record) !== undefined) return `Electronic ballots: ${ballots} cast, none counting.`
+  if (['cancelled', 'failed'].includes(statusOf(record)))
+    return `Electronic ballots: ${ballots} cast, none counting.`
   if (ballots === voted) return `Electronic ballots: ${ballots}.`
   if (madeChanges(record).some(({ hadBallot }) => hadBallot))
     return `Electronic ballots: ${ballots} cast, ${voted} counting, ${ballots - voted} replaced or cast with a revoked code.`
@@ -180,6 +189,7 @@ export function electionText(
     ['roll', roll ? `${roll.voters} voters, total weight ${roll.totalWeight}` : pendingRolls(record)],
     ['ballots', turnout(record, decision)],
     ['paper', paperText(record, time)],
+    ['result', finalityLines(decision, ENGLISH_VERDICTS).join(' ') || undefined],
     ['certified', `at height ${height}, ${localTime(time)}`],
   ]
   const trustees = allTrustees(draft).map((party, i) => [
@@ -221,7 +231,7 @@ export function electionText(
 
 function phaseText(record: ElectionRecord): string {
   const { reason } = record
-  return reason === undefined || cancellationOf(record)
+  return reason === undefined || statusOf(record) === 'cancelled'
     ? statusText(record)
     : `${statusText(record)}: ${reason}`
 }
@@ -269,7 +279,7 @@ export function whyNoResult(read: CertifiedElection): string {
     frozen: opening,
     open: `is open until ${localTime(closingOf(read.record))}; there is no result before then`,
     'on-hold': `is closed, but its count is on hold until ${localTime(course.heldUntil ?? 0)}`,
-    closed: `is closed, and ${waitText(read.record)}`,
+    closed: `is closed. ${waitText(read.record)}`,
     sorting:
       waiting !== undefined
         ? `is closed and ${waiting}`
@@ -284,23 +294,12 @@ export function whyNoResult(read: CertifiedElection): string {
   return `election ${draft.uuid} ${reasons[statusOf(read.record)]}`
 }
 
-/** Names the cause for which the count of a closed election waits, the deadline, and the way to end the wait. */
-function waitText({ draft, course, ending }: ElectionRecord): string {
-  const deadline = localTime(course?.heldUntil ?? 0)
-  const awaits = ending?.awaits ?? 'others'
-  if (awaits === 'ballots')
-    return `has too few ballots to keep them secret; it fails on ${deadline} unless the registrars reopen it`
-  const causes: Readonly<Record<typeof awaits, string>> = {
-    voting: 'another electorate or ballot paper can still get ballots',
-    release: 'the draft asks for the registrars to release it',
-    strikes: 'strikes of voters who voted on paper lack signatures',
-    request: `a request lacks signatures (psephos change list ${draft.uuid})`,
-    standstill: 'the network stood still',
-    copy: 'another electorate or ballot paper was cancelled, and may get a corrected copy',
-    others: 'the count of another electorate or ballot paper waits',
-  }
-  const wait = `its count waits because ${causes[awaits]}`
-  if (awaits === 'voting' || awaits === 'others') return `${wait}; the deadline is ${deadline}`
-  if (ending?.release !== undefined) return 'its count is released and about to begin'
-  return `${wait}; it begins by ${deadline}, or once the registrars run: psephos election release ${draft.uuid}`
+/** Says why the count of a closed election waits, until when, and how registrars can end the wait. */
+function waitText(record: ElectionRecord): string {
+  const { awaits, release } = record.ending ?? {}
+  const lines = awaitedLines(reconciliationOf(record, 0), ENGLISH_CHANGES)
+  const command = `psephos election release ${record.draft.uuid}`
+  if (release !== undefined && awaits !== 'voting' && awaits !== 'others') return 'Its count is released.'
+  const canRelease = release === undefined && awaits !== 'ballots' && awaits !== 'others'
+  return [...lines, ...(canRelease ? [`Registrars release it with: ${command}`] : [])].join(' ')
 }

@@ -13,7 +13,13 @@ import {
   type Figures,
   recordFigures,
 } from '../../../client/index.ts'
-import { type DecisionField, decide, decisionField } from '../../../client/verdict/index.ts'
+import {
+  type DecisionField,
+  decide,
+  decisionField,
+  ENGLISH_VERDICTS,
+  finalityLines,
+} from '../../../client/verdict/index.ts'
 import { isoTime, present, toBase64 } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster, statusOf } from '../../../core/ledger/index.ts'
 import { changedFields, changedLines, statusText } from '../changes/course.ts'
@@ -28,11 +34,12 @@ export function soundDecision(figures: Figures | undefined, problem?: string): D
   return figures === undefined || problem !== undefined ? {} : decisionField(decide(figures))
 }
 
-/** Lists the questions that have a verdict, each after an empty line. */
+/** Says whether a result is final, and lists the questions that have a verdict, each after an empty line. */
 export function decidedLines(figures: Figures): readonly string[] {
-  return verdictLines(decide(figures)).flatMap((verdict, i) =>
+  const decided = verdictLines(decide(figures)).flatMap((verdict, i) =>
     verdict.length === 0 ? [] : ['', `${i + 1}. ${oneLine(figures.questions[i]!.question)}`, ...verdict],
   )
+  return [...finalityLines(figures, ENGLISH_VERDICTS).map(oneLine), ...decided]
 }
 
 /** Returns the JSON of the records. `problem` is the fault that an audit has found, if any. */

@@ -10,8 +10,9 @@ const GAP: SheetRow = { cells: [] }
  * Returns the sheet `name`: the title, each question with its verdict and votes, and the turnout. Without
  * rules it comes last, because programs expect the table of such an election on the first sheet.
  */
-export function resultSheet(name: string, figures: Figures, { questions, turnout }: ResultView): Sheet {
-  const rows = [bold(figures.name), GAP, ...questions.flatMap(questionRows), ...turnout.map(sentence)]
+export function resultSheet(name: string, figures: Figures, view: ResultView): Sheet {
+  const lines = [...view.turnout, ...view.finality]
+  const rows = [bold(figures.name), GAP, ...view.questions.flatMap(questionRows), ...lines.map(sentence)]
   return { name, rows, isLast: figures.rules === undefined }
 }
 

@@ -20,10 +20,11 @@ const BAR_WIDTH = 20
 const DRAWN_SEATS_MAX = 50
 const SEAT_SIGNS: Readonly<Record<SeatGroup['kind'], string>> = { won: '●', undecided: '?', empty: '○' }
 
-/** Draws each question with its verdict, its votes and its rule, and then the turnout. */
+/** Draws each question with its verdict, its votes and its rule, then the turnout, and whether all is final. */
 export function resultText(decision: Decision): string {
-  const { questions, turnout } = resultView(decision, ENGLISH_VERDICTS)
-  return paragraphs([...questions.map(questionText), isExchange(decision) ? '' : linesText(turnout)])
+  const { finality, questions, turnout } = resultView(decision, ENGLISH_VERDICTS)
+  const more = isExchange(decision) ? [] : [linesText(turnout), linesText(finality)]
+  return paragraphs([...questions.map(questionText), ...more])
 }
 
 /** Returns each question's verdict as indented lines. There are none before the tally. */

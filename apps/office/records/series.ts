@@ -1,7 +1,7 @@
 /** Finds the elections that the records, archives and report of a series or poll cover. */
-import { asResult, type Client, latestCopy, readSeries } from '../../../client/index.ts'
+import { asResult, type Client, readSeries } from '../../../client/index.ts'
 import type { Series } from '../../../core/election/rules/index.ts'
-import { type ElectionRecord, electorateUuid, isSeriesId } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
 import { pollOf } from './poll-text.ts'
 
 export interface WholeSeries {
@@ -37,11 +37,8 @@ export interface WholePoll extends Omit<WholeSeries, 'kind'> {
 export async function wholePoll(client: Client, id: string): Promise<WholePoll | undefined> {
   const poll = await pollOf(client, id)
   if (poll === undefined) return undefined
-  const records: ElectionRecord[] = []
-  for (const number of poll.electorates.keys()) {
-    const original = await client.election(electorateUuid(id, number))
-    const { corrected, read } = await latestCopy(client.election, original)
-    records.push(...[...corrected, read].map(({ record }) => record))
-  }
+  const records = poll.electorates.flatMap(({ corrected = [], read }) =>
+    [...corrected, read].map(({ record }) => record),
+  )
   return { id, kind: 'poll', name: poll.name, records, missing: [] }
 }

@@ -16,7 +16,7 @@ import {
   recordFigures,
 } from '../../../client/index.ts'
 import type { ByteSource } from '../../../core/election/index.ts'
-import { companionOf, statusOf } from '../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
 import type { Language } from '../../locales/index.ts'
 import { writeCompanion } from '../audit/companion.ts'
 import { fetchArchive } from '../audit/export.ts'
@@ -183,7 +183,7 @@ function contentOf(
 
 /**
  * Maximum number of attempts to read an election's acts and its archive so that both show the same state. An
- * attempt fails only if the status or the plans change, or a decryption arrives, between the two reads.
+ * attempt fails only if the status changes, a registrar acts or a decryption arrives between the two reads.
  */
 const TRIES_MAX = 5
 
@@ -206,7 +206,7 @@ async function readAtOnce(
     const { decryptions } = certified.record
     if (statusOf(certified.record) !== statusOf(record) || decryptions.length !== record.decryptions.length)
       continue
-    if (certified.record.changes?.made.length !== record.changes?.made.length) continue
+    if (actCount(certified.record) !== actCount(record)) continue
     // More ballots may have arrived between the two reads, so use the record that was certified with the
     // archive.
     const { height, time } = certified
@@ -214,4 +214,9 @@ async function readAtOnce(
     return { records: { ...records, read }, certified }
   }
   throw new OfficeError('untrusted-answer', 'the peers have different states; try again, or name others')
+}
+
+/** Counts the registrars' signatures and retractions of requests. */
+function actCount({ changes }: ElectionRecord): number {
+  return (changes?.acts ?? []).reduce((sum, acts) => sum + acts, 0)
 }

@@ -1,9 +1,14 @@
-/** Renders an election's provisions, its changes and the network's standstills for a report. */
-import { madeText, originLines, provisionLines, standstillLines } from '../../../client/changes/index.ts'
+/** Renders an election's provisions, its registrars' acts and the network's standstills for a report. */
+import {
+  agreedActs,
+  agreedHeading,
+  originLines,
+  provisionLines,
+  standstillLines,
+} from '../../../client/changes/index.ts'
 import type { ElectionRecords } from '../../../client/index.ts'
-import { applies, closingOf, longestRestMs, madeChanges, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { applies, closingOf, longestRestMs, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { type Html, html, listed } from '../html.ts'
-import { namesOf } from '../names.ts'
 import { lineHtml } from './custody.ts'
 import type { Words } from './words.ts'
 
@@ -12,11 +17,9 @@ export function changesHtml({ read: { record }, genesis }: ElectionRecords, word
   const { changes, texts } = words
   const { headings } = changes.changes
   const { draft, board, course } = record
-  const registrars = namesOf(genesis, 'registrar', draft.registrars)
-  const history = madeChanges(record).map((made) => {
-    const names = listed(registrars.filter((_, registrar) => made.signers.includes(registrar)))
-    const signed = made.signers.length === 0 ? undefined : html`<br>${texts.changes.signedBy} ${names}`
-    return html`${lineHtml(madeText(made, draft, changes))}${signed}`
+  const history = agreedActs(record, genesis, changes).map(({ text, signers }) => {
+    const signed = signers.length === 0 ? undefined : html`<br>${texts.changes.signedBy} ${listed(signers)}`
+    return html`${lineHtml(text)}${signed}`
   })
   const isUnrecorded = board !== undefined && !applies('changes', record)
   const canHaveRested =
@@ -32,7 +35,7 @@ export function changesHtml({ read: { record }, genesis }: ElectionRecords, word
   return html`${[
     ...notes.map((line) => html`<p>${lineHtml(line)}</p>`),
     listUnder(headings.provisions, provisionLines(record, changes).map(lineHtml)),
-    listUnder(headings.history, history),
+    listUnder(agreedHeading(record, history.length, changes), history),
     listUnder(headings.standstills, standstillLines(record, changes).map(lineHtml)),
   ]}`
 }

@@ -63,6 +63,7 @@ export function provisionsIn({ chain, companion }: ReportContent): Provisions {
 export interface Exceptions {
   readonly isOneBallot?: boolean
   readonly isCancelled?: boolean
+  readonly hasFailed?: boolean
   /** Whether a code was revoked after it had cast a ballot. */
   readonly hasRevoked?: boolean
 }
@@ -73,6 +74,7 @@ export function exceptionsIn(...contents: readonly ReportContent[]): Exceptions 
   return {
     isOneBallot: contents.some((content) => provisionsIn(content).oneBallot),
     isCancelled: records.every((record) => record !== undefined && statusOf(record) === 'cancelled'),
+    hasFailed: records.every((record) => record !== undefined && statusOf(record) === 'failed'),
     hasRevoked: records.some((record) => record && madeChanges(record).some(({ hadBallot }) => hadBallot)),
   }
 }

@@ -13,7 +13,7 @@ import { proseHtml } from './drawing.ts'
 import { exceptionsIn, figuresOf, pair, type ReportContent } from './figures.ts'
 import { reportFile } from './page.ts'
 import { resultSections } from './result.ts'
-import { standingHtml } from './rules.ts'
+import { finalityHtml, standingHtml } from './rules.ts'
 import { isolated, type Words } from './words.ts'
 
 export interface PollContent {
@@ -56,7 +56,7 @@ ${description}${partSection(content, own, words)}</section>`
   })
   const without = missing.length > 0 && sum ? html` ${naming(t.without, missing)}` : undefined
   const unsound = problems.length > 0 ? html` <strong>${naming(t.notSound, problems)}</strong>` : undefined
-  const verdict = html`<strong>${standing(names.length - missing.length, names.length, words)}</strong>${without}\n${unsound}`
+  const verdict = html`<strong>${standing(names.length - missing.length, names.length, words)}${sum && finalityHtml(sum, words)}</strong>${without}\n${unsound}`
   const heading = missing.length + unfinished.length === 0 ? t.result : t.sum
   const figures = { name, description: isVaried ? '' : first.description }
   const kind = t.kind({ count: names.length })

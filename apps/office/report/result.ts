@@ -90,7 +90,7 @@ function labelHtml(row: ResultRow, blank: string): Html {
 function turnoutTable(
   turnout: ResultTurnout,
   paper: PaperFigures | 'unknown' | undefined,
-  { isOneBallot, isCancelled, hasRevoked }: Exceptions,
+  { isOneBallot, isCancelled, hasFailed, hasRevoked }: Exceptions,
   words: Words,
 ): Html {
   const { roll, voters, cast, replaced, weights } = turnout
@@ -111,7 +111,7 @@ function turnoutTable(
   const rule = isOneBallot ? words.changes.changes.provisions.oneBallot : t.note({ hasPaper })
   const note = isCancelled ? words.results.recount.cancelled : rule
   return html`<table class="pairs"><tbody>${rows}</tbody></table>
-    <p class="note">${note}</p>`
+    ${hasFailed ? undefined : html`<p class="note">${note}</p>`}`
 }
 
 function paperRows({ struck, undecided, leftOut, totals }: PaperFigures, words: Words): readonly Html[] {

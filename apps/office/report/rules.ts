@@ -13,6 +13,7 @@ import {
   recordFigures,
   thresholdText,
 } from '../../../client/index.ts'
+import { finalityLines } from '../../../client/verdict/index.ts'
 import type { TrusteeKind } from '../../../core/election/index.ts'
 import {
   closingOf,
@@ -21,6 +22,7 @@ import {
   madeChanges,
   type Office,
   openingOf,
+  registrarsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { type Html, html, listed, type Part, userText } from '../html.ts'
@@ -50,7 +52,7 @@ function chainRows({ records, trust }: NonNullable<ReportContent['chain']>, word
     pair(t.network, userText(trust.genesis.network)),
     pair(t.draftedBy, named('administrator', [administrator])),
     pair(t.voting, period === undefined ? words.texts.changes.notOpened : t.period(period)),
-    pair(t.registrars, named('registrar', draft.registrars)),
+    pair(t.registrars, named('registrar', registrarsOf(read.record))),
     pair(t.mustSign, t.someOf({ needed: draft.registrarThreshold, all: draft.registrars.length })),
     roll && pair(t.signed, named('registrar', roll.signers)),
     pair(t.needed, userText(neededText(records, words))),
@@ -129,7 +131,8 @@ export function standingHtml(record: ElectionRecord, words: Words): Part {
   const t = words.texts.standing
   const { reason, draft, course = {} } = record
   const status = statusOf(record)
-  const isStopped = status === 'cancelled' || status === 'on-hold'
+  const isStopped =
+    status === 'cancelled' || status === 'failed' || status === 'on-hold' || status === 'closed'
   if (!isStopped && isRoster(record)) return lineHtml(originLines(record, words.changes).join(' '))
   if (isStopped || (status === 'frozen' && course.awaitsOpening))
     return courseLines(record, words.changes).map((line) => html`${lineHtml(line)}<br>`)
@@ -139,9 +142,21 @@ export function standingHtml(record: ElectionRecord, words: Words): Part {
   if (status === 'open') return t.open({ time: timeText(words, closingOf(record)) })
   if (status === 'abandoned')
     return html`${t.abandoned} ${reason === undefined ? t.noReason : inEnglish(words, reason)}.`
+  if (status !== 'tallied' && status !== 'declared') return t[status]
   const figures = recordFigures(record)
-  if (status !== 'tallied') return t[status]
-  if (!lacksPaperVotes(figures))
-    return figures.paper?.totals === undefined ? words.results.standing.tallied : words.results.withPaper
-  return figures.paper?.totals === undefined ? t.withoutPaper : t.withoutPaperRankings
+  return html`${resultStanding(figures, words)}${finalityHtml(figures, words)}`
+}
+
+function resultStanding(figures: Figures, { texts, results }: Words): string {
+  const hasTotals = figures.paper?.totals !== undefined
+  if (lacksPaperVotes(figures))
+    return hasTotals ? texts.standing.withoutPaperRankings : texts.standing.withoutPaper
+  if (hasTotals) return results.withPaper
+  // Only an older election can get paper totals for ever.
+  return figures.finality === undefined ? results.standing.tallied : texts.hasResult
+}
+
+/** Says that a result is provisional, or when it was declared. Each sentence begins with a blank. */
+export function finalityHtml(figures: Figures, words: Words): Html {
+  return html`${finalityLines(figures, words.verdicts).map((line) => html` ${lineHtml(line)}`)}`
 }

@@ -1,7 +1,8 @@
 /** Says where an election stands after all changes of plans, and who made them. */
 import {
+  agreedActs,
+  agreedHeading,
   courseLines,
-  madeText,
   originLines,
   provisionLines,
   standstillLines,
@@ -12,10 +13,8 @@ import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   companionOf,
   type ElectionRecord,
-  hasResult,
   isRoster,
   isVoid,
-  madeChanges,
   membershipOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
@@ -24,8 +23,9 @@ import { bullets, linkTo, section, type Words } from './words.ts'
 
 /** Names the status in a few words. */
 export function statusText({ texts, plans }: Words, record: ElectionRecord): string {
-  const { cancelled, held } = plans.changes.states
-  return { ...texts.phases, cancelled, 'on-hold': held }[statusOf(record)]
+  const { states } = plans.changes
+  const tallied = record.ending === undefined ? texts.phases.tallied : states.provisional
+  return { ...texts.phases, ...states, 'on-hold': states.held, tallied }[statusOf(record)]
 }
 
 /** Whether voting has begun, and its ballots can count. */
@@ -50,16 +50,20 @@ function standingLines(words: Words, record: ElectionRecord): readonly string[] 
   const { texts } = words
   const { reason, draft, roll } = record
   const status = statusOf(record)
-  if (status === 'cancelled' || status === 'on-hold') return [statusText(words, record)]
+  if (status === 'cancelled' || status === 'failed' || status === 'on-hold' || status === 'closed')
+    return [statusText(words, record)]
   // A meeting's roster never opens, so the ledger abandons it when the meeting ends.
   if (isRoster(record) && roll !== undefined) return isVoid(record) ? [texts.hall.over] : []
   if (isVoid(record)) return [texts.standing.abandoned, ...(reason ? [texts.reason({ reason })] : [])]
   if (exchangeIn(draft.questions) !== undefined) return [texts.exchange]
   if (status === 'decrypting' && record.mixing !== undefined) return [texts.mixing]
   const figures = recordFigures(record)
-  if (!hasResult(record)) return [texts.standing[status]]
-  if (!lacksPaperVotes(figures)) return [figures.paper?.totals ? texts.withPaper : texts.standing.tallied]
-  return [figures.paper?.totals === undefined ? texts.withoutPaper : texts.withoutPaperRankings]
+  if (status !== 'tallied' && status !== 'declared') return [texts.standing[status]]
+  const hasTotals = figures.paper?.totals !== undefined
+  if (lacksPaperVotes(figures)) return [hasTotals ? texts.withoutPaperRankings : texts.withoutPaper]
+  if (hasTotals) return [texts.withPaper]
+  // Only an older election can get paper totals for ever. A newer result says itself whether it is final.
+  return [record.ending === undefined ? texts.standing.tallied : statusText(words, record)]
 }
 
 /** Links to an election's series, and to the election that it corrects. */
@@ -69,7 +73,7 @@ export function originParts({ plans }: Words, record: ElectionRecord): readonly 
 }
 
 /**
- * Lists the provisions, changes and standstills. Requests that lack signatures are left out, so that one
+ * Lists the provisions, the registrars' acts and the standstills. Requests that lack signatures are left out, so that one
  * registrar cannot put a notice on the page.
  */
 export function changeSections(
@@ -78,20 +82,17 @@ export function changeSections(
   genesis: CertifiedGenesis,
 ): readonly Child[] {
   const { headings } = plans.changes
-  const { draft } = record
-  const history = madeChanges(record).map((made) => {
-    const names = made.signers.map((i) => plans.name(genesis.nameOf('registrar', draft.registrars[i]!) ?? ''))
+  const history = agreedActs(record, genesis, plans).map(({ text, signers }) => {
+    const names = signers.map(plans.name)
     const signed = texts.signedBy({ names: format.all(names) })
-    return element(
-      'li',
-      {},
-      madeText(made, draft, plans),
-      names.length > 0 && element('span', { class: 'quiet' }, signed),
-    )
+    return element('li', {}, text, names.length > 0 && element('span', { class: 'quiet' }, signed))
   })
   return [
     section(headings.provisions, bullets(provisionLines(record, plans))),
-    section(headings.history, history.length > 0 && element('ol', { class: 'rows' }, ...history)),
+    section(
+      agreedHeading(record, history.length, plans),
+      history.length > 0 && element('ol', { class: 'rows' }, ...history),
+    ),
     section(headings.standstills, bullets(standstillLines(record, plans))),
   ]
 }

@@ -21,7 +21,6 @@ import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/ind
 import { exchangeIn } from '../../../core/election/internal.ts'
 import type { QuestionRule } from '../../../core/election/rules/index.ts'
 import {
-  agreedTotals,
   allTrustees,
   awaitedPlaces,
   awaitsValidators,
@@ -32,9 +31,12 @@ import {
   isDraft,
   isRoster,
   isSorted,
+  lacksTotals,
   missingDecryptions,
   openingOf,
   placeOfOwner,
+  registrarsOf,
+  seatOf,
   statusOf,
   takesBallots,
 } from '../../../core/ledger/index.ts'
@@ -143,7 +145,7 @@ function times(rows: readonly (readonly [name: string, time: string])[]): HTMLEl
 /** Lists the steps that the election is waiting for, and who must take each one. */
 function awaitedOf({ texts, format, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
   const { record, ceremony } = read
-  const { draft, roll, paper } = record
+  const { draft, roll } = record
   const names = (places: readonly number[]): readonly string[] =>
     places.map((place) => holderText(keyHolder(allTrustees(draft)[place]!, genesis), custody))
   const lines: string[] = []
@@ -153,7 +155,7 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
     const until = isTimed ? ceremony.deadline : draft.opensAt
     if (places.length > 0)
       lines.push(texts.awaitsKey({ names: format.all(names(places)), until: format.timeWithZone(until) }))
-    const registrars = registrarNames(draft.registrars, genesis)
+    const registrars = registrarNames(registrarsOf(record), genesis)
     if (roll === undefined)
       lines.push(
         texts.awaitsRoll({ needed: format.number(draft.registrarThreshold), names: format.all(registrars) }),
@@ -179,8 +181,7 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
     ])
     if (!lines.includes(line)) lines.push(line)
   }
-  const isOver = isSorted(record)
-  if (isOver && (paper?.struck ?? 0) > 0 && agreedTotals(record) === undefined)
+  if (isSorted(record) && lacksTotals(record))
     lines.push(texts.awaitsPaper({ needed: format.number(draft.registrarThreshold) }))
   return [bullets(lines)]
 }
@@ -246,10 +247,13 @@ function committee(
 ): readonly Child[] {
   const { draft, roll, rolls } = record
   const signers = roll?.signers ?? rolls.flatMap((one) => one.signers)
-  const names = registrarNames(draft.registrars, genesis)
-  const rows = draft.registrars.map((key, i) => {
+  const holders = registrarsOf(record)
+  const names = registrarNames(holders, genesis)
+  // A registrar who has signed the roll keeps its row after it has got a successor.
+  const former = signers.filter((signer) => seatOf(record, signer) < 0)
+  const rows = [...holders, ...former].map((key) => {
     const hasSigned = signers.some((signer) => equalBytes(signer, key))
-    return [foreign(names[i] ?? ''), hasSigned ? texts.hasSigned : texts.hasNotSigned]
+    return [foreign(genesis.nameOf('registrar', key) ?? ''), hasSigned ? texts.hasSigned : texts.hasNotSigned]
   })
   const rule = texts.committeeRule({
     needed: format.number(draft.registrarThreshold),

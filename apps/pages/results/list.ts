@@ -22,16 +22,30 @@ import type { Words } from './words.ts'
 const SEARCHED_FROM = 12
 
 /** The parts of the list, from top to bottom. */
-const SHOWN = ['open', 'held', 'counting', 'tallied', 'coming', 'meetings', 'cancelled', 'abandoned'] as const
+const SHOWN = [
+  'open',
+  'held',
+  'closed',
+  'counting',
+  'tallied',
+  'coming',
+  'meetings',
+  'cancelled',
+  'failed',
+  'abandoned',
+] as const
 type Group = (typeof SHOWN)[number]
 const GROUPS: Readonly<Record<ElectionStatus, Group>> = {
   draft: 'coming',
   frozen: 'coming',
   open: 'open',
   'on-hold': 'held',
+  closed: 'closed',
   sorting: 'counting',
   decrypting: 'counting',
   tallied: 'tallied',
+  declared: 'tallied',
+  failed: 'failed',
   cancelled: 'cancelled',
   abandoned: 'abandoned',
 }
@@ -103,6 +117,7 @@ export function entriesOf(listed: Listed): readonly ListedVote[] {
   return [...byId.values()]
     .map((all): ListedVote => {
       const leading = leadingOf(all)
+      const first = all[0]!
       const { uuid, name } = leading
       const own = exchanges.flatMap(([exchange, of]) =>
         all.some((one) => one.uuid === of) ? [exchange] : [],
@@ -115,7 +130,9 @@ export function entriesOf(listed: Listed): readonly ListedVote[] {
         return { ...entry, id, name: series.name, series, group }
       }
       if (all.length === 1) return entry
-      return { ...entry, id: pollIdIn(uuid)!, name: pollName(name), electorates: all.length }
+      const poll = pollIdIn(first.uuid)!
+      const electorates = all.filter((one) => pollIdIn(one.uuid) === poll).length
+      return { ...entry, id: poll, name: pollName(first.name), electorates }
     })
     .reverse()
 }
@@ -154,6 +171,10 @@ function pollsAmong({ elections, administrators }: Listed): ReadonlyMap<string, 
     const own = uuids.map((one) => places.get(one)!)
     if (!isIdTaken(places.get(id), own)) for (const one of uuids) polls.set(one, id)
   }
+  // From protocol version 5 on, a copy stands in the place of its electorate.
+  for (const { uuid, course, ending } of elections)
+    if (polls.has(uuid) && ending?.electorates && course?.successor)
+      polls.set(course.successor, polls.get(uuid)!)
   return polls
 }
 
@@ -165,11 +186,22 @@ function groupOf(election: ElectionSummary): Group {
   return GROUPS[statusOf(election)]
 }
 
-const ORDER: readonly Group[] = ['open', 'held', 'counting', 'coming', 'tallied', 'cancelled', 'abandoned']
+const ORDER: readonly Group[] = [
+  'open',
+  'held',
+  'closed',
+  'counting',
+  'coming',
+  'tallied',
+  'cancelled',
+  'failed',
+  'abandoned',
+]
 
-/** Returns the election whose state comes first in `ORDER`, and among those the last one to close. */
+/** Returns the election whose state comes first in `ORDER`; among those an undeclared one, and the last to close. */
 function leadingOf(some: readonly ElectionSummary[]): ElectionSummary {
-  const rank = (election: ElectionSummary): number => ORDER.indexOf(groupOf(election))
+  const rank = (election: ElectionSummary): number =>
+    2 * ORDER.indexOf(groupOf(election)) + Number(statusOf(election) === 'declared')
   return [...some].sort((one, other) => rank(one) - rank(other) || closingOf(other) - closingOf(one))[0]!
 }
 
@@ -181,6 +213,7 @@ function timeText({ texts, format, plans }: Words, { group, leading }: ListedVot
       return texts.votingFrom({ time: format.timeWithZone(leading.opensAt) })
     case 'open':
       return texts.votingUntil({ time })
+    case 'closed':
     case 'counting':
     case 'tallied':
       return texts.votingEnded({ time })
@@ -196,6 +229,8 @@ function itemOf(words: Words, entry: ListedVote): HTMLElement {
     series?.kind === 'papers' && texts.series.papers({ names: format.all(series.papers.map(plans.name)) })
   const several = electorates > 1 && ` (${texts.electorates({ count: format.number(electorates) })})`
   const time = timeText(words, entry)
+  const { provisional, declared } = plans.changes.states
+  const { ending } = entry.leading
   return element(
     'li',
     {},
@@ -203,6 +238,9 @@ function itemOf(words: Words, entry: ListedVote): HTMLElement {
     several,
     papers && element('span', { class: 'quiet' }, papers),
     time !== undefined && element('span', { class: 'quiet' }, time),
+    entry.group === 'tallied' &&
+      ending &&
+      element('span', { class: 'quiet' }, ending.declaration ? declared : provisional),
     exchanges.length > 0 &&
       element(
         'span',

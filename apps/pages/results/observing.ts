@@ -22,6 +22,7 @@ import {
   membershipOf,
   memberUuid,
   seriesIdIn,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import type { Draw } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
@@ -77,22 +78,32 @@ export async function observe({ client }: Network, id: string, words: () => Word
     const genesis = await client.genesis()
     const all = poll.value.electorates.map((one) => one.read)
     const draw: Draw = () => withLoneWarning(pollScreen(words(), poll.value, genesis), words(), genesis, all)
-    return { draw, record: all[0]?.record, canChange: !poll.value.isComplete }
+    return {
+      draw,
+      record: all[0]?.record,
+      canChange: !poll.value.isComplete || all.some(({ record }) => record.ending && !isFinal(record)),
+    }
   }
   // If the poll fails to load, throw, unless the reason is that no such poll exists. Falling back to an
   // ordinary election with this id could show the wrong election, because an administrator can draft an
   // election with the id of an existing poll.
   if (poll !== undefined && poll.error.code !== 'unknown-election') orThrow(poll)
   const [election, genesis] = await Promise.all([read(id), client.genesis()])
-  const { paper, course } = election.record
+  const { course } = election.record
   await checkResult(client, election.record)
   // An abandoned election can still get a corrected copy.
-  const isOver = course?.successor !== undefined || (hasResult(election.record) && paper === undefined)
+  const isOver = course?.successor !== undefined || isFinal(election.record)
   return {
     draw: () => electionScreen(words(), { read: election, genesis }),
     record: election.record,
     canChange: !isOver,
   }
+}
+
+/** Whether a result is declared. Before protocol version 5, one without paper is taken to be final. */
+function isFinal(record: ElectionRecord): boolean {
+  if (record.ending !== undefined) return statusOf(record) === 'declared'
+  return hasResult(record) && record.paper === undefined
 }
 
 /** The uuids of the elections whose result this page has recomputed. */

@@ -12,7 +12,7 @@ import {
   pollFigures,
   recordFigures,
 } from '../../../client/index.ts'
-import { eligibleOf, madeChanges } from '../../../core/ledger/index.ts'
+import { eligibleOf, madeChanges, statusOf } from '../../../core/ledger/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { prose } from '../parts/prose.ts'
@@ -79,10 +79,10 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
   }
 }
 
-/** Links to each electorate that has changes, and states those that affect its times or candidates. */
+/** Links to each electorate that has changes, waits for its count or has failed, and says so. */
 function changesSection({ plans }: Words, { electorates }: CertifiedPoll): HTMLElement | undefined {
   const parts = electorates.flatMap(({ name, read: { record } }) => {
-    if (madeChanges(record).length === 0) return []
+    if (madeChanges(record).length === 0 && !['closed', 'failed'].includes(statusOf(record))) return []
     const lines = [...courseLines(record, plans), ...withdrawalLines(record, plans)]
     const heading = element('h3', {}, linkTo(record.draft.uuid, foreign(name)))
     return [heading, ...lines.map((line) => element('p', {}, line))]

@@ -42,11 +42,13 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
     waiting: (election) => {
       const { heldUntil, closesAt, awaitsOpening } = election
       const { ended, endedAt, notOpenYet, keepCode } = visit.texts()
-      if (heldUntil !== undefined)
+      const isHeld = election.status === 'on-hold'
+      if (heldUntil !== undefined && (isHeld || canReopen(election)))
         return [
           lead(ended),
           paragraph(endedAt({ time: visit.time(closesAt) })),
-          paragraph(texts().held({ time: visit.time(heldUntil) })),
+          (!isHeld && visit.count?.(election)) || paragraph(texts().held({ time: visit.time(heldUntil) })),
+          paragraph(texts().mayReopen),
         ]
       if (!awaitsOpening || isVoid(election)) return undefined
       return [lead(notOpenYet), paragraph(texts().opensByHand), paragraph(keepCode)]
@@ -73,6 +75,11 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
       }
     },
   }
+}
+
+/** Whether the office can move the closing of a closed election to a later time. */
+function canReopen({ provisions, paper, time }: Election): boolean {
+  return paper === undefined && time < (provisions?.closing?.latest ?? 0)
 }
 
 /** Returns the time from which the office can still end an election before its closing, if it can. */

@@ -21,6 +21,7 @@ const LOOK_AGAIN_MS = 1000
 export const CANCELLED_LISTED_MS: number = 30 * 86_400_000
 
 const loadNotices = laterPart(() => import('./notices.ts'))
+const loadCount = laterPart(() => import('./count.ts'))
 const loadKinds = laterPart(() => import('./kinds/kinds.ts'))
 const loadAppearance = laterPart(() => import('./appearance/appearance.ts'))
 const loadDigits = laterPart(() => import('./digits/digits.ts'))
@@ -44,7 +45,7 @@ export async function readElection(visit: Visit, voter: VotersClient, uuid: stri
   const addDigits = async (): Promise<void> => {
     if (election.provisions?.returnCodes) visit.digits ??= await (await loadDigits()).loadDigits(visit)
   }
-  await Promise.all([addNotices(), addDigits()])
+  await Promise.all([addNotices(), addDigits(), addCount(visit, [election])])
   if (election.appearance !== undefined)
     visit.appearance ??= await (await loadAppearance()).loadAppearance(visit, voter)
   // The first ballot paper of a series may not be one of this voter's.
@@ -52,6 +53,12 @@ export async function readElection(visit: Visit, voter: VotersClient, uuid: stri
   if (questions.every(({ kind }) => kind === undefined)) return election
   visit.kinds ??= await (await loadKinds()).openKinds(visit.addTexts, voter.methodOf)
   return Object.assign(election, { questions: questions.map(visit.kinds.allowed) })
+}
+
+/** Loads the script that describes a count, if one of these elections needs it. */
+export async function addCount(visit: Visit, elections: readonly Election[]): Promise<void> {
+  if (elections.some(({ status, awaits, finality }) => awaits ?? finality ?? status === 'failed'))
+    visit.count ??= await (await loadCount()).loadCount(visit)
 }
 
 /**
@@ -65,7 +72,7 @@ export async function onlyElection(visit: Visit, voter: VotersClient): Promise<s
   const ready = all.filter(({ status }) => status === 'frozen')
   // Treat an election as open while its exchange is open, although the election itself is still a draft.
   const exchanged = new Set(listed.filter(takesBallots).flatMap(({ exchangeFor }) => exchangeFor ?? []))
-  // An election on hold stays on the list, because its voters must learn whether it reopens.
+  // An election whose count waits stays on the list, because its voters must learn whether it reopens.
   const open = all.filter((one) => isUnderWay(one) || exchanged.has(one.uuid))
   // A meeting that waits for its next motion has no open election.
   const waiting = ready.filter(({ seriesId }) => seriesId !== undefined)

@@ -217,6 +217,8 @@ export interface Visit {
   appearance?: ShownAppearance
   /** Loaded only if the election has provisions, is a corrected copy or belongs to a series. */
   notices?: Notices
+  /** Says why a count waits or has failed, or whether its result is declared. Loaded only after the closing. */
+  count?: (election: Election) => Child
   /** Loaded only if the election has return codes. */
   digits?: Digits
   /** Set while the page shows a series. `election` is then the current ballot paper or motion. */

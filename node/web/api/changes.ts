@@ -1,6 +1,8 @@
 /** The fields of the HTTP API about changes of plans. An election that goes as drafted has only its times. */
+import { signingKeys } from '../../../client/changes/index.ts'
 import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import {
+  type Agreed,
   closingOf,
   companionOf,
   type ElectionRecord,
@@ -10,33 +12,39 @@ import {
   membershipOf,
   openingOf,
   type PlanChange,
+  successionsOf,
 } from '../../../core/ledger/index.ts'
 
 /** Returns the times that now apply, and the fields that qualify the status. */
-export function courseView(election: Pick<ElectionSummary, 'opensAt' | 'closesAt' | 'course'>): object {
+export function courseView(
+  election: Pick<ElectionSummary, 'opensAt' | 'closesAt' | 'course' | 'ending'>,
+): object {
   const { closesAt, cancelledAt, heldUntil, successor, awaitsOpening } = election.course ?? {}
+  const { ending } = election
   return present({
     opensAt: isoTime(openingOf(election)),
     closesAt: isoTime(closingOf(election)),
     draftedClosesAt: closesAt && isoTime(election.closesAt),
     awaitsOpening,
     heldUntil: heldUntil && isoTime(heldUntil),
+    awaits: ending?.awaits,
+    declaredAt: ending?.declaration && isoTime(ending.declaration.time),
+    cause: ending?.cause?.code,
     cancelledAt: cancelledAt && isoTime(cancelledAt),
     successor,
   })
 }
 
-/** Like {@link courseView}, but also returns the series, provisions, changes and standstills. */
+/** Like {@link courseView}, but also returns the series, provisions, standstills and the registrars' acts. */
 export function plansView(record: ElectionRecord): object {
   const { draft } = record
   const { provisions, corrects } = companionOf(record)
   const { standstills = [], unlistedStandstills = 0 } = record.changes ?? {}
-  const changes = madeChanges(record).map(({ request, signers, time, hadBallot }) => ({
-    ...changeView(request.change),
-    time: isoTime(time),
-    reason: request.reason,
-    registrars: signers.map((index) => toHex(draft.registrars[index]!)),
-    ...(hadBallot && { hadBallot }),
+  const changes = madeChanges(record).map((made) => ({
+    ...changeView(made.request.change),
+    ...agreedView(record, made),
+    reason: made.request.reason,
+    ...(made.hadBallot && { hadBallot: true }),
   }))
   const periods = standstills.map(({ from, to }) => ({ from: isoTime(from), to: isoTime(to) }))
   return {
@@ -44,9 +52,29 @@ export function plansView(record: ElectionRecord): object {
     ...present({ series: membershipOf(record)?.id, provisions, corrects }),
     ...(isRoster(record) && { isRoster: true }),
     ...(changes.length > 0 && { changes }),
+    ...endingView(record),
     ...(periods.length > 0 && { standstills: periods }),
     ...(unlistedStandstills > 0 && { unlistedStandstills }),
   }
+}
+
+function agreedView(record: ElectionRecord, act: Agreed): object {
+  return { time: isoTime(act.time), registrars: signingKeys(record, act).map(toHex) }
+}
+
+function endingView(record: ElectionRecord): object {
+  const { release, declaration, unfinishedStrikes } = record.ending ?? {}
+  const successions = successionsOf(record).map((one) => {
+    const { office, leaving, joining, name } = one
+    return { office, leaving: toHex(leaving), joining: toHex(joining), name, ...agreedView(record, one) }
+  })
+  const { lots, reason: remark } = declaration ?? {}
+  return present({
+    release: release && agreedView(record, release),
+    unfinishedStrikes,
+    declaration: declaration && { ...agreedView(record, declaration), lots, remark },
+    successions: successions.length > 0 ? successions : undefined,
+  })
 }
 
 function changeView(change: PlanChange): object {

@@ -205,6 +205,10 @@ export function pollView(read: Read<CertifiedPoll>): object {
     electorates: electorates.map((one) => {
       const { record, height, time } = one.read
       const { uuid } = record.draft
+      // The poll's id covers the original of a copy, so a reader needs its certificate, too.
+      const corrected = one.corrected?.map(({ record: { draft } }) => {
+        return { uuid: draft.uuid, certificate: electionCertificate(read, draft.uuid) }
+      })
       return {
         electorate: one.name,
         uuid,
@@ -216,6 +220,7 @@ export function pollView(read: Read<CertifiedPoll>): object {
         height,
         time: isoTime(time),
         certificate: electionCertificate(read, uuid),
+        ...(corrected && { corrected }),
       }
     }),
     // `end` proves that the list of electorates is complete. It is a certificate for the uuid that the next

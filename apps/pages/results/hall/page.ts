@@ -2,6 +2,7 @@
  * The screen for the hall of a meeting: the motion, its turnout and then its verdict, in large type. It shows
  * only motions that the registrars have signed, so that the administrator alone cannot write on it.
  */
+import { failureLines, waitLines } from '../../../../client/changes/index.ts'
 import {
   currentMotion,
   followMeeting,
@@ -56,6 +57,8 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
     const now = [
       motion?.number,
       motion?.stage,
+      motion && statusOf(motion.record),
+      motion?.record.ending?.awaits,
       voted,
       statusOf(meeting.roster.record),
       isStale(),
@@ -129,8 +132,12 @@ function motionParts(words: Words, { record, stage }: Motion): readonly Child[] 
   const wording = element('h1', {}, foreign(question.question))
   if (stage === 'decided')
     return [wording, drawnLater(words, (drawer) => [...drawer.result(figures), ...drawer.turnout(figures)])]
-  const said = texts.hall.stages[stage === 'unsigned' || stage === 'keying' ? 'ready' : stage]
+  const staged = texts.hall.stages[stage === 'unsigned' || stage === 'keying' ? 'ready' : stage]
+  const said = statusOf(record) === 'closed' ? words.plans.changes.states.closed : staged
   const standing = element('p', { class: `hall-stage is-${stage}` }, said)
+  const lines = [...failureLines(record, words.plans), ...waitLines(record, words.plans).slice(1)]
+  const why = lines.map((line) => element('p', {}, line))
+  if (statusOf(record) === 'failed') return [wording, standing, ...why]
   if (isVoid(record))
     return [wording, standing, element('p', {}, foreign(cancellationOf(record)?.request.reason ?? ''))]
   const { roll = 0, voters } = turnoutOf(figures)
@@ -148,6 +155,7 @@ function motionParts(words: Words, { record, stage }: Motion): readonly Child[] 
       ...question.answers.flat().map((one) => element('li', {}, foreign(one))),
     ),
     standing,
+    ...why,
     ...(stage === 'open' || stage === 'counting' ? turnout : []),
     drawnLater(words, (drawer) => drawer.rule(question, figures.rules?.questions[0])),
     quorumPart(words, figures),

@@ -3,6 +3,7 @@
  * the certified one, and the outcome of each check.
  */
 
+import { failureLines } from '../../../../client/changes/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
 import { differenceOf, needsUrn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
@@ -49,6 +50,7 @@ export function outcomeScreen(words: Words, outcome: RecountFindings, again: () 
     body: [
       verdictOf(words, outcome),
       record && statusOf(record) === 'cancelled' && element('p', {}, recount.cancelled),
+      ...(record ? failureLines(record, words.plans) : []).map((line) => element('p', {}, line)),
       ...limitsOf(words, report),
       ...recountedVotes(words, outcome, isCertified(outcome)),
       ballots > 0 &&

@@ -26,7 +26,7 @@ export interface Column {
 
 /** Draws in one language. */
 export interface Drawer {
-  /** Draws each question with its verdict and its figures. */
+  /** Draws each question with its verdict and its figures, and says whether the result is final. */
   result(figures: Figures, source?: 'network' | 'archive'): Nodes
   /** Says how many people voted, and how many the quorum needs. */
   turnout(figures: Figures, source?: 'network' | 'archive'): Nodes
@@ -46,7 +46,9 @@ export async function loadDrawer({ language, format }: Pick<Words, 'language' | 
     result: (figures, source) => {
       const view = resultView(decide(figures, source), words)
       views.set(figures, view)
-      return view.questions.flatMap((one) => headed(one.question, drawQuestion(one)))
+      const questions = view.questions.flatMap((one) => headed(one.question, drawQuestion(one)))
+      const finality = view.finality.map((line) => element('p', { class: 'finality' }, line))
+      return [...questions, ...finality]
     },
     turnout: (figures, source) => {
       const view = views.get(figures) ?? resultView(decide(figures, source), words)

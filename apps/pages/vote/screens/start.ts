@@ -115,20 +115,25 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
       return [lead(texts.abandoned), paragraph(texts.abandonedHelp), reasonLine(visit, reason)]
     case 'cancelled':
       return [lead(texts.cancelled), paragraph(texts.cancelledHelp), reasonLine(visit, cancelled?.reason)]
+    case 'failed':
+      return [lead(texts.ended), visit.count?.(election), paragraph(texts.cancelledHelp)]
     case 'tallied':
+    case 'declared':
       return [
         lead(texts.ended),
         paragraph(texts.endedAt({ time: visit.time(closesAt) })),
+        visit.count?.(election),
         more(texts.toResult),
         otherVote(visit),
       ]
     case 'on-hold':
+    case 'closed':
     case 'sorting':
     case 'decrypting':
       return [
         lead(texts.ended),
         paragraph(texts.endedAt({ time: visit.time(closesAt) })),
-        paragraph(texts.resultLater),
+        visit.count?.(election) ?? paragraph(texts.resultLater),
         more(texts.toTurnout),
       ]
   }

@@ -5,7 +5,7 @@
 import type { Election } from '../../../../client/pages.ts'
 import { isDraft } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
-import { findSent } from '../reading.ts'
+import { addCount, findSent } from '../reading.ts'
 import { emptyMemory, type Guide, type Say, type Visit } from '../visit.ts'
 import { follow, steer } from './meeting.ts'
 import { framed, overviewScreen, seriesStart } from './screens.ts'
@@ -83,6 +83,7 @@ async function admit(way: Way, code: string, isGone: () => boolean): Promise<Say
   visit.owner = voter.ownerOf(code)
   for (const { election } of found?.papers ?? [])
     if (await findSent(visit, voter, election.uuid)) found = await voter.papers(letter)
+  await addCount(visit, found?.papers.map(({ election }) => election) ?? [])
   if (isGone()) return undefined
   for (const { status } of found?.papers ?? []) visit.digits?.claim(status, visit.owner)
   const ending = new AbortController()

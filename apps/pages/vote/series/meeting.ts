@@ -3,6 +3,7 @@ import type { OwnPaper } from '../../../../client/pages.ts'
 import { hasResult, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { notice } from '../../parts/notices.ts'
 import { errorText } from '../../parts/problem.ts'
+import { addCount } from '../reading.ts'
 import { nextPaper, type Turn, type VerdictOf, type Way } from './state.ts'
 import { enter, forgetCode, leave, refresh } from './steps.ts'
 
@@ -20,6 +21,9 @@ export async function follow(way: Way, turn: Turn, credential: string): Promise<
     turn.papers = motions.map((motion) => withArrival(motion, turn))
     turn.trouble = undefined
     for (const motion of motions) void addVerdict(way, turn, motion, verdicts)
+    const elections = motions.map(({ election }) => election)
+    const { count } = way.visit
+    addCount(way.visit, elections).then(() => count === way.visit.count || refresh(way, turn), onTrouble)
     refresh(way, turn)
     steer(way, turn)
   }

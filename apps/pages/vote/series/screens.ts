@@ -213,6 +213,7 @@ function electionLines({ visit, isMeeting }: Way, paper: OwnPaper): readonly Chi
   const { election } = paper
   const { cancelled, opensAt, closesAt } = election
   const time = (at: number): { readonly time: string } => ({ time: visit.time(at) })
+  if (election.status === 'failed') return [visit.count?.(election), paragraph(texts.cancelledHelp)]
   if (isVoid(election))
     return [
       paragraph(element('strong', {}, cancelled ? texts.cancelled : texts.abandoned)),
@@ -226,6 +227,7 @@ function electionLines({ visit, isMeeting }: Way, paper: OwnPaper): readonly Chi
   return (
     visit.notices?.waiting(election) ?? [
       !hasResult(election) && paragraph(joinSentences([texts.ended, texts.resultLater])),
+      visit.count?.(election),
     ]
   )
 }

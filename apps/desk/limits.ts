@@ -48,3 +48,9 @@ export const UNLOCKED_MS: number = 4 * 3_600_000
 export const REQUESTS_READ_MAX = 24
 /** Maximum number of voters on one page of their table. */
 export const TABLE_ROWS_MAX = 100
+
+/** How long registrars have to release a count with paper ballots. That covers a closing on a Friday. */
+export const RELEASE_WITHIN = '72h'
+
+/** Minimum number of electronic ballots for a count. With two, each voter could work out the other's vote. */
+export const LEAST_BALLOTS = 3

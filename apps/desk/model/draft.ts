@@ -20,18 +20,7 @@ import { checkWithoutLetters } from '../../office/drafts/provisions.ts'
 import { faultOfQuestions, repeatedIn, trusteesFault } from '../../office/drafts/return-codes.ts'
 import type { Problem } from '../../office/problem.ts'
 import { nameKey } from '../../office/voters/names.ts'
-import {
-  accessOf,
-  answersOf,
-  type DraftAnswer,
-  type DraftContent,
-  finishedQuestions,
-  groupNames,
-  paperStarts,
-  profileOf,
-  profilesOf,
-  withoutLook,
-} from '../store/draft.ts'
+import { accessOf, answersOf, type DraftAnswer, type DraftContent, finishedQuestions, groupNames, paperStarts, profileOf, profilesOf, withoutLook, paperAnswer } from '../store/draft.ts'
 
 /** Returns what the clerk must correct before publishing. With `genesis`, also checks the trustees. */
 export function draftProblems(draft: DraftContent, now: number, genesis?: Genesis): readonly Problem[] {
@@ -49,6 +38,7 @@ export function draftProblems(draft: DraftContent, now: number, genesis?: Genesi
     if (draft.closesAt !== '' && draft.latestClosing === draft.closesAt)
       root.at('latestClosing').note('latest-invalid')
     if (draft.spares === 0) root.at('spares').note('spares-invalid', { most: MAX_SPARES })
+    if (paperAnswer(draft) === undefined) root.at('paper').note('paper-missing')
     if (content === undefined) return
     if (accessOf(draft) !== 'letters') checkWithoutLetters(content.provisions, root)
     if (lacksEligible(draft) && dependsOnEligible(content.rules!))

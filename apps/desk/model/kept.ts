@@ -19,7 +19,7 @@ export function recordFiles({ path }: ElectionFolder): { readonly report: string
   return { report: fileIn(path, 'report.html'), archive: fileIn(path, 'election.bel') }
 }
 
-export const KEPT = ['record', 'proofs', 'companion', 'report', 'table', 'roll', 'network'] as const
+export const KEPT = ['declaration', 'record', 'proofs', 'companion', 'report', 'table', 'roll', 'network'] as const
 export type KeptId = (typeof KEPT)[number]
 
 export interface KeptFile extends ZippedFile {
@@ -39,6 +39,7 @@ export async function keptFiles(
   const { report, archive } = recordFiles(folder)
   const roll = acceptedRoll && (await rollFile(folder, acceptedRoll))
   const files: readonly (KeptFile | undefined)[] = await Promise.all([
+    onDisk('declaration', 'declaration.html', fileIn(folder.path, 'declaration.html')),
     onDisk('record', 'election.bel', archive),
     onDisk('proofs', 'election.proofs', proofsPath(archive)),
     onDisk('companion', 'election.companion', companionPath(archive)),

@@ -3,6 +3,7 @@
  * stay in memory for this one meeting, until the clerk locks them, their time ends or the desk closes.
  */
 
+import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
 import type { Motion, Proceedings } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
@@ -49,7 +50,7 @@ export async function officesIn(
   { folder }: Desk,
   { roster: { record } }: Proceedings,
 ): Promise<readonly DeskOffice[]> {
-  const holders = { administrator: [record.administrator], registrar: record.draft.registrars }
+  const holders = { administrator: [administratorOf(record)], registrar: registrarsOf(record) }
   return (await heldOffices(folder))
     .filter(({ office, publicKey }) => holders[office].some((key) => equalBytes(key, publicKey)))
     .map(({ office }) => office)

@@ -4,18 +4,7 @@ import * as z from 'zod'
 import { type CertifiedElection, type ElectionWithCeremony, readSeries } from '../../../client/index.ts'
 import { concatAll, equalBytes, present, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import {
-  closingOf,
-  companionOf,
-  type ElectionRecord,
-  type ElectionStatus,
-  isRoster,
-  isSeriesId,
-  isVoid,
-  memberUuid,
-  seriesIdIn,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { closingOf, companionOf, type ElectionRecord, type ElectionStatus, isRoster, isSeriesId, isVoid, memberUuid, seriesIdIn, statusOf, registrarsOf } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { type CertifiedPapers, papersIn } from '../../office/series/papers.ts'
 import type { ElectionFolder } from '../store/election.ts'
@@ -142,11 +131,14 @@ export const PROGRESS: Readonly<Record<ElectionStatus, number>> = {
   frozen: 1,
   open: 2,
   'on-hold': 3,
+  closed: 3,
   sorting: 4,
   decrypting: 5,
   tallied: 6,
-  cancelled: 7,
-  abandoned: 7,
+  declared: 7,
+  cancelled: 8,
+  abandoned: 8,
+  failed: 8,
 }
 
 export function paperMembers<E extends ElectionWithCeremony>(
@@ -178,7 +170,7 @@ function jointRolls(
   records: readonly ElectionRecord[],
   sets: RollSets,
 ): Pick<Members, 'rolls' | 'acceptedRoll'> {
-  const { registrars } = records[0]!.draft
+  const registrars = registrarsOf(records[0]!)
   const pendingOf = ({ rolls }: ElectionRecord, key: Uint8Array) =>
     rolls.find((one) => equalBytes(one.registrar, key))
   const joined = (publisher: Uint8Array): SignedRoll => {

@@ -2,6 +2,7 @@
  * Reads certified answers from the network and caches them for the desk's pages. If the network does not
  * respond, the cache returns the last answer that it received. The connection stays open while the desk runs.
  */
+import { electionsOf } from '../../office/changes/scope.ts'
 import { setTimeout as wait } from 'node:timers/promises'
 import {
   type CertifiedElection,
@@ -18,7 +19,7 @@ import {
   validatorPages,
 } from '../../../client/index.ts'
 import { type Refusal, reasonOf, toHex } from '../../../core/base/index.ts'
-import type { ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
+import { type ElectionSummary, type Genesis, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
 import { foundersOf } from '../../office/names.ts'
 import { type Connection, genesisPeers, openClient, withClient } from '../../office/network.ts'
@@ -103,6 +104,11 @@ export class NetworkCache {
   /** Reads a poll, in which several electorates vote on the same questions. */
   poll(id: string): Promise<Reading<CertifiedPoll>> {
     return this.#read(`poll ${id}`, (client) => client.poll(id))
+  }
+
+  /** Reads the electorates of a poll. A corrected copy stands in the place of its original. */
+  electorates(id: string): Promise<Reading<readonly ElectionRecord[]>> {
+    return this.#read(`electorates ${id}`, (client) => electionsOf(client, id))
   }
 
   /** Reads how far a meeting has come. */

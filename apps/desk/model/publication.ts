@@ -3,15 +3,17 @@
  * crash, the desk therefore knows that the draft might already have been published.
  */
 
+import { LEAST_BALLOTS, RELEASE_WITHIN } from '../limits.ts'
+import { applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { asResult } from '../../../client/index.ts'
-import { toHex, utf8 } from '../../../core/base/index.ts'
+import { toHex, utf8, present } from '../../../core/base/index.ts'
 import { type PublicationPlan, planPublication } from '../../office/drafts/plan.ts'
 import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
 import { isFailure } from '../../office/error.ts'
 import type { Session } from '../../office/offices.ts'
 import type { Approved } from '../../office/plan.ts'
 import { readStructured } from '../../office/reading/structured.ts'
-import { accessOf, type DraftContent, papersFile } from '../store/draft.ts'
+import { accessOf, type DraftContent, papersFile, paperAnswer } from '../store/draft.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import type { Desk } from './desk.ts'
 import { lacksEligible } from './draft.ts'
@@ -47,12 +49,24 @@ export async function planDraft(
     draft = { ...draft, eligible: { people: listed.length, weight } }
   }
   const context = { ...(await planContext(desk, draft, folder.path)), listed }
+  if (applies('endings', context.version ?? NEWEST_VERSION) && !journal.isPublishing) draft = withEnding(draft)
   const file = draft.paperHeads
     ? papersFile(draft)
     : { ...draft, ...(draft.electorates && { uuid: undefined }) }
   // Ids are hashes of the content as a command reads it from a file, which turns most numbers into strings.
   const json = readStructured(utf8(JSON.stringify(file)))
   return { draft, plan: json.ok ? await planPublication(json.value, context) : json }
+}
+
+/** Adds the desk's terms for the count, unless the draft has its own. A copy keeps its original's minimum. */
+function withEnding(draft: DraftContent): DraftContent {
+  const paper = paperAnswer(draft)
+  const usual = {
+    paper,
+    releaseWithin: paper ? RELEASE_WITHIN : undefined,
+    leastBallots: draft.corrects === undefined ? LEAST_BALLOTS : undefined,
+  }
+  return { ...present(usual), ...draft }
 }
 
 /** Publishes the plan of `draft`, and waits until it is final. */

@@ -1,7 +1,8 @@
 /** Fetches and recounts public records, and stores them with their reports. */
+import { declarationPage } from '../../office/report/declaration.ts'
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
-import { seriesIdIn } from '../../../core/ledger/index.ts'
+import { seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { auditFailure } from '../../office/audit/verify.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
@@ -19,10 +20,12 @@ interface Recount {
   readonly language: Texts['tag']
   /** The number of calls about check numbers. */
   readonly calls: number | undefined
+  /** The id of the poll with which the election is declared. */
+  readonly poll?: string | undefined
 }
 
 export async function recountElection(
-  { folder, language, calls }: Recount,
+  { folder, language, calls, poll }: Recount,
   connection: Connection,
   reporter: Reporter,
 ): Promise<void> {
@@ -31,6 +34,10 @@ export async function recountElection(
   const kept = await keepRecord(folder.uuid, recordFiles(folder), connection, reporter, language, calls)
   const { chain, board, problem } = kept
   const { record } = chain.records.read
+  if (statusOf(record) === 'declared') {
+    const declaration = await declarationPage(poll ?? folder.uuid, connection, language)
+    await replaceFile(fileIn(folder.path, 'declaration.html'), declaration)
+  }
   await afterwardsFile(folder).change((after) => ({
     ...after,
     record: { state: stateOf(record), ballots: board?.audit.ballots ?? 0, problem, language, calls },

@@ -3,28 +3,24 @@
  * registrar).
  */
 
+import { vacanciesOf } from '../../office/ending/succession.ts'
+import { decisionsOf, hasOpenTie, pollOfMember } from './ending.ts'
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
-import {
-  companionOf,
-  isUpcoming,
-  isVoid,
-  seriesIdIn,
-  type WithCompanion,
-} from '../../../core/ledger/index.ts'
+import { companionOf, isUpcoming, isVoid, seriesIdIn, type WithCompanion, provisionsOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { isYes } from '../../office/drafts/provisions.ts'
 import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { canShowTimesIn, machineTimeZone } from '../../office/local-time.ts'
 import { readTime } from '../../office/reading/times.ts'
-import { isPutAway, isRecounted, placesLeft } from '../store/afterwards.ts'
+import { isPutAway, isRecounted, placesLeft, afterwardsFile } from '../store/afterwards.ts'
 import { attendanceUntil } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
-import { accessOf } from '../store/draft.ts'
+import { accessOf, paperAnswer } from '../store/draft.ts'
 import { ElectionFolder, type Journal } from '../store/election.ts'
 import { countedIn, exchangesWithVoters } from '../store/enrolment.ts'
-import { heldOffices } from '../store/keys.ts'
+import { heldOffices, isRemoved } from '../store/keys.ts'
 import { mailsSent } from '../store/mail.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
@@ -33,7 +29,7 @@ import { readFollowUps } from './follow-ups.ts'
 import { publishedPoll, sentGroups } from './groups.ts'
 import { ownRecord, type Published, recordsOf, resolveElection, singleMember } from './members.ts'
 import { paperStatus } from './paper/status.ts'
-import type { DeskFiles, Situation } from './tasks/task.ts'
+import { type DeskFiles, familyIn, type Situation } from './tasks/task.ts'
 import { settledFiles } from './voters/settled.ts'
 
 /** An election with its files and its certified record. */
@@ -96,23 +92,35 @@ export async function loadElection(
     isPutAway: papers ? (await placesLeft(folder)).length === 0 : await isPutAway(folder),
     paper: await paperStatus(desk, uuid, recordsOf(published)),
     allowsPaper:
-      isYes(draft.votingOnPaper) || journal.votingOnPaper === true || Boolean(journal.letters?.paperPlace),
+      (slowest && provisionsOf(slowest.record).paper) ??
+      (journal.votingOnPaper || Boolean(journal.letters?.paperPlace) || paperAnswer(draft)),
+    printedDeclaration: (await afterwardsFile(folder).read()).printedDeclaration,
     codeSets: Object.keys(journal.codeSets ?? {}),
     ...(await readFollowUps(desk, published)),
     attendance: await attendanceUntil(folder),
   }
   const listed = recordsOf(published).some(isVoid) ? ((await network!.elections()).value ?? []) : []
   const upcoming = await Promise.all(listed.filter(isUpcoming).map((one) => network!.election(one.uuid)))
+  const motions = kind === 'meeting' ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined
+  const pollId = slowest && (await pollOfMember(network!, slowest.record))
+  const electorates = pollId === undefined ? undefined : (await network!.electorates(pollId)).value
+  const family = familyIn({ ...published, motions, electorates })
+  const decisions = slowest && (await decisionsOf(network!))
+  const registrar = keyOf('registrar')
   const situation: Situation = {
     ...published,
     now,
-    motions: kind === 'meeting' ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined,
+    motions,
+    electorates,
+    hasTie: hasOpenTie(family),
+    vacancies: decisions && vacanciesOf(family.all, decisions),
+    isRemoved: registrar && offices.value && isRemoved(offices.value, 'registrar', registrar),
     upcoming: upcoming.flatMap(({ value }) => value?.record ?? []),
     files,
     originalMaker,
     exchanges: exchanges?.map(({ read }) => read) ?? [],
     administrator: keyOf('administrator'),
-    registrar: keyOf('registrar'),
+    registrar,
     nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
   }
   const poll = (draft.electorates ?? draft.paperHeads) && (await publishedPoll(folder, network!))

@@ -1,5 +1,10 @@
 /** All pages of the desk. */
 
+import { retractStrikePage } from './polling/retract.ts'
+import { successorPage } from './ending/successor.ts'
+import { declarationPage, declarationFilePage } from './ending/declaration.ts'
+import { declarePage } from './ending/declare.ts'
+import { releasePage } from './ending/release.ts'
 import { draftLookPage, lookPage } from './appearance/page.ts'
 import { documentPage } from './appearance/shown.ts'
 import { askPage } from './changes/ask.ts'
@@ -95,6 +100,11 @@ export const PAGES: readonly Page[] = [
   evidencePage,
   exchangedPage,
   totalsPage,
+  releasePage,
+  declarePage,
+  declarationPage,
+  declarationFilePage,
+  successorPage,
   resultPage,
   pollResultPage,
   papersResultPage,
@@ -113,6 +123,7 @@ export const PAGES: readonly Page[] = [
   paperPage,
   paperCodesPage,
   strikePage,
+  retractStrikePage,
   paperFilePage,
   attendancePage,
   attendanceFilePage,

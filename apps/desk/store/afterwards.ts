@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { type Figures, recordFigures } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { agreedTotals, closingOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { agreedTotals, closingOf, type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
 import { deletePrivate } from '../../office/voters/forget.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
@@ -33,6 +33,8 @@ const AFTERWARDS = z.looseObject({
   calls: z.int().nonnegative().optional(),
   /** The number of calls that the joint report of several ballot papers states. */
   callsInJointReport: z.int().optional(),
+  /** The time of the latest declaration that the clerk has printed. */
+  printedDeclaration: z.int().optional(),
   /** The day until which the election can be contested. */
   contestUntil: z.iso.date().optional(),
   /** When the clerk put the public files into the town's archive. */
@@ -48,12 +50,13 @@ export function afterwardsFile({ path }: ElectionFolder): JsonFile<Afterwards> {
 
 /**
  * Returns a string that identifies the state of a closed election. The string changes when the result
- * changes, or when the agreed totals of the paper ballots change.
+ * changes or is declared, or when the agreed totals of the paper ballots change.
  */
 export function stateOf(record: ElectionRecord): string {
   const agreed = agreedTotals(record)
-  if (agreed === undefined) return record.phase
-  const state = `${record.phase} ${agreed.ballots}:${agreed.counts.join('|')}`
+  const phase = statusOf(record) === 'declared' ? 'declared' : record.phase
+  if (agreed === undefined) return phase
+  const state = `${phase} ${agreed.ballots}:${agreed.counts.join('|')}`
   if (agreed.details === undefined) return state
   const { weight, invalid, numbers } = agreed.details
   return `${state} ${weight}:${invalid}:${toHex(sha256(JSON.stringify(numbers)))}`

@@ -7,7 +7,7 @@ import { parse } from 'node:path'
 import * as z from 'zod'
 import type { Question } from '../../../core/election/index.ts'
 import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
-import type { PROVISION_FIELDS } from '../../office/drafts/provisions.ts'
+import { isYes, type PROVISION_FIELDS } from '../../office/drafts/provisions.ts'
 import { type RuledQuestions, readRuled } from '../../office/drafts/rules.ts'
 import { wholeIn } from '../../office/drafts/shares.ts'
 import { DESCRIBED } from '../../office/drafts/translations.ts'
@@ -132,6 +132,12 @@ export type Access = (typeof ACCESSES)[number]
 export function accessOf({ exchange }: Pick<DraftContent, 'exchange'>): Access {
   if (exchange === undefined) return 'letters'
   return exchange === false ? 'log-in' : 'hidden'
+}
+
+/** Says whether people can also vote on paper; undefined until the clerk has answered. */
+export function paperAnswer({ paper, votingOnPaper }: TypedFields): boolean | undefined {
+  // Earlier desks wrote `votingOnPaper`, and only for "yes".
+  return paper === undefined ? isYes(votingOnPaper) || undefined : isYes(paper)
 }
 
 const OPTIONAL_TEXT = z.string().exactOptional()

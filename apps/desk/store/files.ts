@@ -43,6 +43,7 @@ const ELECTION_FILES = {
   'attendance.json': 'kept',
   /** The election's details for the letters, its public record, and its reports. */
   'election.*': 'kept',
+  'declaration.html': 'kept',
   'report.html': 'kept',
   'series-report.html': 'kept',
   'afterwards.json': 'kept',

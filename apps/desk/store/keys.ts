@@ -129,6 +129,12 @@ export function nameInNetwork(
   return holders.find((party) => equalBytes(party.publicKey, publicKey))?.name
 }
 
+/** Whether the validators have taken an office from this key. It then signs nothing. */
+export function isRemoved(offices: CertifiedGenesis, office: DeskOffice, publicKey: Uint8Array): boolean {
+  const hasHeld = offices.everyone(office).some((party) => equalBytes(party.publicKey, publicKey))
+  return hasHeld && nameInNetwork(offices, office, publicKey) === undefined
+}
+
 /** Returns the public key with which this desk holds an office, if it does. */
 export async function heldKey(folder: DeskFolder, office: DeskOffice): Promise<Uint8Array | undefined> {
   return (await heldOffices(folder)).find((one) => one.office === office)?.publicKey

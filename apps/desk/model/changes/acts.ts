@@ -1,14 +1,7 @@
 /** Says which changes a clerk can ask for now. */
 
 import { equalBytes } from '../../../../core/base/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  faultOfChange,
-  isRoster,
-  provisionsOf,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, faultOfChange, isRoster, provisionsOf, statusOf, awaitsCount, administratorOf } from '../../../../core/ledger/index.ts'
 import { registrarIndex } from '../../../office/changes/requests.ts'
 import {
   affectedBy,
@@ -18,7 +11,7 @@ import {
   type Scope,
   scopeOf,
 } from '../../../office/changes/scope.ts'
-import type { RequestedChange } from '../../../office/changes/standing.ts'
+import type { AnyRequested } from '../../../office/changes/standing.ts'
 import type { Desk } from '../desk.ts'
 import { recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
@@ -43,8 +36,8 @@ export async function scopeAt({ network }: Desk, election: DeskElection): Promis
 }
 
 /** Returns the act that a registrar's request amounts to; undefined if another page asks for it. */
-export function actOf({ record, request: { change } }: RequestedChange): Act | undefined {
-  const isOnHold = statusOf(record) === 'on-hold'
+export function actOf({ record, request: { change } }: AnyRequested): Act | undefined {
+  const isOnHold = awaitsCount(record)
   if (change.kind === 'close') return isOnHold ? 'count' : 'close'
   if (change.kind === 'move' && isOnHold) return 'reopen'
   if (change.kind === 'move') return change.to < change.from ? 'shorten' : 'move'
@@ -60,17 +53,17 @@ export function subjectsOf(act: Act, scope: Scope, situation: Situation): readon
   if (act === 'correct') return scope.isPoll ? [] : subjectsOf(endingOf(scope, situation), scope, situation)
   const live = affectedBy(kind, scope).filter((record) => isChangeable(record, now))
   if (act === 'draft')
-    return live.every((one) => !one.roll && administrator && equalBytes(one.administrator, administrator))
+    return live.every((one) => !one.roll && administrator && equalBytes(administratorOf(one), administrator))
       ? live
       : []
   const signable = live.filter((one) => registrar && registrarIndex(one, { publicKey: registrar }) >= 0)
   const allows = (record: ElectionRecord): boolean => {
     if (kind === 'cancel') return true
     if (kind === 'withdraw') return standingCandidates([record], false, now).length > 0
-    if ((statusOf(record) === 'on-hold') !== (act === 'reopen' || act === 'count')) return false
+    if (awaitsCount(record) !== (act === 'reopen' || act === 'count')) return false
     if (kind === 'close') return faultOfChange(record, { kind }, now) === undefined
     const { from, to } = closingRange(act, [record], now)
-    return provisionsOf(record).closing !== undefined && from < to
+    return provisionsOf(record).closing !== undefined && from < to && !live.some(({ ending }) => ending?.totals)
   }
   return signable.some(allows) ? signable : []
 }

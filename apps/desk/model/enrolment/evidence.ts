@@ -8,7 +8,7 @@ import { randomUUID } from 'node:crypto'
 import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { calendarTime, fromHex, reasonOf, toHex } from '../../../../core/base/index.ts'
-import { isVoid } from '../../../../core/ledger/index.ts'
+import { isVoid, registrarsOf } from '../../../../core/ledger/index.ts'
 import { moveDurably } from '../../../../node/file-system.ts'
 import { agreeingFiles } from '../../../enrolment/evidence/agreement.ts'
 import { exportTime, isOlder } from '../../../enrolment/evidence/completeness.ts'
@@ -355,7 +355,7 @@ async function keepCount(folder: ElectionFolder, counted: Counted): Promise<Coun
 
 /** Returns the inputs for counting the evidence now. */
 export function expectedOf({ slowest, situation }: DeskElection, voters: StoredList): Expected {
-  const registrars = slowest!.record.draft.registrars.map(toHex)
+  const registrars = registrarsOf(slowest!.record).map(toHex)
   const registrarName = (key: string): string => situation.nameOf(fromHex(key)!)
   const isPublished = enrolledIn(situation).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
   // Include exchanges without voters, because the next file can add voters to them.

@@ -1,11 +1,5 @@
 /** A corrected copy begins without strikes. The clerk decides whether those of its original still hold. */
-import {
-  companionOf,
-  type ElectionRecord,
-  hasCountBegun,
-  isSeriesId,
-  takesStrikes,
-} from '../../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, hasCountBegun, isSeriesId, takesStrikes, applies, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
@@ -21,8 +15,12 @@ export interface Uncopied {
   readonly named: Readonly<Record<string, number>>
 }
 
-export function namedIn({ paper, tickets }: ElectionRecord): number {
-  return (paper?.named ?? 0) + (tickets?.named ?? 0)
+/** Counts the voters whose strike has at least one signature. */
+export function namedIn(record: ElectionRecord): number {
+  const { paper, tickets } = record
+  // From protocol version 5 on, the counters leave out the strikes that can still lapse.
+  const waiting = applies('requests', record) ? undecidedStrikes(record) : 0
+  return (paper?.named ?? 0) + (tickets?.named ?? 0) + waiting
 }
 
 /** Returns the uuids of the corrected copies that take strikes, or have closed. */

@@ -14,7 +14,7 @@ import { waitingIn } from './ticks.ts'
 
 /** Returns the voters who are ticked off here, and whose strike this desk cannot be sure of. */
 export function doubtfulIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
-  return waitingIn({ waiting: [...file.waiting, ...(mayLackStrikes(recordsOf(election)) ? file.sent : [])] })
+  return waitingIn({ waiting: [...file.waiting, ...(mayLackStrikes(recordsOf(election), file.sent.length) ? file.sent : [])] })
 }
 
 /** Returns the doubtful voters who are not struck off. Other registrars may have struck them off. */
@@ -23,7 +23,20 @@ export async function lateIn(
   election: DeskElection,
   file: PaperFile,
 ): Promise<readonly KnownVoter[]> {
-  const doubtful = doubtfulIn(election, file)
+  return notStruck(desk, election, doubtfulIn(election, file))
+}
+
+/** Returns the voters for whom this registrar has signed, and whose strike waits or has lapsed. */
+export async function unfinishedIn(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
+  const { sent } = await paperFileOf(election.folder).read()
+  return notStruck(desk, election, waitingIn({ waiting: sent }))
+}
+
+async function notStruck(
+  desk: Desk,
+  election: DeskElection,
+  doubtful: readonly KnownVoter[],
+): Promise<readonly KnownVoter[]> {
   if (doubtful.length === 0 || !recordsOf(election).some((one) => one.paper ?? one.tickets)) return doubtful
   const { client } = await desk.network!.connection()
   const boxes = await boxesOf(election)

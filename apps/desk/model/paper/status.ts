@@ -2,14 +2,8 @@
  * Says how far striking off has come, for the task list and the page of paper voters. The network certifies
  * only counters, and not who has named whom, so this desk's own ticks decide whose turn it is.
  */
-import {
-  closingOf,
-  companionOf,
-  type ElectionRecord,
-  isVoid,
-  takesStrikes,
-  undecidedStrikes,
-} from '../../../../core/ledger/index.ts'
+import { requestDeadline, requestsOf } from '../../../office/requests/requests.ts'
+import { closingOf, companionOf, type ElectionRecord, isVoid, takesStrikes, undecidedStrikes, applies, isCopy } from '../../../../core/ledger/index.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { paperFileOf } from '../../store/paper.ts'
@@ -21,19 +15,20 @@ import { waitingIn } from './ticks.ts'
  * What must happen next, while voters can be struck off:
  * - `uncopied`: the clerk decides whether the ticks from before a correction still hold.
  * - `unsent`: this registrar signs the ticks.
+ * - `lapsed`: this registrar signs again, because the others have not signed in time.
  * - `unclear`: the clerk looks up the unclear names of a list.
  * - `awaits-me`: this registrar opens another's file.
  * - `awaits-others`: this registrar has signed, and passes the file on.
  * - `lacking`: the clerk ticks off or imports the voters whom others had struck off before a correction.
  */
-export type PaperStep = 'uncopied' | 'unsent' | 'unclear' | 'awaits-me' | 'awaits-others' | 'lacking'
+export type PaperStep = 'uncopied' | 'unsent' | 'lapsed' | 'unclear' | 'awaits-me' | 'awaits-others' | 'lacking'
 
 export interface PaperStatus {
   /** Undefined if nothing is outstanding. After the closing, only `uncopied` and `unclear` remain. */
   readonly step: PaperStep | undefined
   /** At least this many paper voters can still be counted twice. */
   readonly atRisk: number
-  /** The next closing, in milliseconds since 1970. */
+  /** The time by which the next strikes must be signed, in milliseconds since 1970. */
   readonly deadline: number | undefined
   /** Number of voters that are ticked off here, but not signed. */
   readonly waiting: number
@@ -66,9 +61,11 @@ export async function paperStatus(
   const uncopied = Math.max(earlier, ...Object.values(named))
   const gaps = open.map((record) => (file.carried?.[record.draft.uuid] ?? 0) - namedIn(record))
   const lacking = isDismissed ? 0 : Math.max(...gaps)
+  const lapsed = isDismissed ? 0 : lapsedAmong(records, sent)
   const counts: readonly (readonly [PaperStep, number])[] = [
     ['uncopied', uncopied],
     ['unsent', waiting],
+    ['lapsed', lapsed],
     [isAwaited ? 'awaits-me' : 'awaits-others', undecided],
     ['unclear', file.unclear.length],
     ['lacking', lacking],
@@ -78,10 +75,24 @@ export async function paperStatus(
     step: counts.find(([, count]) => count > 0)?.[0],
     // The ticks here can be the same people that another registrar has named.
     atRisk:
-      Math.max(uncopied, lacking, undecided, isAwaited ? waiting : waiting + undecided) ||
+      Math.max(uncopied, lacking, lapsed, undecided, isAwaited ? waiting : waiting + undecided) ||
       file.unclear.length,
-    deadline: Math.min(...open.map((record) => record.course?.heldUntil ?? closingOf(record))),
+    deadline: requestsOf(open, 0).find(({ kind }) => kind === 'strikes')?.deadline ?? requestDeadline('strikes', open),
   }
+}
+
+/** Whether this desk knows of paper voters for whom its registrar has yet to sign. */
+export function isOwnTurn(status: PaperStatus | undefined): boolean {
+  return status?.step !== undefined && ['uncopied', 'unsent', 'lapsed', 'unclear'].includes(status.step)
+}
+
+/** Returns how many of the `sent` strikes have lapsed at least. Only the list of struck-off voters says which. */
+function lapsedAmong(records: readonly ElectionRecord[], sent: number): number {
+  const live = records.filter((one) => !isVoid(one))
+  // A corrected ballot paper starts anew, so its counters say nothing about earlier signatures.
+  const isComparable = records.length === 1 || (live.length === records.length && !records.some(isCopy))
+  if (!isComparable || !live.some((one) => applies('requests', one))) return 0
+  return Math.max(0, sent - live.reduce((sum, one) => sum + namedIn(one), 0))
 }
 
 /** Returns a text that changes whenever a registrar names a further voter, or a paper is corrected. */
@@ -93,10 +104,11 @@ export function countersOf(records: readonly ElectionRecord[]): string {
  * Whether a ballot may still count although this registrar has struck off its voter. A strike needs other
  * registrars, and it misses a ballot paper that has closed or is corrected later.
  */
-export function mayLackStrikes(records: readonly ElectionRecord[]): boolean {
+export function mayLackStrikes(records: readonly ElectionRecord[], sent: number): boolean {
   const live = records.filter((one) => !isVoid(one))
   return (
-    live.some((record) => undecidedStrikes(record) > 0) ||
+    live.some((record) => undecidedStrikes(record) + (record.ending?.unfinishedStrikes ?? 0) > 0) ||
+    lapsedAmong(records, sent) > 0 ||
     new Set(live.map(closingOf)).size > 1 ||
     (records.length > 1 && live.some((record) => companionOf(record).corrects !== undefined))
   )

@@ -1,16 +1,14 @@
 /** Strikes off the voters who are ticked off at this desk. An interrupted run can be repeated. */
 
+import { unfinishedIn } from './late.ts'
+import { type PaperVoter } from '../../../office/voters/paper-voters.ts'
+import { OfficeError } from '../../../office/error.ts'
+import { reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, takesStrikes } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, takesStrikes, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Session } from '../../../office/offices.ts'
 import type { Approved } from '../../../office/plan.ts'
-import {
-  isDraftOfCopy,
-  planStrikes,
-  requireAllStruck,
-  type StrikePlan,
-  signStrikes,
-} from '../../../office/voters/strike.ts'
+import { isDraftOfCopy, planStrikes, requireAllStruck, type StrikePlan, signStrikes, planStrikeRetraction, type Struck } from '../../../office/voters/strike.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type Members, originalsOf, recordsOf } from '../members.ts'
@@ -19,7 +17,7 @@ import { boxesOf } from './boxes.ts'
 import { uncheckedAmong } from './checked.ts'
 import { answered, copiesAmong, uncopiedVoters, undecidedIn } from './copies.ts'
 import { paperPeopleOf } from './people.ts'
-import { struckOff, ticked, waitingIn } from './ticks.ts'
+import { struckOff, ticked, waitingIn, unsigned } from './ticks.ts'
 
 export interface TicksPlan extends StrikePlan {
   readonly ticks: readonly KnownVoter[]
@@ -33,9 +31,14 @@ export function pollingRecord(election: Members): ElectionRecord | undefined {
   return record && isDraftOfCopy(record) ? (recordsOf(election).find(takesStrikes) ?? record) : record
 }
 
+/** Whether the published election rules out paper ballots. */
+export function hasNoPaper({ slowest }: Members): boolean {
+  return slowest !== undefined && provisionsOf(slowest.record).paper === false
+}
+
 /** Whether the clerk can still strike off voters. */
 export function isStrikeable(situation: DeskElection['situation']): boolean {
-  return situation.registrar !== undefined && takesStrikes(pollingRecord(situation))
+  return situation.registrar !== undefined && !hasNoPaper(situation) && takesStrikes(pollingRecord(situation))
 }
 
 /** Plans the strikes; undefined if nobody can be struck off now. */
@@ -45,18 +48,51 @@ export async function planTicks({ network }: Desk, election: DeskElection): Prom
   const ticks = waitingIn(file)
   if (ticks.length === 0 || !isStrikeable(election.situation)) return undefined
   const unchecked = new Set(uncheckedAmong(ticks, await paperPeopleOf(election)))
-  const voters = ticks.map((tick) => ({
-    name: tick.name,
-    label: tick.about,
-    credential: fromHex(tick.credential)!,
-    isCode: tick.code !== undefined,
-    isUnconfirmed: unchecked.has(tick),
-    copies: tick.copies ?? {},
-  }))
+  const voters = ticks.map((tick) => paperVoterOf(tick, unchecked.has(tick)))
   const plan = await planStrikes(await network!.connection(), await boxesOf(election), voters)
   const problems = [...plan.problems]
   if (unchecked.size > 0) problems.push({ code: 'names-unchecked', message: (t) => t.uncheckedNames })
   return { ...plan, problems, ticks, unchecked }
+}
+
+function paperVoterOf(tick: KnownVoter, isUnconfirmed = false): PaperVoter {
+  return {
+    name: tick.name,
+    label: tick.about,
+    credential: fromHex(tick.credential)!,
+    isCode: tick.code !== undefined,
+    isUnconfirmed,
+    copies: tick.copies ?? {},
+  }
+}
+
+/** Plans to take back this registrar's signature under one voter's strike. */
+export async function planUnstriking(desk: Desk, election: DeskElection, voter: KnownVoter): Promise<StrikePlan> {
+  return planStrikeRetraction(await desk.network!.connection(), await boxesOf(election), [paperVoterOf(voter)])
+}
+
+/** Signs the retraction, and forgets the voter's tick. Fails if the strike was made first. */
+export async function signUnstriking(
+  election: DeskElection,
+  voter: KnownVoter,
+  plan: Approved<StrikePlan>,
+  session: Session,
+): Promise<void> {
+  const outcomes = await signStrikes(plan, session)
+  const isMade = ({ record, lists }: Struck, i: number): boolean =>
+    lists === 0 && struckIn(record) > struckIn(plan.records[i]!)
+  if (outcomes.some(isMade)) throw new OfficeError('change-made', 'it is too late: the voter is struck off')
+  await paperFileOf(election.folder).change((before) => unsigned(before, [voter]))
+}
+
+function struckIn(record: ElectionRecord): number {
+  return reconciliationOf(record, 0).struckOff
+}
+
+/** Ticks off again the voters whose strikes are not made, so that the registrar signs them anew. */
+export async function tickAgain(desk: Desk, election: DeskElection): Promise<void> {
+  const voters = await unfinishedIn(desk, election)
+  await paperFileOf(election.folder).change((before) => ticked(unsigned(before, voters), voters))
 }
 
 /** Signs the strikes. A voter who is on no roll stays ticked off. */

@@ -126,3 +126,10 @@ export function withoutSource(file: PaperFile, source: string): PaperFile {
 export function struckOff(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
   return { ...unticked(file, voters.map(tickOf)), sent: joined([...file.sent, ...voters], tickOf) }
 }
+
+/** Forgets this registrar's signatures for these voters, because they have lapsed or are retracted. */
+export function unsigned(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
+  const keyOf = voterKeyAmong(file.sent)
+  const gone = new Set(voters.map(keyOf))
+  return { ...file, sent: file.sent.filter((line) => !gone.has(keyOf(line))) }
+}

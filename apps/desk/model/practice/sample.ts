@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { asResult } from '../../../../client/index.ts'
 import { assert } from '../../../../core/base/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
-import { hasResult, isUnderWay, isVoid, takesBallots } from '../../../../core/ledger/index.ts'
+import { hasResult, isUnderWay, isVoid, takesBallots, awaitsCount } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/random.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { planRequests, signRequests } from '../../../office/changes/requests.ts'
@@ -105,16 +105,16 @@ async function prepareLetters(
   }))
 }
 
-/** Closes a practice election, and resolves when it has a result. */
+/** Closes a practice election. Resolves when it has a result, or when its count waits for the clerk. */
 export function closeAndCount(desk: DeskWithTexts, uuid: string, reporter: Reporter): Promise<void> {
   return signAs(desk, 'registrar', reporter, async (session) => {
     const { client, key, timeoutS } = session
     const { record } = await client.election(uuid)
-    if (isUnderWay(record)) {
+    if (takesBallots(record)) {
       const requests = planRequests([{ record, change: { kind: 'close' } }], desk.texts.practice.title, key)
       await signRequests(session, requests)
     }
-    await client.waitFor(uuid, hasResult, timeoutS * 1000)
+    await client.waitFor(uuid, (now) => hasResult(now) || awaitsCount(now), timeoutS * 1000)
   })
 }
 

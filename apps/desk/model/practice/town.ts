@@ -44,6 +44,7 @@ export async function sampleDraft(texts: Texts, directory: string): Promise<obje
   return {
     name: t.name,
     description: t.description,
+    paper: false,
     questions: [
       { ...questionOf('one', texts.draft, true), question: t.mayor, answers: await Promise.all(answers) },
       { ...questionOf('yes-no', texts.draft, true), question: t.bridge },

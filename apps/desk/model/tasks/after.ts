@@ -1,20 +1,8 @@
 /** The tasks after the vote. */
 
+import { declare, hasTooFewBallots, lacksDeclaration, print, provisional, release } from './ending.ts'
 import { type ElectionWithCeremony, missingForTickets, missingNames } from '../../../../client/index.ts'
-import {
-  agreedTotals,
-  allTrustees,
-  awaitsValidators,
-  closingOf,
-  type ElectionRecord,
-  hasCountBegun,
-  hasResult,
-  isRoster,
-  isVoid,
-  missingDecryptions,
-  statusOf,
-  votersOnPaper,
-} from '../../../../core/ledger/index.ts'
+import { agreedTotals, allTrustees, awaitsValidators, closingOf, type ElectionRecord, hasCountBegun, hasResult, isRoster, isVoid, missingDecryptions, statusOf, votersOnPaper, applies, awaitsCount, lacksTotals, provisionsOf } from '../../../../core/ledger/index.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { recordsOf } from '../members.ts'
 import {
@@ -37,31 +25,38 @@ export function areTotalsDue(record: ElectionRecord, { files }: Situation): bool
   // Count only the voters whom enough registrars have struck off, and the voters who are ticked off at this
   // desk. One registrar's claim alone must not make the result look incomplete at other desks.
   const hasOwnVoters = (files.paper?.waiting ?? 0) + (files.paper?.sent ?? 0) > 0
-  return votersOnPaper(record) > 0 || (record.paper !== undefined && hasOwnVoters)
+  return provisionsOf(record).paper === true || votersOnPaper(record) > 0 || (record.paper !== undefined && hasOwnVoters)
 }
 
-/**
- * The task of reporting the totals of the paper ballots. It exists only if someone voted on paper, or if a
- * registrar has already reported totals.
- */
+/** The task of reporting the totals of the paper ballots. It exists if the draft or a registrar speaks of any. */
 const totals: Rule = (situation) => {
   const requests = requestsIn(situation, 'totals')
-  if (requests.length > 0) return signing('totals', requests, situation)
+  // Agreed totals would rule out the reopening that too few ballots call for.
+  const ready = requests.filter(({ record, waiting }) => waiting || !hasTooFewBallots(record))
+  if (ready.length > 0) return signing('totals', ready, situation)
+  if (requests.length > 0) return blocked('totals', 'too-few')
   const due = recordsOf(situation).filter(
     (one) => !isVoid(one) && (areTotalsDue(one, situation) || agreedTotals(one)),
   )
   if (due.length === 0) return undefined
-  if (due.some((one) => hasCountBegun(one) && !agreedTotals(one))) return todo('totals')
-  return due.every(hasCountBegun) ? done('totals') : blocked('totals', 'not-closed')
+  const missing = due.filter((one) => !agreedTotals(one) && statusOf(one) !== 'declared')
+  if (missing.some(hasCountBegun)) return todo('totals')
+  if (missing.length === 0) return done('totals')
+  return blocked('totals', missing.every(({ ending }) => ending?.awaits === 'voting') ? 'others-vote' : 'not-closed')
 }
 
-const result: Rule = ({ slowest, files }) => {
+const result: Rule = (situation) => {
+  const { slowest, files } = situation
   if (slowest === undefined) return blocked('result', 'not-closed')
   const { record } = slowest
   if (isRoster(record)) return undefined
-  if (hasResult(record)) return files.isRecounted ? done('result') : todo('result')
+  if (hasResult(record)) {
+    if (applies('endings', record) && statusOf(record) !== 'declared') return blocked('result', 'not-declared')
+    // An older result stays in reach while it lacks its paper totals.
+    return files.isRecounted ? done('result') : { ...todo('result'), isOptional: lacksTotals(record) }
+  }
   if (isVoid(record)) return blocked('result', 'abandoned')
-  if (statusOf(record) === 'on-hold') return blocked('result', 'held')
+  if (awaitsCount(record)) return blocked('result', 'held')
   if (!hasCountBegun(record)) return blocked('result', 'not-closed')
   return { id: 'result', state: 'awaited', awaited: awaitedForResult(slowest) }
 }
@@ -87,9 +82,13 @@ const putAway: Rule = (situation) => {
   if (!files.hasDraft && !isRegistrar(situation)) return undefined
   const record = slowest?.record
   if (record === undefined || !hasCountBegun(record)) return blocked('put-away', 'not-closed')
-  // The voters' data must be deleted even if the trustees never decrypt the result. So wait for the result
-  // only until `CONTEST_MS` after voting closes.
-  if (!hasResult(record) && now < closingOf(record) + CONTEST_MS) return blocked('put-away', 'no-result')
+  // The voters' data must be deleted even if the result never becomes final. So wait for that only until
+  // `CONTEST_MS` after voting closes.
+  if (now < closingOf(record) + CONTEST_MS) {
+    if (!hasResult(record)) return blocked('put-away', 'no-result')
+    if (recordsOf(situation).some((one) => !isVoid(one) && lacksTotals(one))) return blocked('put-away', 'no-totals')
+    if (lacksDeclaration(situation)) return blocked('put-away', 'not-declared')
+  }
   return files.isPutAway === true ? done('put-away') : todo('put-away')
 }
 
@@ -99,4 +98,4 @@ const attendance: Rule = ({ files, now }) => {
   return now >= Date.parse(files.attendance) ? todo('attendance') : { id: 'attendance', state: 'awaited' }
 }
 
-export const AFTER: readonly Rule[] = [totals, result, putAway, attendance]
+export const AFTER: readonly Rule[] = [totals, release, provisional, declare, print, result, putAway, attendance]

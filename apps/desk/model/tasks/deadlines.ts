@@ -1,4 +1,5 @@
 /** The deadlines of tasks. Those of signatures come from the model of requests. */
+import { reopeningUntil } from './during.ts'
 import { closingOf, type ElectionRecord, isVoid, openingOf } from '../../../../core/ledger/index.ts'
 import { requestDeadline } from '../../../office/requests/requests.ts'
 import { recordsOf } from '../members.ts'
@@ -56,7 +57,9 @@ export function deadlineOf(
     case 'tell-voters':
       return next('plain', ...records.map(closingOf))
     case 'hold':
-      return next('plain', ...records.map(({ course }) => course?.reopenUntil))
+      return next('plain', ...records.map(reopeningUntil))
+    case 'too-few':
+      return next('plain', ...records.map(({ course }) => course?.heldUntil))
     case 'attendance':
       return next('day', Date.parse(files.attendance ?? ''))
     default:

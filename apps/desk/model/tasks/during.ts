@@ -1,12 +1,6 @@
 /** The tasks while people vote. */
-import {
-  hasCountBegun,
-  isDraft,
-  isUnderWay,
-  isVoid,
-  statusOf,
-  takesBallots,
-} from '../../../../core/ledger/index.ts'
+import { hasTooFewBallots } from './ending.ts'
+import { hasCountBegun, isDraft, isUnderWay, isVoid, statusOf, takesBallots, awaitsCount, closingOf, type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits, isReturnKeyDue } from './digits.ts'
@@ -18,14 +12,27 @@ const voting: Rule = (situation) => {
   if (hasCountBegun(slowest.record)) return done('voting')
   if (isDraft(slowest.record))
     return blocked('voting', isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready')
+  if (statusOf(slowest.record) === 'closed') return done('voting')
   if (statusOf(slowest.record) === 'on-hold') return { id: 'voting', state: 'awaited', obstacle: 'held' }
   return { id: 'voting', state: takesBallots(slowest.record) ? 'running' : 'awaited' }
 }
 
+/** The task of deciding on a reopening: after a standstill over the closing, or with too few ballots. */
 const hold: Rule = (situation) => {
-  const record = situation.slowest?.record
-  if (record === undefined || statusOf(record) !== 'on-hold' || !isRegistrar(situation)) return undefined
-  return situation.now < (record.course?.reopenUntil ?? 0) ? todo('hold') : undefined
+  const closed = recordsOf(situation).filter(awaitsCount)
+  if (!isRegistrar(situation)) return undefined
+  if (closed.some(hasTooFewBallots)) return todo('too-few')
+  return closed.some((one) => situation.now < reopeningUntil(one)) ? todo('hold') : undefined
+}
+
+/** Returns the time until which a standstill over the closing calls for a decision; 0 if none does. */
+export function reopeningUntil(record: ElectionRecord): number {
+  const { course, changes, ending } = record
+  if (ending === undefined) return course?.reopenUntil ?? 0
+  const closing = closingOf(record)
+  const hasLostTime = changes?.standstills.some(({ from, to }) => from < closing && closing <= to)
+  if (!hasLostTime || ending.totals || ending.release) return 0
+  return Math.min(ending.calmAt ?? 0, provisionsOf(record).closing?.latest ?? 0)
 }
 
 /** The task of striking off the people who vote on paper. It is optional while the desk knows of none. */
@@ -37,10 +44,12 @@ const paper: Rule = (situation) => {
   if (hasCountBegun(slowest!.record)) {
     if (step !== undefined) return todo('paper')
     if (unsent + sent === 0) return undefined
-    return isChecked || (unsent === 0 && !mayLackStrikes(records)) ? done('paper') : todo('paper')
+    return isChecked || (unsent === 0 && !mayLackStrikes(records, sent)) ? done('paper') : todo('paper')
   }
   if (step === undefined) {
-    if (!files.allowsPaper) return { ...todo('paper'), isOptional: true }
+    if (files.allowsPaper === false) return undefined
+    // After the closing, the next step is the count, unless the clerk has further voters to tick off.
+    if (!files.allowsPaper || statusOf(slowest!.record) === 'closed') return { ...todo('paper'), isOptional: true }
     return records.some(isUnderWay) ? todo('paper') : { id: 'paper', state: 'awaited' }
   }
   const [request] = requestsIn(situation, 'strikes')

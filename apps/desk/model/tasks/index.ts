@@ -4,6 +4,7 @@
  * desk, even after an interruption.
  */
 
+import { successor } from './ending.ts'
 import { isRoster, isVoid } from '../../../../core/ledger/index.ts'
 import { AFTER } from './after.ts'
 import { BEFORE } from './before.ts'
@@ -11,7 +12,7 @@ import { deadlineOf } from './deadlines.ts'
 import { DURING } from './during.ts'
 import { MAIL_BEFORE, MAIL_DURING } from './mail.ts'
 import { requestTasks } from './requests.ts'
-import { blocked, type Rule, requestsIn, type Situation, signing, type Task, todo } from './task.ts'
+import { blocked, type Rule, requestsIn, type Situation, signing, type Task, todo, type TaskId } from './task.ts'
 
 export {
   foreignRolls,
@@ -21,6 +22,13 @@ export {
   mayReplaceRoll,
 } from './before.ts'
 export type { DeskFiles, Obstacle, Situation, Task, TaskId } from './task.ts'
+
+/** The tasks that interrupt the course of an election. */
+const URGENT: readonly TaskId[] = ['successor', 'requests', 'finish-move', 'hold', 'too-few']
+/** The tasks that remain if an election has ended without a result, as the roster of each meeting does. */
+const AFTER_THE_END: readonly TaskId[] = ['successor', 'release', 'lot', 'declare-all', 'declaration']
+/** The tasks that remain for a registrar whose key is removed. */
+const WITHOUT_KEY: readonly TaskId[] = ['put-away', 'attendance']
 
 const meeting: Rule = (situation) => {
   if (situation.acceptedRoll === undefined) return blocked('meeting', 'not-ready')
@@ -33,7 +41,7 @@ export function tasksOf(situation: Situation): readonly Task[] {
   const isMeeting = situation.slowest !== undefined && isRoster(situation.slowest.record)
   const parts = {
     before: [...BEFORE, ...MAIL_BEFORE],
-    during: isMeeting ? [requestTasks, meeting] : [requestTasks, ...DURING, ...MAIL_DURING],
+    during: [successor, requestTasks, ...(isMeeting ? [meeting] : [...DURING, ...MAIL_DURING])],
     after: AFTER,
   } as const
   return (['before', 'during', 'after'] as const).flatMap((part) =>
@@ -46,14 +54,17 @@ export function tasksOf(situation: Situation): readonly Task[] {
  * deadlines. Then come the follow-ups, the clerk's next step, and other signatures.
  */
 export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(situation)): readonly Task[] {
-  const open = tasks.filter((one) => (one.state === 'todo' ? !one.isOptional : one.awaited && one.request))
+  const open = tasks
+    .filter((one) => (one.state === 'todo' ? !one.isOptional : one.awaited && one.request))
+    .filter(({ id }) => !situation.isRemoved || WITHOUT_KEY.includes(id))
   const followUps = open.filter(({ request }) => request?.missing === 0)
-  if (isVoid(situation.slowest?.record)) return followUps
+  if (isVoid(situation.slowest?.record))
+    return open.filter((task) => followUps.includes(task) || AFTER_THE_END.includes(task.id))
   const timeOf = (task: Task): number => deadlineOf(task, situation)?.at ?? 0
   const urgent = open
     .filter(
       ({ id }) =>
-        ['requests', 'finish-move', 'hold'].includes(id) || (id === 'paper' && situation.files.paper?.step),
+        URGENT.includes(id) || (id === 'paper' && situation.files.paper?.step),
     )
     .sort((a, b) => timeOf(a) - timeOf(b))
   const others = open.filter((task) => !urgent.includes(task) && !followUps.includes(task))

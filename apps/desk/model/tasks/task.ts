@@ -3,9 +3,11 @@
  * situation.
  */
 
+import { type VacantSeat } from '../../../office/ending/succession.ts'
+import { type Family } from '../../../office/changes/scope.ts'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, seatOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import {
   awaits,
@@ -55,8 +57,10 @@ export interface DeskFiles {
   /** The sent e-mails; undefined if there are none. */
   readonly mails?: MailsSent | undefined
   readonly paper?: PaperStatus
-  /** Whether this desk's draft says that people can also vote on paper. */
-  readonly allowsPaper?: boolean
+  /** Whether people can also vote on paper; undefined if neither the election nor this desk says so. */
+  readonly allowsPaper?: boolean | undefined
+  /** The time of the latest declaration that the clerk has printed. */
+  readonly printedDeclaration?: number | undefined
   /** For each election's uuid, the ids of the requests whose follow-up is done. */
   readonly followedUp?: Readonly<Record<string, readonly string[]>>
   /** The acts of a copy's originals whose spare letters are still the voters' codes. */
@@ -77,6 +81,14 @@ export interface Situation extends Members {
   readonly exchanges?: readonly ElectionWithCeremony[]
   /** The motions, if the election is the roster of a meeting. */
   readonly motions?: readonly ElectionWithCeremony[] | undefined
+  /** All electorates, if the election belongs to a poll that is released and declared as a whole. */
+  readonly electorates?: readonly ElectionRecord[] | undefined
+  /** Whether a provisional result has a tie that only a lot can decide. */
+  readonly hasTie?: boolean
+  /** The seats whose holders the validators have removed. */
+  readonly vacancies?: readonly VacantSeat[] | undefined
+  /** Whether the validators have removed this desk's registrar. */
+  readonly isRemoved?: boolean | undefined
   /** If a member is cancelled: the network's upcoming elections, which can include its corrected copy. */
   readonly upcoming?: readonly ElectionRecord[]
   readonly files: DeskFiles
@@ -147,7 +159,14 @@ export function hasOwnKey(situation: Situation, keys: readonly Uint8Array[] = []
  */
 export function isRegistrar({ slowest, registrar }: Situation): boolean {
   if (registrar === undefined) return false
-  return slowest?.record.draft.registrars.some((one) => equalBytes(one, registrar)) ?? true
+  return slowest === undefined || seatOf(slowest.record, registrar) >= 0
+}
+
+/** Returns the elections that are released and declared together, as this desk has last read them. */
+export function familyIn(situation: Members & Pick<Situation, 'motions' | 'electorates'>): Family {
+  const { electorates, motions = [] } = situation
+  const all = electorates ?? [...recordsOf(situation), ...motions.map(({ record }) => record)]
+  return { all, isPoll: electorates !== undefined }
 }
 
 /** Returns all requests, or those of one kind that lack signatures. */
@@ -161,7 +180,7 @@ export function requestsIn(situation: Situation, kind?: RequestKind): readonly S
 
 /** Returns the task of signing `requests`. Once this clerk has signed them all, it waits for the others. */
 export function signing(id: TaskId, requests: readonly SignatureRequest[], situation: Situation): TaskStatus {
-  const own = requests.find((one) => awaits(one, situation.registrar))
+  const own = requests.find((one) => !situation.isRemoved && awaits(one, situation.registrar))
   if (own !== undefined) return { ...todo(id), request: own }
   return requests[0] === undefined ? done(id) : waiting(id, requests[0], situation)
 }

@@ -1,5 +1,5 @@
 /** Says which registrar makes an election's voting codes, so that all desks agree. */
-import { provisionsOf } from '../../../../core/ledger/index.ts'
+import { provisionsOf, printerOf, presentDraft } from '../../../../core/ledger/index.ts'
 import type { Situation } from '../tasks/task.ts'
 
 /**
@@ -8,8 +8,8 @@ import type { Situation } from '../tasks/task.ts'
  */
 export function makerOf({ slowest, rolls, originalMaker }: Situation): Uint8Array | undefined {
   if (slowest === undefined) return undefined
-  const { draft } = slowest.record
+  const printer = printerOf(presentDraft(slowest.record))
   // Only the first registrar can publish the return key, whose secret lies with the codes.
-  if (provisionsOf(slowest.record).returnCodes) return draft.registrars[0]
-  return rolls[0]?.publisher ?? originalMaker ?? draft.registrars[0]
+  if (provisionsOf(slowest.record).returnCodes) return printer
+  return rolls[0]?.publisher ?? originalMaker ?? printer
 }

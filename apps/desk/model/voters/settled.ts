@@ -3,7 +3,7 @@
  * corrected copy from its original. Reading derives both; before a form is handled, they are written down.
  */
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { companionOf, isDraft, membershipOf } from '../../../../core/ledger/index.ts'
+import { companionOf, isDraft, membershipOf, registrarsOf } from '../../../../core/ledger/index.ts'
 import { ElectionFolder, type Journal } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
 import { ownRecord, type Published } from '../members.ts'
@@ -24,7 +24,7 @@ export async function settledFiles(desk: Desk, election: Published, writes: bool
   const corrects = record && isDraft(record) && companionOf(record).corrects
   const original = corrects ? (await desk.network!.election(corrects)).value?.record : undefined
   if (original === undefined) return own
-  const originalMaker = record!.draft.registrars.find(
+  const originalMaker = registrarsOf(record!).find(
     (key) => original.roll && equalBytes(key, original.roll.registrar),
   )
   const paper = membershipOf(original)

@@ -2,7 +2,7 @@
 
 import { withdrawnName } from '../../../../client/changes/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import { type ElectionRecord, membershipOf, statusOf, withdrawalsOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, membershipOf, statusOf, withdrawalsOf, applies, administratorOf } from '../../../../core/ledger/index.ts'
 import { electoratesWith } from '../../../office/changes/scope.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/drafts/copy.ts'
 import type { Html } from '../../../office/html.ts'
@@ -50,8 +50,10 @@ async function correctionOf(
   const { administrator } = situation
   const record = ownRecord(election)
   if (!record?.safeguards || whyUncorrectable(record) !== undefined) return undefined
-  if (administrator === undefined || !equalBytes(administrator, record.administrator)) return undefined
-  if (await electoratesWith((await request.network!.connection()).client, uuid)) return undefined
+  if (administrator === undefined || !equalBytes(administrator, administratorOf(record))) return undefined
+  // Only from protocol version 5 on does the copy of an electorate take its place in the poll.
+  const { client } = await request.network!.connection()
+  if (!applies('endings', record) && (await electoratesWith(client, uuid))) return undefined
   const copy = copyOf(record, (await surroundingsOf(request)).genesis)
   // The desk's own draft also says how voters get access, but leaves the officers to the network's defaults.
   const officers = Object.fromEntries(OFFICERS.map((key) => [key, copy[key]]))
@@ -62,7 +64,7 @@ async function correctionOf(
   )
 }
 
-/** Draws the ways on from an election that is cancelled or abandoned. */
+/** Draws the ways on from an election that is cancelled, abandoned or failed. */
 export async function copyHtml(
   request: PageRequest,
   election: DeskElection,
@@ -84,7 +86,7 @@ export async function copyHtml(
       withdrawn.map((name) => paragraph(lineHtml(t.copyWithdrawn({ name })))),
     letters,
     mayCopy &&
-      electionForm('copy', uuid, [begun ? hidden('copy', begun) : newId('copy'), actions(button(t.copy))]),
+      electionForm('copy', uuid, [begun ? hidden('copy', begun) : newId('copy'), actions(button(statusOf(record) === 'failed' ? request.texts.ending.again : t.copy))]),
     !situation.files.hasDraft && draftLinks(request.texts, uuid, record),
     situation.files.hasDraft && [
       letters && !hasDigits(situation) && paragraph(t.againStory),

@@ -1,4 +1,8 @@
 /** The page "Change plans": the waiting requests, the changes that are possible, and those that were made. */
+import { hasTooFewBallots } from '../../model/tasks/ending.ts'
+import { type CertifiedGenesis } from '../../../../client/index.ts'
+import { registrarNames } from '../../../office/changes/standing.ts'
+import { requestsOf } from '../../../office/requests/requests.ts'
 import { type ChangeWords, courseLines, madeText, standstillLines } from '../../../../client/changes/index.ts'
 import { type ElectionRecord, isVoid, madeChanges } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/html.ts'
@@ -33,17 +37,20 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
     .map((act) => link(linkTo('change', { election: uuid, act }), t.acts[act]))
   if (isRegistrar(situation) && scope.own.some(takesVoterChanges))
     offers.unshift(link(linkTo('spares', { election: uuid }), texts.spares.title))
+  if (requestsOf(scope.own, now).some(({ kind }) => kind === 'release') && isRegistrar(situation))
+    offers.push(link(linkTo('release', { election: uuid }), texts.elections.tasks.release))
+  const offices = await request.network!.knownOffices()
   const history = scope.all
     .filter((one) => madeChanges(one).length > 0)
     .map((one) => [
       scope.all.length > 1 && paragraph(userText(one.draft.name)),
-      historyHtml(request, election, one, words),
+      historyHtml(request, offices, one, words),
     ])
   const standstills = standstillLines(record, words)
   return {
     title: t.title,
     body: [
-      await courseHtml(request, record),
+      await courseHtml(request, scope.own.find(hasTooFewBallots) ?? record),
       requests.length > 0 && [heading(t.requests), requests],
       offers.length > 0 && [heading(t.offers), list(offers, 'tasks')],
       isVoid(record)
@@ -55,7 +62,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
   }
 }
 
-/** Says whether an election is cancelled, has another closing, or is on hold. */
+/** Says whether an election is cancelled, has failed, has another closing, or why its count waits. */
 export async function courseHtml({ texts }: PageRequest, record: ElectionRecord): Promise<Html> {
   const lines = courseLines(record, await changeWords(texts, record))
   return stack(lines.map((line) => paragraph(lineHtml(line))))
@@ -63,12 +70,12 @@ export async function courseHtml({ texts }: PageRequest, record: ElectionRecord)
 
 function historyHtml(
   { texts }: PageRequest,
-  { situation }: DeskElection,
+  offices: CertifiedGenesis,
   record: ElectionRecord,
   words: ChangeWords,
 ): Html {
   const rows = madeChanges(record).map((made) => {
-    const names = words.format.names(made.signers.map((i) => situation.nameOf(record.draft.registrars[i]!)))
+    const names = words.format.names(registrarNames(record, made.signers, offices, made.time))
     const line = lineHtml(madeText(made, record.draft, words))
     return names === '' ? line : withDetailBelow(line, `${texts.signing.signed}: ${names}`)
   })

@@ -1,19 +1,15 @@
 /** The requests that lack signatures, and the page on which a registrar signs one or retracts. */
 
+import { problemHtml } from '../frame/problem.ts'
+import { isFailure } from '../../../office/error.ts'
+import { familyAt } from '../../model/ending.ts'
 import { type ChangeWords, changeText } from '../../../../client/changes/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
-import { isVoterChange } from '../../../../core/ledger/index.ts'
-import { planCosigning, planRetraction } from '../../../office/changes/plan.ts'
+import { isVoterChange, registrarsOf, isPlanChange } from '../../../../core/ledger/index.ts'
+import { planCosigning, planRetraction, type AnyPlan } from '../../../office/changes/plan.ts'
 import { registrarIndex } from '../../../office/changes/requests.ts'
-import type { Scope } from '../../../office/changes/scope.ts'
-import {
-  awaitedBy,
-  type ChangeStatus,
-  dormantRequests,
-  lapsesAt,
-  requestId,
-  waitingRequests,
-} from '../../../office/changes/standing.ts'
+import type { Family } from '../../../office/changes/scope.ts'
+import { awaitedBy, type AnyStatus, dormantRequests, lapsesAt, requestId, waitingRequests, idOf, waitingActs } from '../../../office/changes/standing.ts'
 import { type Html, html, listed } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/report/custody.ts'
 import { scopeAt } from '../../model/changes/acts.ts'
@@ -29,6 +25,9 @@ import { toMeeting } from '../meeting/entries.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { changeSigningPage } from './signing.ts'
 
+/** The acts whose figures only a page of their own can show. */
+const PAGE_OF_ACT = { totals: 'totals', release: 'release', declare: 'declare', succeed: 'successor' } as const
+
 export const requestPage: Page = electionPage({
   path: 'request',
   show: answer,
@@ -38,16 +37,16 @@ export const requestPage: Page = electionPage({
 })
 
 /** Returns each signed request by its id, with its state in every election that has it. */
-export function requestsIn({ all }: Scope, now: number): ReadonlyMap<string, readonly ChangeStatus[]> {
-  return groupBy([...waitingRequests(all, now), ...dormantRequests(all)], ({ request }) => requestId(request))
+export function requestsIn({ all }: Family, now: number): ReadonlyMap<string, readonly AnyStatus[]> {
+  return groupBy([...waitingActs(all, now), ...dormantRequests(all)], idOf)
 }
 
 /** Returns the elections in which this clerk can sign a request, or retract from it. */
 function openTo(
   does: 'sign' | 'retract',
-  outcomes: readonly ChangeStatus[],
+  outcomes: readonly AnyStatus[],
   { registrar }: Situation,
-): readonly ChangeStatus[] {
+): readonly AnyStatus[] {
   return outcomes.filter((one) => {
     const own = registrar === undefined ? -1 : registrarIndex(one.record, { publicKey: registrar })
     return (does === 'sign' ? awaitedBy(one) : one.signers).includes(own)
@@ -59,21 +58,21 @@ export function requestHtml(
   { texts }: PageRequest,
   { uuid, name, situation }: DeskElection,
   words: ChangeWords,
-  outcomes: readonly ChangeStatus[],
+  outcomes: readonly AnyStatus[],
 ): Html {
   const t = texts.plans
   const { askThem, awaits } = texts.elections
   const { record, request: asked, signers, missing } = outcomes[0]!
-  const id = requestId(asked)
+  const id = idOf(outcomes[0]!)
   const namesOf = (some: readonly number[]): string =>
-    words.format.names(some.map((i) => situation.nameOf(record.draft.registrars[i]!)))
+    words.format.names(some.map((i) => situation.nameOf(registrarsOf(record)[i]!)))
   const awaited = awaitedBy(outcomes[0]!)
   const until = formatOf(texts).time(lapsesAt(outcomes[0]!))
   const waiting = { names: namesOf(awaited), needed: missing, isSome: missing < awaited.length, until }
   const to = (does: string): string => linkTo('request', { election: uuid, request: id, does })
   return sheet([
     subheading(lineHtml(changeText(asked.change, record.draft, words))),
-    paragraph(lineHtml(words.changes.reason({ reason: words.name(asked.reason) }))),
+    asked.reason !== '' && paragraph(lineHtml(words.changes.reason({ reason: words.name(asked.reason) }))),
     paragraph(html`${t.appliesTo}: ${listed(outcomes.map((one) => one.record.draft.name))}`),
     paragraph(html`${texts.signing.signed}: ${namesOf(signers)}`),
     remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
@@ -91,22 +90,27 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const t = texts.plans
   const id = form?.text('request') ?? query.request ?? ''
   const does = (form?.text('does') ?? query.does) === 'sign' ? 'sign' : 'retract'
-  const scope = await scopeAt(request, election)
-  const signings = openTo(does, requestsIn(scope, now).get(id) ?? [], situation)
+  const family = await familyAt(request, election)
+  const signings = openTo(does, requestsIn(family, now).get(id) ?? [], situation)
   const common = { title: t[does], back: [linkTo('changes', { election: uuid }), t.title] as const }
   if (signings.length === 0) return { ...common, body: paragraph(t.gone) }
   const { record, request: asked } = signings[0]!
   const { change } = asked
+  if (does === 'sign' && !isPlanChange(change))
+    return { goTo: linkTo(PAGE_OF_ACT[change.kind], { election: change.kind === 'totals' ? record.draft.uuid : uuid }) }
   // Only the page for spare codes can show which person a request is about.
   if (does === 'sign' && isVoterChange(change))
     return { goTo: linkTo('spares', { election: await votersHomeOf(request, record), request: id }) }
   // Only the meeting's page checks that a motion's codes are still valid.
   const meeting = does === 'sign' && change.kind === 'open' && toMeeting(record)
   if (meeting) return meeting
-  const records = signings.map((one) => one.record)
-  const plan = (does === 'sign' ? planCosigning : planRetraction)(records, id, {
-    publicKey: situation.registrar!,
-  })
+  let plan: AnyPlan
+  try {
+    plan = (does === 'sign' ? planCosigning : planRetraction)(family.all, id, { publicKey: situation.registrar! })
+  } catch (error) {
+    if (isFailure(error, 'change-invalid')) return { ...common, body: problemHtml(texts, error) }
+    throw error
+  }
   const signing = { plan, path: 'request', fields: { request: id, does } }
   return changeSigningPage(
     request,

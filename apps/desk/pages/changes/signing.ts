@@ -1,12 +1,12 @@
-/** Shows any change on the signing page. */
+/** Shows any change, or the retraction from any request, on the signing page. */
 
 import { changeText } from '../../../../client/changes/index.ts'
-import { type ChangePlan, requireInTime, signChange } from '../../../office/changes/plan.ts'
+import { type AnyPlan, requireInTime, signChange } from '../../../office/changes/plan.ts'
 import { isChangeable } from '../../../office/changes/scope.ts'
 import { lapsesAt, outcomeOf, type RequestedChange, retractorsOf } from '../../../office/changes/standing.ts'
 import { listed, userText } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/report/custody.ts'
-import { type Signatures, signaturesOf } from '../../../office/requests/signatures.ts'
+import { type Signatures, signaturesOf, signaturesUnder } from '../../../office/requests/signatures.ts'
 import { actOf, scopeAt } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import type { Form } from '../forms.ts'
@@ -15,7 +15,7 @@ import { type Signing, signingPage } from '../frame/signing.ts'
 import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
 import { changeWords } from './parts.ts'
 
-type ChangeSigning = Pick<Signing<ChangePlan>, 'plan' | 'path' | 'fields' | 'more'> & {
+type ChangeSigning = Pick<Signing<AnyPlan>, 'plan' | 'path' | 'fields' | 'more'> & {
   /** Stands in for the public name of the change. */
   readonly about?: Content
   readonly note?: Content
@@ -43,7 +43,7 @@ export async function changeSigningPage(
   )
   const next = linkTo(path === 'spares' ? path : 'changes', { election: election.uuid })
   const button = isRetraction ? t.retract : t.sign
-  const page: Signing<ChangePlan> = {
+  const page: Signing<AnyPlan> = {
     ...signing,
     title: act === undefined ? button : t.acts[act],
     back: [next, path === 'spares' ? texts.spares.title : t.title],
@@ -51,14 +51,14 @@ export async function changeSigningPage(
       about ?? (act !== 'draft' && [...new Set(names)].map((name) => lead(lineHtml(name)))),
       act && paragraph(t.effects[act === 'shorten' ? 'move' : act]),
       facts([
-        [t.reason, userText(first.request.reason)],
+        first.request.reason !== '' && [t.reason, userText(first.request.reason)],
         live.length > 1 && [t.appliesTo, listed(records.map(({ draft }) => draft.name))],
         act !== undefined && act !== 'draft' && [t.voted, listed(turnouts)],
       ]),
       act && records.length < live.length && paragraph(t.someParts),
       note,
     ],
-    signatures: plan.act === 'change' ? signaturesUnder(plan.requests) : undefined,
+    signatures: plan.act === 'change' ? signaturesUnder(plan.requests, now) : undefined,
     canBeUndone: isRetraction,
     button,
     fields: { ...fields, election: election.uuid },
@@ -66,12 +66,4 @@ export async function changeSigningPage(
     next,
   }
   return signingPage(request, page, form)
-}
-
-/** Returns the signatures of the request that lacks the fewest, because that one becomes final first. */
-function signaturesUnder(requests: readonly RequestedChange[]): Signatures {
-  const nearest = requests.map((one) => outcomeOf(one)).sort((a, b) => a.missing - b.missing)[0]!
-  const { record, signers } = nearest
-  const { awaited } = signaturesOf(record, [...signers, ...retractorsOf(nearest)])
-  return { ...signaturesOf(record, signers, Math.min(...requests.map(lapsesAt))), awaited }
 }

@@ -25,6 +25,7 @@ const NAMES: Readonly<Record<string, string>> = {
   paperHeads: 'paper',
   electorates: 'groups',
   exchange: 'access',
+  votingOnPaper: 'paper',
   weight: 'eligible-weight',
   translations: 'drop-translations',
 }

@@ -10,11 +10,11 @@ import type { Html } from '../../../office/html.ts'
 import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
 import { suggestedFor } from '../../model/draft-editing.ts'
 import { surroundingsOf } from '../../model/surroundings.ts'
-import { type DraftContent, storedNumber, textIn } from '../../store/draft.ts'
+import { type DraftContent, storedNumber, textIn, paperAnswer } from '../../store/draft.ts'
 import { heldKey } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
 import { block, type Content, heading, list, paragraph, remark } from '../frame/components.ts'
-import { COUNT, checkbox, errorAt, field, foldedFields, type Select, selectField } from '../frame/fields.ts'
+import { COUNT, checkbox, errorAt, field, foldedFields, type Select, selectField, choices } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import type { PageRequest } from '../page.ts'
@@ -47,8 +47,7 @@ export function provisionFields(texts: Texts, view: ProvisionsView): Content {
     const value = textIn(draft[name] ?? suggested)
     return field({ name, ...t[name], value, ...COUNT }, errors)
   }
-  const place = paperPlaceField(texts, draft.paperPlace ?? '')
-  const paper = tick('votingOnPaper', digits.onPaper, isYes(draft.votingOnPaper), place)
+  const paper = paperField(texts, view)
   const printer = selectField({ name: 'printer', label: digits.printer, ...printers })
   if (!hasRules) return [paper, printer]
   const rare = [
@@ -72,6 +71,18 @@ export function provisionFields(texts: Texts, view: ProvisionsView): Content {
     foldedFields(texts.draft.more, rare, hasRare),
     foldedFields(digits.title, [story, tick('returnCodes', digits.tick, hasDigits)], hasDigits),
   ]
+}
+
+/** Asks about paper. No answer is chosen at first, because "no" is final once the election is published. */
+function paperField(texts: Texts, { draft, errors }: ProvisionsView): Html {
+  const t = texts.ending.paper
+  const answer = paperAnswer(draft)
+  const value = answer === undefined ? '' : answer ? 'yes' : 'no'
+  const options = (['no', 'yes'] as const).map((one) => ({ value: one, text: t[one] }))
+  return block({ class: 'option' }, [
+    choices({ name: 'paper', legend: t.question, value, options }, errors),
+    block({ class: 'if-ticked' }, paperPlaceField(texts, draft.paperPlace ?? '')),
+  ])
 }
 
 export function paperPlaceField({ draft: t }: Texts, value: string): Html {
@@ -114,6 +125,7 @@ export function provisionsFrom(form: Form, draft: DraftContent, voters?: number)
   const ifTicked = <T>(name: string, value: T): T | undefined =>
     form.text(name) === 'yes' ? value : undefined
   const { latestClosing, earliestClosing, spares } = suggestedFor(draft, voters)
+  const paper = form.text('paper') === '' ? paperAnswer(draft) : form.text('paper') === 'yes'
   return {
     latestClosing: ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing),
     reopenWithin: ifTicked('has-latest', form.text('reopenWithin') || undefined),
@@ -123,8 +135,11 @@ export function provisionsFrom(form: Form, draft: DraftContent, voters?: number)
     withdrawals: ifTicked('has-withdrawals', true),
     oneBallot: ifTicked('has-oneBallot', true),
     returnCodes: ifTicked('returnCodes', true),
-    votingOnPaper: ifTicked('votingOnPaper', true),
-    paperPlace: ifTicked('votingOnPaper', form.text('paperPlace') || undefined),
+    paper,
+    votingOnPaper: undefined,
+    paperPlace: paper ? form.text('paperPlace') || undefined : undefined,
+    // These terms of a copied election came with its paper ballots.
+    ...(paper === false && paperAnswer(draft) && { release: undefined, releaseWithin: undefined }),
     printer: form.text('printer') || draft.printer,
   }
 }

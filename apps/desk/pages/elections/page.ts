@@ -2,16 +2,7 @@
 
 import { fromHex } from '../../../../core/base/index.ts'
 import { checkedExchangesAmong } from '../../../../core/election/internal.ts'
-import {
-  type ElectionSummary,
-  isBeforeCount,
-  isSeriesId,
-  isUpcoming,
-  pollIdIn,
-  seriesIdIn,
-  statusOf,
-  takesBallots,
-} from '../../../../core/ledger/index.ts'
+import { type ElectionSummary, isBeforeCount, isSeriesId, isUpcoming, pollIdIn, seriesIdIn, statusOf, takesBallots, awaitsCount, memberUuid, membershipOf } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { nameOf } from '../../../office/names.ts'
 import { isMotion, requestsOf } from '../../../office/requests/requests.ts'
@@ -73,7 +64,7 @@ export const electionsPage: Page = {
         .map((entry) => row(inZone(request, zones.get(entry.first.uuid)), entry, authors))
     const groups: readonly (readonly [string, readonly (Html | undefined)[]])[] = [
       [t.groups.open, rowsIn(takesBallots)],
-      [t.groups.held, rowsIn((one) => statusOf(one) === 'on-hold')],
+      [t.groups.held, rowsIn(awaitsCount)],
       [t.groups.coming, [...drafts, ...rowsIn(isUpcoming)]],
       [t.groups.over, rowsIn((one) => !isBeforeCount(one))],
     ]
@@ -120,7 +111,7 @@ async function requestReminders(request: PageRequest, all: readonly Listed[]): P
   const lines = (await busyElections(request, all)).map(async (election) => {
     const { uuid, name, situation } = election
     const task = dueTasks(situation).find(
-      (one) => one.request || (one.id === 'paper' && situation.files.paper?.step),
+      (one) => one.request || ['successor', 'too-few'].includes(one.id) || (one.id === 'paper' && situation.files.paper?.step),
     )
     if (task === undefined) return []
     const subject = (await subjectOf(request, election, task)) ?? t.tasks[task.id]
@@ -140,11 +131,12 @@ async function busyElections(desk: PageRequest, all: readonly Listed[]): Promise
   const readings = await Promise.all(newest.map(({ uuid }) => desk.network!.election(uuid)))
   const ids = readings
     .flatMap(({ value }) => value ?? [])
-    .filter(
-      ({ record }) =>
-        !isMotion(record) && (isBeforeCount(record) || requestsOf([record], desk.now).length > 0),
+    .filter(({ record }) => isBeforeCount(record) || requestsOf([record], desk.now).length > 0)
+    .map((one) =>
+      isMotion(one.record)
+        ? memberUuid(membershipOf(one.record)!.id, 0)
+        : (seriesOfPaper(singleMember(one)) ?? one.record.draft.uuid),
     )
-    .map((one) => seriesOfPaper(singleMember(one)) ?? one.record.draft.uuid)
   // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
   const loaded = await Promise.all(
     [...new Set(ids)].map((id) => loadElection(desk, id).catch(() => undefined)),

@@ -4,18 +4,7 @@
  */
 
 import { groupBy } from '../../../../core/base/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  type ElectionStatus,
-  type ElectionSummary,
-  hasResult,
-  isUpcoming,
-  isVoid,
-  pollIdIn,
-  statusOf,
-  takesBallots,
-} from '../../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, type ElectionStatus, type ElectionSummary, hasResult, isUpcoming, isVoid, pollIdIn, statusOf, takesBallots, awaitsCount } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import type { Listed } from '../../model/network-cache.ts'
@@ -54,13 +43,16 @@ interface Group {
 const ORDER: Readonly<Record<ElectionStatus, number>> = {
   open: 0,
   'on-hold': 1,
+  closed: 1,
   draft: 2,
   frozen: 3,
   sorting: 4,
   decrypting: 5,
   tallied: 6,
-  cancelled: 7,
-  abandoned: 7,
+  declared: 7,
+  cancelled: 8,
+  abandoned: 8,
+  failed: 8,
 }
 
 /**
@@ -90,8 +82,9 @@ export function statusText(texts: Texts, known: ElectionSummary | ElectionRecord
   const { opensAt, course } = election
   const closesAt = closingOf(election)
   const t = texts.elections
-  if (isVoid(election)) return statusOf(election) === 'cancelled' ? t.cancelled : t.abandoned
-  if (statusOf(election) === 'on-hold') return t.obstacles.held
+  const status = statusOf(election)
+  if (status === 'cancelled' || status === 'abandoned' || status === 'failed') return t[status]
+  if (awaitsCount(election)) return t.obstacles.held
   if (course?.awaitsOpening) return t.byHand
   if (isUpcoming(election)) return t.from({ time: formatOf(texts).time(opensAt) })
   return takesBallots(election)

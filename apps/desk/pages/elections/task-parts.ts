@@ -15,6 +15,10 @@ import { linkTo, type PageRequest } from '../page.ts'
 const OTHER_PAGES: Readonly<Partial<Record<TaskId, string | undefined>>> = {
   requests: 'changes',
   hold: 'changes',
+  'too-few': 'changes',
+  provisional: 'result',
+  lot: 'declare',
+  'declare-all': 'declare',
   remind: 'mail',
   'spare-letter': 'spares',
   'tell-voters': undefined,

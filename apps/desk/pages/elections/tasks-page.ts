@@ -16,7 +16,7 @@ import { type DeskElection, loadElection, takenId } from '../../model/situation.
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { mayLogIn } from '../../model/tasks/enrolment.ts'
 import { dueTasks, tasksOf } from '../../model/tasks/index.ts'
-import type { Task } from '../../model/tasks/task.ts'
+import { type Task, isRegistrar } from '../../model/tasks/task.ts'
 import { copyHtml } from '../changes/copy.ts'
 import { courseHtml } from '../changes/page.ts'
 import { draftLinks } from '../draft/links.ts'
@@ -33,7 +33,7 @@ import {
 } from '../frame/components.ts'
 import { problemHtml } from '../frame/problem.ts'
 import { about } from '../frame/subject.ts'
-import { toMeeting } from '../meeting/entries.ts'
+import { toMeeting, isPastMeeting } from '../meeting/entries.ts'
 import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
 import { TASKS_OF_PAPER } from '../series/routes.ts'
@@ -54,14 +54,16 @@ export const tasksPage: Page = {
     if (election?.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
     if (election === undefined) return unknownElection(request)
     const meeting = toMeeting(election.slowest?.record)
-    // The members of a cancelled meeting must still be told.
+    // The members of a cancelled meeting must still be told, and the results of a past one declared.
     const isOwed = election.kind === 'meeting' && dueTasks(election.situation).length > 0
     if (meeting !== undefined && !isOwed) return meeting
     const screen = await about(request, election, (local) => screenOf(local, election))
     const taken = await takenId(request, election)
-    return taken
-      ? { ...screen, notices: [{ rank: 'act', content: problemHtml(request.texts, taken) }] }
-      : screen
+    const { texts } = request
+    const { situation } = election
+    const content = taken ? problemHtml(texts, taken) : paragraph(texts.successor.removed)
+    const when = taken !== undefined || (situation.isRemoved === true && isRegistrar(situation))
+    return { ...screen, notices: [{ rank: 'act', when, content }] }
   },
   submit: async (request, form) => {
     const election = await loadElection(request, form.text('election'))
@@ -82,7 +84,9 @@ async function screenOf(request: PageRequest, election: DeskElection): Promise<S
     const due = dueTasks(situation)
     const body = [
       due.length > 0 && (await dueHtml(request, election, due)),
-      await abandoned(request, election, record),
+      isPastMeeting(record) && statusOf(record) !== 'cancelled'
+        ? paragraph(link(linkTo('meeting', { election: uuid }), texts.ending.toMeeting))
+        : await abandoned(request, election, record),
     ]
     return { title, back, body }
   }
@@ -90,7 +94,9 @@ async function screenOf(request: PageRequest, election: DeskElection): Promise<S
   const tasks = tasksOf(situation).filter(({ id }) => series === undefined || TASKS_OF_PAPER.includes(id))
   const due = dueTasks(situation, tasks)
   // The result stays in sight, because clerks return to it.
-  const finished = tasks.filter(({ id, state }) => ['done', 'passed'].includes(state) && id !== 'result')
+  const finished = tasks.filter(
+    ({ id, state }) => ['done', 'passed'].includes(state) && id !== 'result' && id !== 'provisional',
+  )
   const changes = linkTo('changes', { election: uuid })
   const evidence = link(linkTo('enrolment', { election: uuid }), texts.enrolment.bringTitle)
   const rowOf = (task: Task): Html => row(request, election, task)
@@ -103,7 +109,7 @@ async function screenOf(request: PageRequest, election: DeskElection): Promise<S
     back,
     body: [
       staleHtml(request, reading),
-      record && paragraph(statusText(texts, record)),
+      record && statusOf(record) !== 'closed' && paragraph(statusText(texts, record)),
       due.length > 0 ? await dueHtml(request, election, due) : !series && paragraph(t.nothing),
       series !== undefined && paragraph(link(linkTo('election', { election: series }), texts.papers.toAll)),
       outdatedListHtml(texts, election),
@@ -155,7 +161,7 @@ async function abandoned(
     reason && details(texts.details, paragraph(reason, { lang: 'en', dir: 'ltr' })),
   ]
   return stack([
-    statusOf(record) === 'cancelled' ? await courseHtml(request, record) : largePanel(why),
+    statusOf(record) === 'abandoned' ? largePanel(why) : await courseHtml(request, record),
     await copyHtml(request, election, record),
     papers && paperLinks(texts, papers, 'election', (one) => statusText(texts, one)),
     madeChanges(record).length > 0 &&

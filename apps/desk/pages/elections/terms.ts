@@ -1,16 +1,7 @@
 /** Draws the terms of a draft or a published election: its ballot, times and powers, and a copy's differences. */
 
 import { readDescription } from '../../../../client/index.ts'
-import {
-  closingOf,
-  companionOf,
-  type ElectionRecord,
-  isRoster,
-  lacksCompanion,
-  pollIdIn,
-  provisionsOf,
-  type WithCompanion,
-} from '../../../../core/ledger/index.ts'
+import { closingOf, companionOf, type ElectionRecord, isRoster, lacksCompanion, pollIdIn, provisionsOf, type WithCompanion, releaseMsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import {
   type Difference,
@@ -67,6 +58,7 @@ export function termsHtml(
   const { draft } = election
   const closesAt = closingOf(election)
   const { closing, spares, withdrawals, oneBallot, returnCodes } = provisionsOf(election)
+  const { paper, release, leastBallots } = provisionsOf(election)
   const { earliest = draft.closesAt, latest = draft.closesAt, reopenMs = 0 } = closing ?? {}
   const options = [
     withdrawals && provisions.options.withdrawals,
@@ -82,6 +74,9 @@ export function termsHtml(
       earliest < draft.closesAt && !isRoster(election) && [t.earliest, userText(time(earliest))],
       reopenMs > 0 && [t.reopen, duration(reopenMs)],
       spares !== undefined && [t.spares, spares],
+      paper !== undefined && !isRoster(election) && [t.paper, texts.draft.yesNo[paper ? 0 : 1]],
+      leastBallots !== undefined && !isRoster(election) && [t.leastBallots, leastBallots],
+      release === true && [t.release, duration(releaseMsOf(election))],
       [t.registrars, userText(`${draft.registrarThreshold}/${draft.registrars.length}`)],
     ]),
     options.some(Boolean) && list(options),
@@ -131,6 +126,8 @@ function labelOf({ draft, publish }: Texts, { path }: Difference): string | unde
     'provisions.closing.earliest': publish.earliest,
     'provisions.closing.latest': publish.latest,
     'provisions.spares': publish.spares,
+    'provisions.paper': publish.paper,
+    'provisions.leastBallots': publish.leastBallots,
   }
   return labels[path.join('.')]
 }

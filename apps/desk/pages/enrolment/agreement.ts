@@ -4,7 +4,7 @@
  */
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isVoid, registrarsOf } from '../../../../core/ledger/index.ts'
 import { readInput } from '../../../office/files.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../../office/limits.ts'
@@ -119,7 +119,7 @@ export function removalHtml(
 ): Html {
   // If an earlier release of psephos counted the evidence, `files` is undefined. The form then lists all
   // registrars.
-  const options = slowest!.record.draft.registrars
+  const options = registrarsOf(slowest!.record)
     .map((key) => ({ value: toHex(key), text: userText(situation.nameOf(key)) }))
     .filter(({ value }) => files?.some(({ registrar }) => registrar === value) ?? true)
   const question = { name: 'registrar', legend: t.removeWhose, hint: t.removeHint, value: '', options }

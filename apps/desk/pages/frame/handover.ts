@@ -1,5 +1,6 @@
 /** Saves and opens the encrypted file that a step passes from one registrar to the others. */
 
+import { registrarsOf } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
 import { type Handover, openHandover, type Parts, sealHandover } from '../../../office/handover.ts'
 import type { Html } from '../../../office/html.ts'
@@ -25,7 +26,7 @@ export async function handoverForm(
 ): Promise<Html> {
   const { texts } = request
   const { slowest, nameOf } = situation
-  const others = slowest!.record.draft.registrars.filter((key) => !isOwnKey(situation, key))
+  const others = registrarsOf(slowest!.record).filter((key) => !isOwnKey(situation, key))
   const names = formatOf(texts).names(others.map(nameOf))
   return electionForm(path, uuid, [
     paragraph(texts.handover.send({ names })),
@@ -67,6 +68,6 @@ export async function handoverParts(
 }
 
 function handoverOf({ network }: PageRequest, { uuid, situation }: DeskElection, step: string): Handover {
-  const { registrars } = situation.slowest!.record.draft
+  const registrars = registrarsOf(situation.slowest!.record)
   return { networkId: network!.trust.networkId, election: uuid, step, registrars }
 }

@@ -9,7 +9,7 @@ import { openSession, type Session } from '../../../office/offices.ts'
 import { type Approved, approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
 import type { Signatures } from '../../../office/requests/signatures.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
-import { heldKey, keyPath } from '../../store/keys.ts'
+import { heldKey, keyPath, isRemoved } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
 import type { FieldErrors, PageRequest, PageResponse, Screen } from '../page.ts'
 import { actions, type Content, facts, paragraph } from './components.ts'
@@ -47,6 +47,9 @@ export async function signingPage<P extends Plan>(
 ): Promise<PageResponse> {
   const { texts, folder, network, work } = request
   const { plan, next } = signing
+  const own = await heldKey(folder, plan.office)
+  if (own && isRemoved(await network!.knownOffices(), plan.office, own))
+    return { title: signing.title, body: paragraph(texts.successor.removed) }
   const shown = form?.text(PLAN_FIELD)
   if (!form || !shown) return screenOf(request, signing, {})
   // A double click sends the form twice. The second request then leads to the outcome of the first.

@@ -111,7 +111,7 @@ async function screenOf(
     paperPlace: draft.paperPlace,
   }
   const isReady = journal.letters !== undefined && (await exists(join(folder.path, ELECTION_FILE)))
-  const editing = settingsForm(request, uuid, { stored: journal.letters, preset }, errors, more.sent)
+  const editing = settingsForm(request, election, { stored: journal.letters, preset }, errors, more.sent)
   const outdated = outdatedListHtml(texts, election)
   if (!isReady) return { ...common, body: [outdated, paragraph(t.settings), editing] }
   const ready = await lettersIfAny(request, election)

@@ -1,5 +1,6 @@
 /** The form for the details that all letters share. */
 
+import { hasNoPaper } from '../../model/paper/strike.ts'
 import { parsePageAddress } from '../../../../client/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
 import { type Html, html } from '../../../office/html.ts'
@@ -23,7 +24,7 @@ import type { FieldErrors, PageRequest } from '../page.ts'
 
 export function settingsForm(
   { texts }: PageRequest,
-  uuid: string,
+  election: DeskElection,
   { stored, preset }: { readonly stored: LetterSettings | undefined; readonly preset: LetterSettings },
   errors: FieldErrors,
   form?: Form,
@@ -33,7 +34,7 @@ export function settingsForm(
     form?.text(name) ?? preset[name] ?? ''
   const typed = (name: 'page' | 'contact' | 'sender' | 'date', kind?: Pick<Field, 'type' | 'more'>): Html =>
     field({ name, label: t[name], hint: t[`${name}Hint`], value: textOf(name), ...kind }, errors)
-  return electionForm('letters', uuid, [
+  return electionForm('letters', election.uuid, [
     hidden('before', versionOf(stored ?? null)),
     choices({
       name: 'language',
@@ -47,7 +48,7 @@ export function settingsForm(
     }),
     typed('page'),
     typed('contact', { more: { maxlength: CONTACT_LENGTH_MAX } }),
-    paperPlaceField(texts, textOf('paperPlace')),
+    !hasNoPaper(election) && paperPlaceField(texts, textOf('paperPlace')),
     typed('sender'),
     checkbox(
       'preprinted',
@@ -103,7 +104,7 @@ export async function takeSettings(
     }),
     ...sheetsField(network!.trust.networkId, recordsOf(election)),
     ...organiser,
-    votingOnPaper: journal.votingOnPaper ?? (await folder.draft.read()).votingOnPaper,
+    votingOnPaper: election.situation.files.allowsPaper,
     paperPlace: letters.paperPlace,
   })
   await folder.journal.change((now) => ({ ...now, letters }))

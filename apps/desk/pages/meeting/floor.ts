@@ -1,5 +1,9 @@
 /** Draws the motion on the floor, and the buttons with which a registrar takes it to its next stage. */
 
+import { lineHtml } from '../../../office/report/custody.ts'
+import { hasTooFewBallots } from '../../model/tasks/ending.ts'
+import { changeWords } from '../changes/parts.ts'
+import { waitLines, failureLines } from '../../../../client/changes/index.ts'
 import {
   isOnFloor,
   type Motion,
@@ -8,14 +12,7 @@ import {
   recordFigures,
   turnoutOf,
 } from '../../../../client/index.ts'
-import {
-  cancellationOf,
-  companionOf,
-  hasSignedRoll,
-  openRequests,
-  provisionsOf,
-  supportersOf,
-} from '../../../../core/ledger/index.ts'
+import { cancellationOf, companionOf, hasSignedRoll, openRequests, provisionsOf, supportersOf, registrarsOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { html, userText } from '../../../office/html.ts'
@@ -27,21 +24,11 @@ import { proseHtml } from '../../../office/report/drawing.ts'
 import type { RollFile } from '../../../office/voters/roll.ts'
 import { standingOf } from '../../../office/voters/roll-transactions.ts'
 import { draftWords, questionsHtml } from '../draft/preview.ts'
-import {
-  actions,
-  block,
-  type Content,
-  details,
-  lead,
-  paragraph,
-  remark,
-  reminder,
-  sheet,
-} from '../frame/components.ts'
+import { actions, block, type Content, details, lead, paragraph, remark, reminder, sheet, linkButton } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
-import type { PageRequest } from '../page.ts'
+import { linkTo, type PageRequest } from '../page.ts'
 import { resultHtml } from '../results/tables.ts'
 
 /** Marks a button that works only after a moment, so that the chair cannot swap a motion under a click. */
@@ -60,6 +47,20 @@ export async function motionHtml(texts: Texts, { record, stage }: Motion): Promi
   return [
     stage === 'unsigned' ? wording : details(userText(record.draft.questions[0]!.question), wording),
     reason !== undefined && paragraph(userText(reason)),
+    await waitHtml(texts, record),
+  ]
+}
+
+/** Says why the count of a motion waits or has failed, and leads to the registrars' remedy. */
+async function waitHtml(texts: Texts, record: ElectionRecord): Promise<Content> {
+  const words = await changeWords(texts, record)
+  const election = record.draft.uuid
+  const remedy = hasTooFewBallots(record)
+    ? linkButton(linkTo('change', { election, act: 'cancel' }), texts.meeting.cancel, 'secondary')
+    : linkButton(linkTo('release', { election }), texts.elections.tasks.release, 'secondary')
+  return [
+    [...waitLines(record, words), ...failureLines(record, words)].map((line) => paragraph(lineHtml(line))),
+    statusOf(record) === 'closed' && paragraph(remedy),
   ]
 }
 
@@ -88,7 +89,7 @@ export async function requestsHtml(
       reason,
     } = pending.request
     if (kind !== 'open' && kind !== 'close' && kind !== 'cancel') return undefined
-    const keys = supportersOf(pending).map((signer) => record.draft.registrars[signer]!)
+    const keys = supportersOf(pending).map((signer) => registrarsOf(record)[signer]!)
     const names = formatOf(texts).names(namesOf(offices, 'registrar', keys))
     return paragraph(html`<strong>${texts.meeting.asks[kind]({ names })}</strong> (${userText(reason)})`)
   })

@@ -1,5 +1,7 @@
 /** The page of the chair and the registrars during a meeting. It follows the network by itself. */
 
+import { declaredAt } from '../../model/ending.ts'
+import { requestsOf } from '../../../office/requests/requests.ts'
 import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../../client/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
@@ -87,6 +89,7 @@ async function screenOf(
       ? paragraph(texts.working, { class: 'waiting' })
       : !isOver && (await controls(request, meeting, motion)),
     motionList(request, meeting, stages),
+    endingLinks(request, meeting, isOver),
   ]
   const follows = {
     id: 'meeting',
@@ -173,6 +176,16 @@ function motionList(
     heading(t.used({ count: motions.length, most: uuids.length })),
     rows.length > 0 && list(rows, 'tasks'),
   ]
+}
+
+/** Leads to the declaration of all results that are provisional, and to the sheets of the declared ones. */
+function endingLinks({ texts, now }: PageRequest, meeting: Proceedings, isOver: boolean): Content {
+  const { tasks } = texts.elections
+  const records = meeting.motions.map(({ record }) => record)
+  const isDue = requestsOf(records, now).some(({ kind }) => kind === 'declare')
+  const kind = isOver ? 'primary' : 'secondary'
+  if (isDue) return paragraph(linkButton(linkIn(meeting, 'declare'), tasks['declare-all'], kind))
+  return declaredAt(records) > 0 && paragraph(linkButton(linkIn(meeting, 'declaration'), tasks.declaration, kind))
 }
 
 async function moreLinks(request: PageRequest, meeting: Proceedings): Promise<Content> {

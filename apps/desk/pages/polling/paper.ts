@@ -3,8 +3,9 @@
  * ticked-off voters are collected and later struck off together (`strike.ts`).
  */
 
+import { canRetract, lapsedForm } from './retract.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import { hasCountBegun, isDraft, isVoid, undecidedStrikes } from '../../../../core/ledger/index.ts'
+import { hasCountBegun, isDraft, isVoid, undecidedStrikes, registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
@@ -15,7 +16,7 @@ import { doubtfulIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, type PaperStatus, type PaperStep, paperStatus } from '../../model/paper/status.ts'
-import { carryOver, pollingRecord } from '../../model/paper/strike.ts'
+import { carryOver, pollingRecord, hasNoPaper, tickAgain } from '../../model/paper/strike.ts'
 import {
   sourcesIn,
   ticked,
@@ -88,6 +89,7 @@ const VIEW_OF_STEP: Partial<Record<PaperStep, View>> = {
   'awaits-me': 'take-over',
   'awaits-others': 'handover',
   lacking: 'tick',
+  lapsed: 'tick',
 }
 
 async function screenOf(
@@ -105,6 +107,7 @@ async function screenOf(
   if (record === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
   if (isDraft(record) || isVoid(record))
     return { ...common, body: paragraph(texts.elections.obstacles['not-ready']) }
+  if (hasNoPaper(election)) return { ...common, body: paragraph(texts.ending.noPaper) }
   if (!isRegistrar(situation)) return { ...common, body: paragraph(t.notRegistrar) }
   const file = await paperFileOf(folder).read()
   const status = await paperStatus(request, uuid, recordsOf(election))
@@ -154,6 +157,8 @@ async function screenOf(
       const [to, text] = [linkTo('paper', { election: uuid, view: one }), `${titles[one]}`]
       return swaps && one !== 'tick' ? linkButton(to, text, 'secondary') : link(to, text)
     })
+  if (canRetract(election) && status.sent > 0 && step !== undefined)
+    links.push(link(linkTo('retract-strike', { election: uuid }), texts.unstrike.title))
   const dismissal = [
     hidden('counters', countersOf(recordsOf(election))),
     button(t.dismiss, 'dismiss', 'secondary'),
@@ -162,7 +167,7 @@ async function screenOf(
     ...common,
     notices,
     body: [
-      status.sent > 0 && paragraph(t.struck({ count: status.sent })),
+      step === 'lapsed' ? lapsedForm(texts, uuid) : status.sent > 0 && paragraph(t.struck({ count: status.sent })),
       view === 'tick' && (await tickHtml(request, election, file, status, outcome)),
       view === 'take-over' && (await takeOverHtml(request, uuid, errors)),
       view === 'handover' && (await saveHtml(request, election, errors)),
@@ -180,7 +185,7 @@ function riskNotice(
 ): DeskNotice {
   const { record } = situation.slowest!
   const format = formatOf(texts)
-  const others = record.draft.registrars.filter((key) => !equalBytes(key, situation.registrar!))
+  const others = registrarsOf(record).filter((key) => !equalBytes(key, situation.registrar!))
   const isFirst =
     record.draft.registrarThreshold > 1 &&
     !recordsOf(situation).some((one) => !isVoid(one) && undecidedStrikes(one) > 0)
@@ -304,7 +309,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   const { uuid, folder, situation } = election
   const goTo = linkTo('paper', { election: uuid })
   const record = situation.slowest?.record
-  if (record === undefined || !isRegistrar(situation)) return { goTo }
+  if (record === undefined || hasNoPaper(election) || !isRegistrar(situation)) return { goTo }
   const does = form.text('does')
   // The search for double votes waits until the clerk has said who voted on paper.
   if (hasCountBegun(record) && (!situation.files.paper?.step || does.startsWith('untick'))) {
@@ -333,6 +338,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   else if (does === 'untick-file') await paper.change((file) => withoutSource(file, form.text('source')))
   else if (does === 'carry' || does === 'no-carry')
     await carryOver(request, election, does === 'carry', form.text('copy'))
+  else if (does === 'again') await tickAgain(request, election)
   else if (does === 'dismiss') await paper.change((file) => ({ ...file, dismissed: form.text('counters') }))
   else if (does === 'drop') await paper.change((file) => ticked(file, [], [form.text('unclear')]))
   else if (form.text('voter') !== '') {

@@ -1,7 +1,7 @@
 /** The page that signs the strikes of all ticked-off voters. */
 
 import { isNumbers } from '../../../../core/election/index.ts'
-import { type ElectionRecord, undecidedStrikes } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, undecidedStrikes, registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
@@ -44,7 +44,7 @@ async function signing(request: PageRequest, election: DeskElection, form?: Form
     return { ...common, body: [list(names, 'numbers'), trustForm(texts, election)] }
   // The network does not say who has named whom, so only the first signer knows who must follow.
   const isFirst = records.every((one) => undecidedStrikes(one) === 0) && !ticks.some(({ source }) => source)
-  const { registrars, registrarThreshold: count } = records[0]!.draft
+  const [registrars, count] = [registrarsOf(records[0]!), records[0]!.draft.registrarThreshold]
   const deadline = requestDeadline('strikes', records)!
   const format = formatOf(texts)
   const signers = userText(format.names(registrars.map(election.situation.nameOf)))

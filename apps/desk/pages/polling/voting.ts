@@ -4,14 +4,7 @@
  */
 
 import type { CertifiedElection } from '../../../../client/index.ts'
-import {
-  closingOf,
-  hasCountBegun,
-  isDraft,
-  isVoid,
-  openingOf,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+import { closingOf, hasCountBegun, isDraft, isVoid, openingOf, statusOf, isBeforeClosing } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { registerOf } from '../../model/paper/people.ts'
@@ -52,8 +45,8 @@ async function screenOf(
       ...common,
       body: paragraph(texts.elections.obstacles[isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready']),
     }
-  const isOver = hasCountBegun(slowest.record)
-  const mayList = isOver && isRegistrar(situation) && (await registerOf(election)) !== undefined
+  const isOver = !isBeforeClosing(slowest.record)
+  const mayList = hasCountBegun(slowest.record) && isRegistrar(situation) && (await registerOf(election)) !== undefined
   return {
     ...common,
     ...(isOver && { title: texts.paper.lateTitle }),
@@ -90,7 +83,7 @@ async function turnoutHtml(
   const news = { election: name, until: formatOf(own).time(closesAt), page, hasPage: page !== '' }
   const text = isComing
     ? own.voting.newsBefore({ ...news, from: formatOf(own).time(opensAt) })
-    : hasCountBegun(record)
+    : !isBeforeClosing(record)
       ? own.voting.newsAfter({ election: name, share: turnoutText(own, figures) })
       : own.voting.news({ ...news, share: turnoutText(own, figures), time: formatOf(own).time(time) })
   return stack([
@@ -100,7 +93,7 @@ async function turnoutHtml(
         : [t.voted, html`<strong>${turnoutText(texts, figures)}</strong>`],
       paper > 0 && [t.electronic, formatOf(texts).number(electronic)],
       paper > 0 && [t.paper, formatOf(texts).number(paper)],
-      [hasCountBegun(record) ? t.ended : texts.draft.closes, until],
+      [isBeforeClosing(record) ? texts.draft.closes : t.ended, until],
     ]),
     readyText(texts, 'news', t.newsLabel, publicText(request, own, text)),
     textLanguageForm(texts, own, { page: 'voting', id: 'news', query: { election: uuid } }),

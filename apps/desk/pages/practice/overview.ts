@@ -1,15 +1,6 @@
 /** The first page of the practice. For each election, it leads from the clerk's own ballot to the result. */
 import { letterLink } from '../../../../client/index.ts'
-import {
-  type ElectionRecord,
-  faultOfChange,
-  hasResult,
-  isRoster,
-  isUnderWay,
-  isVoid,
-  statusOf,
-  takesBallots,
-} from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, faultOfChange, hasResult, isRoster, isUnderWay, isVoid, statusOf, takesBallots, awaitsCount } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'
 import { codeHolders, neighboursVote } from '../../model/practice/neighbours.ts'
@@ -91,14 +82,20 @@ export async function electionSection(request: PageRequest, record: ElectionReco
   const { electronic, paper } = turnoutOf(record)
   const election = draft.uuid
   const [page = ''] = (await request.folder.settings.read()).page
+  const last = record.ending && (record.ending.declaration ? 'declaration' : 'declare')
   return section({}, [
     heading(userText(draft.name)),
     // Only the motions of a meeting take ballots.
     !isRoster(record) &&
       paragraph(t.voted({ count: electronic + paper }), { id: `voted-${election}`, 'data-live': true }),
     takesBallots(record) && (await votingStep(request, record, page)),
-    isUnderWay(record) && closingStep(request, record),
-    hasResult(record) && paragraph(linkButton(linkTo('result', { election }), t.result)),
+    takesBallots(record) && closingStep(request, record),
+    awaitsCount(record) && paragraph(linkButton(linkTo('election', { election }), request.texts.continue)),
+    hasResult(record) &&
+      actions(
+        linkButton(linkTo('result', { election }), t.result),
+        last && linkButton(linkTo(last, { election }), request.texts.elections.tasks[last], 'secondary'),
+      ),
     list([
       link(linkTo('election', { election }), t.tasks),
       link(`${page}results.html#${election}`, t.observe, NEW_TAB),

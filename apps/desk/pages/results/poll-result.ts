@@ -1,5 +1,6 @@
 /** The page that adds up the results of several groups of voters who answered the same questions. */
 
+import { announcementHtml } from './result.ts'
 import { addFigures, type CertifiedPoll, gapOf } from '../../../../client/index.ts'
 import { closingOf, isPollId } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -86,9 +87,9 @@ async function resultOf(request: PageRequest, id: string, poll: CertifiedPoll): 
       await resultHtml(texts, figures),
       paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'table' }), t.saveTable, 'secondary')),
       recountFilesHtml(texts, figures, (file) => linkTo('poll-result', { poll: id, file })),
-      heading(t.announce),
-      readyText(texts, 'notice', t.notice, publicText(request, own, [notice, ...warnings].join('\n\n'))),
+      announcementHtml(texts, elections.map(({ record }) => record), [      readyText(texts, 'notice', t.notice, publicText(request, own, [notice, ...warnings].join('\n\n'))),
       textLanguageForm(texts, own, { page: 'poll-result', id: 'notice', query: { poll: id } }),
+]),
     ],
   }
 }

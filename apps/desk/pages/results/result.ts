@@ -3,9 +3,11 @@
  * the public record. Until there is a result, the page lists the trustees who still have to decrypt.
  */
 
+import { pollOfMember } from '../../model/ending.ts'
+import { type Texts } from '../../../locales/compiled/desk.ts'
 import { factorProofsOf } from '../../../../client/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
-import { agreedTotals, closingOf, type ElectionRecord, votersOnPaper } from '../../../../core/ledger/index.ts'
+import { agreedTotals, closingOf, type ElectionRecord, votersOnPaper, applies, statusOf } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { publicText, votersTexts } from '../../languages.ts'
@@ -13,24 +15,12 @@ import { ownRecord } from '../../model/members.ts'
 import { recountElection } from '../../model/recount.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
-import { findTask } from '../../model/tasks/index.ts'
+import { findTask, tasksOf, type TaskId } from '../../model/tasks/index.ts'
 import { type Afterwards, afterwardsFile, checkedFigures, isCurrent } from '../../store/afterwards.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { awaitedHtml } from '../elections/task-parts.ts'
-import {
-  actions,
-  details,
-  heading,
-  link,
-  linkButton,
-  NEW_TAB,
-  panel,
-  paragraph,
-  section,
-  stack,
-  subheading,
-} from '../frame/components.ts'
+import { awaitedHtml, addressOf } from '../elections/task-parts.ts'
+import { actions, details, heading, link, linkButton, NEW_TAB, panel, paragraph, section, stack, subheading, type Content } from '../frame/components.ts'
 import { button, electionForm, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
@@ -81,12 +71,28 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
       heading(t.recount),
       recordHtml(request, uuid, record, after),
       recountFilesHtml(texts, figures, (file) => linkTo('result', { election: uuid, file })),
-      heading(t.announce),
-      readyText(texts, 'notice', t.notice, publicText(request, own, [notice, ...warnings].join('\n\n'))),
-      textLanguageForm(texts, own, { page: 'result', id: 'notice', query: { election: uuid } }),
-      actions(linkButton(linkTo('put-away', { election: uuid }), texts.elections.tasks['put-away'])),
+      announcementHtml(texts, [record], [
+        readyText(texts, 'notice', t.notice, publicText(request, own, [notice, ...warnings].join('\n\n'))),
+        textLanguageForm(texts, own, { page: 'result', id: 'notice', query: { election: uuid } }),
+      ]),
+      onwardHtml(texts, election),
     ],
   }
+}
+
+/** Draws the text for the public. It is folded while a result is provisional. */
+export function announcementHtml(texts: Texts, records: readonly ElectionRecord[], content: Content): Content {
+  const isProvisional = records.some((one) => applies('endings', one) && statusOf(one) === 'tallied')
+  return isProvisional
+    ? details(texts.ending.announceProvisional, content)
+    : [heading(texts.afterwards.result.announce), content]
+}
+
+/** Draws the button of the next task after the count; nothing if none can start. */
+export function onwardHtml(texts: Texts, election: DeskElection): Content {
+  const later: readonly TaskId[] = ['lot', 'declare', 'declaration', 'put-away']
+  const task = tasksOf(election.situation).find(({ id, state }) => later.includes(id) && state === 'todo')
+  return task && actions(linkButton(addressOf(election, task)!, texts.elections.tasks[task.id]))
 }
 
 /** Offers to fetch and recount the public record, or says how the recount ended. */
@@ -154,7 +160,8 @@ export async function beginRecount(
   path: string,
   run: typeof recountElection,
 ): Promise<undefined> {
-  const recount = { folder: election.folder, language: texts.tag, calls: await callsOf(election) }
+  const poll = election.slowest && (await pollOfMember(network!, election.slowest.record))
+  const recount = { folder: election.folder, language: texts.tag, calls: await callsOf(election), poll }
   await work.begin(linkTo(path, { election: election.uuid }), (reporter) =>
     network!.whileSending(reporter, (connection) => run(recount, connection, reporter)),
   )

@@ -26,19 +26,23 @@ import { drawingHtml } from '../../../office/report/drawing.ts'
 import { isolated } from '../../../office/report/words.ts'
 import { workbook } from '../../../office/spreadsheet.ts'
 import { heading } from '../frame/components.ts'
-import { formatOf } from '../frame/format.ts'
+import { formatOf, type LocalTexts } from '../frame/format.ts'
 
-async function viewOf(texts: Texts, decision: Decision, name: (name: string) => string): Promise<ResultView> {
+export async function viewOf(texts: LocalTexts, decision: Decision, name: (name: string) => string): Promise<ResultView> {
   return resultView(decision, { ...(await loadVerdictTexts(texts.tag)), format: formatOf(texts), name })
 }
 
 /** Draws each question's verdict and figures, and then the turnout. */
 export async function resultHtml(texts: Texts, figures: Figures): Promise<Html> {
-  const view = await viewOf(texts, decide(figures), isolated)
+  return decisionHtml(texts, decide(figures))
+}
+
+export async function decisionHtml(texts: Texts, decision: Decision): Promise<Html> {
+  const view = await viewOf(texts, decision, isolated)
   const questions = view.questions.map(
     (one) => html`<h2>${userText(one.question)}</h2>${drawingHtml(drawQuestion(one))}`,
   )
-  return html`${questions}${heading(texts.afterwards.result.turnout)}${drawingHtml(paragraphs(view.turnout))}`
+  return html`${drawingHtml(paragraphs(view.finality))}${questions}${heading(texts.afterwards.result.turnout)}${drawingHtml(paragraphs(view.turnout))}`
 }
 
 /** Removes direction marks and line breaks, so that a name cannot pose as another line of the result. */
@@ -92,7 +96,7 @@ export async function resultTable(
   const { eligible = 0 } = turnout
   const { share, offRoll } = turnoutShare(decision, formatOf(texts))
   // With voters who are not on the roll, the share does not follow from the rows above it.
-  const sentences = offRoll > 0n ? [...view.turnout, ...notes] : notes
+  const sentences = [...(offRoll > 0n ? view.turnout : []), ...view.finality, ...notes]
   const { columns } = (await loadVerdictTexts(texts.tag)).verdict
   return workbook(
     [t.question, t.answer, columns.electronic, columns.paper, columns.sum],
@@ -131,6 +135,7 @@ export async function noticeText(
   return [
     ...(figures.organiser === undefined ? [] : [oneLine(figures.organiser.name)]),
     t.noticeBegin({ election: oneLine(figures.name), ended }),
+    ...view.finality.map(oneLine),
     ...paperNotes(texts, figures),
     ...questions,
     view.turnout.join('\n'),

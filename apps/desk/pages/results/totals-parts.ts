@@ -3,7 +3,7 @@
  * signs, and the view afterwards.
  */
 
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, registrarsOf, awaitsCount } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
@@ -128,8 +128,8 @@ export function standing(request: PageRequest, election: DeskElection, counting:
     'over-roll': textOf((all) => all.totals['over-roll'], texts.tag),
   }
   const task = findTask(situation, 'totals')
-  const result = linkTo('result', { election: uuid })
-  const toResult = paragraph(linkButton(result, texts.elections.tasks.result))
+  const next = awaitsCount(record) ? 'release' : 'result'
+  const onward = paragraph(linkButton(linkTo(next, { election: uuid }), texts.elections.tasks[next === 'result' && record.ending ? 'provisional' : next]))
   return stack([
     lead(verdicts[fate]),
     fate !== 'agreed' && plan.rivals.length > 0 && paragraph(textOf((all) => all.totals.differ, texts.tag)),
@@ -138,7 +138,7 @@ export function standing(request: PageRequest, election: DeskElection, counting:
     rivalsHtml(texts, election, counting, plan),
     totals.details === undefined && sheet.hasDetails && paragraph(t.withoutRankings),
     task && awaitedHtml(request, election, task),
-    task?.state === 'done' && toResult,
+    task?.state === 'done' && onward,
   ])
 }
 
@@ -150,7 +150,7 @@ function rivalsHtml(
   plan: TotalsPlan,
 ): Content {
   return plan.rivals.map((stated) => {
-    const name = situation.nameOf(counting.record.draft.registrars[stated.registrar]!)
+    const name = situation.nameOf(registrarsOf(counting.record)[stated.registrar]!)
     return differencesHtml(texts, counting.sheet, plan.content.totals, stated.totals, name)
   })
 }

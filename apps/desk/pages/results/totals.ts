@@ -3,7 +3,8 @@
  * registrar signs them. All registrars must state the same totals.
  */
 
-import { agreedTotals } from '../../../../core/ledger/index.ts'
+import { hasNoPaper } from '../../model/paper/strike.ts'
+import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
 import { sheetOf } from '../../../office/records/paper-figures.ts'
 import { readPaperRankings } from '../../../office/records/paper-files.ts'
 import { fateOf, lastTotals } from '../../../office/records/paper-standing.ts'
@@ -47,6 +48,7 @@ async function countingOf({ folder, situation }: DeskElection): Promise<Counting
   const record = ownRecord(situation)
   const task = findTask(situation, 'totals')
   if (!record || !task || task.state === 'blocked' || !isRegistrar(situation)) return undefined
+  if (statusOf(record) === 'declared') return undefined
   const typed = await typedFile(folder).read()
   const stated = lastTotals(record, registrar!, situation.now)
   const overruled = stated && fateOf(record, stated) === 'overruled' ? stated.number : undefined
@@ -72,7 +74,9 @@ async function screenOf(
   if (counting === undefined) {
     const task = findTask(situation, 'totals')
     const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
-    const why = election.slowest === undefined ? whyNoRecord(request, election) : other
+    const record = election.slowest?.record
+    const final = record && statusOf(record) === 'declared' && texts.ending.isDeclared
+    const why = record === undefined ? whyNoRecord(request, election) : hasNoPaper(election) ? texts.ending.noPaper : final || other
     return {
       title: texts.elections.tasks.totals,
       body: [paragraph(why), task && awaitedHtml(request, election, task)],

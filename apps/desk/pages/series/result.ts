@@ -1,4 +1,5 @@
 /** The page with the results of all ballot papers. */
+import { announcementHtml, onwardHtml } from '../results/result.ts'
 import { lacksPaperTotals } from '../../../../client/index.ts'
 import { closingOf, type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -18,7 +19,8 @@ import { noticeText, oneLine, resultHtml } from '../results/tables.ts'
 
 export const papersResultPage: Page = electionPage({ path: 'papers-result', show })
 
-async function show(request: PageRequest, { uuid, papers, journal }: DeskElection): Promise<PageResponse> {
+async function show(request: PageRequest, election: DeskElection): Promise<PageResponse> {
+  const { uuid, papers, journal } = election
   if (papers === undefined) return unknownElection(request)
   const { texts } = request
   const t = texts.afterwards.result
@@ -31,14 +33,15 @@ async function show(request: PageRequest, { uuid, papers, journal }: DeskElectio
       results.map(({ content }, i) => [heading(userText(records[i]!.draft.name)), content]),
       records.some(({ result }) => result !== undefined) && [
         paragraph(link(linkTo('series-report', { election: uuid }), t.wholeReport)),
-        heading(t.announce),
-        readyText(
+        announcementHtml(texts, records, [        readyText(
           texts,
           'notice',
           t.notice,
           publicText(request, own, results.map(({ notice }) => notice).join('\n\n')),
         ),
         textLanguageForm(texts, own, { page: 'papers-result', id: 'notice', query: { election: uuid } }),
+]),
+        onwardHtml(texts, election),
       ],
     ],
   }

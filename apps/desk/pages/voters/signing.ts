@@ -1,6 +1,6 @@
 /** The parts that all pages share on which a registrar signs a roll. */
 import { equalBytes } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isDraft } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isDraft, seatOf } from '../../../../core/ledger/index.ts'
 import type { Plan } from '../../../office/plan.ts'
 import type { Problem } from '../../../office/problem.ts'
 import { requestDeadline } from '../../../office/requests/requests.ts'
@@ -43,7 +43,7 @@ export async function rollSigningPage<P extends Plan>(
   })
   if (!isShownWhole) return { title, body: [summary, more] }
   const { record } = members[0]!
-  const signed = signers.map((key) => record.draft.registrars.findIndex((one) => equalBytes(one, key)))
+  const signed = signers.map((key) => seatOf(record, key))
   const whole = {
     summary: [signing.summary, summary],
     more: [more, signing.more],

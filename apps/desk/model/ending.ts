@@ -1,0 +1,48 @@
+/** Reads what the last tasks of an election depend on: its poll, its ties, and the seats that lack a holder. */
+import { isNumbers } from '../../../core/election/index.ts'
+import { type ElectionRecord, pollIdIn, seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
+import { type Family, readFamily } from '../../office/changes/scope.ts'
+import { contestsOf } from '../../office/ending/declaration.ts'
+import type { Decisions } from '../../office/ending/succession.ts'
+import { versionIn } from '../../office/risks.ts'
+import type { Desk } from './desk.ts'
+import { originalsOf, type Published } from './members.ts'
+import type { NetworkCache } from './network-cache.ts'
+
+/** Reads all elections that one request can name with this one. Throws if one cannot be read. */
+export async function familyAt({ network }: Desk, { uuid }: { readonly uuid: string }): Promise<Family> {
+  return readFamily((await network!.connection()).client, uuid)
+}
+
+/** Returns the id of the poll that is counted and declared with this election or its original, if any. */
+export async function pollOfMember(network: NetworkCache, record: ElectionRecord): Promise<string | undefined> {
+  if (record.ending === undefined) return undefined
+  const origin = (await originalsOf(network, record)).at(-1) ?? record
+  return origin.ending?.electorates === undefined ? undefined : pollIdIn(origin.draft.uuid)
+}
+
+/** Returns the id under which the declaration of an election is printed: that of its poll or series, if any. */
+export async function declarationId(network: NetworkCache, { folder, slowest }: Published): Promise<string> {
+  return (await pollOfMember(network, slowest!.record)) ?? seriesIdIn(folder.uuid) ?? folder.uuid
+}
+
+/** Whether a provisional result has a tie that only a lot can decide. */
+export function hasOpenTie({ all, isPoll }: Family): boolean {
+  // The count of rankings and grades takes long, and breaks all its ties.
+  const canTie = (one: ElectionRecord): boolean =>
+    one.ending !== undefined && statusOf(one) === 'tallied' && !one.draft.questions.every(isNumbers)
+  if (!all.some(canTie)) return false
+  return contestsOf({ all: isPoll ? all : all.filter(canTie), isPoll }).some(({ ties }) => ties.length > 0)
+}
+
+/** Returns the time of the latest declaration among these elections; 0 if there is none. */
+export function declaredAt(records: readonly ElectionRecord[]): number {
+  return Math.max(0, ...records.map(({ ending }) => ending?.declaration?.time ?? 0))
+}
+
+/** Reads the validators' decisions; undefined if the network has never answered. */
+export async function decisionsOf(network: NetworkCache): Promise<Decisions | undefined> {
+  const { value } = await network.governance()
+  const { genesis } = network.trust
+  return value && { genesis, inside: { amendments: value.amendments }, version: versionIn(value) }
+}

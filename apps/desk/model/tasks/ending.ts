@@ -1,0 +1,111 @@
+/** The tasks with which registrars end an election of protocol version 5, and fill a vacant seat. */
+import {
+  applies,
+  type ElectionRecord,
+  hasCountBegun,
+  hasEnded,
+  hasResult,
+  isBeforeClosing,
+  isDraft,
+  isRoster,
+  isVoid,
+  lacksTotals,
+  provisionsOf,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
+import type { VacantSeat } from '../../../office/ending/succession.ts'
+import { declaredAt } from '../ending.ts'
+import { recordsOf } from '../members.ts'
+import { isOwnTurn } from '../paper/status.ts'
+import {
+  blocked,
+  done,
+  familyIn,
+  isRegistrar,
+  passed,
+  type Rule,
+  requestsIn,
+  type Situation,
+  signing,
+  todo,
+} from './task.ts'
+
+/** Returns the elections of the family that need a declaration, or have one. */
+function toDeclare(situation: Situation): readonly ElectionRecord[] {
+  return familyIn(situation).all.filter((one) => applies('endings', one) && !isRoster(one) && !isVoid(one))
+}
+
+/** Whether a result of these elections, or one that is still to come, lacks its declaration. */
+export function lacksDeclaration(situation: Situation): boolean {
+  return toDeclare(situation).some((one) => statusOf(one) !== 'declared')
+}
+
+/** Whether the count cannot begin, because a result of so few ballots would reveal votes. */
+export function hasTooFewBallots({ ending }: ElectionRecord): boolean {
+  return ending?.awaits === 'ballots'
+}
+
+/** The task exists from the start if the draft asks for a release, and otherwise only while the count waits. */
+export const release: Rule = (situation) => {
+  const requests = requestsIn(situation, 'release')
+  if (requests.length > 0)
+    return isOwnTurn(situation.files.paper)
+      ? blocked('release', 'not-struck')
+      : signing('release', requests, situation)
+  const live = recordsOf(situation).filter((one) => !isVoid(one))
+  if (!live.some((one) => provisionsOf(one).release || one.ending?.release)) return undefined
+  if (live.every(({ ending }) => ending?.release)) return done('release')
+  if (live.every(hasCountBegun)) return passed('release')
+  if (live.some(hasTooFewBallots)) return blocked('release', 'too-few')
+  return blocked('release', live.some(isBeforeClosing) ? 'not-closed' : 'others-vote')
+}
+
+/** The task of recounting a result before the registrars declare it. */
+export const provisional: Rule = (situation) => {
+  const record = situation.slowest?.record
+  if (record === undefined || !applies('endings', record) || statusOf(record) !== 'tallied') return undefined
+  return situation.files.isRecounted ? done('provisional') : todo('provisional')
+}
+
+export const declare: Rule = (situation) => {
+  const id = situation.kind === 'meeting' ? 'declare-all' : 'declare'
+  const records = toDeclare(situation)
+  if (records.length === 0) return undefined
+  if (!lacksDeclaration(situation)) return done(id)
+  const requests = requestsIn(situation, 'declare')
+  const asked = requests.filter(({ waiting }) => waiting)
+  if (asked.length > 0) return signing(id, asked, situation)
+  const { all, isPoll } = familyIn(situation)
+  const lacksPaper = records.some((one) => hasResult(one) && lacksTotals(one))
+  if (requests.length === 0 || (isPoll && (lacksPaper || !all.every(hasEnded))))
+    return blocked(id, lacksPaper ? 'no-totals' : 'no-result')
+  return signing(situation.hasTie ? 'lot' : id, requests, situation)
+}
+
+export const print: Rule = (situation) => {
+  const { files } = situation
+  const records = toDeclare(situation)
+  if (records.length === 0 || (!files.hasDraft && !isRegistrar(situation))) return undefined
+  const time = declaredAt(records)
+  if (time === 0) return blocked('declaration', 'not-declared')
+  return (files.printedDeclaration ?? 0) >= time ? done('declaration') : todo('declaration')
+}
+
+/** Whether work waits for a seat. Only a later motion or a copy needs an administrator or a new trustee. */
+function isNeeded({ office, records }: VacantSeat): boolean {
+  return records.some((one) =>
+    office === 'registrar' ? !isVoid(one) : !isVoid(one) && (isRoster(one) || (isDraft(one) && office !== 'trustee')),
+  )
+}
+
+export const successor: Rule = (situation) => {
+  const { vacancies = [], isRemoved } = situation
+  const requests = requestsIn(situation, 'succeed')
+  if (requests.length > 0) return signing('successor', requests, situation)
+  if (vacancies.length === 0 || !isRegistrar(situation) || isRemoved) return undefined
+  const open = vacancies.filter(({ successors }) => successors.length > 0)
+  if (open.length === 0) return blocked('successor', 'no-successor')
+  // A copy must name the present officers of its original.
+  const isDue = open.some(isNeeded) || recordsOf(situation).every((one) => isVoid(one) && !isRoster(one))
+  return { ...todo('successor'), isOptional: !isDue }
+}

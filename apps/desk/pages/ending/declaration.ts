@@ -1,0 +1,52 @@
+/** The page from which the clerk prints the declaration, and the file itself. */
+import { declarationPage as declarationFile } from '../../../office/report/declaration.ts'
+import { declarationId, declaredAt } from '../../model/ending.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { familyIn } from '../../model/tasks/task.ts'
+import { afterwardsFile } from '../../store/afterwards.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import { actions, lead, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
+import { printable, savedFile } from '../frame/downloads.ts'
+import { button, electionForm } from '../frame/fields.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+
+export const declarationPage: Page = electionPage({ path: 'declaration', show, submit })
+
+export const declarationFilePage: Page = electionPage({
+  path: 'declaration-file',
+  show: async (request, election) => {
+    const { texts, network, query } = request
+    if (declaredAt(familyIn(election.situation).all) === 0) return unknownElection(request)
+    const text = await declarationFile(await declarationId(network!, election), await network!.connection(), texts.tag)
+    return query.save === undefined ? printable(text) : savedFile('declaration.html', text)
+  },
+})
+
+function show({ texts }: PageRequest, { uuid, situation }: DeskElection): PageResponse {
+  const t = texts.ending
+  const title = texts.elections.tasks.declaration
+  if (declaredAt(familyIn(situation).all) === 0)
+    return { title, body: paragraph(texts.elections.obstacles['not-declared']) }
+  const file = linkTo('declaration-file', { election: uuid })
+  return {
+    title,
+    body: [
+      lead(t.isDeclared),
+      paragraph(t.print.story),
+      actions(
+        linkButton(file, t.print.open, 'primary', NEW_TAB),
+        linkButton(`${file}&save=yes`, t.print.save, 'secondary'),
+      ),
+      electionForm('declaration', uuid, actions(button(t.print.done, undefined, 'secondary'))),
+    ],
+  }
+}
+
+/** Marks the declaration as printed. One sheet serves all electorates of a poll. */
+async function submit({ folder }: PageRequest, { uuid, situation }: DeskElection): Promise<PageResponse> {
+  const printedDeclaration = declaredAt(familyIn(situation).all)
+  for (const id of situation.electorates?.map(({ draft }) => draft.uuid) ?? [uuid])
+    await afterwardsFile(new ElectionFolder(folder, id)).change((after) => ({ ...after, printedDeclaration }))
+  return { goTo: linkTo('election', { election: uuid }) }
+}

@@ -1,0 +1,82 @@
+/** The page on which registrars give the seat of a removed key to its successor. */
+import { changeText } from '../../../../client/changes/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { type SuccessionAct, seatOf } from '../../../../core/ledger/index.ts'
+import { planSuccession, vacanciesOf } from '../../../office/ending/succession.ts'
+import { userText, html } from '../../../office/html.ts'
+import { nameOf } from '../../../office/names.ts'
+import { decisionsOf, familyAt } from '../../model/ending.ts'
+import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
+import { changeWords } from '../changes/parts.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import { actions, facts, lead, link, linkButton, paragraph } from '../frame/components.ts'
+import { button, choices, electionForm } from '../frame/fields.ts'
+import { signingPage } from '../frame/signing.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { askedFor, signedHtml, signingAt } from './parts.ts'
+
+export const successorPage: Page = electionPage({
+  path: 'successor',
+  show: answer,
+  submit: answer,
+  readsAnew: true,
+})
+
+const keyOf = ({ office, leaving, joining }: Omit<SuccessionAct, 'kind'>): string =>
+  [office, toHex(leaving), toHex(joining)].join()
+
+async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+  const { texts, network, query, now } = request
+  const { uuid, slowest, situation } = election
+  const t = texts.successor
+  const title = texts.elections.tasks.successor
+  const decisions = await decisionsOf(network!)
+  if (!slowest || !decisions) return { title, body: paragraph(whyNoRecord(request, election)) }
+  const { all } = await familyAt(request, election)
+  const { registrar: publicKey } = situation
+  const vacancies = vacanciesOf(all, decisions)
+  const toTasks = paragraph(linkButton(linkTo('election', { election: uuid }), texts.continue))
+  if (vacancies.length === 0) return { title, body: [paragraph(t.none), toTasks] }
+  if (!publicKey || !all.some((one) => seatOf(one, publicKey) >= 0))
+    return { title, body: paragraph(texts.ending.ofRegistrars) }
+  const offices = await network!.knownOffices()
+  const offers = vacancies.flatMap(({ office, leaving, successors }) =>
+    successors.map(({ name, publicKey: joining }) => {
+      const act = { kind: 'succeed', office, leaving, joining } as const
+      return { act, key: keyOf(act), from: nameOf(offices, office, leaving), to: name }
+    }),
+  )
+  if (offers.length === 0) return { title, body: paragraph(texts.elections.obstacles['no-successor']) }
+  const asked = askedFor('succeed', all, election)
+  const act = asked.open[0]?.[0]!.request.change
+  const isChoosing = query.own !== undefined
+  const wanted = form ? form.text('seat') : !isChoosing && act?.kind === 'succeed' && keyOf(act)
+  const isPlain = !form && !isChoosing && offers.length === 1 && asked.signed.length === 0
+  const offer = isPlain ? offers[0] : offers.find(({ key }) => key === wanted)
+  const other = offers.length > 1 && paragraph(link(linkTo('successor', { election: uuid, own: 'yes' }), t.other))
+  if (!offer && !form && !isChoosing && asked.signed.length > 0)
+    return { title, body: [await signedHtml(request, election, asked), other] }
+  const words = await changeWords(texts, slowest.record)
+  if (offer === undefined) {
+    const errors = form ? { seat: t.who } : {}
+    const options = offers.map((one) => ({
+      value: one.key,
+      text: userText(one.to),
+      hint: html`${changeText(one.act, slowest.record.draft, words)}: ${userText(one.from)}`,
+    }))
+    const fields = [choices({ name: 'seat', legend: t.who, options }, errors), actions(button(texts.continue))]
+    return { title, errors, body: electionForm('successor', uuid, fields) }
+  }
+  const plan = planSuccession(all, offer.act, decisions, { publicKey }, { now })
+  const summary = [
+    lead(changeText(offer.act, slowest.record.draft, words)),
+    facts([
+      [t.leaving, userText(offer.from)],
+      [t.joining, userText(offer.to)],
+    ]),
+    paragraph(offer.act.office === 'trustee' ? t.ofTrustee : t.story),
+  ]
+  const page = { ...signingAt('successor', election, plan, { seat: offer.key }), title, summary, more: other }
+  return signingPage(request, { ...page, button: t.sign }, form)
+}

@@ -1,0 +1,66 @@
+/** The page on which a registrar takes back the signature under a strike that still lacks others. */
+import { applies, takesStrikes } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { Html } from '../../../office/html.ts'
+import type { StrikePlan } from '../../../office/voters/strike.ts'
+import { recordsOf } from '../../model/members.ts'
+import { unfinishedIn } from '../../model/paper/late.ts'
+import { planUnstriking, signUnstriking } from '../../model/paper/strike.ts'
+import { tickOf } from '../../model/paper/ticks.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import { actions, lead, paragraph } from '../frame/components.ts'
+import { button, choices, electionForm } from '../frame/fields.ts'
+import { type Signing, signingPage } from '../frame/signing.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { nameHtml } from './look-up.ts'
+
+const PATH = 'retract-strike'
+
+export const retractStrikePage: Page = electionPage({
+  path: PATH,
+  show: answer,
+  submit: answer,
+  readsAnew: true,
+  waitsFor: ['paper'],
+})
+
+/** Whether signatures under this election's strikes can lapse, and can be retracted. */
+export function canRetract(election: DeskElection): boolean {
+  return recordsOf(election).some((one) => applies('requests', one) && takesStrikes(one))
+}
+
+/** Offers to sign lapsed strikes again. */
+export function lapsedForm({ unstrike: t }: Texts, uuid: string): Html {
+  return electionForm('paper', uuid, [paragraph(t.lapsed), actions(button(t.again, 'again'))])
+}
+
+async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+  const { texts } = request
+  const { uuid } = election
+  const t = texts.unstrike
+  const next = linkTo('paper', { election: uuid })
+  const frame = { title: t.title, back: [next, texts.paper.title] as const }
+  const voters = canRetract(election) ? await unfinishedIn(request, election) : []
+  if (voters.length === 0) return { ...frame, body: paragraph(t.none) }
+  const voter = voters.find((one) => tickOf(one) === form?.text('voter'))
+  if (voter === undefined) {
+    const errors = form ? { voter: t.who } : {}
+    const options = voters.map((one) => ({ value: tickOf(one), text: nameHtml(texts, one, false) }))
+    const fields = [choices({ name: 'voter', legend: t.who, options }, errors), actions(button(texts.continue))]
+    return { ...frame, errors, body: electionForm(PATH, uuid, fields) }
+  }
+  const signing: Signing<StrikePlan> = {
+    ...frame,
+    plan: await planUnstriking(request, election, voter),
+    summary: [lead(nameHtml(texts, voter, false)), paragraph(t.effect)],
+    canBeUndone: true,
+    button: texts.plans.retract,
+    path: PATH,
+    fields: { election: uuid, voter: tickOf(voter) },
+    sign: (approved, session) => signUnstriking(election, voter, approved, session),
+    next,
+  }
+  return signingPage(request, signing, form)
+}

@@ -1,63 +1,71 @@
-/** Plans and signs every change: a request, a further signature, a retraction, and a draft's withdrawal. */
+/**
+ * Plans and signs every request: a new one, a further signature, and a retraction. Also plans the withdrawal of
+ * a draft. The plans of `apps/office/ending/` are signed here, too.
+ */
 
-import {
-  type ElectionRecord,
-  faultOfChange,
-  isSameChange,
-  isVoid,
-  isVoterChange,
-  type MadeChange,
-  madeChanges,
-  membershipOf,
-  provisionsOf,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { groupBy, toHex } from '../../../core/base/index.ts'
+import { awaitsCount, type ElectionRecord, faultOfChange, isBeforeClosing, isMotion, isPlanChange, isSameAct, isVoid, isVoterChange, type MadeChange, madeChanges, membershipOf, type PlanChange, provisionsOf, requestId, statusOf, type WholeAct } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../error.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
 import type { Problem } from '../problem.ts'
+import { signRequests } from '../requests/send.ts'
 import {
   checkedReason,
   electionName,
+  isJoint,
   type ProposedChange,
   planRequests,
+  refused,
   registrarIndex,
   requireWithdrawable,
   type Signer,
-  signRequests,
-  withdrawDrafts,
 } from './requests.ts'
 import { type Intent, wishesOf } from './scope.ts'
-import { type ChangeStatus, outcomeOf, type RequestedChange, requestId } from './standing.ts'
+import {
+  type AnyRequested,
+  type AnyStatus,
+  type ChangeStatus,
+  idOf,
+  isChange,
+  outcomeOf,
+  pendingIn,
+  type RequestedChange,
+} from './standing.ts'
 import { lapseLine } from './text.ts'
+import { withdrawDrafts } from './withdraw-drafts.ts'
 
-export interface ChangePlan extends Plan {
+export interface ChangePlan<A extends WholeAct = PlanChange> extends Plan {
+  /** `change` gives a signature, whichever act the requests ask for. */
   readonly act: 'change' | 'retraction' | 'draft-withdrawal'
   /** The content leaves out only their expiry, because that of a new request follows the clock. */
-  readonly requests: readonly RequestedChange[]
+  readonly requests: readonly RequestedChange<A>[]
   /** The given elections that lack the change, and that this signature does not reach. */
   readonly leftOut: readonly { readonly record: ElectionRecord; readonly why: string }[]
   /** If no request is left to sign, the earlier changes that have done the work. */
   readonly fulfilled: readonly RequestedChange[]
 }
 
+/** The plan of a request for any act. */
+export type AnyPlan = ChangePlan<WholeAct>
+
 type Records = readonly ElectionRecord[]
 
 /** Returns the plan to sign exactly these requests. */
-export function changePlan(
-  requests: readonly RequestedChange[],
+export function changePlan<A extends WholeAct = PlanChange>(
+  requests: readonly RequestedChange<A>[],
   act: ChangePlan['act'] = 'change',
-): ChangePlan {
+): ChangePlan<A> {
   const hasCallers = requests.some((one) => provisionsOf(one.record).returnCodes && endsEarlier(one))
   const earlierEnd: Problem = { code: 'earlier-end', message: (t) => t.returnCodes.earlierEnd }
   return {
     act,
     office: act === 'draft-withdrawal' ? 'administrator' : 'registrar',
     elections: requests.map(({ record }) => record.draft.uuid),
-    // On hold, the same request reopens the voting or starts the count.
-    content: requests.map(({ record, request }) => [
-      requestId({ ...request, expiresAt: 0 }),
-      statusOf(record) === 'on-hold',
+    content: requests.map(({ record, request: { change, reason } }) => [
+      requestId({ parts: [{ uuid: record.draft.uuid, act: change }], reason, expiresAt: 0 }),
+      // After the closing, the same request reopens the voting or starts the count.
+      isPlanChange(change) && awaitsCount(record),
     ]),
     problems: act === 'change' && hasCallers ? [earlierEnd] : [],
     requests,
@@ -66,12 +74,15 @@ export function changePlan(
   }
 }
 
-function endsEarlier({ record, request: { change } }: RequestedChange): boolean {
+function endsEarlier({ record, request: { change } }: AnyRequested): boolean {
   if (change.kind === 'close') return statusOf(record) !== 'on-hold'
   return change.kind === 'move' && change.to < change.from
 }
 
-/** Plans a change in those of the elections in which it is possible. Fails if it is possible in none. */
+/**
+ * Plans a change of all these elections. It leaves out only those that do not need it, and fails if another one
+ * cannot take it. Before protocol version 5, it also leaves out those in which the signer has no seat.
+ */
 export function planChange(
   records: Records,
   intent: Intent,
@@ -82,13 +93,24 @@ export function planChange(
   const wanted = wishes.filter((wish) => fulfilmentOf(wish) === undefined)
   if (wanted.length === 0)
     return { ...changePlan([]), fulfilled: wishes.map((one) => ({ ...one, ...fulfilmentOf(one)! })) }
-  const leftOut = wanted.flatMap(({ record, change }) => {
-    const isForeign = registrarIndex(record, signer) < 0
-    const why = isForeign ? 'its own registrars must sign' : faultOfChange(record, change, Date.now())
+  const leftOut = wanted.flatMap((wish) => {
+    const { record, change } = wish
+    const fault = faultOfChange(record, change, Date.now())
+    if (fault !== undefined && !canDoWithout(wish))
+      throw refused(record, wishes.length > 1 ? `${fault}. So none of the elections was changed` : fault)
+    const isForeign = !isJoint(wish) && registrarIndex(record, signer) < 0
+    const why = fault ?? (isForeign ? 'its own registrars must sign' : undefined)
     return why === undefined ? [] : [{ record, why }]
   })
   const possible = wanted.filter(({ record }) => !leftOut.some((one) => one.record === record))
   return { ...changePlan(planRequests(possible.length > 0 ? possible : wanted, reason, signer)), leftOut }
+}
+
+/** Whether the other members of a poll or series can change although this one cannot. */
+function canDoWithout({ record, change }: ProposedChange): boolean {
+  if (isVoid(record) || isMotion(record)) return true
+  if (change.kind === 'move') return change.to === change.from
+  return change.kind === 'close' && !isBeforeClosing(record)
 }
 
 /** Returns the earlier change that fulfils a wish, so that a repeated command does not fail. */
@@ -97,29 +119,48 @@ function fulfilmentOf({ record, change }: ProposedChange): MadeChange | undefine
   if (isVoid(record) && change.kind !== 'cancel') return undefined
   const made = madeChanges(record)
   if (change.kind !== 'move' && change.kind !== 'close')
-    return made.find(({ request }) => isSameChange(request.change, change))
+    return made.find(({ request }) => isSameAct(request.change, change))
   const last = made.findLast(({ request }) => ['move', 'close'].includes(request.change.kind))
   const isReached = change.kind === 'close' || change.to === change.from
   return isReached && last?.request.change.kind === change.kind ? last : undefined
 }
 
-/** Finds a request by its whole id, in each election that has it. Fails if none has it. */
-export function requestsCalled(id: string, records: Records): readonly ChangeStatus[] {
-  const found = records.flatMap((record) =>
-    [...madeChanges(record), ...(record.changes?.pending ?? [])]
-      .filter(({ request }) => requestId(request) === id.toLowerCase())
-      .map(({ request }) => outcomeOf({ record, request })),
+/**
+ * Finds a request by its whole id, with its part in each election. `records` must have all elections that it
+ * names. Fails if none has it.
+ */
+export function requestsCalled(id: string, records: Records): readonly AnyStatus[] {
+  const all = records.flatMap((record): readonly AnyRequested[] => [
+    ...madeChanges(record).map(({ request }) => ({ record, request })),
+    ...pendingIn(record),
+  ])
+  const named = all.filter((one) => idOf(one) === id.toLowerCase())
+  const wholes = new Set(named.flatMap(({ whole }) => (whole ? [toHex(whole.id)] : [])))
+  const found = all.filter((one) => named.includes(one) || (one.whole && wholes.has(toHex(one.whole.id))))
+  if (found.length > 0) return found.map((one) => outcomeOf(one))
+  const isOver = records.some((record) =>
+    record.requests?.spent.some((one) => id.length > 8 && toHex(one.id).startsWith(id.toLowerCase())),
   )
-  if (found.length > 0) return found
   throw new OfficeError(
     'unknown-request',
-    `no request has the id ${id}; psephos change list shows the whole ids`,
+    isOver
+      ? `request ${id} has been made or retracted; psephos election show says how the election stands`
+      : `no waiting request has the id ${id}; psephos change list shows the whole ids`,
   )
 }
 
-/** Plans a further signature under a request. Refuses requests that the signer cannot judge by their text. */
+/** Splits parts into their requests, the one with the most elections first. Fails if a request lacks a part. */
+function wholesAmong<T extends AnyRequested>(parts: readonly T[]): readonly (readonly T[])[] {
+  const wholes = [...groupBy(parts, (one) => (one.whole ? toHex(one.whole.id) : one.record.draft.uuid)).values()]
+  if (wholes.some((own) => own.length < (own[0]!.whole?.elections ?? 1)))
+    throw usageError('this request names further elections; give the id of their poll or series')
+  return wholes.sort((one, other) => other.length - one.length)
+}
+
+/** Plans a further signature under a change. Refuses changes that the signer cannot judge by their text. */
 export function planCosigning(records: Records, id: string, signer: Signer): ChangePlan {
-  const found = requestsCalled(id, records)
+  const found = requestsCalled(id, records).filter(isChange)
+  if (found.length === 0) throw usageError(`request ${id} is no change of plans`)
   if (found.every(({ state }) => state === 'made')) return { ...changePlan([]), fulfilled: found }
   const { change } = found[0]!.request
   if (isVoterChange(change))
@@ -132,24 +173,42 @@ export function planCosigning(records: Records, id: string, signer: Signer): Cha
       `this request opens a motion. Sign it with psephos meeting open ${member.id} ${member.number}, ` +
         'which checks that its codes are still valid',
     )
-  const open = found.filter(({ state }) => state === 'waiting')
-  if (open.length === 0)
-    throw new OfficeError('change-invalid', lapseLine(found.find(({ state }) => state === 'lapsed')!))
-  const own = open.filter(({ record }) => registrarIndex(record, signer) >= 0)
-  if (own.length === 0) throw new OfficeError('unknown-registrar', 'this request waits for other registrars')
+  const own = signable(found, signer)
   const leftOut = records
-    .filter((record) => !own.some((one) => one.record === record))
-    .filter((record) => !madeChanges(record).some(({ request }) => isSameChange(request.change, change)))
+    .filter((record) => !isVoid(record) && !own.some((one) => one.record === record))
+    .filter((record) => !madeChanges(record).some(({ request }) => isSameAct(request.change, change)))
     .map((record) => ({ record, why: 'the request does not wait for your signature there' }))
-  return { ...changePlan(own), leftOut }
+  return { ...changePlan<PlanChange>(own), leftOut }
 }
 
-export function planRetraction(records: Records, id: string, signer: Signer): ChangePlan {
-  const own = requestsCalled(id, records).filter((one) =>
-    one.signers.includes(registrarIndex(one.record, signer)),
+/** Returns the parts that a registrar signs for one id. Fails if the act has become impossible in one of them. */
+export function signable<T extends AnyStatus>(found: readonly T[], signer: Signer): readonly T[] {
+  const open = found.filter(({ state }) => state !== 'made')
+  // Before protocol version 5, an election whose voting has ended can no longer follow the others.
+  const lapsed = open.find(
+    (one) => one.state === 'lapsed' && (one.whole !== undefined || !isChange(one) || !canWaive(one)),
+  )
+  if (lapsed !== undefined || open.every(({ state }) => state === 'lapsed'))
+    throw new OfficeError('change-invalid', lapseLine(lapsed ?? found[0]!))
+  const wholes = wholesAmong(open.filter(({ state }) => state === 'waiting')).filter((parts) =>
+    parts.some(({ record }) => registrarIndex(record, signer) >= 0),
+  )
+  if (wholes.length === 0) throw new OfficeError('unknown-registrar', 'this request waits for other registrars')
+  // Equal changes of different elections have one id. The signer gets the widest of their requests.
+  return wholes.filter((parts) => parts === wholes.find((one) => one[0]!.whole) || !parts[0]!.whole).flat()
+}
+
+function canWaive({ record, request: { change } }: RequestedChange): boolean {
+  return faultOfChange(record, change, Date.now()) === undefined || canDoWithout({ record, change })
+}
+
+/** Plans to take a signature back, whatever the request asks for. */
+export function planRetraction(records: Records, id: string, signer: Signer): AnyPlan {
+  const own = wholesAmong(requestsCalled(id, records)).filter((parts) =>
+    parts.some(({ record, signers }) => signers.includes(registrarIndex(record, signer))),
   )
   if (own.length === 0) throw new OfficeError('change-invalid', 'this request has no signature of yours')
-  return changePlan(own, 'retraction')
+  return changePlan(own.flat(), 'retraction')
 }
 
 /** Plans the administrator's withdrawal of those drafts that have not ended. */
@@ -161,10 +220,10 @@ export function planDraftWithdrawal(records: Records, reason: string, signer: Si
 }
 
 /** Signs a plan, and returns how the registrars' requests then stand. */
-export async function signChange(
-  { act, requests }: Approved<ChangePlan>,
+export async function signChange<A extends WholeAct>(
+  { act, requests }: Approved<ChangePlan<A>>,
   session: Session,
-): Promise<readonly ChangeStatus[]> {
+): Promise<readonly ChangeStatus<A>[]> {
   if (act !== 'draft-withdrawal') return signRequests(session, requests, act === 'retraction')
   const records = requests.map(({ record }) => record)
   await withdrawDrafts(session, records, requests[0]!.request.reason)
@@ -172,7 +231,7 @@ export async function signChange(
 }
 
 /** Fails if a signature or retraction came too late in some election. */
-export function requireInTime({ act }: ChangePlan, outcomes: readonly ChangeStatus[]): void {
+export function requireInTime({ act }: AnyPlan, outcomes: readonly AnyStatus[]): void {
   const late = outcomes.find(({ state }) => state === (act === 'retraction' ? 'made' : 'lapsed'))
   if (late === undefined) return
   const name = electionName(late.record)

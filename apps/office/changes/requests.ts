@@ -1,170 +1,136 @@
-/**
- * Plans, signs and retracts registrars' requests for changes, in one election or in several at once. Each
- * function can be repeated after an interruption: it sends only the signatures that are missing.
- */
-import { equalBytes, utf8 } from '../../../core/base/index.ts'
+/** Chooses the requests that a registrar signs for an act, in one election or in several at once. */
+import { equalBytes, groupBy, toHex, utf8 } from '../../../core/base/index.ts'
 import { isPlainLine } from '../../../core/election/rules/index.ts'
 import {
-  type ChangeRequest,
+  administratorOf,
+  applies,
   type ElectionRecord,
-  faultOfChange,
-  hasEnded,
-  isSameChange,
-  isSameRequest,
-  isSorted,
-  isVoid,
+  isPlanChange,
+  isSameAct,
+  isSpent,
   MAX_CHANGE_REASON_BYTES,
   madeChanges,
   type PlanChange,
-  signTransaction,
-  statusOf,
+  requestId,
+  seatOf,
+  type WholeAct,
 } from '../../../core/ledger/index.ts'
-import { isFailure, OfficeError, usageError } from '../error.ts'
+import { OfficeError, usageError } from '../error.ts'
 import { PROMPT_REQUEST_MS, REQUEST_MS } from '../limits.ts'
-import type { Session, SigningKey } from '../offices.ts'
+import type { SigningKey } from '../offices.ts'
 import { oneLine } from '../text.ts'
-import { send } from '../transact.ts'
 import {
+  type AnyStatus,
   awaitedBy,
-  type ChangeStatus,
-  outcomeOf,
+  isSameAsked,
+  obstacleTo,
+  pendingIn,
   type RequestedChange,
   retractorsOf,
-  waitingRequests,
+  waitingActs,
 } from './standing.ts'
 
-/** A change that a registrar wants in one election. */
-export interface ProposedChange {
+/** An act that a registrar wants in one election. */
+export interface ProposedChange<A extends WholeAct = PlanChange> {
   readonly record: ElectionRecord
-  readonly change: PlanChange
+  readonly change: A
 }
 
 export type Signer = Pick<SigningKey, 'publicKey'>
 
+/** Whether an act is made in all its elections in one step. Otherwise each election has a request of its own. */
+export function isJoint({ record, change }: ProposedChange<WholeAct>): boolean {
+  return change.kind === 'succeed' || applies('requests', record)
+}
+
 /**
- * Returns the request to sign for each wish: a waiting one with the same change and reason, or else a new
- * one. Without `reason`, it takes the reason of a waiting request, which the caller must show to the signer.
+ * Returns the request to sign for each wish: a waiting one with the same act and reason, or else a new one.
+ * Without `reason`, it takes the reason of a waiting request, which the caller must show to the signer.
  */
-export function planRequests(
-  wishes: readonly ProposedChange[],
+export function planRequests<A extends WholeAct>(
+  wishes: readonly ProposedChange<A>[],
   reason: string | undefined,
   signer: Signer,
   now: number = Date.now(),
-): readonly RequestedChange[] {
+): readonly RequestedChange<A>[] {
   const stated = reason === undefined ? undefined : checkedReason(reason)
-  return wishes.map(({ record, change }) => {
-    const own = requireRegistrar(record, signer)
-    requirePossible({ record, change }, now)
-    const [joined] = waitingRequests([record], now)
-      .filter(({ request }) => isSameChange(request.change, change))
-      .filter(({ request }) => stated === undefined || request.reason === stated)
-      .filter((one) => !retractorsOf(one).includes(own) && awaitedBy(one).length >= one.missing)
-      .sort((a, b) => lackedAfter(a, own) - lackedAfter(b, own))
-    if (joined !== undefined) return { record, request: joined.request }
-    if (stated === undefined)
+  const planned = jointGroups(wishes).flatMap((group) => {
+    const { record, change } = group[0]!
+    if (group.every((one) => registrarIndex(one.record, signer) < 0))
+      throw new OfficeError('unknown-registrar', `you are no registrar of ${electionName(record)}`)
+    for (const wish of group) requirePossible(wish, now)
+    const joined = waitingFor(group, stated, signer, now)
+    if (joined !== undefined) return joined
+    if (stated === undefined && isPlanChange(change))
       throw usageError(`${electionName(record)}: no request for this change waits; give a --reason`)
-    return { record, request: newRequest({ record, change }, stated, now) }
+    const lifetime = change.kind === 'open' || change.kind === 'close' ? PROMPT_REQUEST_MS : REQUEST_MS
+    // The expiry is rounded, so that registrars who ask at the same moment make the same request.
+    const step = lifetime / 12
+    return newRequest(group, stated ?? '', Math.ceil((now + lifetime) / step) * step)
   })
+  return wishes.map(({ record }) => planned.find((one) => one.record === record)!)
 }
 
-/** Returns the number of signatures that a request lacks once this registrar has signed it. */
-function lackedAfter({ missing, signers }: ChangeStatus, own: number): number {
-  return signers.includes(own) ? missing : missing - 1
+function jointGroups<T extends ProposedChange<WholeAct>>(wishes: readonly T[]): readonly (readonly T[])[] {
+  return [...groupBy(wishes, (wish) => (isJoint(wish) ? '' : wish.record.draft.uuid)).values()]
 }
 
-/** Makes a request. Its expiry is rounded, so registrars who ask at the same moment make the same one. */
-function newRequest({ record, change }: ProposedChange, reason: string, now: number): ChangeRequest {
-  const lifetime = change.kind === 'open' || change.kind === 'close' ? PROMPT_REQUEST_MS : REQUEST_MS
-  const step = lifetime / 12
-  const used = [...madeChanges(record), ...(record.changes?.pending ?? [])]
-  for (let expiresAt = Math.ceil((now + lifetime) / step) * step; ; expiresAt++) {
-    const request = { change, reason, expiresAt }
-    if (!used.some((one) => isSameRequest(one.request, request))) return request
+/** Returns the waiting request for exactly these wishes that lacks the fewest signatures after the signer's. */
+function waitingFor<A extends WholeAct>(
+  wishes: readonly ProposedChange<A>[],
+  reason: string | undefined,
+  signer: Signer,
+  now: number,
+): readonly RequestedChange<A>[] | undefined {
+  const alike = wishes.flatMap(({ record, change }) =>
+    waitingActs([record], now)
+      .filter(({ request }) => isSameAct(request.change, change) && (reason ?? request.reason) === request.reason)
+      .filter((one) => !retractorsOf(one).includes(registrarIndex(record, signer)))
+      .filter((one) => awaitedBy(one).length >= one.missing && (one.whole?.elections ?? 1) === wishes.length)
+      .map((one) => ({ ...one, request: { ...one.request, change } })),
+  )
+  const lacked = (parts: readonly AnyStatus[]): number =>
+    parts.reduce((sum, { record, missing, signers }) => {
+      const seat = registrarIndex(record, signer)
+      return sum + Math.max(0, seat < 0 || signers.includes(seat) ? missing : missing - 1)
+    }, 0)
+  const requests = groupBy(alike, ({ whole, request }) =>
+    whole ? toHex(whole.id) : `${request.expiresAt} ${request.reason}`,
+  )
+  return [...requests.values()]
+    .filter((parts) => parts.length === wishes.length)
+    .sort((one, other) => lacked(one) - lacked(other))[0]
+}
+
+/** Makes one request for these wishes. It expires a little after `earliest` if an equal one was used before. */
+export function newRequest<A extends WholeAct>(
+  wishes: readonly ProposedChange<A>[],
+  reason: string,
+  earliest: number,
+): readonly RequestedChange<A>[] {
+  const parts = wishes
+    .map(({ record, change }) => ({ uuid: record.draft.uuid, act: change }))
+    .sort((one, other) => (one.uuid < other.uuid ? -1 : 1))
+  for (let expiresAt = earliest; ; expiresAt++) {
+    const id = requestId({ parts, reason, expiresAt })
+    const whole = isJoint(wishes[0]!) ? { id, elections: parts.length } : undefined
+    const asked = wishes.map(({ record, change }) => ({ record, request: { change, reason, expiresAt }, whole }))
+    const isUsed = asked.some(
+      ({ record, request }) =>
+        isSpent(record, id) ||
+        [...madeChanges(record), ...pendingIn(record)].some((one) => isSameAsked(one.request, request)),
+    )
+    if (!isUsed) return asked
   }
-}
-
-/**
- * Signs requests, or takes the signatures back. Waits until that is final, or each request is made or has become
- * impossible.
- */
-export async function signRequests(
-  { client, trust, key, timeoutS }: Session,
-  signings: readonly RequestedChange[],
-  isRetraction = false,
-): Promise<readonly ChangeStatus[]> {
-  for (const signing of signings)
-    if (!isRetraction && retractorsOf(signing).includes(requireRegistrar(signing.record, key)))
-      throw refused(signing.record, 'you have retracted from this request; ask for the change again')
-  const isDone = ({ record, request }: RequestedChange): boolean => {
-    if (madeChanges(record).some((one) => isSameRequest(one.request, request))) return true
-    const pending = record.changes?.pending.find((one) => isSameRequest(one.request, request))
-    const own = requireRegistrar(record, key)
-    const hasSigned = pending?.signers.includes(own) === true
-    return isRetraction ? !hasSigned || pending.retracted.includes(own) : hasSigned
-  }
-  const transactions = signings
-    .filter((signing) => !isDone(signing))
-    .map(({ record: { draft }, request }) => {
-      const body = { uuid: draft.uuid, registrar: key.publicKey, request, isRetraction }
-      return signTransaction(trust.networkId, { kind: 'change', ...body }, key.privateKey)
-    })
-  if (transactions.length > 0) await send({ client }, transactions).catch((error) => partly(error, signings))
-  const outcomes: ChangeStatus[] = []
-  for (const { record: before, request } of signings) {
-    // The count can begin, or another request can make the same change, before the signature is in a block.
-    const isOvertaken = (record: ElectionRecord): boolean =>
-      isSorted(record) ||
-      hasEnded(record) ||
-      (!isRetraction &&
-        madeChanges(record)
-          .slice(madeChanges(before).length)
-          .some((one) => isSameChange(one.request.change, request.change)))
-    const isSettled = (record: ElectionRecord): boolean => isDone({ record, request }) || isOvertaken(record)
-    const { record, time } = await client.waitFor(before.draft.uuid, isSettled, timeoutS * 1000)
-    outcomes.push(outcomeOf({ record, request }, time))
-  }
-  return outcomes
-}
-
-/** Rethrows the refusal of one of several transactions, and adds that the others may have been accepted. */
-function partly(error: unknown, all: readonly unknown[]): never {
-  if (all.length === 1 || !isFailure(error)) throw error
-  const advice = 'Other elections may have accepted your signature; psephos change list shows which'
-  throw new OfficeError(error.code, `${error.message}. ${advice}`, error)
 }
 
 /** Fails unless the administrator can still withdraw this draft alone. */
 export function requireWithdrawable(record: ElectionRecord, { publicKey }: Signer): void {
-  if (!equalBytes(record.administrator, publicKey))
+  if (!equalBytes(administratorOf(record), publicKey))
     throw new OfficeError('unknown-administrator', `another administrator drafted ${electionName(record)}`)
   requirePossible({ record, change: { kind: 'cancel' } }, Date.now())
   if (record.roll !== undefined)
     throw refused(record, 'its roll is accepted, so only the registrars can end it: psephos change cancel')
-}
-
-/** Withdraws drafts as their administrator, and waits until that is final. */
-export async function withdrawDrafts(
-  { client, trust, key, timeoutS }: Session,
-  records: readonly ElectionRecord[],
-  reason: string,
-): Promise<void> {
-  const body = {
-    kind: 'draftWithdrawal',
-    administrator: key.publicKey,
-    reason: checkedReason(reason),
-  } as const
-  for (const record of records) requireWithdrawable(record, key)
-  const signed = records.map(({ draft }) =>
-    signTransaction(trust.networkId, { ...body, uuid: draft.uuid }, key.privateKey),
-  )
-  await send({ client }, signed).catch((error) => partly(error, records))
-  const isSettled = (record: ElectionRecord): boolean =>
-    statusOf(record) === 'cancelled' || record.roll !== undefined
-  for (const { draft } of records) {
-    const { record } = await client.waitFor(draft.uuid, isSettled, timeoutS * 1000)
-    if (!isVoid(record))
-      partly(refused(record, 'the registrars accepted its roll first, so only they can cancel it'), records)
-  }
 }
 
 /** Returns a reason without blanks around it. Fails if the ledger would refuse it. */
@@ -181,23 +147,17 @@ export function faultOfReason(reason: string): 'noReason' | 'longReason' | undef
   return utf8(reason).length > MAX_CHANGE_REASON_BYTES ? 'longReason' : undefined
 }
 
-/** Returns the index of a registrar in an election's draft; -1 if the draft does not name the key. */
-export function registrarIndex({ draft }: ElectionRecord, { publicKey }: Signer): number {
-  return draft.registrars.findIndex((key) => equalBytes(key, publicKey))
+/** Returns the seat that a registrar holds in an election; -1 if the key holds none. */
+export function registrarIndex(record: ElectionRecord, { publicKey }: Signer): number {
+  return seatOf(record, publicKey)
 }
 
-function requireRegistrar(record: ElectionRecord, signer: Signer): number {
-  const index = registrarIndex(record, signer)
-  if (index >= 0) return index
-  throw new OfficeError('unknown-registrar', `you are no registrar of ${electionName(record)}`)
-}
-
-function requirePossible({ record, change }: ProposedChange, now: number): void {
-  const fault = faultOfChange(record, change, now)
+export function requirePossible({ record, change }: ProposedChange<WholeAct>, now: number): void {
+  const fault = obstacleTo(record, change, now)
   if (fault !== undefined) throw refused(record, fault)
 }
 
-function refused(record: ElectionRecord, fault: string): OfficeError {
+export function refused(record: ElectionRecord, fault: string): OfficeError {
   return new OfficeError('change-invalid', `${electionName(record)}: ${fault}`)
 }
 

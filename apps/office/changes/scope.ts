@@ -1,27 +1,45 @@
 /** Finds the elections that a change is about. */
-import { type Client, readSeries, unlessUnknown } from '../../../client/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  faultOfChange,
-  isRoster,
-  isSeriesId,
-  membershipOf,
-  type PlanChange,
-  pollIdIn,
-  type Withdrawal,
-} from '../../../core/ledger/index.ts'
+import { type Client, latestCopy, readSeries, unlessUnknown, type CertifiedPoll } from '../../../client/index.ts'
+import { closingOf, type ElectionRecord, faultOfChange, isRoster, isSeriesId, membershipOf, type PlanChange, pollIdIn, type Withdrawal, companionOf, isBeforeCount } from '../../../core/ledger/index.ts'
 import { pollOf } from '../records/poll-text.ts'
 import type { ProposedChange } from './requests.ts'
 
-/** Returns an election, all electorates of a poll, or the members of a series as last corrected. */
+/** Returns an election, or the members of a poll or series as last corrected. */
 export async function electionsOf(client: Client, id: string): Promise<readonly ElectionRecord[]> {
   if (isSeriesId(id)) {
     const { members } = await readSeries(client.election, id)
     return members.map(({ read }) => read.record)
   }
   const poll = await pollOf(client, id)
-  return poll?.electorates.map(({ read }) => read.record) ?? [(await client.election(id)).record]
+  return poll === undefined ? [(await client.election(id)).record] : holdersIn(client, poll)
+}
+
+function holdersIn(client: Client, { electorates }: CertifiedPoll): Promise<readonly ElectionRecord[]> {
+  return Promise.all(electorates.map(async ({ read }) => (await latestCopy(client.election, read)).read.record))
+}
+
+/** Returns the first election in a chain of corrected copies. */
+export async function readOrigin(
+  client: Pick<Client, 'election'>,
+  record: ElectionRecord,
+): Promise<ElectionRecord> {
+  const { corrects } = companionOf(record)
+  return corrects === undefined ? record : readOrigin(client, (await client.election(corrects)).record)
+}
+
+/** The elections that one request can name: all members of a poll, series or meeting, or one election. */
+export type Family = Pick<Scope, 'all' | 'isPoll'>
+
+/** Reads the family of the election, poll or series with this id. */
+export async function readFamily(client: Client, id: string): Promise<Family> {
+  const named = await electionsOf(client, id)
+  if (named.length > 1) return { all: named, isPoll: !isSeriesId(id) }
+  const origin = await readOrigin(client, named[0]!)
+  const member = membershipOf(origin)
+  const members = member ? await electionsOf(client, member.id) : await electoratesWith(client, origin.draft.uuid)
+  // A copy without a roll, or an election that is corrected, holds no place among the members.
+  const isMember = members?.some(({ draft }) => draft.uuid === named[0]!.draft.uuid)
+  return isMember ? { all: members!, isPoll: member === undefined } : { all: named, isPoll: false }
 }
 
 export interface Scope {
@@ -37,15 +55,11 @@ export async function scopeOf(client: Client, own: readonly ElectionRecord[]): P
   const alone = { own, all: own, isPoll: false }
   if (own.length !== 1) return alone
   const record = own[0]!
-  const member = membershipOf(record)
-  if (member?.series.kind === 'papers') return { ...alone, all: await electionsOf(client, member.id) }
-  if (isRoster(record)) {
-    const motions = (await electionsOf(client, member!.id)).slice(1)
-    const all = [record, ...motions.filter((motion) => isChangeable(motion, Date.now()))]
-    return { ...alone, own: all, all }
-  }
-  const all = await electoratesWith(client, record.draft.uuid)
-  return all === undefined ? alone : { own, all, isPoll: true }
+  if (membershipOf(record)?.series.kind === 'meeting' && !isRoster(record)) return alone
+  const family = await readFamily(client, record.draft.uuid)
+  if (!isRoster(record)) return family.all.length > 1 ? { own, ...family } : alone
+  const all = [record, ...family.all.slice(1).filter((one) => isBeforeCount(one) && isChangeable(one, Date.now()))]
+  return { ...alone, own: all, all }
 }
 
 /** Returns the electorates of an election's poll; undefined if it is in none, or only looks like it. */
@@ -56,8 +70,9 @@ export async function electoratesWith(
   const id = pollIdIn(uuid)
   if (id === undefined) return undefined
   const poll = await unlessUnknown(client.poll(id))
-  const all = poll?.electorates.map(({ read }) => read.record)
-  return all?.some(({ draft }) => draft.uuid === uuid) ? all : undefined
+  if (poll === undefined) return undefined
+  const firsts = await Promise.all(poll.electorates.map(({ read }) => readOrigin(client, read.record)))
+  return firsts.some(({ draft }) => draft.uuid === uuid) ? holdersIn(client, poll) : undefined
 }
 
 export function isChangeable(record: ElectionRecord, now: number): boolean {

@@ -1,17 +1,11 @@
 /** The acts of the chair and the registrars on a motion: word, sign, open, close and cancel. */
 import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
-import {
-  type ChangeRequest,
-  type ElectionRecord,
-  faultOfChange,
-  isDraft,
-  isVoid,
-  openRequests,
-  supportersOf,
-} from '../../../core/ledger/index.ts'
-import { checkedReason, registrarIndex, signRequests, withdrawDrafts } from '../changes/requests.ts'
-import type { ChangeStatus } from '../changes/standing.ts'
+import { type ChangeRequest, type ElectionRecord, faultOfChange, isDraft, isVoid, administratorOf } from '../../../core/ledger/index.ts'
+import { checkedReason, newRequest, registrarIndex } from '../changes/requests.ts'
+import { type ChangeStatus, outcomeOf, awaitedBy, waitingRequests } from '../changes/standing.ts'
+import { withdrawDrafts } from '../changes/withdraw-drafts.ts'
+import { signRequests } from '../requests/send.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
 import { OfficeError } from '../error.ts'
 import type { Session } from '../offices.ts'
@@ -72,7 +66,7 @@ export async function signWording(
   const { key } = session
   const draft = motionDraft(meeting, wording)
   requireSitting(meeting)
-  if (!equalBytes(key.publicKey, meeting.roster.record.administrator))
+  if (!equalBytes(key.publicKey, administratorOf(meeting.roster.record)))
     throw new OfficeError(
       'unknown-administrator',
       'only the administrator who drafted a meeting words its motions',
@@ -174,14 +168,15 @@ export function requestsFor(
 ): Readonly<Record<'signed' | 'unsigned', readonly ChangeRequest[]>> {
   const own = registrarIndex(record, { publicKey: registrar })
   // Ignore long-lived requests, because a third registrar could complete them much later.
-  const open = openRequests(record, time).filter(
-    ({ request }) =>
+  const open = waitingRequests([record], time).filter(
+    ({ request, whole }) =>
       request.change.kind === kind &&
+      (whole?.elections ?? 1) === 1 &&
       (kind === 'cancel' || request.expiresAt <= time + 2 * MOTION_REQUEST_MS),
   )
   return {
-    signed: open.filter((one) => supportersOf(one).includes(own)).map(({ request }) => request),
-    unsigned: open.filter(({ signers }) => !signers.includes(own)).map(({ request }) => request),
+    signed: open.filter((one) => one.signers.includes(own)).map(({ request }) => request),
+    unsigned: open.filter((one) => awaitedBy(one).includes(own)).map(({ request }) => request),
   }
 }
 
@@ -200,8 +195,10 @@ async function requestOnMotion(
   const known = [...unsigned, ...signed].find((one) => one.reason === reason)
   // The expiry is a full minute, so that registrars who press at the same moment make the same request.
   const expiresAt = time - (time % 60_000) + MOTION_REQUEST_MS
-  const request = known ?? { change: { kind }, reason: checkedReason(reason), expiresAt }
-  return (await signRequests(session, [{ record, request }]))[0]!
+  const asked = known
+    ? [outcomeOf({ record, request: known }, time)]
+    : newRequest([{ record, change: { kind } }], checkedReason(reason), expiresAt)
+  return (await signRequests(session, asked))[0]!
 }
 
 function requireSitting({ roster: { record } }: Proceedings): void {

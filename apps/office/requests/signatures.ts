@@ -1,5 +1,7 @@
 /** Says who has signed an act of several registrars, and who must still sign it. */
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { type ElectionRecord, registrarsOf } from '../../../core/ledger/index.ts'
+import { type AnyRequested, lapsesAt, outcomeOf, retractorsOf } from '../changes/standing.ts'
 
 export interface Signatures {
   /** The public keys of the registrars that are known to have signed. */
@@ -12,16 +14,36 @@ export interface Signatures {
   readonly deadline: number | undefined
 }
 
-/** Returns the signatures of an act. `signers` are indexes of the draft's registrars. */
+/** Returns the signatures of an act. `signers` are seats. */
 export function signaturesOf(
-  { draft }: Pick<ElectionRecord, 'draft'>,
+  record: Pick<ElectionRecord, 'draft' | 'requests'>,
   signers: readonly number[],
   deadline?: number,
 ): Signatures {
+  const registrars = registrarsOf(record)
   return {
-    signed: draft.registrars.filter((_, i) => signers.includes(i)),
-    awaited: draft.registrars.filter((_, i) => !signers.includes(i)),
-    missing: Math.max(0, draft.registrarThreshold - signers.length),
+    signed: registrars.filter((_, i) => signers.includes(i)),
+    awaited: registrars.filter((_, i) => !signers.includes(i)),
+    missing: Math.max(0, record.draft.registrarThreshold - signers.length),
     deadline,
+  }
+}
+
+/** Returns the signatures under the parts of one request, which need not have a signature yet. */
+export function signaturesUnder(parts: readonly AnyRequested[], now: number = Date.now()): Signatures {
+  const each = parts.map((part) => {
+    const { record, request, signers, missing } = outcomeOf(part, now)
+    const leaving = request.change.kind === 'succeed' ? toHex(request.change.leaving) : undefined
+    const { awaited } = signaturesOf(record, [...signers, ...retractorsOf(part)])
+    return { ...signaturesOf(record, signers), missing, awaited: awaited.filter((key) => toHex(key) !== leaving) }
+  })
+  const once = (keys: readonly Uint8Array[]): readonly Uint8Array[] => [
+    ...new Map(keys.map((key) => [toHex(key), key])).values(),
+  ]
+  return {
+    signed: once(each.flatMap(({ signed }) => signed)),
+    awaited: once(each.flatMap(({ awaited, missing }) => (missing > 0 ? awaited : []))),
+    missing: Math.max(0, ...each.map(({ missing }) => missing)),
+    deadline: Math.min(...parts.map(lapsesAt)),
   }
 }

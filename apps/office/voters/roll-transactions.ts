@@ -3,16 +3,7 @@
 import type { Client } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { createSigner } from '../../../core/crypto/index.ts'
-import {
-  chunkCount,
-  type ElectionRecord,
-  hasSignedRoll,
-  rollChunk,
-  signTransaction,
-  signTransactionBy,
-  type Transaction,
-  withStep,
-} from '../../../core/ledger/index.ts'
+import { chunkCount, type ElectionRecord, hasSignedRoll, rollChunk, signTransaction, signTransactionBy, type Transaction, withStep, seatOf } from '../../../core/ledger/index.ts'
 import { isFailure } from '../error.ts'
 import type { Session } from '../offices.ts'
 import { send } from '../transact.ts'
@@ -40,9 +31,10 @@ export async function despiteCopies<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   const begunByOthers = async (): Promise<number> => {
-    const { draft, roll, safeguards } = (await client.election(uuid)).record
+    const { record } = await client.election(uuid)
+    const { roll, safeguards } = record
     if (roll !== undefined) return 0
-    const steps = (safeguards?.rollSteps ?? []).filter((_, i) => !equalBytes(draft.registrars[i]!, publicKey))
+    const steps = (safeguards?.rollSteps ?? []).filter((_, i) => i !== seatOf(record, publicKey))
     return steps.reduce((sum, step) => sum + step, 0)
   }
   for (let before = await begunByOthers(); ; ) {

@@ -8,25 +8,9 @@
  */
 
 import { asResult, type CertifiedElection } from '../../../client/index.ts'
-import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../core/election/internal.ts'
-import {
-  companionOf,
-  currentCredential,
-  type ElectionRecord,
-  hasResult,
-  isBeforeCount,
-  isDraft,
-  isRoster,
-  signTransaction,
-  splitStrikes,
-  splitTicketStrikes,
-  statusOf,
-  type Transaction,
-  type TransactionOf,
-  takesStrikes,
-  type Unsigned,
-} from '../../../core/ledger/index.ts'
+import { companionOf, currentCredential, type ElectionRecord, hasResult, isBeforeCount, isDraft, isRoster, statusOf, type Transaction, takesStrikes, provisionsOf, seatOf, strikeActs, type Strike as List } from '../../../core/ledger/index.ts'
 import { isFailure, OfficeError, orFail } from '../error.ts'
 import { PROPAGATION_MS } from '../limits.ts'
 import type { Connection } from '../network.ts'
@@ -34,6 +18,8 @@ import type { Session, SigningKey } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
 import type { Problem } from '../problem.ts'
 import { type Reporter, slowProgress } from '../reporter.ts'
+import { requireRetractable } from '../requests/retract.ts'
+import { signedAtOnce } from '../requests/send.ts'
 import { oneLine } from '../text.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
 import { quotedNames } from './compare.ts'
@@ -56,6 +42,7 @@ type Strikes = Readonly<Record<'credentials' | 'tickets', readonly Strike[]>>
 
 /** `content` and `records` are in the order of `elections`. */
 export interface StrikePlan extends Plan<readonly Strikes[]> {
+  readonly act: 'strike' | 'strike-retraction'
   readonly records: readonly ElectionRecord[]
 }
 
@@ -104,6 +91,18 @@ export async function planStrikes(
   return { act: 'strike', office: 'registrar', elections, content, problems, records }
 }
 
+/** Plans to take back this registrar's signature under the strikes of these voters. A made strike stays. */
+export async function planStrikeRetraction(
+  connection: Pick<Connection, 'client'>,
+  boxes: readonly BallotBox[],
+  voters: readonly PaperVoter[],
+  reporter?: Reporter,
+): Promise<StrikePlan> {
+  const plan = await planStrikes(connection, boxes, voters, reporter)
+  for (const record of plan.records) requireRetractable(record)
+  return { ...plan, act: 'strike-retraction' }
+}
+
 /** The outcome in one election. */
 export interface Struck {
   /** Number of sent lists that named at least one new voter. */
@@ -117,11 +116,11 @@ interface LeftOut extends Strike {
   readonly code: 'unknown-credential' | 'unknown-ticket'
 }
 
-/** Signs the strikes of each election, and waits until they are final. */
+/** Signs or retracts the strikes of each election, and waits until they are final. */
 export async function signStrikes(plan: Approved<StrikePlan>, session: Session): Promise<readonly Struck[]> {
   const struck: Struck[] = []
   for (const [i, strikes] of plan.content.entries())
-    struck.push(await strikeOff(session, plan.records[i]!, strikes))
+    struck.push(await strikeOff(session, plan.records[i]!, strikes, plan.act === 'strike-retraction'))
   return struck
 }
 
@@ -240,6 +239,8 @@ function requireOpen(record: ElectionRecord): void {
       'a meeting has no votes on paper: a member who is struck off its roster could still vote on every ' +
         "motion. To revoke a member's code, use psephos change remove",
     )
+  if (provisionsOf(record).paper === false)
+    throw new OfficeError('refused', `the draft of election ${draft.uuid} says that there are no paper ballots`)
   if (takesStrikes(record)) return
   throw new OfficeError(
     'wrong-phase',
@@ -253,26 +254,28 @@ function requireOpen(record: ElectionRecord): void {
 /** Packs credentials and tickets into lists of paper voters, sends them, and waits until they are final. */
 async function strikeOff(
   session: Session,
-  before: ElectionRecord,
+  planned: ElectionRecord,
   { credentials, tickets }: Strikes,
+  isRetraction: boolean,
 ): Promise<Struck> {
-  const { publicKey, privateKey } = session.key
-  const { draft } = before
-  const number = draft.registrars.findIndex((key) => equalBytes(key, publicKey))
+  const { publicKey } = session.key
+  const { uuid } = planned.draft
+  let read = await session.client.election(uuid)
+  const before = read.record
+  const seat = seatOf(before, publicKey)
   const listsIn = ({ paper, tickets }: ElectionRecord): number =>
-    (paper?.lists[number] ?? 0) + (tickets?.lists[number] ?? 0)
+    (paper?.lists[seat] ?? 0) + (tickets?.lists[seat] ?? 0)
   const keysOf = (strikes: readonly Strike[]): readonly Uint8Array[] => [
     ...new Map(strikes.map(({ key }) => [toHex(key), key])).values(),
   ]
   const removed = credentials.filter(({ key }) => currentCredential(before, key) === undefined)
   const lists = [
-    ...splitStrikes(draft.uuid, publicKey, keysOf(credentials.filter((one) => !removed.includes(one)))),
-    ...splitTicketStrikes(draft.uuid, publicKey, keysOf(tickets)),
+    ...strikeActs(before, publicKey, 'strike', keysOf(credentials.filter((one) => !removed.includes(one)))),
+    ...strikeActs(before, publicKey, 'ticketStrike', keysOf(tickets)),
   ]
   const leftOut: LeftOut[] = removed.map((one) => ({ ...one, code: 'unknown-credential' }))
   let sent = 0
-  let pending: List[] = []
-  let record = before
+  let pending: Transaction[] = []
   let doubt: DoubtfulRefusal | undefined
   // Peers cannot prove which voters a registrar has already listed. So `already-struck` could be a lie unless
   // most peers say it. Send the remaining lists anyway, and throw the doubtful refusal at the end.
@@ -281,52 +284,53 @@ async function strikeOff(
     doubt = error
     return { taken: [], unknown: [] }
   }
+  const sign = (list: List): Transaction => {
+    const step = read.record.requests?.strikeSteps[seat] ?? 0
+    return signedAtOnce(session, read, { ...list, step }, isRetraction)
+  }
   for (const [i, list] of lists.entries()) {
-    const { taken, unknown } = await sendKnown(session, list).catch(noteDoubt)
+    const { taken, unknown } = await sendKnown(session, uuid, list, sign).catch(noteDoubt)
     sent += taken.length
     pending.push(...taken)
-    const code = list.kind === 'rollStrike' ? 'unknown-credential' : 'unknown-ticket'
+    const code = list.kind === 'strike' ? 'unknown-credential' : 'unknown-ticket'
     const missed = new Set(unknown.map(toHex))
-    for (const one of list.kind === 'rollStrike' ? credentials : tickets)
+    for (const one of list.kind === 'strike' ? credentials : tickets)
       if (missed.has(toHex(one.key))) leftOut.push({ ...one, code })
-    if ((i + 1) % LISTS_AT_ONCE !== 0 && i + 1 < lists.length) continue
-    const isDone = (now: ElectionRecord): boolean => listsIn(now) >= listsIn(before) + sent
-    const signed = pending.map((one) => signTransaction(session.trust.networkId, one, privateKey))
-    record = await waitForLists(session, draft.uuid, signed, isDone)
+    // Each retraction advances the step that the next list must name.
+    if (!isRetraction && (i + 1) % LISTS_AT_ONCE !== 0 && i + 1 < lists.length) continue
+    read = await waitForLists(session, uuid, pending, (now) => listsIn(now) >= listsIn(before) + sent)
     pending = []
     session.reporter.progress(`list ${i + 1} of ${lists.length} is final`)
   }
   if (doubt !== undefined) throw doubt
-  return { record, lists: sent, leftOut }
+  return { record: read.record, lists: sent, leftOut }
 }
 
 const UNKNOWN: readonly string[] = ['unknown-credential', 'unknown-ticket', 'strike-invalid']
 
-type List = Unsigned<TransactionOf<'rollStrike'>> | Unsigned<TransactionOf<'ticketStrike'>>
-
 /** Sends a list of paper voters. If it is refused because some are on no roll, resends it without them. */
 async function sendKnown(
   session: Session,
+  uuid: string,
   list: List,
-): Promise<{ readonly taken: readonly List[]; readonly unknown: readonly Uint8Array[] }> {
+  sign: (list: List) => Transaction,
+): Promise<{ readonly taken: readonly Transaction[]; readonly unknown: readonly Uint8Array[] }> {
   try {
-    return { taken: (await sendList(session, list)) ? [list] : [], unknown: [] }
+    return { taken: await sendList(session, sign(list)), unknown: [] }
   } catch (error) {
     if (!(isFailure(error) && UNKNOWN.includes(error.code))) throw error
   }
   const { client } = session
-  const held = heldExchanges(await client.exchanges(await client.election(list.uuid))).filter(hasResult)
-  const keys = list.kind === 'rollStrike' ? list.credentials : list.tickets
+  const held = heldExchanges(await client.exchanges(await client.election(uuid))).filter(hasResult)
   const [known, unknown]: [Uint8Array[], Uint8Array[]] = [[], []]
-  for (const key of keys) {
-    const places = list.kind === 'rollStrike' ? [list.uuid] : exchangesFor(key, held)
+  for (const key of list.voters) {
+    const places = list.kind === 'strike' ? [uuid] : exchangesFor(key, held)
     let isOnRoll = false
     for (const place of places) isOnRoll ||= await isOfVoter(session, place, key)
     const kind = isOnRoll ? known : unknown
     kind.push(key)
   }
-  const rest = list.kind === 'rollStrike' ? { ...list, credentials: known } : { ...list, tickets: known }
-  return { taken: known.length > 0 && (await sendList(session, rest)) ? [rest] : [], unknown }
+  return { taken: known.length > 0 ? await sendList(session, sign({ ...list, voters: known })) : [], unknown }
 }
 
 /** Returns the exchanges for the group that a ticket belongs to. The ledger searches only these for it. */
@@ -337,14 +341,14 @@ function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): read
   })
 }
 
-/** Signs and sends a list. Returns false if all its voters are already struck off. */
-async function sendList(session: Session, list: List): Promise<boolean> {
+/** Sends a list, and returns it. Returns none if it changes the strike of no voter. */
+async function sendList(session: Session, list: Transaction): Promise<readonly Transaction[]> {
   try {
-    await send(session, [signTransaction(session.trust.networkId, list, session.key.privateKey)])
-    return true
+    await send(session, [list])
+    return [list]
   } catch (error) {
     if (!isFailure(error)) throw error
-    if (error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)) return false
+    if (error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)) return []
     if (error.code !== 'wrong-version') throw error
     throw new OfficeError(
       error.code,
@@ -378,13 +382,13 @@ async function waitForLists(
   uuid: string,
   lists: readonly Transaction[],
   isDone: (record: ElectionRecord) => boolean,
-): Promise<ElectionRecord> {
+): Promise<CertifiedElection> {
   const until = performance.now() + timeoutS * 1000
   for (;;) {
     const left = Math.max(0, Math.ceil(until - performance.now()))
     const read = await asResult(client.waitFor(uuid, isDone, Math.min(left, PROPAGATION_MS)))
-    if (read.ok || read.error.code !== 'not-final-in-time') return orFail(read).record
-    if (await areNeedless({ client }, lists)) return (await client.election(uuid)).record
+    if (read.ok || read.error.code !== 'not-final-in-time') return orFail(read)
+    if (await areNeedless({ client }, lists)) return client.election(uuid)
     if (performance.now() >= until)
       throw new OfficeError(
         read.error.code,

@@ -1,9 +1,9 @@
 /** Checks that the network knows the key of an administrator or registrar in this role. */
 
 import type { CertifiedGenesis } from '../../client/index.ts'
-import { toHex } from '../../core/base/index.ts'
+import { equalBytes, toHex } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
-import type { Party } from '../../core/ledger/index.ts'
+import { holdersOf, type Party } from '../../core/ledger/index.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { refusePracticeKey } from '../../node/keys/practice.ts'
 import { OfficeError } from './error.ts'
@@ -33,8 +33,8 @@ interface OfficeKey {
 }
 
 /**
- * Checks that the network knows a key in its office. Accepts the key of a former registrar, because an election
- * keeps the registrars named in its draft. Refuses the key of a former administrator.
+ * Checks that a key holds its office now. The ledger takes the signatures of a removed registrar before protocol
+ * version 5, but the office never gives one.
  */
 export async function openSession(
   connection: Connection,
@@ -43,8 +43,13 @@ export async function openSession(
 ): Promise<Session> {
   if (!connection.trust.genesis.practice) refusePracticeKey(privateKey)
   const genesis = await connection.client.genesis()
-  const parties = office === 'registrar' ? genesis.everyone(office) : genesis.next.administrators
-  const { publicKey } = holderOf(privateKey, path, parties, office)
+  const { name, publicKey } = holderOf(privateKey, path, genesis.everyone(office), office)
+  if (!holdersOf(genesis.next, office).some((holder) => equalBytes(holder.publicKey, publicKey)))
+    throw new OfficeError(
+      `unknown-${office}`,
+      `the key in ${path} belongs to no ${office} of this network: the validators have removed "${name}". ` +
+        'Its seats can get a successor (psephos change successor --help)',
+    )
   return { ...connection, ...waiting, genesis, key: { publicKey, privateKey } }
 }
 

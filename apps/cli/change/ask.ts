@@ -1,8 +1,8 @@
 /** Implements `psephos change cancel`, `closing` and `withdraw`. */
 import { withdrawnName } from '../../../client/changes/index.ts'
-import { companionOf, type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, isSeriesId, isBeforeClosing, isRoster, statusOf } from '../../../core/ledger/index.ts'
 import { planChange } from '../../office/changes/plan.ts'
-import { candidatesOf, electionsOf, type Intent } from '../../office/changes/scope.ts'
+import { candidatesOf, electionsOf, type Intent, readFamily } from '../../office/changes/scope.ts'
 import { consequenceLines } from '../../office/changes/text.ts'
 import { usageError } from '../../office/error.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
@@ -11,7 +11,9 @@ import { oneLine } from '../../office/text.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
-import { confirmAndSign } from './signing.ts'
+import { release } from '../election/ending.ts'
+import type { Client } from '../../../client/index.ts'
+import { confirmAndSign, leftOutJson } from './signing.ts'
 
 interface AskOptions extends OfficeOptions {
   readonly reason?: string
@@ -29,11 +31,17 @@ export function runClosing(
   const { to: typed, now = false } = options
   if (now === (typed !== undefined)) throw usageError('give either --to TIME or --now')
   return ask(id, options, context, (all) => {
-    if (typed === undefined) return { kind: 'close' }
+    if (typed === undefined) return isOnlyCountLeft(all) ? 'release' : { kind: 'close' }
     const to = readTime(typed, Date.now(), companionOf(all[0]!).timeZone ?? machineTimeZone())
     if (!to.ok) throw usageError(`--to: ${to.error.detail}`)
     return { kind: 'move', to: to.value }
   })
+}
+
+/** Whether all voting has ended, and a count of protocol version 5 waits. */
+function isOnlyCountLeft(all: readonly ElectionRecord[]): boolean {
+  const isVoting = all.some((record) => isBeforeClosing(record) && !isRoster(record))
+  return !isVoting && all.some((record) => statusOf(record) === 'closed')
 }
 
 export function runWithdraw(
@@ -42,7 +50,7 @@ export function runWithdraw(
   options: AskOptions & { readonly question?: number },
   context: Context,
 ): Promise<void> {
-  return ask(id, options, context, (all) => {
+  const intentOf = (all: readonly ElectionRecord[]): Intent => {
     // A candidate on a list is also called "Name (List)".
     const found = candidatesOf(all, !isSeriesId(id)).filter((one) => {
       const { record, change } = one.wishes[0]!
@@ -59,6 +67,11 @@ export function runWithdraw(
           `${isSeriesId(id) ? draft.uuid : id} "${oneLine(withdrawnName(change, draft))}" --question ${change.question + 1}`,
       )
     throw usageError(`several have this name; give one of these: ${[...new Set(places)].join('; ')}`)
+  }
+  // A poll's verdict needs the same candidates in all its electorates.
+  return ask(id, options, context, intentOf, async (client) => {
+    const { all, isPoll } = await readFamily(client, id)
+    return isPoll ? all : electionsOf(client, id)
   })
 }
 
@@ -66,13 +79,15 @@ function ask(
   id: string,
   options: AskOptions,
   context: Context,
-  intentOf: (all: readonly ElectionRecord[]) => Intent,
+  intentOf: (all: readonly ElectionRecord[]) => Intent | 'release',
+  read: (client: Client) => Promise<readonly ElectionRecord[]> = (client) => electionsOf(client, id),
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
-    const records = await electionsOf(session.client, id)
-    const plan = planChange(records, intentOf(records), options.reason, session.key)
+    const records = await read(session.client)
+    const intent = intentOf(records)
+    if (intent === 'release') return release(session, id, records, options.reason, context)
+    const plan = planChange(records, intent, options.reason, session.key)
     const reported = await confirmAndSign(session, plan, consequenceLines(plan.requests, id), context)
-    const leftOut = plan.leftOut.map(({ record, why }) => ({ election: record.draft.uuid, why }))
-    context.end({ ...reported, leftOut })
+    context.end({ ...reported, leftOut: leftOutJson(plan) })
   })
 }

@@ -24,12 +24,12 @@ export function defineChange(program: Command): void {
       'the public reason; leave it out to join a request that waits',
     )
 
-  asking('cancel', 'cancel an election before its count begins; its ballots are never counted')
+  asking('cancel', 'cancel an election, so that its ballots are never counted, or give up a count after a day')
     .examples('psephos change cancel UUID --reason "A name is misspelt" --key registrar.key --home DIR')
     .runs(async () => (await import('./ask.ts')).runCancel)
-  asking('closing', 'move the closing within the times that the draft allows, or reopen after a standstill')
+  asking('closing', 'move the closing within the times that the draft allows, or reopen a closed election')
     .option('--to <time>', 'the new closing, such as "2027-05-02 22:00" in the draft\'s time zone')
-    .option('--now', 'close at once; after a standstill, let the count begin without reopening')
+    .option('--now', 'close at once; if the election is closed already, release its count')
     .examples(
       'psephos change closing UUID --to "2027-05-02 22:00" --reason Outage --key registrar.key --home DIR',
     )
@@ -40,6 +40,13 @@ export function defineChange(program: Command): void {
     .examples('psephos change withdraw UUID "Ada Roe" --reason "Own wish" --key registrar.key --home DIR')
     .runs(async () => (await import('./ask.ts')).runWithdraw)
   defineVoterChanges(change)
+  signing('successor', "give the seat of a removed registrar's, administrator's or trustee's key to a successor")
+    .option('--leaving <name>', 'the holder who has left, by name or key, if several seats are vacant')
+    .option('--joining <name>', 'the successor, by name or key, if several are possible')
+    .option('--reason <text>', 'a public reason')
+    .explain(SUCCESSOR_HELP)
+    .examples('psephos change successor UUID --joining "New clerk" --key registrar.key --home DIR')
+    .runs(async () => (await import('./successor.ts')).runSuccessor)
   change
     .command('list')
     .network()
@@ -47,22 +54,34 @@ export function defineChange(program: Command): void {
     .argument('<uuid>', ID)
     .examples('psephos change list UUID --home DIR')
     .runs(async () => (await import('./requests.ts')).runList)
-  signing('sign', "sign another registrar's request")
+  signing('sign', "sign another registrar's request: a change, paper totals, a release, a declaration or a successor")
     .argument('<request>', 'the id that psephos change list shows')
     .examples('psephos change sign UUID REQUEST --key registrar.key --home DIR')
     .runs(async () => (await import('./requests.ts')).runSign)
-  signing('retract', 'take your signature back, as long as the change is not made')
-    .argument('<request>', 'the id that psephos change list shows')
+  signing('retract', 'take your signature back, as long as the request is not made')
+    .argument('<request>', 'the id that psephos change list shows, or "roll" for your signature under the roll')
     .examples('psephos change retract UUID REQUEST --key registrar.key --home DIR')
     .runs(async () => (await import('./requests.ts')).runRetract)
 }
+
+const SUCCESSOR_HELP = `
+A key that the validators have removed signs nothing. Its seat stays vacant until two things have happened:
+  1. The validators admit the successor (\`psephos governance --help\`). A trustee's successor is the one that
+     they put in its place, such as the same trustee with new keys.
+  2. The election's registrars give this command: as many as must sign the roll, or all the others if those
+     are fewer.
+The seat changes in the whole poll, series or meeting. Later motions and corrected copies then have the
+successor. Keys that are made already stay with their trustees. It needs protocol version 5.`
 
 const CHANGE_HELP = `
 A change needs the signatures of as many registrars as must sign the roll. The first registrar asks for it
 with a reason. The others give the same command, or \`change sign\`. Until then nothing changes, and the
 command names the missing registrars. Each change stays public with its reason and its signers.
 
-Registrars can cancel any election that was drafted under protocol version 4. The draft must allow all other
+A poll or series changes as a whole or not at all, and a request expires after three days. \`list\`, \`sign\` and
+\`retract\` also work for paper totals, releases, declarations and successors.
+
+Registrars can cancel any election that was drafted under protocol version 4 or later. The draft must allow all other
 changes (\`psephos election draft --help\`). Without a terminal, a command signs only with --yes.
 
 Examples:

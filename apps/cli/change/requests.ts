@@ -1,22 +1,26 @@
-/** Implements `psephos change list`, `sign` and `retract`. */
+/** Implements `psephos change list`, `sign` and `retract`, for every kind of request. */
 import { ENGLISH_CHANGES, madeText } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime } from '../../../core/base/index.ts'
-import { type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
-import { planCosigning, planRetraction, requireInTime, signChange } from '../../office/changes/plan.ts'
+import { applies, type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
+import { planRetraction, requestsCalled, requireInTime, signChange } from '../../office/changes/plan.ts'
 import { electionName } from '../../office/changes/requests.ts'
-import { electionsOf } from '../../office/changes/scope.ts'
-import {
-  type ChangeStatus,
-  dormantRequests,
-  outcomeOf,
-  waitingRequests,
-} from '../../office/changes/standing.ts'
+import { electionsOf, type Family, readFamily } from '../../office/changes/scope.ts'
+import { type AnyStatus, dormantRequests, outcomeOf, waitingActs } from '../../office/changes/standing.ts'
 import { consequenceLines, outcomeJson, outcomeLines, requestLines } from '../../office/changes/text.ts'
+import { readOriginals } from '../../office/ending/release.ts'
 import type { NetworkOptions } from '../../office/network.ts'
+import type { Session } from '../../office/offices.ts'
+import { sheetOf } from '../../office/records/paper-figures.ts'
+import { planSignature } from '../../office/requests/cosign.ts'
+import { requestsOf, type SignatureRequest } from '../../office/requests/requests.ts'
+import { planRollRetraction, signRollRetraction } from '../../office/requests/retract.ts'
+import { requestJson, requestText } from '../../office/requests/text.ts'
 import { indent, oneLine } from '../../office/text.ts'
 import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
+import { contestLines, reconciliationLines } from '../election/ending.ts'
+import { countLines } from '../election/paper.ts'
 import { confirmAndSign, report, requireAgreement } from './signing.ts'
 
 export function runList(id: string, options: NetworkOptions, context: Context): Promise<void> {
@@ -30,9 +34,19 @@ export function runList(id: string, options: NetworkOptions, context: Context): 
         time: isoTime(time),
       })),
     )
-    const requests = [...waitingRequests(records), ...dormantRequests(records)]
-    context.end({ ok: true, changes, requests: requests.map((one) => outcomeJson(one, genesis)) })
+    const requests = [...waitingActs(records), ...dormantRequests(records)].map((one) => outcomeJson(one, genesis))
+    const others = records
+      .flatMap(halfSigned)
+      .map((one) => ({ election: one.record.draft.uuid, ...requestJson(one, genesis) }))
+    context.end({ ok: true, changes, requests, others })
   })
+}
+
+/** Returns the roll and the strikes, if they lack signatures. Registrars sign these with their own lists. */
+function halfSigned(record: ElectionRecord): readonly SignatureRequest[] {
+  return requestsOf([record], Date.now()).filter(
+    ({ kind, missing, signed, waiting }) => missing > 0 && !waiting && (kind === 'strikes' || signed.length > 0),
+  )
 }
 
 function listText(record: ElectionRecord, genesis: CertifiedGenesis): string {
@@ -40,11 +54,17 @@ function listText(record: ElectionRecord, genesis: CertifiedGenesis): string {
     oneLine(madeText(one, record.draft, ENGLISH_CHANGES)),
     ...outcomeLines(outcomeOf({ record, request: one.request }), genesis).map(indent),
   ])
-  const waiting = [...waitingRequests([record]), ...dormantRequests([record])].flatMap((one) => [
+  const asked = [...waitingActs([record]), ...dormantRequests([record])].flatMap((one) => [
     '',
-    ...requestLines(one),
+    ...requestLines(one, genesis),
     ...outcomeLines(one, genesis).map(indent),
   ])
+  const others = halfSigned(record).flatMap((one) => {
+    const command = one.kind === 'strikes' ? 'roll strike --retract' : `change retract ${record.draft.uuid} ${ROLL}`
+    const advice = applies('requests', record) ? [indent(`To take your signature back: psephos ${command}`)] : []
+    return ['', requestText(one, genesis), ...advice]
+  })
+  const waiting = [...asked, ...others]
   const lines = [
     ...(made.length > 0 ? made : ['No change is made.']),
     ...(waiting.length > 0 ? waiting : ['No request waits.']),
@@ -52,12 +72,32 @@ function listText(record: ElectionRecord, genesis: CertifiedGenesis): string {
   return `Election ${electionName(record)}\n${indent(lines.join('\n'))}`
 }
 
+/** Reads the elections in which a request is looked for. One of protocol version 5 is signed only as a whole. */
+async function placesOf({ client }: Session, id: string, named: string): Promise<Family> {
+  const all = await electionsOf(client, id)
+  const found = requestsCalled(named, all)
+  if (found.every(({ whole }) => whole === undefined)) return { all, isPoll: false }
+  const family = await readFamily(client, id)
+  const parts = requestsCalled(named, family.all).map(({ record }) => record)
+  return family.isPoll && found[0]!.request.change.kind === 'declare' ? family : { all: parts, isPoll: false }
+}
+
 export function runSign(id: string, named: string, options: OfficeOptions, context: Context): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
-    const plan = planCosigning(await electionsOf(session.client, id), named, session.key)
-    context.end(await confirmAndSign(session, plan, consequenceLines(plan.requests, id), context))
+    const family = await placesOf(session, id, named)
+    const originals = await readOriginals(session.client, family.all)
+    const plan = planSignature(family, named, session.key, { originals })
+    const figures = plan.requests.flatMap(({ record, request: { change } }) => {
+      if (change.kind === 'totals') return countLines(sheetOf(record), change.totals)
+      return change.kind === 'release' ? reconciliationLines(record) : []
+    })
+    const notes = [...figures, ...contestLines(plan.contests ?? []), ...consequenceLines(plan.requests, id)]
+    context.end(await confirmAndSign(session, plan, notes, context))
   })
 }
+
+/** Stands in for the id of a request, because a roll has none. */
+const ROLL = 'roll'
 
 export function runRetract(
   id: string,
@@ -66,9 +106,10 @@ export function runRetract(
   context: Context,
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
-    const plan = planRetraction(await electionsOf(session.client, id), named, session.key)
-    const lines = [...requestLines(plan.requests[0]!), 'You are about to take your signature back.']
-    let outcomes: readonly ChangeStatus[] = plan.requests.map((one) => outcomeOf(one))
+    if (named === ROLL) return retractFromRoll(session, id, context)
+    const plan = planRetraction((await placesOf(session, id, named)).all, named, session.key)
+    const lines = [...requestLines(plan.requests[0]!, session.genesis), 'You are about to take your signature back.']
+    let outcomes: readonly AnyStatus[] = plan.requests.map((one) => outcomeOf(one))
     if (outcomes.some(({ state }) => state !== 'made'))
       outcomes = await signChange(await requireAgreement(plan, lines, context), session)
     const reported = report(outcomes, session.genesis, context)
@@ -76,4 +117,13 @@ export function runRetract(
     context.say('Your signature no longer counts.')
     context.end(reported)
   })
+}
+
+async function retractFromRoll(session: Session, id: string, context: Context): Promise<void> {
+  const plan = planRollRetraction(await electionsOf(session.client, id), session.key)
+  const names = plan.records.map((record) => `Election ${electionName(record)}`)
+  const lines = [...names, 'You are about to take back your signature under the roll.']
+  await signRollRetraction(await requireAgreement(plan, lines, context), session)
+  context.say('Your signature no longer counts.')
+  context.end({ ok: true, made: false, requests: [], retracted: plan.elections })
 }

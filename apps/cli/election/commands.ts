@@ -1,4 +1,4 @@
-/** Defines the commands `election draft`, `withdraw`, `copy`, `list`, `show`, `files`, `result` and `paper`. */
+/** Defines the commands of `psephos election`. */
 import type { Command } from '../command.ts'
 
 export function defineElection(program: Command): void {
@@ -33,8 +33,8 @@ export function defineElection(program: Command): void {
   election
     .command('copy')
     .network()
-    .description('write the draft file of a cancelled election, to correct it and draft it again')
-    .argument('<uuid>', 'the election, or the id of a poll')
+    .description('write the draft file of a cancelled or failed election, to correct it and draft it again')
+    .argument('<uuid>', 'the election, ballot paper or electorate, or the id of a poll')
     .requiredOption('--out <file>', 'the new draft file: YAML, or JSON if its name ends in .json')
     .examples('psephos election copy UUID --out corrected.yaml --home ./town/node-1')
     .runs(async () => (await import('./correct.ts')).runCopy)
@@ -68,6 +68,7 @@ export function defineElection(program: Command): void {
       '--save <file>',
       'also write a new file: a table (.csv, .xlsx), rankings (.blt) or a budget (.pb)',
     )
+    .option('--wait', 'wait until the election has a result, or has ended without one')
     .option('--ballots', 'with --save NAME.csv: write the rankings or grades instead of the table')
     .question('the question whose ballots or budget are saved, if several fit')
     .examples('psephos election result UUID --save result.xlsx --home ./town/node-1')
@@ -82,7 +83,56 @@ export function defineElection(program: Command): void {
     .timeout()
     .explain(PAPER_HELP)
     .runs(async () => (await import('./paper.ts')).runPaper)
+  defineEnding(election)
 }
+
+function defineEnding(election: Command): void {
+  const signing = (name: string): Command =>
+    election
+      .command(name)
+      .networkWithKey("a registrar's private key")
+      .argument('<uuid>', 'the election, or the id of a poll or series for all its elections')
+      .yes()
+      .timeout()
+  signing('release')
+    .description('check the numbers of ballots and voters of a closed election, and let its count begin')
+    .option('--reason <text>', 'a public remark')
+    .explain(RELEASE_HELP)
+    .examples('psephos election release UUID --key ./town/registrar-1.key --home ./town/node-1')
+    .runs(async () => (await import('./ending.ts')).runRelease)
+  declaring(signing('declare'))
+    .description('make a provisional result final, as a registrar')
+    .examples('psephos election declare UUID --lot Ben Ada --key ./town/registrar-1.key --home ./town/node-1')
+}
+
+/** Adds the options, the help and the work of a command that declares results. */
+export function declaring(command: Command): Command {
+  return command
+    .option('--lot <name...>', 'the lot that was drawn for a tie: all tied names, in the order in which they win')
+    .option('--leave-tie', 'declare the result although a tie is open; no lot can be recorded later')
+    .option('--reason <text>', 'a public remark, such as who drew the lot')
+    .explain(DECLARE_HELP)
+    .runs(async () => (await import('./ending.ts')).runDeclare)
+}
+
+const RELEASE_HELP = `
+A closed election takes no ballots, but registrars can still strike off voters, revoke codes, reopen it or cancel
+it. Its count waits if the draft says "paper" or "release", if a request or strike lacks signatures, or if the
+network stood still. Otherwise it begins at the closing, and this command is not needed.
+
+The command shows the ballots that count, the voters who are struck off, and the paper ballots. Compare them with
+your own lists. The count begins when as many registrars as must sign the roll have given the command, or else at
+the deadline. If a voter is struck off or anything changes in between, all must sign again.
+
+A count with fewer ballots than the draft's leastBallots cannot be released. It needs protocol version 5.`
+
+const DECLARE_HELP = `
+A result is provisional until as many registrars as must sign the roll have declared it. Afterwards nothing can
+change it. If people voted on paper, the registrars must first agree on the totals (\`psephos election paper\`).
+A poll is declared as a whole. For a series or meeting, all results that are ready are declared.
+
+If the rules leave a tie open, draw a lot and give it with --lot, or give --leave-tie. For several ties, write
+the names of one tie after those of the other. All registrars must give the same lot. It needs protocol version 5.`
 
 const PAPER_HELP = `
 "ballots" is the number of paper ballots in the box, invalid ones included. "result" has a list for each
@@ -109,15 +159,17 @@ The life of an election:
   draft       questions, trustees, registrars and times are fixed; the trustees make the key, and registrars \
 publish the roll
   frozen      the key and the roll are ready; \`psephos change\` says what registrars can still change
-  open        voters can cast ballots until the closing. After it, the count can be on hold for a reopening
-  sorting     closed; the ballots of voters who voted on paper are taken off the board (only if there are \
+  open        voters can cast ballots until the closing
+  closed      no more ballots; the count may wait for the registrars (\`release\`). Before protocol version 5: on hold
+  sorting     the ballots of voters who voted on paper are taken off the board (only if there are \
 many)
   decrypting  the trustees decrypt the sum, or shuffled rankings and grades; \
 it takes the threshold and every mandatory trustee.
               Rankings and grades have no sum: the trustees shuffle the ballots in turns, then decrypt each \
 of them
-  tallied     the result is ready
-  abandoned   the election could not open, or was cancelled; \`show\` says why
+  tallied     the result is ready, but provisional
+  declared    the registrars have made the result final (\`declare\`)
+  cancelled, abandoned, failed   there is no result; \`show\` says why, and \`copy\` holds the election again
 Trustees act by themselves as long as their processes run. If an election waits for trustees, \`show\` and
 \`psephos status\` name them.
 
@@ -164,11 +216,19 @@ These optional fields provide for changes of plans (\`psephos change\`). They ne
   returnCodes              true: letters get check numbers, with which voters see whether their device cheats. \
 Each voter has one ballot only. It needs plain questions, two or more trustees of the network as the threshold, \
 and printed letters from the printer. No cryptographer outside the project has reviewed it
-  votingOnPaper            true: voters can also vote on paper. Without it, returnCodes needs spares
+  votingOnPaper            true: like paper (below), but it binds nobody. Without either, returnCodes needs spares
   paperPlace               where and until when; letters that are made from this file say so
   printer                  the registrar who makes the codes and letters with returnCodes. It becomes the first of \
 the registrars (default: the first)
-  corrects                 the cancelled election that this one corrects (\`psephos election copy\`)
+  corrects                 the cancelled or failed election that this one corrects (\`psephos election copy\`)
+
+These optional fields say how the election ends. They need protocol version 5; an older network ignores paper:
+  paper                    true: voters can also vote on paper, so the result needs paper totals, and the count \
+waits for a release. false: registrars can neither strike off voters nor add paper totals
+  release                  true: the count waits for \`psephos election release\` (default: as paper)
+  releaseWithin            such as 3d: how long the count waits at most, while the network runs (default: 1d)
+  countWithin              how long the count may take before it fails (default: 30d)
+  leastBallots             the trustees never decrypt fewer ballots, to keep them secret (default: no minimum)
 
 The trustees make the key in a ceremony of four steps before the opening. A step lasts a third of the time
 that is left, and at most a day; it is shorter after a trustee was left out. A trustee who misses a step is

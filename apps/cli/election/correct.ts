@@ -3,20 +3,11 @@ import { join, parse } from 'node:path'
 import { stringify } from 'yaml'
 import { withdrawnName } from '../../../client/changes/index.ts'
 import { type Client, readDescription } from '../../../client/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  isRoster,
-  isSeriesId,
-  membershipOf,
-  pollIdIn,
-  provisionsOf,
-  withdrawalsOf,
-} from '../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, isRoster, isSeriesId, membershipOf, pollIdIn, provisionsOf, withdrawalsOf, votersOnPaper } from '../../../core/ledger/index.ts'
 import { copyWithFiles } from '../../office/appearance/copy.ts'
 import { planDraftWithdrawal, signChange } from '../../office/changes/plan.ts'
 import { checkedReason, electionName } from '../../office/changes/requests.ts'
-import { electionsOf, electoratesWith } from '../../office/changes/scope.ts'
+import { electionsOf, electoratesWith, readOrigin } from '../../office/changes/scope.ts'
 import { copyOf, originalOf, pollCopyOf, whyUncorrectable } from '../../office/drafts/copy.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
@@ -81,6 +72,8 @@ async function afterWithdrawal(
       `Correct the file of this copy, and draft it again. It still corrects election ${corrects}.`,
       'Letters that were printed for the withdrawn copy do not lead to the next one.',
     ]
+  if (id === uuid && first.ending?.electorates !== undefined)
+    return [`To hold only this electorate again, in its place in the poll: psephos election copy ${uuid}`]
   if (await electoratesWith(client, uuid))
     return [
       'A poll is corrected as a whole. Once all its electorates have ended, draft your corrected file.',
@@ -102,8 +95,8 @@ export async function runCopy(
   await requireFree(out)
   await withNetwork(options, context, async ({ client }) => {
     const poll = await pollOf(client, id)
-    if (poll === undefined) await requireWhole(client, id)
     const reads = poll?.electorates.map(({ read }) => read) ?? [await client.election(id)]
+    const isElectorate = poll === undefined && (await isCopiedAlone(client, reads[0]!.record))
     for (const { record } of reads) requireCorrectable(record)
     const { record } = reads[0]!
     const { next } = await client.genesis()
@@ -118,15 +111,20 @@ export async function runCopy(
     const file = await copyWithFiles(client, record, copy, dir, `${name}.files`)
     const text = /\.json$/i.test(out) ? `${JSON.stringify(file, null, 2)}\n` : stringify(file, YAML_STYLE)
     await writeNewFile(out, text, 0o644)
-    for (const warning of warningsOn(record, hasExchange)) context.warn(warning)
+    for (const warning of warningsOn(record, hasExchange, isElectorate)) context.warn(warning)
     if (poll !== undefined)
       context.warn('a poll needs another name, other questions or other times for a new id')
     context.say(
       `${out} is a copy of ${id}. Nothing is published yet.`,
-      '1. Correct the file, and check its times. Keep its registrars and trustees.',
+      isElectorate
+        ? '1. Check the times in the file. Keep its questions, rules, registrars and trustees, so that it takes its place in the poll.'
+        : '1. Correct the file, and check its times. Keep its registrars and trustees.',
       '2. The same administrator drafts it: psephos election draft',
       ...(poll === undefined && !hasExchange ? codesAdvice(record) : NEW_CODES),
       '4. Tell the voters. Those who have voted must vote again.',
+      ...(poll === undefined && votersOnPaper(record) > 0
+        ? ['5. If the paper ballots stay valid, the registrars strike their voters off again: psephos roll carry']
+        : []),
     )
     context.end({
       ok: true,
@@ -156,11 +154,14 @@ const NEW_CODES = [
   '3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.',
 ]
 
-async function requireWhole(client: Client, uuid: string): Promise<void> {
-  if (await electoratesWith(client, uuid))
-    throw usageError(
-      `${uuid} is one electorate, and its copy would not be in the sum; copy the poll ${pollIdIn(uuid)}`,
-    )
+/** Whether an election is an electorate whose copy takes its place. Fails for one of an older protocol version. */
+async function isCopiedAlone(client: Client, record: ElectionRecord): Promise<boolean> {
+  const { draft, ending } = await readOrigin(client, record)
+  if (ending?.electorates !== undefined) return true
+  if (!(await electoratesWith(client, draft.uuid))) return false
+  throw usageError(
+    `${draft.uuid} is one electorate, and its copy would not be in the sum; copy the poll ${pollIdIn(draft.uuid)}`,
+  )
 }
 
 function requireCorrectable(record: ElectionRecord): void {
@@ -168,14 +169,14 @@ function requireCorrectable(record: ElectionRecord): void {
   if (fault !== undefined) throw new OfficeError('not-correctable', `${electionName(record)} ${fault}`)
 }
 
-function warningsOn(record: ElectionRecord, hasExchange: boolean): readonly string[] {
+function warningsOn(record: ElectionRecord, hasExchange: boolean, isElectorate: boolean): readonly string[] {
   const { draft } = record
   const hasFile = readDescription(draft.description).file !== undefined
   return [
     ...(draft.opensAt <= Date.now() ? ['opensAt has passed; write a new time into the file'] : []),
     ...(hasFile ? ['the translations are not on the chain; copy them from your first draft file'] : []),
     ...(hasExchange ? ['"exchange" lacks its times and sizes; copy them from your first draft file'] : []),
-    ...withdrawalsOf(record).map(
+    ...(isElectorate ? [] : withdrawalsOf(record)).map(
       (one) => `"${oneLine(withdrawnName(one, draft))}" has withdrawn; remove this name from the file`,
     ),
   ]

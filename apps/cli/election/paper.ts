@@ -1,7 +1,7 @@
 /** Implements `psephos election paper`. */
 
 import { isNumbers } from '../../../core/election/index.ts'
-import { agreedTotals, type ElectionRecord, type PaperTotals, seatOf } from '../../../core/ledger/index.ts'
+import { agreedTotals, type ElectionRecord, type PaperTotals, seatOf, registrarsOf } from '../../../core/ledger/index.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limits.ts'
 import { nameOf } from '../../office/names.ts'
@@ -73,7 +73,7 @@ function planLines({ genesis }: Session, record: ElectionRecord, plan: TotalsPla
     ...other('This replaces your earlier count', plan.replaced),
     ...other('The registrars have agreed on another count,', plan.agreed),
     ...plan.rivals.flatMap((stated) => {
-      const name = nameOf(genesis, 'registrar', record.draft.registrars[stated.registrar]!)
+      const name = nameOf(genesis, 'registrar', registrarsOf(record)[stated.registrar]!)
       return [`${oneLine(name)} has stated other totals:`, ...differenceLines(sheet, totals, stated.totals)]
     }),
     ...(totals.details?.numbers.some((piles) => piles.length > 0) ? [PUBLISHED] : []),
@@ -99,7 +99,8 @@ function figureText(sheet: CountingSheet, figure: Figure): string {
   return kind === 'pile' && value !== undefined ? `${value} x ${label}` : `${label}: ${value ?? 'missing'}`
 }
 
-function countLines(sheet: CountingSheet, totals: PaperTotals): readonly string[] {
+/** Writes totals with a line for each figure. */
+export function countLines(sheet: CountingSheet, totals: PaperTotals): readonly string[] {
   const figures = figuresOf(sheet, totals)
   const weight = figures.filter(({ kind }) => kind === 'weight').map((one) => `  ${figureText(sheet, one)}`)
   const questions = sheet.questions.flatMap((question, i) => [

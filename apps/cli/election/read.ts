@@ -3,19 +3,14 @@
  * election, or about a poll with several electorates.
  */
 
-import {
-  asResult,
-  type CertifiedGenesis,
-  type CertifiedPoll,
-  custodyOf,
-  recordFigures,
-} from '../../../client/index.ts'
+import { asResult, type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures, type Client } from '../../../client/index.ts'
 import { decide, POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
-import { agreedTotals, type ElectionRecord, isSeriesId, statusOf } from '../../../core/ledger/index.ts'
+import { agreedTotals, type ElectionRecord, isSeriesId, statusOf, hasEnded, isRoster } from '../../../core/ledger/index.ts'
 import { changedFields, changedLines, courseFields, statusText } from '../../office/changes/course.ts'
-import { isFailure, OfficeError } from '../../office/error.ts'
+import { electionsOf } from '../../office/changes/scope.ts'
+import { isFailure, OfficeError, orFail } from '../../office/error.ts'
 import { organiserField } from '../../office/letters/organiser.ts'
 import { sheetsField } from '../../office/letters/sheets.ts'
 import type { NetworkOptions } from '../../office/network.ts'
@@ -115,11 +110,12 @@ function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis):
   })
 }
 
-export type ResultOptions = NetworkOptions & SaveOptions
+export type ResultOptions = NetworkOptions & SaveOptions & { readonly wait?: boolean }
 
 export async function runResult(id: string, options: ResultOptions, context: Context): Promise<void> {
-  if (isSeriesId(id)) return runPapersResult(id, options, context)
   const file = await resultFileOf(options)
+  if (options.wait) await withNetwork(options, context, ({ client }) => waitForEnd(client, id, context))
+  if (isSeriesId(id)) return runPapersResult(id, options, context)
   await withNetwork(options, context, async ({ client }) => {
     const poll = await pollOf(client, id)
     if (poll !== undefined) {
@@ -166,6 +162,24 @@ export async function runResult(id: string, options: ResultOptions, context: Con
     })
   })
 }
+
+/** Waits until each election has a result or will never have one, and says each new cause of the wait. */
+async function waitForEnd(client: Client, id: string, context: Context): Promise<void> {
+  for (const { draft } of (await electionsOf(client, id)).filter((record) => !isRoster(record))) {
+    let said = ''
+    for (let read = await client.election(draft.uuid); !hasEnded(read.record); ) {
+      const why = whyNoResult(read)
+      if (why !== said) context.progress(why)
+      said = why
+      const status = statusOf(read.record)
+      const next = await asResult(client.waitFor(draft.uuid, (now) => statusOf(now) !== status, LOOK_AGAIN_MS))
+      read = next.ok || next.error.code !== 'not-final-in-time' ? orFail(next) : await client.election(draft.uuid)
+    }
+  }
+}
+
+/** How long `--wait` waits for a new status before it looks for a new cause. */
+const LOOK_AGAIN_MS = 60_000
 
 function proofsText({ draft, mixing }: ElectionRecord): string {
   if (exchangeIn(draft.questions) !== undefined) return EXCHANGED

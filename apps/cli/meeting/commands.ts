@@ -1,5 +1,6 @@
 /** Defines the commands of `psephos meeting`. */
 import type { Command } from '../command.ts'
+import { declaring } from '../election/commands.ts'
 
 const ID = ['<id>', 'the id of the meeting'] as const
 const NUMBER = ['<number>', 'the number of the motion'] as const
@@ -16,6 +17,9 @@ export function defineMeeting(program: Command): void {
   defineSetup(meeting)
   defineWording(meeting)
   defineActs(meeting)
+  declaring(meeting.command('declare').networkWithKey(REGISTRAR).argument(...ID).yes().timeout())
+    .description('make the results of all counted motions final')
+    .examples(`psephos meeting declare ID --key registrar.key ${NETWORK}`)
   meeting
     .command('show')
     .network()
@@ -40,7 +44,7 @@ The file needs the first three fields:
   opensAt: 2031-05-02 18:00     # the list of members must be signed by then
   closesAt: 2031-05-02 23:30    # the latest end, which cannot be moved
   motions: 50                   # at most so many; a reworded motion counts again
-  leastVoters: 3                # ballots that a motion needs before it can be closed
+  leastVoters: 3                # ballots that a motion needs before it can be closed or counted
   spares: 20                    # spare codes for lost letters, new members and proxies
 
 It may also have description, timeZone, oneBallot, and the registrars and trustees of an election's draft.`)

@@ -1,4 +1,4 @@
-/** Defines the commands `roll exchange`, `check`, `publish`, `sign`, `return-key`, `strike` and `voted`. */
+/** Defines the commands of `psephos roll`. */
 import type { Command } from '../command.ts'
 import { votersPage } from '../credentials/commands.ts'
 
@@ -121,13 +121,15 @@ The other registrars must then sign again.`)
     .option('--voters <file>', 'the list of all voters, if the register has only those who enrolled')
     .option('--despite-register', 'use a register that is not the one with which you signed the roll')
     .option('--station <name>', 'the polling station that took the codes, as the voters typed it')
+    .option('--retract', 'take your signature back for those of these voters who are not struck off yet')
     .listOfPeople()
     .yes()
     .timeout()
     .explain(`
-Voters can be struck off from the time when the election is ready until it closes. This cannot be undone. A
+Voters can be struck off from the time when the election is ready until its count begins. This cannot be undone. A
 voter is struck off when as many registrars as must sign the roll have given this command, each with a list
 that they have checked. If your list grows, give the longer file again: the command only adds the new voters.
+From protocol version 5 on, a strike that lacks signatures lapses after four days, and can be retracted.
 
 Give the register with which you signed the roll, never a newer file from another registrar: the register
 decides whose ballot is taken out. If you signed with --register, the command refuses any other.
@@ -157,6 +159,7 @@ voter's credential, and whether a ballot was cast with it.`)
         '--key ./town/registrar-1.key --home ./town/node-1',
     )
     .runs(async () => (await import('./strike.ts')).runStrike)
+  defineCarry(roll)
   roll
     .command('voted')
     .network()
@@ -187,6 +190,27 @@ function signing(command: Command): Command {
     .option(...DESPITE_EXCHANGE)
     .option(...WITHOUT_ABANDONED)
     .timeout()
+}
+
+function defineCarry(roll: Command): void {
+  roll
+    .command('carry')
+    .networkWithKey("a registrar's private key")
+    .description('strike off in a corrected copy the voters who were struck off in its original')
+    .argument('<uuid>', 'the corrected copy')
+    .requiredOption('--register <file>', 'your register of the copy')
+    .requiredOption('--old-register <file>', 'your register of the original')
+    .yes()
+    .timeout()
+    .explain(`
+Use it only if the paper ballots of the original stay valid, and as soon as the copy has its key and its roll. As
+many registrars as must sign the roll give this command. If the paper ballots are void, leave it out: the count of
+the copy then waits until you release it (\`psephos election release\`).`)
+    .examples(
+      'psephos roll carry UUID --register ./copy/register.csv --old-register ./letters/register.csv ' +
+        '--key ./town/registrar-1.key --home ./town/node-1',
+    )
+    .runs(async () => (await import('./carry.ts')).runCarry)
 }
 
 function defineReturnKey(roll: Command): void {

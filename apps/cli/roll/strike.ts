@@ -9,6 +9,8 @@ import {
   provisionsOf,
   undecidedStrikes,
 } from '../../../core/ledger/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { requireAgreement } from '../change/signing.ts'
 import { warn } from '../../office/message.ts'
 import type { Session } from '../../office/offices.ts'
 import { rankingsText, votersAre } from '../../office/records/paper-text.ts'
@@ -22,15 +24,7 @@ import {
   scannedVoters,
 } from '../../office/voters/paper-voters.ts'
 import { readScans } from '../../office/voters/scans.ts'
-import {
-  answerFor,
-  checkRegisters,
-  planStrikes,
-  requireAllStruck,
-  type StrikePlan,
-  type Struck,
-  signStrikes,
-} from '../../office/voters/strike.ts'
+import { answerFor, checkRegisters, planStrikes, requireAllStruck, type StrikePlan, type Struck, signStrikes, planStrikeRetraction } from '../../office/voters/strike.ts'
 import { withoutUnusedRegisters } from '../../office/voters/unused-registers.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
 import { type BallotBox, credentialIn, loadVoterRegister } from '../../office/voters/voter-register.ts'
@@ -43,6 +37,7 @@ interface StrikeOptions extends OfficeOptions, ListOptions {
   readonly register?: readonly string[]
   /** Whether to accept a register other than the one that this registrar used to sign the roll. */
   readonly despiteRegister?: boolean
+  readonly retract?: boolean
 }
 
 /** With `station`, the file has the paper codes that this polling station has scanned. */
@@ -93,6 +88,7 @@ export async function runStrike(
                 `"${oneLine(box.read.record.draft.name)}". If so, strike this voter off ` +
                 `${box.read.record.draft.uuid} with a list of names.`,
             )
+      if (options.retract) return retract(session, id, boxes, voters, context)
       const plan = await planStrikes(session, boxes, voters, context)
       const lines = [
         ...plan.records.map(({ draft }, i) => {
@@ -117,6 +113,33 @@ export async function runStrike(
       context.end({ ok: true, done: true, election: id, voters: voters.length, ...counts })
     }),
   )
+}
+
+async function retract(
+  session: Session,
+  id: string,
+  boxes: readonly BallotBox[],
+  voters: readonly PaperVoter[],
+  context: Context,
+): Promise<void> {
+  const plan = await planStrikeRetraction(session, boxes, voters, context)
+  const lines = [
+    'You are about to take back your signature under the strikes of these voters:',
+    ...namesText(voters),
+    'A voter who is struck off already stays so.',
+  ]
+  const struck = await signStrikes(await requireAgreement(plan, lines, context), session)
+  const lists = struck.reduce((sum, one) => sum + one.lists, 0)
+  if (lists === 0)
+    throw new OfficeError(
+      'nothing-to-retract',
+      'no strike of these voters waits with your signature; a voter who is struck off stays so',
+    )
+  const undecided = struck.reduce((sum, { record }) => sum + undecidedStrikes(record), 0)
+  context.say(`\nYour signatures no longer count. Strikes that still lack signatures: ${undecided}.`)
+  const { named = 0, struck: made = 0, withdrawn = 0 } = struck[0]!.record.paper ?? {}
+  const counts = { lists, named, struck: made, withdrawn, undecided }
+  context.end({ ok: true, done: true, retracted: true, election: id, voters: voters.length, ...counts })
 }
 
 /** Checks the registers of `--register`, and runs `use` while they are unpacked. */
@@ -228,7 +251,7 @@ function reportPapers(outcomes: readonly Struck[], context: Context): object {
 }
 
 /** Prints the outcome for one election, and returns its JSON. */
-function reportElection({ lists, record }: Struck, context: Context): object {
+export function reportElection({ lists, record }: Struck, context: Context): object {
   const { registrarThreshold } = record.draft
   const { named = 0, struck = 0, withdrawn = 0 } = record.paper ?? {}
   const { waiting = 0, absent = 0 } = record.tickets ?? {}

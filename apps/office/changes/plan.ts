@@ -129,7 +129,7 @@ function fulfilmentOf({ record, change }: ProposedChange): MadeChange | undefine
  * Finds a request by its whole id, with its part in each election. `records` must have all elections that it
  * names. Fails if none has it.
  */
-export function requestsCalled(id: string, records: Records): readonly AnyStatus[] {
+export function requestsCalled(id: string, records: Records, now: number = Date.now()): readonly AnyStatus[] {
   const all = records.flatMap((record): readonly AnyRequested[] => [
     ...madeChanges(record).map(({ request }) => ({ record, request })),
     ...pendingIn(record),
@@ -137,7 +137,7 @@ export function requestsCalled(id: string, records: Records): readonly AnyStatus
   const named = all.filter((one) => idOf(one) === id.toLowerCase())
   const wholes = new Set(named.flatMap(({ whole }) => (whole ? [toHex(whole.id)] : [])))
   const found = all.filter((one) => named.includes(one) || (one.whole && wholes.has(toHex(one.whole.id))))
-  if (found.length > 0) return found.map((one) => outcomeOf(one))
+  if (found.length > 0) return found.map((one) => outcomeOf(one, now))
   const isOver = records.some((record) =>
     record.requests?.spent.some((one) => id.length > 8 && toHex(one.id).startsWith(id.toLowerCase())),
   )

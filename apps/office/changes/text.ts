@@ -2,39 +2,57 @@
 import { changeText, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
-import {
-  closingOf,
-  faultOfChange,
-  type PlanChange,
-  pollIdIn,
-  seriesIdIn,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { pollIdIn, seriesIdIn, awaitsCount, type WholeAct, isPlanChange } from '../../../core/ledger/index.ts'
 import { localTime } from '../local-time.ts'
-import { count, oneLine } from '../text.ts'
-import { awaitedBy, type ChangeStatus, type RequestedChange, registrarNames, requestId } from './standing.ts'
+import { nameOf } from '../names.ts'
+import { count, oneLine, toIntegers } from '../text.ts'
+import { type AnyRequested, type AnyStatus, agreementOn, awaitedBy, idOf, lapsesAt, obstacleTo, registrarNames } from './standing.ts'
+
 
 type Names = Pick<CertifiedGenesis, 'nameOf'>
 
 /** Says what a request asks for, and why. */
-export function requestLines({ record, request }: RequestedChange): readonly string[] {
+export function requestLines({ record, request }: AnyRequested, genesis: Names): readonly string[] {
   const { change, reason } = request
-  return [changeText(change, record.draft, ENGLISH_CHANGES), ENGLISH_CHANGES.changes.reason({ reason })].map(
-    oneLine,
-  )
+  return [
+    changeText(change, record.draft, ENGLISH_CHANGES),
+    ...detailLines(change, record, genesis),
+    ...(reason === '' ? [] : [ENGLISH_CHANGES.changes.reason({ reason })]),
+  ].map(oneLine)
+}
+
+function detailLines(act: WholeAct, { draft }: AnyRequested['record'], genesis: Names): readonly string[] {
+  switch (act.kind) {
+    case 'totals':
+      return [`Paper ballots: ${act.totals.ballots}`]
+    case 'declare':
+      return act.lots.map(({ question, order }) => {
+        const names = order.map((answer) => [draft.questions[question]?.answers[answer]].flat()[0])
+        return `Lot for question ${question + 1}, in the order of winning: ${names.join(', ')}`
+      })
+    case 'succeed': {
+      // A trustee with new keys keeps its name.
+      const named = (key: Uint8Array): string => `${nameOf(genesis, act.office, key)} (key ${toHex(key).slice(0, 16)})`
+      return [`${named(act.joining)} takes the seat of ${named(act.leaving)}.`]
+    }
+    default:
+      return []
+  }
 }
 
 /** Says what follows from requests, before a registrar signs them. `id` is the id that the user named. */
-export function consequenceLines(signings: readonly RequestedChange[], id: string): readonly string[] {
-  const whole = seriesIdIn(id) ?? pollIdIn(id)
+export function consequenceLines(signings: readonly AnyRequested[], id: string): readonly string[] {
+  const whole = signings.length === 1 ? (seriesIdIn(id) ?? pollIdIn(id)) : undefined
   return [
     ...new Set(signings.flatMap(consequencesOf)),
     ...(whole === undefined ? [] : [`This changes no other election of ${whole}. For all, give that id.`]),
   ]
 }
 
-function consequencesOf({ record, request: { change } }: RequestedChange): readonly string[] {
-  const isOnHold = statusOf(record) === 'on-hold'
+function consequencesOf(signing: AnyRequested): readonly string[] {
+  const { record } = signing
+  const { change } = signing.request
+  const isOnHold = awaitsCount(record)
   switch (change.kind) {
     case 'cancel':
       return [
@@ -50,55 +68,73 @@ function consequencesOf({ record, request: { change } }: RequestedChange): reado
     case 'move':
       return [
         ...(isOnHold ? ['This reopens the voting.'] : []),
-        `Have all signatures before ${localTime(Math.min(change.to, record.course?.heldUntil ?? closingOf(record)))}.`,
+        `Have all signatures before ${localTime(lapsesAt(signing))}.`,
         'Letters that are sent name the old closing, so tell the voters.',
       ]
     case 'withdraw':
       return ['A withdrawal cannot be undone. Ballots stay as they are, but this candidate cannot win.']
+    case 'release':
+      return ['Once the count has begun, no voter can be struck off, and the voting cannot reopen.']
+    case 'declare':
+      return ['A declared result can never change, and its paper totals can no longer be corrected.']
+    case 'succeed':
+      return [
+        change.office === 'trustee'
+          ? 'The successor takes part in later motions and copies. Keys that are made stay with the old trustee.'
+          : 'The successor gets all rights of the seat. This cannot be undone.',
+      ]
     default:
       return []
   }
 }
 
-/** Says whether a change is made, or whose signatures it lacks. */
-export function outcomeLines(outcome: ChangeStatus, genesis: Names): readonly string[] {
-  const { record, request, state, signers, missing } = outcome
-  const names = (indexes: readonly number[]): string =>
-    oneLine(registrarNames(record, indexes, genesis).join(', '))
-  if (state === 'made') return [`The change is made. Signed by ${names(signers) || 'the administrator'}.`]
-  const id = requestId(request)
+/** Says whether an act is made, or whose signatures it lacks. */
+export function outcomeLines(outcome: AnyStatus, genesis: Names): readonly string[] {
+  const { record, request, state, missing } = outcome
+  const signers = oneLine(signerNames(outcome, genesis).join(', '))
+  const what = isPlanChange(request.change) ? 'change' : 'request'
+  if (state === 'made') return [`The ${what} is made. Signed by ${signers || 'the administrator'}.`]
   if (state === 'lapsed') return [lapseLine(outcome)]
-  const awaited = awaitedBy(outcome)
+  const awaited = registrarNames(record, awaitedBy(outcome), genesis)
+  const by = signers || 'registrars of its other elections'
+  const first = `NOT MADE YET. Request ${idOf(outcome)} is signed by ${by}, and expires on ${localTime(request.expiresAt)}.`
+  if (missing === 0) return [first, 'It waits for the registrars of its other elections.']
   return [
-    `NOT MADE YET. Request ${id} is signed by ${names(signers)}, and expires on ${localTime(request.expiresAt)}.`,
+    first,
     awaited.length < missing
-      ? 'Too many registrars have retracted, so the change needs a new request.'
-      : `It needs ${count(missing, 'more signature')} while the change is still possible. It waits for: ${names(awaited)}.`,
+      ? `Too many registrars have retracted, so the ${what} must be asked for again.`
+      : `It needs ${count(missing, 'more signature')} while it is still possible. It waits for: ${oneLine(awaited.join(', '))}.`,
   ]
 }
 
-export function lapseLine({ record, request }: RequestedChange): string {
-  const fault = faultOfChange(record, request.change, Date.now()) ?? 'no signature under it holds'
-  return `Request ${requestId(request)} has changed nothing: ${fault}.`
+function signerNames(outcome: AnyStatus, genesis: Names): readonly string[] {
+  return registrarNames(outcome.record, outcome.signers, genesis, agreementOn(outcome)?.time)
 }
 
-export function outcomeJson(outcome: ChangeStatus, genesis: Names): object {
-  const { record, request, state, signers, missing } = outcome
+export function lapseLine(asked: AnyRequested): string {
+  const fault = obstacleTo(asked.record, asked.request.change, Date.now()) ?? 'no signature under it holds'
+  return `Request ${idOf(asked)} has changed nothing: ${fault}.`
+}
+
+export function outcomeJson(outcome: AnyStatus, genesis: Names): object {
+  const { record, request, state, missing } = outcome
   return {
     election: record.draft.uuid,
-    request: requestId(request),
+    request: idOf(outcome),
     change: changeJson(request.change),
     reason: request.reason,
     expiresAt: isoTime(request.expiresAt),
     state,
-    signers: registrarNames(record, signers, genesis),
+    signers: signerNames(outcome, genesis),
     missing,
     awaited: registrarNames(record, awaitedBy(outcome), genesis),
   }
 }
 
-function changeJson(change: PlanChange): object {
+function changeJson(change: WholeAct): object {
   if (change.kind === 'move') return { ...change, from: isoTime(change.from), to: isoTime(change.to) }
+  if (change.kind === 'totals')
+    return { kind: change.kind, ballots: change.totals.ballots, result: toIntegers(change.totals.counts) }
   const fields = Object.entries(change)
   return Object.fromEntries(fields.map(([key, one]) => [key, one instanceof Uint8Array ? toHex(one) : one]))
 }

@@ -4,19 +4,8 @@ import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../core/election/internal.ts'
 import type { Majority, QuestionRule, Quorum, Share } from '../../../core/election/rules/index.ts'
-import {
-  closingOf,
-  companionOf,
-  type ElectionDraft,
-  type ElectionRecord,
-  type Genesis,
-  hasFinalTally,
-  isVoid,
-  membershipOf,
-  officersText,
-  type Party,
-  provisionsOf,
-} from '../../../core/ledger/index.ts'
+import { closingOf, companionOf, type ElectionDraft, type ElectionRecord, type Genesis, hasFinalTally, isVoid, membershipOf, officersText, type Party, provisionsOf, administratorOf, canBeCopied, presentDraft } from '../../../core/ledger/index.ts'
+import { writtenDuration } from './provisions.ts'
 import { BASE_WORDS, COMPARISON_WORDS, QUORUM_WORDS } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -30,7 +19,7 @@ export function originalOf(record: ElectionRecord): string {
 
 /** Returns the JSON of a draft file that corrects an election. Its opening may have passed. */
 export function copyOf(record: ElectionRecord, genesis: Parties): Fields {
-  return { corrects: originalOf(record), ...contentFields(record), ...officerFields(record.draft, genesis) }
+  return { corrects: originalOf(record), ...contentFields(record), ...officerFields(presentDraft(record), genesis) }
 }
 
 /** Returns the JSON of a poll's draft file. It has no `corrects`, which can only name one election. */
@@ -42,7 +31,7 @@ export function pollCopyOf(
   return {
     ...contentFields(electorates[0]!.record),
     name,
-    electorates: electorates.map((one) => ({ name: one.name, ...officerFields(one.record.draft, genesis) })),
+    electorates: electorates.map((one) => ({ name: one.name, ...officerFields(presentDraft(one.record), genesis) })),
   }
 }
 
@@ -52,7 +41,7 @@ export function correctionFault(
   draft: ElectionDraft,
   administrator: Uint8Array,
 ): string | undefined {
-  const isSame = officersText(administrator, draft) === officersText(record.administrator, record.draft)
+  const isSame = officersText(administrator, draft) === officersText(administratorOf(record), presentDraft(record))
   const original = originalOf(record)
   return (
     whyUncorrectable(record) ??
@@ -68,7 +57,7 @@ export function whyUncorrectable(record: ElectionRecord): string | undefined {
   if (exchangeIn(record.draft.questions) !== undefined) return 'is an exchange; copy its election'
   if (membershipOf(record)?.series.kind === 'meeting')
     return 'belongs to a meeting; word a new motion instead'
-  if (hasFinalTally(record)) return 'has reached its count; draft a new election instead'
+  if (hasFinalTally(record) && !canBeCopied(record)) return 'has reached its count; draft a new election instead'
   const command = record.roll === undefined ? 'election withdraw' : 'change cancel'
   if (!isVoid(record)) return `is not cancelled; first give psephos ${command}`
   const successor = record.course?.successor
@@ -79,7 +68,7 @@ export function whyUncorrectable(record: ElectionRecord): string | undefined {
 export function contentFields(record: ElectionRecord): Fields {
   const { draft } = record
   const { rules, translations, timeZone } = companionOf(record)
-  const { spares, withdrawals, oneBallot, returnCodes } = provisionsOf(record)
+  const { spares, withdrawals, oneBallot, returnCodes, paper, release, releaseMs, countMs, leastBallots } = provisionsOf(record)
   const { description, telephone } = splitTelephone(readDescription(draft.description).text)
   return present({
     name: draft.name,
@@ -98,7 +87,12 @@ export function contentFields(record: ElectionRecord): Fields {
     withdrawals,
     oneBallot,
     returnCodes,
-    votingOnPaper: spares === undefined ? returnCodes : undefined,
+    votingOnPaper: spares === undefined && paper === undefined ? returnCodes : undefined,
+    paper,
+    release: release ?? (paper ? false : undefined),
+    releaseWithin: releaseMs && writtenDuration(releaseMs),
+    countWithin: countMs && writtenDuration(countMs),
+    leastBallots,
     translations: translations && withoutTelephone(translations, description, telephone),
     administrator: draft.administratorName,
   })
@@ -112,7 +106,7 @@ function closingFields(record: ElectionRecord): Fields {
     reopenMs = 0,
     leastVoters,
   } = provisionsOf(record).closing ?? {}
-  const reopenWithin = reopenMs % 60_000 === 0 ? `${reopenMs / 60_000}m` : `${Math.ceil(reopenMs / 1000)}s`
+  const reopenWithin = writtenDuration(reopenMs, 'm')
   return {
     closesAt: isoTime(closesAt),
     ...(earliest < record.draft.closesAt &&

@@ -35,7 +35,9 @@ const TIME_PATH = /^(?:opensAt|closesAt|provisions\.closing\.(?:earliest|latest)
 
 /** Returns the differences from the original as voters last knew it, with its moved closing and its withdrawals. */
 export function differencesOf(original: ElectionRecord, copy: WithCompanion): readonly Difference[] {
-  const withdrawn = withdrawalsOf(original).map((one) => withdrawnName(one, original.draft))
+  // The copy of an electorate keeps the withdrawals of its poll.
+  const areKept = original.ending?.electorates !== undefined || original.ending?.withdrawals !== undefined
+  const withdrawn = areKept ? [] : withdrawalsOf(original).map((one) => withdrawnName(one, original.draft))
   const before = { ...signedFields(original), closesAt: closingOf(original), withdrawn }
   // A limit that equals the planned closing gives no power, and only repeats a difference of the closing.
   const idle = (['earliest', 'latest'] as const)

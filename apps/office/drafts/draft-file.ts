@@ -24,7 +24,7 @@ import { textOf } from '../message.ts'
 import { readTime as readAnyTime } from '../reading/times.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
 import { collected, type DraftField, type DraftRefusal } from './problems.ts'
-import { PROVISION_FIELDS, timeIn, type WrittenProvisions, writtenProvisions } from './provisions.ts'
+import { PROVISION_FIELDS, timeIn, type WrittenProvisions, writtenProvisions, provisionsFor } from './provisions.ts'
 import { checkText } from './questions.ts'
 import { returnCodesFault } from './return-codes.ts'
 import { type RuledQuestions, ruledIn, type WrittenRules } from './rules.ts'
@@ -104,7 +104,7 @@ export function readDraft(
   const file = parsed.data
   const split = splitAppearance(file, loaded)
   if (!split.ok) return split
-  const content = collected((root) => contentIn({ ...file, questions: split.value.questions }, now, root))
+  const content = collected((root) => contentIn({ ...file, questions: split.value.questions }, now, root, version))
   if (!content.ok) return content
   const { questions, rules, opensAt, closesAt } = content.value
   if (rules !== undefined && pollIdIn(file.uuid ?? '') !== undefined)
@@ -148,8 +148,8 @@ type TextField = 'name' | 'description' | 'telephone' | 'opensAt' | 'closesAt'
 type WrittenContent = WrittenRules & WrittenProvisions & Pick<z.infer<typeof FILE>, TextField>
 type Content = RuledQuestions & Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { provisions: Provisions }
 
-/** Reads the parts of a draft that depend neither on the network nor on other files. */
-export function contentIn(file: WrittenContent, now: number, draft: DraftField): Content | undefined {
+/** Reads the parts of a draft that depend neither on the network's offices nor on other files. */
+export function contentIn(file: WrittenContent, now: number, draft: DraftField, version: number = NEWEST_VERSION): Content | undefined {
   const ruled = ruledIn(file, draft)
   if (file.name === '') draft.at('name').note('name-empty')
   checkText(file.name, draft.at('name'))
@@ -164,7 +164,7 @@ export function contentIn(file: WrittenContent, now: number, draft: DraftField):
     opensAt < closesAt ? { opensAt, closesAt, now } : undefined,
     draft,
   )
-  return ruled && { ...ruled, opensAt, closesAt, provisions }
+  return ruled && { ...ruled, opensAt, closesAt, provisions: provisionsFor(version, provisions, file, draft) }
 }
 
 /** Describes the first error and the field in which it occurs. Lists unknown fields by name. */

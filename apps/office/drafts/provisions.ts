@@ -1,16 +1,10 @@
-/** Reads the fields of a draft file that say what registrars may change after the election is published. */
+/** Reads the fields of a draft file that say what registrars may change, and how the election ends. */
 
 import * as z from 'zod'
-import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
+import { ok, type Refusal, type Result, present } from '../../../core/base/index.ts'
 import { fault } from '../../../core/base/json/index.ts'
-import {
-  type ClosingRange,
-  MAX_REOPEN_MS,
-  MAX_SPARES,
-  MIN_EARLY_VOTERS,
-  type Provisions,
-} from '../../../core/election/rules/index.ts'
-import { type AccompaniedDraft, type ElectionDraft, provisionsOf } from '../../../core/ledger/index.ts'
+import { type ClosingRange, MAX_REOPEN_MS, MAX_SPARES, MIN_EARLY_VOTERS, type Provisions, MAX_WAIT_MS, MIN_WAIT_MS } from '../../../core/election/rules/index.ts'
+import { type AccompaniedDraft, type ElectionDraft, provisionsOf, applies } from '../../../core/ledger/index.ts'
 import { readTime } from '../reading/times.ts'
 import { collected, type DraftField } from './problems.ts'
 import { whole } from './shares.ts'
@@ -25,10 +19,16 @@ const NAMES = [
   'oneBallot',
   'returnCodes',
   'votingOnPaper',
+  'paper',
+  'release',
+  'releaseWithin',
+  'countWithin',
+  'leastBallots',
 ] as const
 type Field = (typeof NAMES)[number]
 export type WrittenProvisions = { readonly [Name in Field]?: unknown } & {
   readonly timeZone?: string | undefined
+  readonly paperPlace?: string | undefined
 }
 type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { readonly now: number }
 
@@ -40,7 +40,7 @@ export const PROVISION_FIELDS = Object.fromEntries(
 /** The default of `leastVoters`. Fewer ballots are too often all alike, which reveals each vote. */
 export const LEAST_VOTERS = 10
 
-/** Returns the provisions that a draft file states. `spares: 0` and `false` state none. */
+/** Returns the provisions that a draft file states. `spares: 0` and `false` state none, except for `paper`. */
 export function writtenProvisions(
   file: WrittenProvisions,
   times: Times | undefined,
@@ -55,12 +55,54 @@ export function writtenProvisions(
     ...(isSet(file, 'withdrawals') && { withdrawals: true as const }),
     ...(isSet(file, 'oneBallot') && { oneBallot: true as const }),
     ...returnCodesIn(file, spares, draft),
+    ...endingIn(file, draft),
   }
+}
+
+/** Reads the provisions of protocol version 5. An election with paper waits for a release, unless it says no. */
+function endingIn(file: WrittenProvisions, draft: DraftField): Provisions {
+  const paper = file.paper === undefined ? undefined : isSet(file, 'paper')
+  if (paper === false && paperPlaceOf({ ...file, paper: undefined }) !== undefined)
+    draft.at('paper').note('paper-contradicts')
+  const needsRelease = file.release === undefined ? paper : isSet(file, 'release')
+  const waitOf = (name: 'releaseWithin' | 'countWithin'): number | undefined => {
+    if (file[name] === undefined) return undefined
+    const ms = durationIn(file[name]) ?? 0
+    return ms >= MIN_WAIT_MS && ms <= MAX_WAIT_MS
+      ? ms
+      : draft.at(name).note('wait-invalid', { days: MAX_WAIT_MS / 86_400_000 })
+  }
+  const least = whole(file.leastBallots, 2, 2 ** 32 - 1)
+  return present({
+    paper,
+    release: needsRelease || undefined,
+    releaseMs: waitOf('releaseWithin'),
+    countMs: waitOf('countWithin'),
+    leastBallots:
+      file.leastBallots === undefined ? undefined : draft.at('leastBallots').read(least, 'least-ballots-invalid'),
+  })
+}
+
+/**
+ * Returns the provisions as a network of this protocol version takes them. An older one does not store `paper`,
+ * and cannot keep the other promises about the count.
+ */
+export function provisionsFor(
+  version: number,
+  provisions: Provisions,
+  file: WrittenProvisions,
+  draft: DraftField,
+): Provisions {
+  if (applies('endings', version)) return provisions
+  const { paper: _, release, releaseMs, countMs, leastBallots, ...older } = provisions
+  const stated = { release: isSet(file, 'release'), releaseWithin: releaseMs, countWithin: countMs, leastBallots }
+  for (const [name, value] of Object.entries(stated)) if (value) draft.at(name).note('needs-upgrade', { version })
+  return older
 }
 
 /** Returns the provisions that `returnCodes` stands for. `votingOnPaper` is only the writer's statement. */
 function returnCodesIn(file: WrittenProvisions, spares: number | undefined, draft: DraftField): Provisions {
-  const hasPaper = isSet(file, 'votingOnPaper')
+  const hasPaper = isSet(file, 'votingOnPaper') || isSet(file, 'paper')
   if (!isSet(file, 'returnCodes')) return {}
   if (file.oneBallot !== undefined && !isSet(file, 'oneBallot'))
     fault('"returnCodes"', 'allow one ballot only; leave out "oneBallot" or "returnCodes"')
@@ -94,10 +136,11 @@ export function isYes(value: unknown): boolean {
 
 /** Returns where and until when people vote on paper: empty if a draft does not say, undefined if they do not. */
 export function paperPlaceOf(file: {
+  paper?: unknown
   votingOnPaper?: unknown
   paperPlace?: string | undefined
 }): string | undefined {
-  return file.paperPlace || (isYes(file.votingOnPaper) ? '' : undefined)
+  return file.paperPlace || (isYes(file.votingOnPaper) || isYes(file.paper) ? '' : undefined)
 }
 
 function isSet(file: WrittenProvisions, field: Field): boolean {
@@ -138,9 +181,20 @@ export function timeIn(
   return time.ok ? time.value : field.refuse(code, time.error.detail)
 }
 
-function reopenTime(written: unknown): number {
+function durationIn(written: unknown): number | undefined {
   const time = readTime(`+${String(written).replace(/^\+| (?=\D)/g, '')}`, 0)
-  return time.ok && time.value <= MAX_REOPEN_MS
-    ? time.value
+  return time.ok ? time.value : undefined
+}
+
+/** Writes a duration as a draft file has it: in this unit if that is exact, and otherwise in seconds. */
+export function writtenDuration(ms: number, unit: 'm' | 'h' = 'h'): string {
+  const size = unit === 'h' ? 3_600_000 : 60_000
+  return ms % size === 0 ? `${ms / size}${unit}` : `${Math.ceil(ms / 1000)}s`
+}
+
+function reopenTime(written: unknown): number {
+  const ms = durationIn(written) ?? Infinity
+  return ms <= MAX_REOPEN_MS
+    ? ms
     : fault('"reopenWithin"', 'must be a duration of at most a week, such as 90m, 2h or 1d')
 }

@@ -7,7 +7,7 @@ import { type ChangeStatus, outcomeOf, awaitedBy, waitingRequests } from '../cha
 import { withdrawDrafts } from '../changes/withdraw-drafts.ts'
 import { signRequests } from '../requests/send.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
-import { OfficeError } from '../error.ts'
+import { OfficeError, isFailure } from '../error.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
 import type { RollFile } from '../voters/roll.ts'
@@ -73,8 +73,14 @@ export async function signWording(
     )
   const unsigned = meeting.motions.filter(({ stage }) => stage === 'unsigned').map(({ record }) => record)
   if (unsigned.length > 0) await withdrawDrafts(session, unsigned, reason)
-  const [read] = await sendDrafts(session, [draft])
+  const [read] = await sendDrafts(session, [draft]).catch(withAdviceOnSeats)
   return { ...read!, number, stage: 'unsigned' }
+}
+
+function withAdviceOnSeats(error: unknown): never {
+  if (!isFailure(error, 'unknown-registrar', 'draft-invalid') || !/registrar|trustee/.test(error.message)) throw error
+  const advice = 'If an officer has left, the registrars name a successor: psephos change successor --help'
+  throw new OfficeError(error.code, `${error.message}. ${advice}`, error)
 }
 
 /** Plans a registrar's act. Signing and opening need the motion's `roll`. A published wording never changes. */

@@ -1,6 +1,6 @@
 /**
  * Makes the drafts of a meeting. The roster states the terms of the whole meeting, which registrars read once.
- * A motion has the same terms, and differs only in its question, description and rules.
+ * A motion has the same terms, and differs only in its question, description, rules and earliest closing.
  */
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
@@ -12,22 +12,14 @@ import {
   MIN_EARLY_VOTERS,
   type Provisions,
 } from '../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  companionOf,
-  type ElectionRecord,
-  memberUuid,
-  NEWEST_VERSION,
-  provisionsOf,
-  seriesId,
-} from '../../../core/ledger/index.ts'
+import { type AccompaniedDraft, companionOf, type ElectionRecord, memberUuid, NEWEST_VERSION, provisionsOf, seriesId, applies, presentDraft } from '../../../core/ledger/index.ts'
 import { readDraft } from '../drafts/draft-file.ts'
 import { type PlanContext, type PublicationPlan, publicationOf } from '../drafts/plan.ts'
 import { readRuled } from '../drafts/rules.ts'
 import { accompanied } from '../drafts/translations.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { oneLine } from '../text.ts'
-import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, USUAL_MOTIONS } from './limits.ts'
+import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, USUAL_MOTIONS, MOTION_RELEASE_MS } from './limits.ts'
 
 /** The fields that a meeting's file shares with an election's file. `readDraft` checks them. */
 const SHARED = [
@@ -70,10 +62,9 @@ export function planMeeting(json: unknown, around: PlanContext): PublicationPlan
   const series = { kind: 'meeting', name, nonce: plain.uuid, motions } as const
   const uuid = memberUuid(seriesId(around.networkId, around.administrator, plain, series), 0)
   const closing = { earliest: around.now, latest: plain.closesAt, reopenMs: 0, leastVoters }
-  const roster = readDraft(
-    { ...file, uuid },
-    { ...around, series, provisions: { opensByHand: true, closing } },
-  )
+  const ending = { paper: false, releaseMs: MOTION_RELEASE_MS, leastBallots: leastVoters }
+  const provisions = { opensByHand: true as const, closing, ...(applies('endings', around.version) && ending) }
+  const roster = readDraft({ ...file, uuid }, { ...around, series, provisions })
   return publicationOf({ json, drafts: [orFail(roster)] }, around)
 }
 
@@ -121,7 +112,7 @@ export function motionDraft(meeting: Proceedings, wording: Wording): Accompanied
     readRuled({ questions: [writtenQuestion(wording)], quorum: wording.quorum }),
   )
   const draft = {
-    ...record.draft,
+    ...presentDraft(record),
     uuid,
     name: motionName(number, wording.question),
     description: wording.description ?? '',
@@ -132,7 +123,7 @@ export function motionDraft(meeting: Proceedings, wording: Wording): Accompanied
   return orFail(
     accompanied(
       draft,
-      { rules, series, timeZone, provisions: motionProvisions(record), appearance: motionAppearance(record) },
+      { rules, series, timeZone, provisions: motionProvisions(record, time), appearance: motionAppearance(record) },
       NEWEST_VERSION,
     ),
   )
@@ -142,12 +133,14 @@ export function motionDraft(meeting: Proceedings, wording: Wording): Accompanied
 export function unusualTerms(roster: ElectionRecord, { record, number }: Motion): readonly string[] {
   const { name, questions, description, closesAt } = record.draft
   const { provisions, translations, corrects, rules, appearance } = companionOf(record)
+  // An earliest closing after the wording could keep the registrars from closing the motion.
+  const wordedAt = Math.min(provisions?.closing?.earliest ?? 0, record.safeguards?.draftedAt ?? 0)
   return [
     questions.length !== 1 && 'several questions',
     questions.some(isNumbers) && 'rankings or grades',
     name !== motionName(number, questions[0]!.question) && 'a name that differs from its wording',
     closesAt !== roster.draft.closesAt && 'another closing than the meeting',
-    !isDeepStrictEqual(provisions, motionProvisions(roster)) && 'other provisions than the meeting',
+    !isDeepStrictEqual(provisions, motionProvisions(roster, wordedAt)) && 'other provisions than the meeting',
     (translations ?? readDescription(description).file) !== undefined && 'translations',
     rules?.eligible !== undefined && 'its own number of eligible voters',
     !isDeepStrictEqual(appearance, motionAppearance(roster)) && 'another appearance than the meeting',
@@ -155,9 +148,13 @@ export function unusualTerms(roster: ElectionRecord, { record, number }: Motion)
   ].filter((one) => one !== false)
 }
 
-function motionProvisions(roster: ElectionRecord): Provisions {
+/** A trustee whose home was restored decrypts only elections that could not have closed before that. */
+function motionProvisions(roster: ElectionRecord, wordedAt: number): Provisions {
   const { spares: _, ...provisions } = provisionsOf(roster)
-  return provisions
+  const { closing } = provisions
+  if (closing === undefined || !applies('quickMotions', roster)) return provisions
+  const earliest = Math.min(Math.max(closing.earliest, wordedAt), roster.draft.closesAt)
+  return { ...provisions, closing: { ...closing, earliest } }
 }
 
 function motionAppearance(roster: ElectionRecord): Appearance | undefined {

@@ -1,26 +1,10 @@
 /** Plans and signs a registrar's totals of the paper ballots, after the election has closed. */
 
-import { equalBytes } from '../../../core/base/index.ts'
-import {
-  agreedTotals,
-  applies,
-  areSameTotals,
-  type ElectionRecord,
-  faultOfAct,
-  faultOfTotals,
-  type PaperTotals,
-  type Request,
-  requestId,
-  requestToSign,
-  seatOf,
-  signTransaction,
-  supportersOf,
-  type WaitingRequest,
-  waitingRequestsOf,
-  wholeRequest,
-} from '../../../core/ledger/index.ts'
+import { agreedTotals, applies, areSameTotals, type ElectionRecord, faultOfAct, faultOfTotals, type PaperTotals, seatOf, signTransaction } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
-import { REQUEST_MS } from '../limits.ts'
+import { planRequests } from '../changes/requests.ts'
+import { type AnyRequested, idOf, waitingActs } from '../changes/standing.ts'
+import { signRequests } from '../requests/send.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
 import { type Signatures, signaturesOf } from '../requests/signatures.ts'
@@ -87,52 +71,29 @@ export function planTotals(
  */
 function nextSignature(
   record: ElectionRecord,
-  registrar: Uint8Array,
+  publicKey: Uint8Array,
   totals: PaperTotals,
   time: number,
-): { readonly request: Request; readonly isRetraction: boolean } | undefined {
-  const seat = seatOf(record, registrar)
-  const waiting = waitingRequestsOf(record, time).filter(({ act }) => act.kind === 'totals')
-  const own = waiting.find((one) => supportersOf(one).includes(seat))
-  const whole = ({ id }: WaitingRequest): Request => wholeRequest([record], id)!
-  if (fateOf(record, { registrar: seat, totals }) === 'agreed')
-    return own && { request: whole(own), isRetraction: true }
-  const alike = waiting.filter(({ act }) => act.kind === 'totals' && areSameTotals(act.totals, totals))
-  // Registrars who began at the same moment may have made two requests for the same totals.
-  const others = (one: WaitingRequest): number => supportersOf(one).filter((other) => other !== seat).length
-  const [best] = alike
-    .filter((one) => !one.retracted.includes(seat))
-    .sort((one, other) => others(other) - others(one))
-  if (best !== undefined) return best === own ? undefined : { request: whole(best), isRetraction: false }
-  // The expiry is rounded, so that such registrars mostly make the same request.
-  const step = REQUEST_MS / 12
-  const expiresAt = Math.ceil((time + REQUEST_MS) / step) * step
-  const parts = [{ uuid: record.draft.uuid, act: { kind: 'totals', totals } as const }]
-  const request = requestToSign([record], { parts, reason: '', expiresAt }, registrar, time)
-  return { request, isRetraction: false }
+): { readonly asked: AnyRequested; readonly isRetraction: boolean } | undefined {
+  const seat = seatOf(record, publicKey)
+  const own = waitingActs([record], time).find(
+    ({ request, signers }) => request.change.kind === 'totals' && signers.includes(seat),
+  )
+  if (fateOf(record, { registrar: seat, totals }) === 'agreed') return own && { asked: own, isRetraction: true }
+  const change = { kind: 'totals', totals } as const
+  const fault = faultOfAct(record, change, time)
+  if (fault !== undefined) throw new OfficeError('totals-invalid', fault)
+  const asked = planRequests([{ record, change }], undefined, { publicKey }, time)[0]!
+  return own && idOf(own) === idOf(asked) ? undefined : { asked, isRetraction: false }
 }
 
 /** Publishes the totals, and returns the record that has them. */
 export async function signTotals(plan: Approved<TotalsPlan>, session: Session): Promise<ElectionRecord> {
-  const { publicKey: registrar, privateKey } = session.key
-  const { record, time: blockTime } = await session.client.election(plan.elections[0]!)
+  const { record, time } = await session.client.election(plan.elections[0]!)
   if (!applies('requests', record)) return signStatement(plan, session)
   // A network that rests has no recent block.
-  const time = Math.max(blockTime, Date.now())
-  const { totals } = plan.content
-  const next = nextSignature(record, registrar, totals, time)
-  if (next === undefined) return record
-  const fault = next.isRetraction ? undefined : faultOfAct(record, { kind: 'totals', totals }, time)
-  if (fault !== undefined) throw new OfficeError('totals-invalid', fault)
-  const body = { kind: 'request', registrar, ...next } as const
-  const transaction = signTransaction(session.trust.networkId, body, privateKey)
-  const id = requestId(next.request)
-  const isDone = (now: ElectionRecord): boolean => {
-    const waiting = now.requests?.waiting.find((one) => equalBytes(one.id, id))
-    if (waiting === undefined) return now.requests?.spent.some((one) => equalBytes(one.id, id)) ?? false
-    return (next.isRetraction ? waiting.retracted : waiting.signers).includes(seatOf(now, registrar))
-  }
-  return (await sendAndWait(session, record.draft.uuid, [transaction], isDone, session.timeoutS)).record
+  const next = nextSignature(record, session.key.publicKey, plan.content.totals, Math.max(time, Date.now()))
+  return next ? (await signRequests(session, [next.asked], next.isRetraction))[0]!.record : record
 }
 
 /** Publishes the totals of an election that was drafted before protocol version 5. */

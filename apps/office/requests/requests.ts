@@ -3,39 +3,24 @@
  * records alone, so all desks and commands agree on them.
  */
 import { equalBytes } from '../../../core/base/index.ts'
-import {
-  type ChangeRequest,
-  closingOf,
-  companionOf,
-  type ElectionRecord,
-  faultOfChange,
-  hasCountBegun,
-  isBeforeCount,
-  isDraft,
-  lacksReturnKey,
-  madeChanges,
-  membershipOf,
-  openingOf,
-  type PlanChange,
-  revocationOf,
-  takesStrikes,
-  undecidedStrikes,
-  votersOnPaper,
-} from '../../../core/ledger/index.ts'
-import { awaitedBy, lapsesAt, requestId, waitingRequests } from '../changes/standing.ts'
+import { type ChangeRequest, closingOf, companionOf, type ElectionRecord, faultOfChange, hasCountBegun, isBeforeCount, isDraft, lacksReturnKey, madeChanges, openingOf, type PlanChange, revocationOf, takesStrikes, undecidedStrikes, votersOnPaper, applies, faultOfAct, faultOfStatus, hasEnded, isMotion, lacksTotals, pollIdIn, printerOf, presentDraft, provisionsOf, releaseFigures, releaseMsOf, resultFigures, everSeatOf, type WholeAct } from '../../../core/ledger/index.ts'
+import { type AnyStatus, idOf, isChange, lapsesAt, requestId, waitingActs, waitingRequests } from '../changes/standing.ts'
 import { fateOf, paperStanding, statedTotals } from '../records/paper-standing.ts'
-import { type Signatures, signaturesOf } from './signatures.ts'
+import { type Signatures, signaturesOf, signaturesUnder } from './signatures.ts'
 
 /** A `motion` is the roll, opening, closing or cancellation of a meeting's motion. */
-export type RequestKind = 'roll' | 'return-key' | 'strikes' | 'totals' | 'change' | 'motion'
+export type RequestKind = 'roll' | 'return-key' | 'strikes' | 'totals' | 'change' | 'motion' | 'release' | 'declare' | 'succeed'
 
 /** An act of registrars in one election. It is made once no signature is `missing`. */
 export interface SignatureRequest extends Signatures {
   readonly kind: RequestKind
-  /** An equal change has the same id in every election. */
+  /** A waiting request has the id by which people sign it. An equal change has the same one in every election. */
   readonly id: string
   readonly record: ElectionRecord
+  /** Set for a change of plans. */
   readonly asked?: ChangeRequest
+  /** Set if the request waits in the record, so that registrars can sign it by its id, or retract from it. */
+  readonly waiting?: AnyStatus
   /** What clerks must do once the act is made. The ledger does not learn whether they did it. */
   readonly follows?: 'spare-letter' | 'tell-voters' | undefined
 }
@@ -46,9 +31,10 @@ export function requestsOf(records: readonly ElectionRecord[], now: number): rea
     .flatMap((record) => [
       roll(record),
       returnKey(record),
-      strikes(record),
-      totals(record, now),
+      strikes(record, now),
+      statements(record, now),
       ...changes(record, now),
+      ...endingActs(record, records, now),
     ])
     .filter((request) => request !== undefined)
     .filter((request) => request.missing > 0 || (request.follows !== undefined && isCurrent(request, now)))
@@ -61,11 +47,14 @@ export function lastSpareLetters(record: ElectionRecord, now: number): readonly 
   )
 }
 
-/** Returns a move that only some ballot papers have made, as an unsigned request for one that still can. */
+/**
+ * Returns a move that only some ballot papers have made, as an unsigned request for one that still can. From
+ * protocol version 5 on, a move is made in all the papers that it is meant for.
+ */
 export function unfinishedMove(papers: readonly ElectionRecord[], now: number): SignatureRequest | undefined {
   const moves = requestsOf(papers, now).filter(({ asked }) => asked?.change.kind === 'move')
   for (const made of moves.filter(({ missing }) => missing === 0))
-    for (const record of papers) {
+    for (const record of papers.filter((one) => !applies('requests', one))) {
       const change = { kind: 'move', from: closingOf(record), to: closingOf(made.record) } as const
       const isBehind = madeChanges(made.record).some(
         ({ request }) => request.change.kind === 'move' && request.change.from === change.from,
@@ -85,7 +74,8 @@ export function requestDeadline(
 ): number | undefined {
   const times = records.map((record) => {
     if (typeof act !== 'string') return lapsesAt({ record, request: act })
-    if (act === 'strikes') return record.course?.heldUntil ?? closingOf(record)
+    if (act === 'strikes')
+      return record.course?.heldUntil ?? closingOf(record) + (provisionsOf(record).release ? releaseMsOf(record) : 0)
     return record.course?.awaitsOpening ? closingOf(record) : openingOf(record)
   })
   return times.length === 0 ? undefined : Math.min(...times)
@@ -96,18 +86,13 @@ export function awaits({ missing, awaited }: Signatures, registrar: Uint8Array |
   return missing > 0 && registrar !== undefined && awaited.some((key) => equalBytes(key, registrar))
 }
 
-export function isMotion(record: ElectionRecord): boolean {
-  const member = membershipOf(record)
-  return member?.series.kind === 'meeting' && member.number > 0
-}
-
 /** Of rival rolls, the one with the most signatures counts here. */
 function roll(record: ElectionRecord): SignatureRequest | undefined {
   const { draft, rolls } = record
   if (record.roll === undefined && !isDraft(record)) return undefined
   const { signers = [] } =
     record.roll ?? rolls.toSorted((a, b) => b.signers.length - a.signers.length)[0] ?? {}
-  const indexes = signers.map((signer) => draft.registrars.findIndex((key) => equalBytes(key, signer)))
+  const indexes = signers.map((signer) => everSeatOf(record, signer))
   return {
     kind: isMotion(record) ? 'motion' : 'roll',
     id: `roll-${draft.uuid}`,
@@ -124,20 +109,24 @@ function returnKey(record: ElectionRecord): SignatureRequest | undefined {
     id: `return-key-${record.draft.uuid}`,
     record,
     signed: [],
-    awaited: record.draft.registrars.slice(0, 1),
+    awaited: [printerOf(presentDraft(record))],
     missing: 1,
     deadline: requestDeadline('return-key', [record]),
   }
 }
 
 /** The record does not say who has struck off whom. So all registrars are awaited, and at least one must act. */
-function strikes(record: ElectionRecord): SignatureRequest | undefined {
+function strikes(record: ElectionRecord, now: number): SignatureRequest | undefined {
   if (!takesStrikes(record) || undecidedStrikes(record) === 0) return undefined
-  const signatures = signaturesOf(record, [], requestDeadline('strikes', [record]))
+  const lapse = record.requests?.strikes.find((one) => now < one.lapsesAt)?.lapsesAt
+  if (applies('requests', record) && lapse === undefined) return undefined
+  const signatures = signaturesOf(record, [], Math.min(requestDeadline('strikes', [record])!, lapse ?? Infinity))
   return { kind: 'strikes', id: `strikes-${record.draft.uuid}`, record, ...signatures, missing: 1 }
 }
 
-function totals(record: ElectionRecord, now: number): SignatureRequest | undefined {
+/** Before protocol version 5, each registrar states the paper totals by itself. */
+function statements(record: ElectionRecord, now: number): SignatureRequest | undefined {
+  if (applies('requests', record)) return undefined
   const stated = statedTotals(record, now)
   if (!hasCountBegun(record) || votersOnPaper(record) + stated.length === 0) return undefined
   const { agreed, needed } = paperStanding(record, now)
@@ -163,9 +152,57 @@ function changes(record: ElectionRecord, now: number): readonly SignatureRequest
     ...madeChanges(record).map(({ request, signers }) => ({ ...requestOf(request, signers), missing: 0 })),
     ...waitingRequests([record], now).map((waiting) => ({
       ...requestOf(waiting.request, waiting.signers),
-      awaited: awaitedBy(waiting).map((index) => record.draft.registrars[index]!),
+      ...lackingIn(waiting, now),
+      waiting,
     })),
   ]
+}
+
+/** A part that has all its own signatures still lacks at least one in another election. */
+function lackingIn(waiting: AnyStatus, now: number): Signatures {
+  return { ...signaturesUnder([waiting], now), missing: Math.max(1, waiting.missing) }
+}
+
+type EndingKind = Exclude<WholeAct, PlanChange>['kind']
+
+/** Returns the waiting requests that are no changes of plans, and an unsigned one for each act that is due. */
+function endingActs(
+  record: ElectionRecord,
+  all: readonly ElectionRecord[],
+  now: number,
+): readonly SignatureRequest[] {
+  const asked = waitingActs([record], now)
+    .filter((one) => !isChange(one))
+    .map((waiting) => {
+      const kind = waiting.request.change.kind as EndingKind
+      return { kind, id: idOf(waiting), record, waiting, ...lackingIn(waiting, now) }
+    })
+  const due = dueActs(record, all, now).filter((kind) => !asked.some((one) => one.kind === kind))
+  return [
+    ...asked,
+    ...due.map((kind) => {
+      const deadline = kind === 'release' ? record.course?.heldUntil : undefined
+      return { kind, id: `${kind}-${record.draft.uuid}`, record, ...signaturesOf(record, [], deadline) }
+    }),
+  ]
+}
+
+/** Returns the acts for which an election of protocol version 5 waits. */
+function dueActs(record: ElectionRecord, all: readonly ElectionRecord[], now: number): readonly EndingKind[] {
+  if (!applies('endings', record)) return []
+  const { awaits } = record.ending!
+  const isPossible = (act: WholeAct): boolean => faultOfAct(record, act, now) === undefined
+  const poll = record.ending?.electorates && pollIdIn(record.draft.uuid)
+  const isPollCounted = all.every((one) => !poll || pollIdIn(one.draft.uuid) !== poll || hasEnded(one))
+  const isDue = {
+    totals: lacksTotals(record) && awaits !== 'voting' && faultOfStatus(record, 'totals', 0) === undefined,
+    release:
+      awaits !== undefined &&
+      !['voting', 'others'].includes(awaits) &&
+      isPossible({ kind: 'release', figures: releaseFigures(record) }),
+    declare: isPollCounted && isPossible({ kind: 'declare', figures: resultFigures(record), lots: [] }),
+  }
+  return (['totals', 'release', 'declare'] as const).filter((kind) => isDue[kind])
 }
 
 function followUpOf(record: ElectionRecord, change: PlanChange): SignatureRequest['follows'] {

@@ -32,7 +32,12 @@ export interface OldFiles {
 }
 
 /** Loads the register of the election that `copy` corrects. */
-export async function originalRegister(
+export function originalRegister(client: Client, copy: ElectionRecord, files: OldFiles): Promise<VoterRegister> {
+  return ownRegister(client, copy, files)
+}
+
+/** Loads the register of the election that `copy` corrects, as it was when that election ended. */
+export async function ownRegister(
   client: Client,
   copy: ElectionRecord,
   { oldRegister }: OldFiles,

@@ -4,16 +4,7 @@
  */
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  hasFinalTally,
-  isBeforeClosing,
-  isSameChange,
-  isVoid,
-  madeChanges,
-  provisionsOf,
-  type VoterChange,
-} from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isBeforeClosing, isSameChange, madeChanges, provisionsOf, type VoterChange, canBeCopied, statusOf } from '../../../core/ledger/index.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { planRequests, registrarIndex, type Signer } from '../changes/requests.ts'
 import { waitingRequests } from '../changes/standing.ts'
@@ -138,6 +129,9 @@ async function chooseCodes(
     hasBallot ||= standing.tracker !== undefined
   }
   for (const message of missed) problems.push({ code: 'missed-paper', message })
+  for (const codes of register.elections)
+    if (statusOf(codes.record) === 'on-hold' && register.currentCode(person, codes))
+      problems.push({ code: 'held-paper', message: (t) => t.spares.onHold({ paper: oneLine(codes.record.draft.name) }) })
   if (hasBallot) problems.push({ code: 'has-ballot', message: (t) => t.spares.hasBallot })
   if (held !== undefined)
     problems.push({ code: 'has-spare', message: (t) => t.spares.held({ number: held }) })
@@ -161,7 +155,7 @@ async function chooseCodes(
 }
 
 export function takesVoterChanges(record: ElectionRecord): boolean {
-  return record.roll !== undefined && provisionsOf(record).spares !== undefined && isBeforeClosing(record)
+  return record.roll !== undefined && provisionsOf(record).spares !== undefined && (isBeforeClosing(record) || statusOf(record) === 'closed')
 }
 
 export function unseenProblems({ unseenAdditions: count }: VoterRegister): readonly Problem[] {
@@ -170,7 +164,7 @@ export function unseenProblems({ unseenAdditions: count }: VoterRegister): reado
 
 /**
  * Returns a warning for each ballot paper that has ended and can still get a corrected copy. That copy takes
- * over the paper's codes as they were when it ended.
+ * over the replacements and removals that are made before its codes, but no added voters.
  */
 export async function missedPapers(
   client: Pick<Client, 'election'>,
@@ -181,7 +175,7 @@ export async function missedPapers(
   const { papers } = await fetchPapers(client, member.id)
   const warnings: Message[] = []
   for (const { record } of papers)
-    if (isVoid(record) && !hasFinalTally(record))
+    if (canBeCopied(record))
       warnings.push((t) => t.spares.missed({ paper: oneLine(record.draft.name) }))
   return warnings
 }

@@ -7,17 +7,12 @@ import { dirname } from 'node:path'
 import type { Client, Custody } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import {
-  type ElectionRecord,
-  eligibleOf,
-  isSeriesId,
-  isVoid,
-  membershipOf,
-} from '../../../core/ledger/index.ts'
+import { type ElectionRecord, eligibleOf, isSeriesId, isVoid, membershipOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { checkReserve, noteShortExchanges, requireExchanged, requireOwnTickets } from '../exchange/compare.ts'
 import type { ListedExchangeOptions } from '../exchange/credentials.ts'
 import { noteHolders, warnOfUncomparedGroups } from '../exchange/groups.ts'
+import { type Message, textOf } from '../message.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
 import { custodyProblems } from '../records/custody.ts'
@@ -142,6 +137,7 @@ async function checkFor(
   )
   const roll = { ...given, ...asAccepted(given, record) }
   requireTakes(record, roll, input)
+  requireEnoughVoters(record, withoutSpares(roll).voters)
   await requireFitForReturnCodes(client, record)
   if (registrar !== undefined) {
     await requirePrintersRoll(client, record, { roll, directory: dirname(roll.file) }, registrar)
@@ -193,6 +189,22 @@ function requireTakes(
       `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; ` +
         `publish it with psephos roll publish ${id} ${roll.file}`,
     )
+}
+
+/** Thrown if a roll can never give enough ballots. The desk shows `words` in the clerk's language. */
+export class TooFewVoters extends OfficeError {
+  readonly words: Message
+  constructor(voters: number, least: number) {
+    const words: Message = (t) => t.ending.fewVoters({ voters, least })
+    super('roll-too-short', textOf(words))
+    this.words = words
+  }
+}
+
+/** Fails if a roll that is not accepted yet has fewer voters than the election's count needs ballots. */
+export function requireEnoughVoters(record: ElectionRecord, voters: number): void {
+  const { leastBallots = 0 } = provisionsOf(record)
+  if (record.roll === undefined && voters < leastBallots) throw new TooFewVoters(voters, leastBallots)
 }
 
 /** Fails unless the roll follows from the election's exchanges. Returns false if it was compared with none. */

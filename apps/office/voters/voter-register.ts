@@ -3,17 +3,7 @@
 import type { CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, fromHex, present, toHex } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
-import {
-  currentCredential,
-  type ElectionRecord,
-  firstCredential,
-  isBeforeCount,
-  issueOf,
-  isVoterChange,
-  madeChanges,
-  revocationOf,
-  type VoterChange,
-} from '../../../core/ledger/index.ts'
+import { currentCredential, type ElectionRecord, firstCredential, isBeforeCount, issueOf, isVoterChange, madeChanges, revocationOf, type VoterChange, statusOf } from '../../../core/ledger/index.ts'
 import { requestId, waitingRequests } from '../changes/standing.ts'
 import { OfficeError, usageError } from '../error.ts'
 import { type Added, addedVoters, notedPeople, type Paper, type Registers } from '../spares/added.ts'
@@ -167,8 +157,9 @@ export function isUnusedOn({ record, spares }: ElectionCodes, number: number): b
   return spares.has(number) && issueOf(record, spares.get(number)!) === undefined
 }
 
+/** Whether an election's voters can still change. Those of one on hold cannot, unless it is reopened. */
 export function isLive({ record }: ElectionCodes): boolean {
-  return isBeforeCount(record)
+  return isBeforeCount(record) && statusOf(record) !== 'on-hold'
 }
 
 /** Whether an election lacks a person's change, or lets the person's new letter vote for another. */

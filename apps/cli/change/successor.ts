@@ -1,0 +1,62 @@
+/** Implements `psephos change successor`. */
+import { toHex } from '../../../core/base/index.ts'
+import { changePlan } from '../../office/changes/plan.ts'
+import { readFamily } from '../../office/changes/scope.ts'
+import { consequenceLines } from '../../office/changes/text.ts'
+import { planSuccession, readDecisions, requireSuccessors, vacanciesOf } from '../../office/ending/succession.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
+import { nameOf } from '../../office/names.ts'
+import { oneLine } from '../../office/text.ts'
+import { type OfficeOptions, withOffice } from '../connect.ts'
+import type { Context } from '../context.ts'
+import { confirmAndSign } from './signing.ts'
+
+interface Options extends OfficeOptions {
+  readonly leaving?: string
+  readonly joining?: string
+  readonly reason?: string
+}
+
+export function runSuccessor(id: string, options: Options, context: Context): Promise<void> {
+  return withOffice('registrar', options, context, async (session) => {
+    const { client, genesis, key } = session
+    const decisions = await readDecisions(session)
+    requireSuccessors(decisions)
+    const { all } = await readFamily(client, id)
+    const vacancies = vacanciesOf(all, decisions)
+    if (vacancies.length === 0) {
+      context.say('No seat is vacant. A seat is vacant once the validators have removed the key of its holder.')
+      return context.end(await confirmAndSign(session, changePlan([]), [], context))
+    }
+    const seats = vacancies.map((one) => ({
+      ...one,
+      name: nameOf(genesis, one.office, one.leaving),
+      publicKey: one.leaving,
+    }))
+    const { office, leaving, name, successors } = chosen(seats, options.leaving, '--leaving')
+    if (successors.length === 0)
+      throw new OfficeError(
+        'change-invalid',
+        `the validators have admitted no ${office} who can take the seat of "${oneLine(name)}"; ` +
+          'ask them first (psephos governance --help)',
+      )
+    const joining = chosen(successors, options.joining, '--joining').publicKey
+    const plan = planSuccession(all, { office, leaving, joining }, decisions, key, options)
+    context.end(await confirmAndSign(session, plan, consequenceLines(plan.requests, ''), context))
+  })
+}
+
+/** Returns the only party that fits an option, which gives a name or the beginning of a key. */
+function chosen<T extends { readonly name: string; readonly publicKey: Uint8Array }>(
+  parties: readonly T[],
+  typed: string | undefined,
+  option: string,
+): T {
+  const found = parties.filter(
+    ({ name, publicKey }) =>
+      typed === undefined || name === typed || (typed.length >= 8 && toHex(publicKey).startsWith(typed)),
+  )
+  if (found.length === 1) return found[0]!
+  const names = parties.map(({ name, publicKey }) => `"${oneLine(name)}" (key ${toHex(publicKey).slice(0, 16)})`)
+  throw usageError(`give ${option} with the name or key of one of these: ${names.join(', ')}`)
+}

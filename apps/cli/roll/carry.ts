@@ -1,0 +1,47 @@
+/** Implements `psephos roll carry`. */
+import { electionName } from '../../office/changes/requests.ts'
+import { paperVotersOf } from '../../office/spares/carried-strikes.ts'
+import { oneLine } from '../../office/text.ts'
+import { checkRegisters, planStrikes, requireAllStruck, signStrikes } from '../../office/voters/strike.ts'
+import { requireAgreement } from '../change/signing.ts'
+import { type OfficeOptions, withOffice } from '../connect.ts'
+import type { Context } from '../context.ts'
+import { reportElection } from './strike.ts'
+
+interface Options extends OfficeOptions {
+  readonly register: string
+  readonly oldRegister: string
+}
+
+export function runCarry(uuid: string, options: Options, context: Context): Promise<void> {
+  return withOffice('registrar', options, context, async (session) => {
+    const { client, key } = session
+    const read = await client.election(uuid)
+    const { original, voters, absent } = await paperVotersOf(client, read.record, options)
+    const advice = 'so no voter was struck off. Give that one'
+    const doubts = [
+      ...(await checkRegisters(session, original, key, { key: options.key, register: [options.oldRegister] }, advice)),
+      ...(await checkRegisters(session, read, key, { key: options.key, register: [options.register] }, advice)),
+    ]
+    for (const name of absent)
+      context.warn(
+        `"${oneLine(name)}" voted on paper, but is not on the roll of the copy. ` +
+          'If the copy has this voter under another name, use psephos roll strike.',
+      )
+    const common = { ok: true, election: uuid, voters: voters.length, absent } as const
+    if (voters.length === 0) {
+      context.say(`No voter of the copy was struck off in ${original.record.draft.uuid}.`)
+      return context.end({ ...common, done: false })
+    }
+    const plan = await planStrikes(session, [{ read }], voters, context)
+    const lines = [
+      `These ${voters.length} voters voted on paper in ${electionName(original.record)}, and will be struck off its copy:`,
+      ...voters.map(({ name }) => `  ${oneLine(name)}`),
+      ...new Set(doubts),
+      'Sign only if their paper ballots stay valid. They can then not vote again. This cannot be undone.',
+    ]
+    const struck = await signStrikes(await requireAgreement(plan, lines, context), session)
+    requireAllStruck(struck)
+    context.end({ ...common, done: true, ...reportElection(struck[0]!, context) })
+  })
+}

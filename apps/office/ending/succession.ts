@@ -1,0 +1,109 @@
+/** Finds the seats whose keys the validators have removed, and plans a successor. `signChange` signs the plan. */
+import { equalBytes, groupBy, toHex } from '../../../core/base/index.ts'
+import {
+  type Amended,
+  applies,
+  decidedOffices,
+  type ElectionOffice,
+  type ElectionRecord,
+  faultOfAct,
+  faultOfStatus,
+  faultOfSuccessor,
+  hasLeft,
+  holdersOf,
+  isMotion,
+  isVoid,
+  type Party,
+  type SuccessionAct,
+  seatHolders,
+} from '../../../core/ledger/index.ts'
+import { type ChangePlan, changePlan } from '../changes/plan.ts'
+import { planRequests, refused, type Signer } from '../changes/requests.ts'
+import { OfficeError } from '../error.ts'
+import type { Connection } from '../network.ts'
+import { versionIn } from '../risks.ts'
+
+/** The validators' decisions, and the protocol version that is in force. */
+export interface Decisions extends Amended {
+  readonly version: number
+}
+
+/** A seat whose holder has left its office, or will leave it. */
+export interface VacantSeat {
+  readonly office: ElectionOffice
+  readonly leaving: Uint8Array
+  /** The elections that have this seat and can still need it. */
+  readonly records: readonly ElectionRecord[]
+  /** The parties that can take the seat. Empty until the validators have admitted one. */
+  readonly successors: readonly Party[]
+}
+
+export type SuccessionPlan = ChangePlan<SuccessionAct>
+
+const OFFICES: readonly ElectionOffice[] = ['registrar', 'administrator', 'trustee']
+
+export async function readDecisions({ client, trust }: Pick<Connection, 'client' | 'trust'>): Promise<Decisions> {
+  const read = await client.governance()
+  return { genesis: trust.genesis, inside: { amendments: read.amendments }, version: versionIn(read) }
+}
+
+/** Fails unless the network's protocol version has successors. */
+export function requireSuccessors({ version }: Decisions): void {
+  if (applies('successors', version)) return
+  throw new OfficeError(
+    'wrong-version',
+    `successors need protocol version 5, but this network has version ${version}. ` +
+      'Ask its validators to upgrade (psephos governance --help)',
+  )
+}
+
+/** Lists the vacant seats of these elections. There are none before protocol version 5. */
+export function vacanciesOf(all: readonly ElectionRecord[], decisions: Decisions): readonly VacantSeat[] {
+  if (!applies('successors', decisions.version)) return []
+  const seats = all.filter(needsOfficers).flatMap((record) =>
+    OFFICES.flatMap((office) =>
+      seatHolders(record, office)
+        .filter((key) => hasLeft(decisions, office, key, Infinity))
+        .map((leaving) => ({ office, leaving, record })),
+    ),
+  )
+  return [...groupBy(seats, ({ office, leaving }) => office + toHex(leaving)).values()].map((own) => {
+    const { office, leaving } = own[0]!
+    const records = own.map(({ record }) => record)
+    const successors = holdersOf(decidedOffices(decisions), office).filter(({ publicKey: joining }) =>
+      records.every((record) => !faultOf(record, { kind: 'succeed', office, leaving, joining }, decisions)),
+    )
+    return { office, leaving, records, successors }
+  })
+}
+
+/** An election without a result needs its officers only for a copy. */
+function needsOfficers(record: ElectionRecord): boolean {
+  if (isVoid(record)) return !isMotion(record) && record.course?.successor === undefined
+  return faultOfStatus(record, 'succeed', 0) === undefined
+}
+
+function faultOf(record: ElectionRecord, act: SuccessionAct, decisions: Decisions): string | undefined {
+  return faultOfAct(record, act, 0) ?? faultOfSuccessor(decisions, record, act)
+}
+
+/** Plans to give a vacant seat to the key `joining`, in all these elections that have the seat. */
+export function planSuccession(
+  all: readonly ElectionRecord[],
+  { office, leaving, joining }: Omit<SuccessionAct, 'kind'>,
+  decisions: Decisions,
+  signer: Signer,
+  { reason, now }: { readonly reason?: string | undefined; readonly now?: number } = {},
+): SuccessionPlan {
+  requireSuccessors(decisions)
+  const change = { kind: 'succeed', office, leaving, joining } as const
+  const seated = all.filter((record) => seatHolders(record, office).some((key) => equalBytes(key, leaving)))
+  const records = seated.filter(needsOfficers)
+  if (records.length === 0) throw refused(all[0]!, `the leaving ${office} has no seat that needs a successor`)
+  for (const record of records) {
+    const fault = faultOf(record, change, decisions)
+    if (fault !== undefined) throw refused(record, fault)
+  }
+  const wishes = records.map((record) => ({ record, change }))
+  return changePlan(planRequests(wishes, reason, signer, now))
+}

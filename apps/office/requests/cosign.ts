@@ -1,0 +1,34 @@
+/** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
+import { type AnyPlan, changePlan, planCosigning, requestsCalled, signable } from '../changes/plan.ts'
+import type { Signer } from '../changes/requests.ts'
+import type { Family } from '../changes/scope.ts'
+import { isChange } from '../changes/standing.ts'
+import { type Contest, contestsOf, declarationProblems } from '../ending/declaration.ts'
+import { type ReleaseOptions, releaseProblems } from '../ending/release.ts'
+import { doubtsAbout } from '../records/paper-standing.ts'
+
+export interface CosigningPlan extends AnyPlan {
+  /** The results that a declaration fixes, with its lots. */
+  readonly contests?: readonly Contest[]
+}
+
+/** Plans to sign the request with this id. Fails if a declaration has a lot that does not fit its tie. */
+export function planSignature(
+  { all, isPoll }: Family,
+  id: string,
+  signer: Signer,
+  { originals = [], now = Date.now() }: Omit<ReleaseOptions, 'reason'> = {},
+): CosigningPlan {
+  const found = requestsCalled(id, all, now)
+  if (found.some(isChange)) return planCosigning(all, id, signer)
+  const parts = signable(found, signer)
+  const plan = changePlan(parts)
+  const records = parts.map(({ record }) => record)
+  const act = parts[0]!.request.change
+  if (act.kind === 'release') return { ...plan, problems: releaseProblems(records, originals, now) }
+  if (act.kind === 'totals') return { ...plan, problems: doubtsAbout(records[0]!, act.totals) }
+  if (act.kind !== 'declare') return plan
+  const lots = parts.map(({ record, request: { change } }) => [record.draft.uuid, 'lots' in change ? change.lots : []])
+  const contests = contestsOf({ all: isPoll ? all : records, isPoll }, Object.fromEntries(lots))
+  return { ...plan, contests, problems: declarationProblems(contests, now) }
+}

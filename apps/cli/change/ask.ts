@@ -1,6 +1,14 @@
 /** Implements `psephos change cancel`, `closing` and `withdraw`. */
 import { withdrawnName } from '../../../client/changes/index.ts'
-import { companionOf, type ElectionRecord, isSeriesId, isBeforeClosing, isRoster, statusOf } from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  isBeforeClosing,
+  isRoster,
+  isSeriesId,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import { planChange } from '../../office/changes/plan.ts'
 import { candidatesOf, electionsOf, type Intent, readFamily } from '../../office/changes/scope.ts'
 import { consequenceLines } from '../../office/changes/text.ts'
@@ -12,7 +20,6 @@ import { nameKey } from '../../office/voters/names.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { release } from '../election/ending.ts'
-import type { Client } from '../../../client/index.ts'
 import { confirmAndSign, leftOutJson } from './signing.ts'
 
 interface AskOptions extends OfficeOptions {

@@ -24,7 +24,10 @@ export function defineChange(program: Command): void {
       'the public reason; leave it out to join a request that waits',
     )
 
-  asking('cancel', 'cancel an election, so that its ballots are never counted, or give up a count after a day')
+  asking(
+    'cancel',
+    'cancel an election, so that its ballots are never counted, or give up a count after a day',
+  )
     .examples('psephos change cancel UUID --reason "A name is misspelt" --key registrar.key --home DIR')
     .runs(async () => (await import('./ask.ts')).runCancel)
   asking('closing', 'move the closing within the times that the draft allows, or reopen a closed election')
@@ -40,7 +43,10 @@ export function defineChange(program: Command): void {
     .examples('psephos change withdraw UUID "Ada Roe" --reason "Own wish" --key registrar.key --home DIR')
     .runs(async () => (await import('./ask.ts')).runWithdraw)
   defineVoterChanges(change)
-  signing('successor', "give the seat of a removed registrar's, administrator's or trustee's key to a successor")
+  signing(
+    'successor',
+    "give the seat of a removed registrar's, administrator's or trustee's key to a successor",
+  )
     .option('--leaving <name>', 'the holder who has left, by name or key, if several seats are vacant')
     .option('--joining <name>', 'the successor, by name or key, if several are possible')
     .option('--reason <text>', 'a public reason')
@@ -54,12 +60,18 @@ export function defineChange(program: Command): void {
     .argument('<uuid>', ID)
     .examples('psephos change list UUID --home DIR')
     .runs(async () => (await import('./requests.ts')).runList)
-  signing('sign', "sign another registrar's request: a change, paper totals, a release, a declaration or a successor")
+  signing(
+    'sign',
+    "sign another registrar's request: a change, paper totals, a release, a declaration or a successor",
+  )
     .argument('<request>', 'the id that psephos change list shows')
     .examples('psephos change sign UUID REQUEST --key registrar.key --home DIR')
     .runs(async () => (await import('./requests.ts')).runSign)
   signing('retract', 'take your signature back, as long as the request is not made')
-    .argument('<request>', 'the id that psephos change list shows, or "roll" for your signature under the roll')
+    .argument(
+      '<request>',
+      'the id that psephos change list shows, or "roll" for your signature under the roll',
+    )
     .examples('psephos change retract UUID REQUEST --key registrar.key --home DIR')
     .runs(async () => (await import('./requests.ts')).runRetract)
 }

@@ -34,7 +34,9 @@ export function runList(id: string, options: NetworkOptions, context: Context): 
         time: isoTime(time),
       })),
     )
-    const requests = [...waitingActs(records), ...dormantRequests(records)].map((one) => outcomeJson(one, genesis))
+    const requests = [...waitingActs(records), ...dormantRequests(records)].map((one) =>
+      outcomeJson(one, genesis),
+    )
     const others = records
       .flatMap(halfSigned)
       .map((one) => ({ election: one.record.draft.uuid, ...requestJson(one, genesis) }))
@@ -45,7 +47,8 @@ export function runList(id: string, options: NetworkOptions, context: Context): 
 /** Returns the roll and the strikes, if they lack signatures. Registrars sign these with their own lists. */
 function halfSigned(record: ElectionRecord): readonly SignatureRequest[] {
   return requestsOf([record], Date.now()).filter(
-    ({ kind, missing, signed, waiting }) => missing > 0 && !waiting && (kind === 'strikes' || signed.length > 0),
+    ({ kind, missing, signed, waiting }) =>
+      missing > 0 && !waiting && (kind === 'strikes' || signed.length > 0),
   )
 }
 
@@ -60,8 +63,11 @@ function listText(record: ElectionRecord, genesis: CertifiedGenesis): string {
     ...outcomeLines(one, genesis).map(indent),
   ])
   const others = halfSigned(record).flatMap((one) => {
-    const command = one.kind === 'strikes' ? 'roll strike --retract' : `change retract ${record.draft.uuid} ${ROLL}`
-    const advice = applies('requests', record) ? [indent(`To take your signature back: psephos ${command}`)] : []
+    const command =
+      one.kind === 'strikes' ? 'roll strike --retract' : `change retract ${record.draft.uuid} ${ROLL}`
+    const advice = applies('requests', record)
+      ? [indent(`To take your signature back: psephos ${command}`)]
+      : []
     return ['', requestText(one, genesis), ...advice]
   })
   const waiting = [...asked, ...others]
@@ -108,7 +114,10 @@ export function runRetract(
   return withOffice('registrar', options, context, async (session) => {
     if (named === ROLL) return retractFromRoll(session, id, context)
     const plan = planRetraction((await placesOf(session, id, named)).all, named, session.key)
-    const lines = [...requestLines(plan.requests[0]!, session.genesis), 'You are about to take your signature back.']
+    const lines = [
+      ...requestLines(plan.requests[0]!, session.genesis),
+      'You are about to take your signature back.',
+    ]
     let outcomes: readonly AnyStatus[] = plan.requests.map((one) => outcomeOf(one))
     if (outcomes.some(({ state }) => state !== 'made'))
       outcomes = await signChange(await requireAgreement(plan, lines, context), session)

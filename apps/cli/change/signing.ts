@@ -2,9 +2,15 @@
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { groupBy } from '../../../core/base/index.ts'
 import { isSameAct } from '../../../core/ledger/index.ts'
-import { requireInTime, signChange, type AnyPlan } from '../../office/changes/plan.ts'
+import { type AnyPlan, requireInTime, signChange } from '../../office/changes/plan.ts'
 import { electionName, registrarIndex } from '../../office/changes/requests.ts'
-import { outcomeOf, type AnyRequested, type AnyStatus, idOf, waitingActs } from '../../office/changes/standing.ts'
+import {
+  type AnyRequested,
+  type AnyStatus,
+  idOf,
+  outcomeOf,
+  waitingActs,
+} from '../../office/changes/standing.ts'
 import { outcomeJson, outcomeLines, requestLines } from '../../office/changes/text.ts'
 import { OfficeError } from '../../office/error.ts'
 import type { Session, SigningKey } from '../../office/offices.ts'
@@ -43,7 +49,13 @@ export async function confirmAndSign(
     ...rivalLines(one),
   ])
   const hasReason = plan.requests.some(({ request }) => request.reason !== '')
-  const lines = [preview, '', ...notes, ...warnings, ...(hasReason ? ['The reason stays public for ever.'] : [])]
+  const lines = [
+    preview,
+    '',
+    ...notes,
+    ...warnings,
+    ...(hasReason ? ['The reason stays public for ever.'] : []),
+  ]
   const outcomes = await signChange(await requireAgreement(plan, lines, context), session)
   const reported = report(outcomes, session.genesis, context)
   requireInTime(plan, outcomes)

@@ -3,7 +3,12 @@ import { toHex } from '../../../core/base/index.ts'
 import { changePlan } from '../../office/changes/plan.ts'
 import { readFamily } from '../../office/changes/scope.ts'
 import { consequenceLines } from '../../office/changes/text.ts'
-import { planSuccession, readDecisions, requireSuccessors, vacanciesOf } from '../../office/ending/succession.ts'
+import {
+  planSuccession,
+  readDecisions,
+  requireSuccessors,
+  vacanciesOf,
+} from '../../office/ending/succession.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { nameOf } from '../../office/names.ts'
 import { oneLine } from '../../office/text.ts'
@@ -25,7 +30,9 @@ export function runSuccessor(id: string, options: Options, context: Context): Pr
     const { all } = await readFamily(client, id)
     const vacancies = vacanciesOf(all, decisions)
     if (vacancies.length === 0) {
-      context.say('No seat is vacant. A seat is vacant once the validators have removed the key of its holder.')
+      context.say(
+        'No seat is vacant. A seat is vacant once the validators have removed the key of its holder.',
+      )
       return context.end(await confirmAndSign(session, changePlan([]), [], context))
     }
     const seats = vacancies.map((one) => ({
@@ -57,6 +64,8 @@ function chosen<T extends { readonly name: string; readonly publicKey: Uint8Arra
       typed === undefined || name === typed || (typed.length >= 8 && toHex(publicKey).startsWith(typed)),
   )
   if (found.length === 1) return found[0]!
-  const names = parties.map(({ name, publicKey }) => `"${oneLine(name)}" (key ${toHex(publicKey).slice(0, 16)})`)
+  const names = parties.map(
+    ({ name, publicKey }) => `"${oneLine(name)}" (key ${toHex(publicKey).slice(0, 16)})`,
+  )
   throw usageError(`give ${option} with the name or key of one of these: ${names.join(', ')}`)
 }

@@ -108,7 +108,10 @@ function defineEnding(election: Command): void {
 /** Adds the options, the help and the work of a command that declares results. */
 export function declaring(command: Command): Command {
   return command
-    .option('--lot <name...>', 'the lot that was drawn for a tie: all tied names, in the order in which they win')
+    .option(
+      '--lot <name...>',
+      'the lot that was drawn for a tie: all tied names, in the order in which they win',
+    )
     .option('--leave-tie', 'declare the result although a tie is open; no lot can be recorded later')
     .option('--reason <text>', 'a public remark, such as who drew the lot')
     .explain(DECLARE_HELP)

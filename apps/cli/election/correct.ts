@@ -3,7 +3,17 @@ import { join, parse } from 'node:path'
 import { stringify } from 'yaml'
 import { withdrawnName } from '../../../client/changes/index.ts'
 import { type Client, readDescription } from '../../../client/index.ts'
-import { companionOf, type ElectionRecord, isRoster, isSeriesId, membershipOf, pollIdIn, provisionsOf, withdrawalsOf, votersOnPaper } from '../../../core/ledger/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  isRoster,
+  isSeriesId,
+  membershipOf,
+  pollIdIn,
+  provisionsOf,
+  votersOnPaper,
+  withdrawalsOf,
+} from '../../../core/ledger/index.ts'
 import { copyWithFiles } from '../../office/appearance/copy.ts'
 import { planDraftWithdrawal, signChange } from '../../office/changes/plan.ts'
 import { checkedReason, electionName } from '../../office/changes/requests.ts'
@@ -123,7 +133,9 @@ export async function runCopy(
       ...(poll === undefined && !hasExchange ? codesAdvice(record) : NEW_CODES),
       '4. Tell the voters. Those who have voted must vote again.',
       ...(poll === undefined && votersOnPaper(record) > 0
-        ? ['5. If the paper ballots stay valid, the registrars strike their voters off again: psephos roll carry']
+        ? [
+            '5. If the paper ballots stay valid, the registrars strike their voters off again: psephos roll carry',
+          ]
         : []),
     )
     context.end({

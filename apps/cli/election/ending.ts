@@ -41,14 +41,22 @@ export async function release(
   const originals = await readOriginals(session.client, records)
   const plan = planRelease(records, session.key, { reason, originals })
   const figures = plan.requests.flatMap(({ record }) => reconciliationLines(record))
-  const reported = await confirmAndSign(session, plan, [...figures, ...consequenceLines(plan.requests, id)], context)
+  const reported = await confirmAndSign(
+    session,
+    plan,
+    [...figures, ...consequenceLines(plan.requests, id)],
+    context,
+  )
   if (reported.made) context.say(`To wait for the result: psephos election result ${id} --wait`)
   const reconciliations = records.filter((record) => !isRoster(record)).map(reconciliationJson)
   context.end({ ...reported, leftOut: leftOutJson(plan), reconciliations })
 }
 
 export function reconciliationLines(record: ElectionRecord): readonly string[] {
-  const { heading, rows, doubts, lines } = reconciliationView(reconciliationOf(record, Date.now()), ENGLISH_CHANGES)
+  const { heading, rows, doubts, lines } = reconciliationView(
+    reconciliationOf(record, Date.now()),
+    ENGLISH_CHANGES,
+  )
   const figures = pairs(rows.map(({ label, value }) => [label, value] as const))
   return [`${heading} of ${electionName(record)}`, indent([figures, ...doubts, ...lines].join('\n')), '']
 }
@@ -80,7 +88,9 @@ export function runDeclare(id: string, options: EndingOptions, context: Context)
 /** Shows the results that a declaration makes final. */
 export function contestLines(contests: readonly Contest[]): readonly string[] {
   return contests.flatMap(({ records, decision }) => [
-    records.length > 1 ? `The result of all ${records.length} electorates` : `The result of ${electionName(records[0]!)}`,
+    records.length > 1
+      ? `The result of all ${records.length} electorates`
+      : `The result of ${electionName(records[0]!)}`,
     indent(resultText(decision)),
     '',
   ])
@@ -103,7 +113,9 @@ function lotsFrom(family: Family, names: readonly string[], lots: DrawnLots = {}
   throw new OfficeError(
     'lot-unfit',
     `--lot ${quoted(names)} fits no tie. ` +
-      (open.length === 0 ? 'No tie is open; leave these names out' : `Give all names of a tie: ${open.join('; ')}`),
+      (open.length === 0
+        ? 'No tie is open; leave these names out'
+        : `Give all names of a tie: ${open.join('; ')}`),
   )
 }
 

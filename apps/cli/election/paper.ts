@@ -1,7 +1,13 @@
 /** Implements `psephos election paper`. */
 
 import { isNumbers } from '../../../core/election/index.ts'
-import { agreedTotals, type ElectionRecord, type PaperTotals, seatOf, registrarsOf } from '../../../core/ledger/index.ts'
+import {
+  agreedTotals,
+  type ElectionRecord,
+  type PaperTotals,
+  registrarsOf,
+  seatOf,
+} from '../../../core/ledger/index.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limits.ts'
 import { nameOf } from '../../office/names.ts'

@@ -3,11 +3,25 @@
  * election, or about a poll with several electorates.
  */
 
-import { asResult, type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures, type Client } from '../../../client/index.ts'
+import {
+  asResult,
+  type CertifiedGenesis,
+  type CertifiedPoll,
+  type Client,
+  custodyOf,
+  recordFigures,
+} from '../../../client/index.ts'
 import { decide, POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
-import { agreedTotals, type ElectionRecord, isSeriesId, statusOf, hasEnded, isRoster } from '../../../core/ledger/index.ts'
+import {
+  agreedTotals,
+  type ElectionRecord,
+  hasEnded,
+  isRoster,
+  isSeriesId,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import { changedFields, changedLines, courseFields, statusText } from '../../office/changes/course.ts'
 import { electionsOf } from '../../office/changes/scope.ts'
 import { isFailure, OfficeError, orFail } from '../../office/error.ts'
@@ -172,8 +186,11 @@ async function waitForEnd(client: Client, id: string, context: Context): Promise
       if (why !== said) context.progress(why)
       said = why
       const status = statusOf(read.record)
-      const next = await asResult(client.waitFor(draft.uuid, (now) => statusOf(now) !== status, LOOK_AGAIN_MS))
-      read = next.ok || next.error.code !== 'not-final-in-time' ? orFail(next) : await client.election(draft.uuid)
+      const next = await asResult(
+        client.waitFor(draft.uuid, (now) => statusOf(now) !== status, LOOK_AGAIN_MS),
+      )
+      read =
+        next.ok || next.error.code !== 'not-final-in-time' ? orFail(next) : await client.election(draft.uuid)
     }
   }
 }

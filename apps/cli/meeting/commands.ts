@@ -17,7 +17,14 @@ export function defineMeeting(program: Command): void {
   defineSetup(meeting)
   defineWording(meeting)
   defineActs(meeting)
-  declaring(meeting.command('declare').networkWithKey(REGISTRAR).argument(...ID).yes().timeout())
+  declaring(
+    meeting
+      .command('declare')
+      .networkWithKey(REGISTRAR)
+      .argument(...ID)
+      .yes()
+      .timeout(),
+  )
     .description('make the results of all counted motions final')
     .examples(`psephos meeting declare ID --key registrar.key ${NETWORK}`)
   meeting

@@ -20,8 +20,20 @@ export function runCarry(uuid: string, options: Options, context: Context): Prom
     const { original, voters, absent } = await paperVotersOf(client, read.record, options)
     const advice = 'so no voter was struck off. Give that one'
     const doubts = [
-      ...(await checkRegisters(session, original, key, { key: options.key, register: [options.oldRegister] }, advice)),
-      ...(await checkRegisters(session, read, key, { key: options.key, register: [options.register] }, advice)),
+      ...(await checkRegisters(
+        session,
+        original,
+        key,
+        { key: options.key, register: [options.oldRegister] },
+        advice,
+      )),
+      ...(await checkRegisters(
+        session,
+        read,
+        key,
+        { key: options.key, register: [options.register] },
+        advice,
+      )),
     ]
     for (const name of absent)
       context.warn(

@@ -10,7 +10,6 @@ import {
   undecidedStrikes,
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { requireAgreement } from '../change/signing.ts'
 import { warn } from '../../office/message.ts'
 import type { Session } from '../../office/offices.ts'
 import { rankingsText, votersAre } from '../../office/records/paper-text.ts'
@@ -24,10 +23,20 @@ import {
   scannedVoters,
 } from '../../office/voters/paper-voters.ts'
 import { readScans } from '../../office/voters/scans.ts'
-import { answerFor, checkRegisters, planStrikes, requireAllStruck, type StrikePlan, type Struck, signStrikes, planStrikeRetraction } from '../../office/voters/strike.ts'
+import {
+  answerFor,
+  checkRegisters,
+  planStrikeRetraction,
+  planStrikes,
+  requireAllStruck,
+  type StrikePlan,
+  type Struck,
+  signStrikes,
+} from '../../office/voters/strike.ts'
 import { withoutUnusedRegisters } from '../../office/voters/unused-registers.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
 import { type BallotBox, credentialIn, loadVoterRegister } from '../../office/voters/voter-register.ts'
+import { requireAgreement } from '../change/signing.ts'
 import { confirmPlan } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'

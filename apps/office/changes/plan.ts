@@ -4,7 +4,25 @@
  */
 
 import { groupBy, toHex } from '../../../core/base/index.ts'
-import { awaitsCount, type ElectionRecord, faultOfChange, isBeforeClosing, isMotion, isPlanChange, isSameAct, isVoid, isVoterChange, type MadeChange, madeChanges, membershipOf, type PlanChange, provisionsOf, requestId, statusOf, type WholeAct } from '../../../core/ledger/index.ts'
+import {
+  awaitsCount,
+  type ElectionRecord,
+  faultOfChange,
+  isBeforeClosing,
+  isMotion,
+  isPlanChange,
+  isSameAct,
+  isVoid,
+  isVoterChange,
+  type MadeChange,
+  madeChanges,
+  membershipOf,
+  type PlanChange,
+  provisionsOf,
+  requestId,
+  statusOf,
+  type WholeAct,
+} from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../error.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
@@ -151,7 +169,9 @@ export function requestsCalled(id: string, records: Records, now: number = Date.
 
 /** Splits parts into their requests, the one with the most elections first. Fails if a request lacks a part. */
 function wholesAmong<T extends AnyRequested>(parts: readonly T[]): readonly (readonly T[])[] {
-  const wholes = [...groupBy(parts, (one) => (one.whole ? toHex(one.whole.id) : one.record.draft.uuid)).values()]
+  const wholes = [
+    ...groupBy(parts, (one) => (one.whole ? toHex(one.whole.id) : one.record.draft.uuid)).values(),
+  ]
   if (wholes.some((own) => own.length < (own[0]!.whole?.elections ?? 1)))
     throw usageError('this request names further elections; give the id of their poll or series')
   return wholes.sort((one, other) => other.length - one.length)
@@ -193,7 +213,8 @@ export function signable<T extends AnyStatus>(found: readonly T[], signer: Signe
   const wholes = wholesAmong(open.filter(({ state }) => state === 'waiting')).filter((parts) =>
     parts.some(({ record }) => registrarIndex(record, signer) >= 0),
   )
-  if (wholes.length === 0) throw new OfficeError('unknown-registrar', 'this request waits for other registrars')
+  if (wholes.length === 0)
+    throw new OfficeError('unknown-registrar', 'this request waits for other registrars')
   // Equal changes of different elections have one id. The signer gets the widest of their requests.
   return wholes.filter((parts) => parts === wholes.find((one) => one[0]!.whole) || !parts[0]!.whole).flat()
 }

@@ -84,7 +84,9 @@ function waitingFor<A extends WholeAct>(
 ): readonly RequestedChange<A>[] | undefined {
   const alike = wishes.flatMap(({ record, change }) =>
     waitingActs([record], now)
-      .filter(({ request }) => isSameAct(request.change, change) && (reason ?? request.reason) === request.reason)
+      .filter(
+        ({ request }) => isSameAct(request.change, change) && (reason ?? request.reason) === request.reason,
+      )
       .filter((one) => !retractorsOf(one).includes(registrarIndex(record, signer)))
       .filter((one) => awaitedBy(one).length >= one.missing && (one.whole?.elections ?? 1) === wishes.length)
       .map((one) => ({ ...one, request: { ...one.request, change } })),
@@ -114,7 +116,11 @@ export function newRequest<A extends WholeAct>(
   for (let expiresAt = earliest; ; expiresAt++) {
     const id = requestId({ parts, reason, expiresAt })
     const whole = isJoint(wishes[0]!) ? { id, elections: parts.length } : undefined
-    const asked = wishes.map(({ record, change }) => ({ record, request: { change, reason, expiresAt }, whole }))
+    const asked = wishes.map(({ record, change }) => ({
+      record,
+      request: { change, reason, expiresAt },
+      whole,
+    }))
     const isUsed = asked.some(
       ({ record, request }) =>
         isSpent(record, id) ||

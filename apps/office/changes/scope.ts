@@ -1,6 +1,24 @@
 /** Finds the elections that a change is about. */
-import { type Client, latestCopy, readSeries, unlessUnknown, type CertifiedPoll } from '../../../client/index.ts'
-import { closingOf, type ElectionRecord, faultOfChange, isRoster, isSeriesId, membershipOf, type PlanChange, pollIdIn, type Withdrawal, companionOf, isBeforeCount } from '../../../core/ledger/index.ts'
+import {
+  type CertifiedPoll,
+  type Client,
+  latestCopy,
+  readSeries,
+  unlessUnknown,
+} from '../../../client/index.ts'
+import {
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  faultOfChange,
+  isBeforeCount,
+  isRoster,
+  isSeriesId,
+  membershipOf,
+  type PlanChange,
+  pollIdIn,
+  type Withdrawal,
+} from '../../../core/ledger/index.ts'
 import { pollOf } from '../records/poll-text.ts'
 import type { ProposedChange } from './requests.ts'
 
@@ -15,7 +33,9 @@ export async function electionsOf(client: Client, id: string): Promise<readonly 
 }
 
 function holdersIn(client: Client, { electorates }: CertifiedPoll): Promise<readonly ElectionRecord[]> {
-  return Promise.all(electorates.map(async ({ read }) => (await latestCopy(client.election, read)).read.record))
+  return Promise.all(
+    electorates.map(async ({ read }) => (await latestCopy(client.election, read)).read.record),
+  )
 }
 
 /** Returns the first election in a chain of corrected copies. */
@@ -36,7 +56,9 @@ export async function readFamily(client: Client, id: string): Promise<Family> {
   if (named.length > 1) return { all: named, isPoll: !isSeriesId(id) }
   const origin = await readOrigin(client, named[0]!)
   const member = membershipOf(origin)
-  const members = member ? await electionsOf(client, member.id) : await electoratesWith(client, origin.draft.uuid)
+  const members = member
+    ? await electionsOf(client, member.id)
+    : await electoratesWith(client, origin.draft.uuid)
   // A copy without a roll, or an election that is corrected, holds no place among the members.
   const isMember = members?.some(({ draft }) => draft.uuid === named[0]!.draft.uuid)
   return isMember ? { all: members!, isPoll: member === undefined } : { all: named, isPoll: false }
@@ -58,7 +80,10 @@ export async function scopeOf(client: Client, own: readonly ElectionRecord[]): P
   if (membershipOf(record)?.series.kind === 'meeting' && !isRoster(record)) return alone
   const family = await readFamily(client, record.draft.uuid)
   if (!isRoster(record)) return family.all.length > 1 ? { own, ...family } : alone
-  const all = [record, ...family.all.slice(1).filter((one) => isBeforeCount(one) && isChangeable(one, Date.now()))]
+  const all = [
+    record,
+    ...family.all.slice(1).filter((one) => isBeforeCount(one) && isChangeable(one, Date.now())),
+  ]
   return { ...alone, own: all, all }
 }
 

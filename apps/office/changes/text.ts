@@ -2,12 +2,20 @@
 import { changeText, ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
-import { pollIdIn, seriesIdIn, awaitsCount, type WholeAct, isPlanChange } from '../../../core/ledger/index.ts'
+import { awaitsCount, isPlanChange, pollIdIn, seriesIdIn, type WholeAct } from '../../../core/ledger/index.ts'
 import { localTime } from '../local-time.ts'
 import { nameOf } from '../names.ts'
 import { count, oneLine, toIntegers } from '../text.ts'
-import { type AnyRequested, type AnyStatus, agreementOn, awaitedBy, idOf, lapsesAt, obstacleTo, registrarNames } from './standing.ts'
-
+import {
+  type AnyRequested,
+  type AnyStatus,
+  agreementOn,
+  awaitedBy,
+  idOf,
+  lapsesAt,
+  obstacleTo,
+  registrarNames,
+} from './standing.ts'
 
 type Names = Pick<CertifiedGenesis, 'nameOf'>
 
@@ -32,7 +40,8 @@ function detailLines(act: WholeAct, { draft }: AnyRequested['record'], genesis: 
       })
     case 'succeed': {
       // A trustee with new keys keeps its name.
-      const named = (key: Uint8Array): string => `${nameOf(genesis, act.office, key)} (key ${toHex(key).slice(0, 16)})`
+      const named = (key: Uint8Array): string =>
+        `${nameOf(genesis, act.office, key)} (key ${toHex(key).slice(0, 16)})`
       return [`${named(act.joining)} takes the seat of ${named(act.leaving)}.`]
     }
     default:

@@ -26,6 +26,9 @@ export async function withdrawDrafts(
   for (const { draft } of records) {
     const { record } = await client.waitFor(draft.uuid, isSettled, timeoutS * 1000)
     if (isVoid(record)) continue
-    partly(refused(record, 'the registrars accepted its roll first, so only they can cancel it'), records.length)
+    partly(
+      refused(record, 'the registrars accepted its roll first, so only they can cancel it'),
+      records.length,
+    )
   }
 }

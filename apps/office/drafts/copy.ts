@@ -4,7 +4,22 @@ import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../core/election/internal.ts'
 import type { Majority, QuestionRule, Quorum, Share } from '../../../core/election/rules/index.ts'
-import { closingOf, companionOf, type ElectionDraft, type ElectionRecord, type Genesis, hasFinalTally, isVoid, membershipOf, officersText, type Party, provisionsOf, administratorOf, canBeCopied, presentDraft } from '../../../core/ledger/index.ts'
+import {
+  administratorOf,
+  canBeCopied,
+  closingOf,
+  companionOf,
+  type ElectionDraft,
+  type ElectionRecord,
+  type Genesis,
+  hasFinalTally,
+  isVoid,
+  membershipOf,
+  officersText,
+  type Party,
+  presentDraft,
+  provisionsOf,
+} from '../../../core/ledger/index.ts'
 import { writtenDuration } from './provisions.ts'
 import { BASE_WORDS, COMPARISON_WORDS, QUORUM_WORDS } from './shares.ts'
 
@@ -19,7 +34,11 @@ export function originalOf(record: ElectionRecord): string {
 
 /** Returns the JSON of a draft file that corrects an election. Its opening may have passed. */
 export function copyOf(record: ElectionRecord, genesis: Parties): Fields {
-  return { corrects: originalOf(record), ...contentFields(record), ...officerFields(presentDraft(record), genesis) }
+  return {
+    corrects: originalOf(record),
+    ...contentFields(record),
+    ...officerFields(presentDraft(record), genesis),
+  }
 }
 
 /** Returns the JSON of a poll's draft file. It has no `corrects`, which can only name one election. */
@@ -31,7 +50,10 @@ export function pollCopyOf(
   return {
     ...contentFields(electorates[0]!.record),
     name,
-    electorates: electorates.map((one) => ({ name: one.name, ...officerFields(presentDraft(one.record), genesis) })),
+    electorates: electorates.map((one) => ({
+      name: one.name,
+      ...officerFields(presentDraft(one.record), genesis),
+    })),
   }
 }
 
@@ -41,7 +63,8 @@ export function correctionFault(
   draft: ElectionDraft,
   administrator: Uint8Array,
 ): string | undefined {
-  const isSame = officersText(administrator, draft) === officersText(administratorOf(record), presentDraft(record))
+  const isSame =
+    officersText(administrator, draft) === officersText(administratorOf(record), presentDraft(record))
   const original = originalOf(record)
   return (
     whyUncorrectable(record) ??
@@ -57,7 +80,8 @@ export function whyUncorrectable(record: ElectionRecord): string | undefined {
   if (exchangeIn(record.draft.questions) !== undefined) return 'is an exchange; copy its election'
   if (membershipOf(record)?.series.kind === 'meeting')
     return 'belongs to a meeting; word a new motion instead'
-  if (hasFinalTally(record) && !canBeCopied(record)) return 'has reached its count; draft a new election instead'
+  if (hasFinalTally(record) && !canBeCopied(record))
+    return 'has reached its count; draft a new election instead'
   const command = record.roll === undefined ? 'election withdraw' : 'change cancel'
   if (!isVoid(record)) return `is not cancelled; first give psephos ${command}`
   const successor = record.course?.successor
@@ -68,7 +92,8 @@ export function whyUncorrectable(record: ElectionRecord): string | undefined {
 export function contentFields(record: ElectionRecord): Fields {
   const { draft } = record
   const { rules, translations, timeZone } = companionOf(record)
-  const { spares, withdrawals, oneBallot, returnCodes, paper, release, releaseMs, countMs, leastBallots } = provisionsOf(record)
+  const { spares, withdrawals, oneBallot, returnCodes, paper, release, releaseMs, countMs, leastBallots } =
+    provisionsOf(record)
   const { description, telephone } = splitTelephone(readDescription(draft.description).text)
   return present({
     name: draft.name,

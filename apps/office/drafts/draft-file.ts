@@ -24,7 +24,13 @@ import { textOf } from '../message.ts'
 import { readTime as readAnyTime } from '../reading/times.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
 import { collected, type DraftField, type DraftRefusal } from './problems.ts'
-import { PROVISION_FIELDS, timeIn, type WrittenProvisions, writtenProvisions, provisionsFor } from './provisions.ts'
+import {
+  PROVISION_FIELDS,
+  provisionsFor,
+  timeIn,
+  type WrittenProvisions,
+  writtenProvisions,
+} from './provisions.ts'
 import { checkText } from './questions.ts'
 import { returnCodesFault } from './return-codes.ts'
 import { type RuledQuestions, ruledIn, type WrittenRules } from './rules.ts'
@@ -104,7 +110,9 @@ export function readDraft(
   const file = parsed.data
   const split = splitAppearance(file, loaded)
   if (!split.ok) return split
-  const content = collected((root) => contentIn({ ...file, questions: split.value.questions }, now, root, version))
+  const content = collected((root) =>
+    contentIn({ ...file, questions: split.value.questions }, now, root, version),
+  )
   if (!content.ok) return content
   const { questions, rules, opensAt, closesAt } = content.value
   if (rules !== undefined && pollIdIn(file.uuid ?? '') !== undefined)
@@ -149,7 +157,12 @@ type WrittenContent = WrittenRules & WrittenProvisions & Pick<z.infer<typeof FIL
 type Content = RuledQuestions & Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { provisions: Provisions }
 
 /** Reads the parts of a draft that depend neither on the network's offices nor on other files. */
-export function contentIn(file: WrittenContent, now: number, draft: DraftField, version: number = NEWEST_VERSION): Content | undefined {
+export function contentIn(
+  file: WrittenContent,
+  now: number,
+  draft: DraftField,
+  version: number = NEWEST_VERSION,
+): Content | undefined {
   const ruled = ruledIn(file, draft)
   if (file.name === '') draft.at('name').note('name-empty')
   checkText(file.name, draft.at('name'))

@@ -1,10 +1,23 @@
 /** Reads the fields of a draft file that say what registrars may change, and how the election ends. */
 
 import * as z from 'zod'
-import { ok, type Refusal, type Result, present } from '../../../core/base/index.ts'
+import { ok, present, type Refusal, type Result } from '../../../core/base/index.ts'
 import { fault } from '../../../core/base/json/index.ts'
-import { type ClosingRange, MAX_REOPEN_MS, MAX_SPARES, MIN_EARLY_VOTERS, type Provisions, MAX_WAIT_MS, MIN_WAIT_MS } from '../../../core/election/rules/index.ts'
-import { type AccompaniedDraft, type ElectionDraft, provisionsOf, applies } from '../../../core/ledger/index.ts'
+import {
+  type ClosingRange,
+  MAX_REOPEN_MS,
+  MAX_SPARES,
+  MAX_WAIT_MS,
+  MIN_EARLY_VOTERS,
+  MIN_WAIT_MS,
+  type Provisions,
+} from '../../../core/election/rules/index.ts'
+import {
+  type AccompaniedDraft,
+  applies,
+  type ElectionDraft,
+  provisionsOf,
+} from '../../../core/ledger/index.ts'
 import { readTime } from '../reading/times.ts'
 import { collected, type DraftField } from './problems.ts'
 import { whole } from './shares.ts'
@@ -79,7 +92,9 @@ function endingIn(file: WrittenProvisions, draft: DraftField): Provisions {
     releaseMs: waitOf('releaseWithin'),
     countMs: waitOf('countWithin'),
     leastBallots:
-      file.leastBallots === undefined ? undefined : draft.at('leastBallots').read(least, 'least-ballots-invalid'),
+      file.leastBallots === undefined
+        ? undefined
+        : draft.at('leastBallots').read(least, 'least-ballots-invalid'),
   })
 }
 
@@ -95,8 +110,14 @@ export function provisionsFor(
 ): Provisions {
   if (applies('endings', version)) return provisions
   const { paper: _, release, releaseMs, countMs, leastBallots, ...older } = provisions
-  const stated = { release: isSet(file, 'release'), releaseWithin: releaseMs, countWithin: countMs, leastBallots }
-  for (const [name, value] of Object.entries(stated)) if (value) draft.at(name).note('needs-upgrade', { version })
+  const stated = {
+    release: isSet(file, 'release'),
+    releaseWithin: releaseMs,
+    countWithin: countMs,
+    leastBallots,
+  }
+  for (const [name, value] of Object.entries(stated))
+    if (value) draft.at(name).note('needs-upgrade', { version })
   return older
 }
 

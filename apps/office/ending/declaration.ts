@@ -95,7 +95,8 @@ export function planDeclaration(
   })
   const [first] = leftOut
   if (members.length === 0) throw refused(all[0]!, 'there is no result to declare')
-  if (first !== undefined && (isPoll || leftOut.length === open.length)) throw refused(first.record, first.why)
+  if (first !== undefined && (isPoll || leftOut.length === open.length))
+    throw refused(first.record, first.why)
   const ready = all.filter((record) => !leftOut.some((one) => one.record === record))
   const contests = contestsOf({ all: ready, isPoll }, lots)
   const tied = contests.find(({ ties }) => ties.length > 0)

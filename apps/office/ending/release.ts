@@ -64,7 +64,8 @@ export function releaseProblems(
   originals: readonly ElectionRecord[],
   now: number,
 ): readonly Problem[] {
-  const find = (uuid: string): ElectionRecord | undefined => originals.find(({ draft }) => draft.uuid === uuid)
+  const find = (uuid: string): ElectionRecord | undefined =>
+    originals.find(({ draft }) => draft.uuid === uuid)
   return records.flatMap((record) => {
     const { uuid } = record.draft
     const name = oneLine(record.draft.name)

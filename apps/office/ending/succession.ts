@@ -42,7 +42,10 @@ export type SuccessionPlan = ChangePlan<SuccessionAct>
 
 const OFFICES: readonly ElectionOffice[] = ['registrar', 'administrator', 'trustee']
 
-export async function readDecisions({ client, trust }: Pick<Connection, 'client' | 'trust'>): Promise<Decisions> {
+export async function readDecisions({
+  client,
+  trust,
+}: Pick<Connection, 'client' | 'trust'>): Promise<Decisions> {
   const read = await client.governance()
   return { genesis: trust.genesis, inside: { amendments: read.amendments }, version: versionIn(read) }
 }

@@ -1,15 +1,22 @@
 /** The acts of the chair and the registrars on a motion: word, sign, open, close and cancel. */
 import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
-import { type ChangeRequest, type ElectionRecord, faultOfChange, isDraft, isVoid, administratorOf } from '../../../core/ledger/index.ts'
+import {
+  administratorOf,
+  type ChangeRequest,
+  type ElectionRecord,
+  faultOfChange,
+  isDraft,
+  isVoid,
+} from '../../../core/ledger/index.ts'
 import { checkedReason, newRequest, registrarIndex } from '../changes/requests.ts'
-import { type ChangeStatus, outcomeOf, awaitedBy, waitingRequests } from '../changes/standing.ts'
+import { awaitedBy, type ChangeStatus, outcomeOf, waitingRequests } from '../changes/standing.ts'
 import { withdrawDrafts } from '../changes/withdraw-drafts.ts'
-import { signRequests } from '../requests/send.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
-import { OfficeError, isFailure } from '../error.ts'
+import { isFailure, OfficeError } from '../error.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
+import { signRequests } from '../requests/send.ts'
 import type { RollFile } from '../voters/roll.ts'
 import { despiteCopies, publishRoll, signRoll, standingOf } from '../voters/roll-transactions.ts'
 import { motionDraft, unusualTerms, type Wording } from './drafts.ts'
@@ -78,7 +85,8 @@ export async function signWording(
 }
 
 function withAdviceOnSeats(error: unknown): never {
-  if (!isFailure(error, 'unknown-registrar', 'draft-invalid') || !/registrar|trustee/.test(error.message)) throw error
+  if (!isFailure(error, 'unknown-registrar', 'draft-invalid') || !/registrar|trustee/.test(error.message))
+    throw error
   const advice = 'If an officer has left, the registrars name a successor: psephos change successor --help'
   throw new OfficeError(error.code, `${error.message}. ${advice}`, error)
 }

@@ -12,14 +12,24 @@ import {
   MIN_EARLY_VOTERS,
   type Provisions,
 } from '../../../core/election/rules/index.ts'
-import { type AccompaniedDraft, companionOf, type ElectionRecord, memberUuid, NEWEST_VERSION, provisionsOf, seriesId, applies, presentDraft } from '../../../core/ledger/index.ts'
+import {
+  type AccompaniedDraft,
+  applies,
+  companionOf,
+  type ElectionRecord,
+  memberUuid,
+  NEWEST_VERSION,
+  presentDraft,
+  provisionsOf,
+  seriesId,
+} from '../../../core/ledger/index.ts'
 import { readDraft } from '../drafts/draft-file.ts'
 import { type PlanContext, type PublicationPlan, publicationOf } from '../drafts/plan.ts'
 import { readRuled } from '../drafts/rules.ts'
 import { accompanied } from '../drafts/translations.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { oneLine } from '../text.ts'
-import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, USUAL_MOTIONS, MOTION_RELEASE_MS } from './limits.ts'
+import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, MOTION_RELEASE_MS, USUAL_MOTIONS } from './limits.ts'
 
 /** The fields that a meeting's file shares with an election's file. `readDraft` checks them. */
 const SHARED = [
@@ -63,7 +73,11 @@ export function planMeeting(json: unknown, around: PlanContext): PublicationPlan
   const uuid = memberUuid(seriesId(around.networkId, around.administrator, plain, series), 0)
   const closing = { earliest: around.now, latest: plain.closesAt, reopenMs: 0, leastVoters }
   const ending = { paper: false, releaseMs: MOTION_RELEASE_MS, leastBallots: leastVoters }
-  const provisions = { opensByHand: true as const, closing, ...(applies('endings', around.version) && ending) }
+  const provisions = {
+    opensByHand: true as const,
+    closing,
+    ...(applies('endings', around.version) && ending),
+  }
   const roster = readDraft({ ...file, uuid }, { ...around, series, provisions })
   return publicationOf({ json, drafts: [orFail(roster)] }, around)
 }
@@ -123,7 +137,13 @@ export function motionDraft(meeting: Proceedings, wording: Wording): Accompanied
   return orFail(
     accompanied(
       draft,
-      { rules, series, timeZone, provisions: motionProvisions(record, time), appearance: motionAppearance(record) },
+      {
+        rules,
+        series,
+        timeZone,
+        provisions: motionProvisions(record, time),
+        appearance: motionAppearance(record),
+      },
       NEWEST_VERSION,
     ),
   )

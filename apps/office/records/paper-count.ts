@@ -1,12 +1,22 @@
 /** Plans and signs a registrar's totals of the paper ballots, after the election has closed. */
 
-import { agreedTotals, applies, areSameTotals, type ElectionRecord, faultOfAct, faultOfTotals, type PaperTotals, seatOf, signTransaction } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../error.ts'
+import {
+  agreedTotals,
+  applies,
+  areSameTotals,
+  type ElectionRecord,
+  faultOfAct,
+  faultOfTotals,
+  type PaperTotals,
+  seatOf,
+  signTransaction,
+} from '../../../core/ledger/index.ts'
 import { planRequests } from '../changes/requests.ts'
 import { type AnyRequested, idOf, waitingActs } from '../changes/standing.ts'
-import { signRequests } from '../requests/send.ts'
+import { OfficeError } from '../error.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
+import { signRequests } from '../requests/send.ts'
 import { type Signatures, signaturesOf } from '../requests/signatures.ts'
 import { sendAndWait } from '../transact.ts'
 import {
@@ -79,7 +89,8 @@ function nextSignature(
   const own = waitingActs([record], time).find(
     ({ request, signers }) => request.change.kind === 'totals' && signers.includes(seat),
   )
-  if (fateOf(record, { registrar: seat, totals }) === 'agreed') return own && { asked: own, isRetraction: true }
+  if (fateOf(record, { registrar: seat, totals }) === 'agreed')
+    return own && { asked: own, isRetraction: true }
   const change = { kind: 'totals', totals } as const
   const fault = faultOfAct(record, change, time)
   if (fault !== undefined) throw new OfficeError('totals-invalid', fault)

@@ -28,7 +28,10 @@ export function planSignature(
   if (act.kind === 'release') return { ...plan, problems: releaseProblems(records, originals, now) }
   if (act.kind === 'totals') return { ...plan, problems: doubtsAbout(records[0]!, act.totals) }
   if (act.kind !== 'declare') return plan
-  const lots = parts.map(({ record, request: { change } }) => [record.draft.uuid, 'lots' in change ? change.lots : []])
+  const lots = parts.map(({ record, request: { change } }) => [
+    record.draft.uuid,
+    'lots' in change ? change.lots : [],
+  ])
   const contests = contestsOf({ all: isPoll ? all : records, isPoll }, Object.fromEntries(lots))
   return { ...plan, contests, problems: declarationProblems(contests, now) }
 }

@@ -3,13 +3,62 @@
  * records alone, so all desks and commands agree on them.
  */
 import { equalBytes } from '../../../core/base/index.ts'
-import { type ChangeRequest, closingOf, companionOf, type ElectionRecord, faultOfChange, hasCountBegun, isBeforeCount, isDraft, lacksReturnKey, madeChanges, openingOf, type PlanChange, revocationOf, takesStrikes, undecidedStrikes, votersOnPaper, applies, faultOfAct, faultOfStatus, hasEnded, isMotion, lacksTotals, pollIdIn, printerOf, presentDraft, provisionsOf, releaseFigures, releaseMsOf, resultFigures, everSeatOf, type WholeAct } from '../../../core/ledger/index.ts'
-import { type AnyStatus, idOf, isChange, lapsesAt, requestId, waitingActs, waitingRequests } from '../changes/standing.ts'
+import {
+  applies,
+  type ChangeRequest,
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  everSeatOf,
+  faultOfAct,
+  faultOfChange,
+  faultOfStatus,
+  hasCountBegun,
+  hasEnded,
+  isBeforeCount,
+  isDraft,
+  isMotion,
+  lacksReturnKey,
+  lacksTotals,
+  madeChanges,
+  openingOf,
+  type PlanChange,
+  pollIdIn,
+  presentDraft,
+  printerOf,
+  provisionsOf,
+  releaseFigures,
+  releaseMsOf,
+  resultFigures,
+  revocationOf,
+  takesStrikes,
+  undecidedStrikes,
+  votersOnPaper,
+  type WholeAct,
+} from '../../../core/ledger/index.ts'
+import {
+  type AnyStatus,
+  idOf,
+  isChange,
+  lapsesAt,
+  requestId,
+  waitingActs,
+  waitingRequests,
+} from '../changes/standing.ts'
 import { fateOf, paperStanding, statedTotals } from '../records/paper-standing.ts'
 import { type Signatures, signaturesOf, signaturesUnder } from './signatures.ts'
 
 /** A `motion` is the roll, opening, closing or cancellation of a meeting's motion. */
-export type RequestKind = 'roll' | 'return-key' | 'strikes' | 'totals' | 'change' | 'motion' | 'release' | 'declare' | 'succeed'
+export type RequestKind =
+  | 'roll'
+  | 'return-key'
+  | 'strikes'
+  | 'totals'
+  | 'change'
+  | 'motion'
+  | 'release'
+  | 'declare'
+  | 'succeed'
 
 /** An act of registrars in one election. It is made once no signature is `missing`. */
 export interface SignatureRequest extends Signatures {
@@ -75,7 +124,10 @@ export function requestDeadline(
   const times = records.map((record) => {
     if (typeof act !== 'string') return lapsesAt({ record, request: act })
     if (act === 'strikes')
-      return record.course?.heldUntil ?? closingOf(record) + (provisionsOf(record).release ? releaseMsOf(record) : 0)
+      return (
+        record.course?.heldUntil ??
+        closingOf(record) + (provisionsOf(record).release ? releaseMsOf(record) : 0)
+      )
     return record.course?.awaitsOpening ? closingOf(record) : openingOf(record)
   })
   return times.length === 0 ? undefined : Math.min(...times)
@@ -120,7 +172,11 @@ function strikes(record: ElectionRecord, now: number): SignatureRequest | undefi
   if (!takesStrikes(record) || undecidedStrikes(record) === 0) return undefined
   const lapse = record.requests?.strikes.find((one) => now < one.lapsesAt)?.lapsesAt
   if (applies('requests', record) && lapse === undefined) return undefined
-  const signatures = signaturesOf(record, [], Math.min(requestDeadline('strikes', [record])!, lapse ?? Infinity))
+  const signatures = signaturesOf(
+    record,
+    [],
+    Math.min(requestDeadline('strikes', [record])!, lapse ?? Infinity),
+  )
   return { kind: 'strikes', id: `strikes-${record.draft.uuid}`, record, ...signatures, missing: 1 }
 }
 

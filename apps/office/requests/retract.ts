@@ -45,7 +45,10 @@ export function planRollRetraction(all: readonly ElectionRecord[], signer: Signe
 }
 
 /** Takes the signatures back, and waits until that is final. Fails if a roll was accepted first. */
-export async function signRollRetraction(plan: Approved<RollRetractionPlan>, session: Session): Promise<void> {
+export async function signRollRetraction(
+  plan: Approved<RollRetractionPlan>,
+  session: Session,
+): Promise<void> {
   const { client, key, timeoutS } = session
   for (const uuid of plan.elections) {
     const read = await client.election(uuid)

@@ -146,7 +146,9 @@ async function settled<A extends AnyRequested['request']['change']>(
   // The count can begin, or another request can make the same change, before the signature is in a block.
   const isOvertaken = (record: ElectionRecord): boolean => {
     if (signing.whole !== undefined)
-      return !isRetraction && obstacleTo(record, act, Math.max(session.genesis.time, Date.now())) !== undefined
+      return (
+        !isRetraction && obstacleTo(record, act, Math.max(session.genesis.time, Date.now())) !== undefined
+      )
     const since = madeChanges(record).slice(madeChanges(before).length)
     const isMade = isPlanChange(act) && since.some((one) => isSameAct(one.request.change, act))
     return isSorted(record) || hasEnded(record) || (!isRetraction && isMade)

@@ -35,7 +35,11 @@ export function signaturesUnder(parts: readonly AnyRequested[], now: number = Da
     const { record, request, signers, missing } = outcomeOf(part, now)
     const leaving = request.change.kind === 'succeed' ? toHex(request.change.leaving) : undefined
     const { awaited } = signaturesOf(record, [...signers, ...retractorsOf(part)])
-    return { ...signaturesOf(record, signers), missing, awaited: awaited.filter((key) => toHex(key) !== leaving) }
+    return {
+      ...signaturesOf(record, signers),
+      missing,
+      awaited: awaited.filter((key) => toHex(key) !== leaving),
+    }
   })
   const once = (keys: readonly Uint8Array[]): readonly Uint8Array[] => [
     ...new Map(keys.map((key) => [toHex(key), key])).values(),

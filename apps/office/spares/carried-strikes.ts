@@ -27,11 +27,16 @@ export async function paperVotersOf(
   const { uuid } = record.draft
   const present = await loadVoterRegister(singleRegister(copy, files.register))
   const [voters, absent]: [PaperVoter[], string[]] = [[], []]
-  const firsts = [...(await client.struckOff(uuid))].map((one) => toHex(firstCredential(record, fromHex(one)!)))
+  const firsts = [...(await client.struckOff(uuid))].map((one) =>
+    toHex(firstCredential(record, fromHex(one)!)),
+  )
   for (const first of new Set(firsts)) {
     const person = owners.get(first)
     if (person === undefined)
-      throw new OfficeError('register-unfit', `${files.oldRegister} lacks a voter who was struck off in ${uuid}`)
+      throw new OfficeError(
+        'register-unfit',
+        `${files.oldRegister} lacks a voter who was struck off in ${uuid}`,
+      )
     const found = present.find(person)
     const credential = found && present.currentCode(found)
     if (credential === undefined) absent.push(labelOf(person))

@@ -32,7 +32,11 @@ export interface OldFiles {
 }
 
 /** Loads the register of the election that `copy` corrects. */
-export function originalRegister(client: Client, copy: ElectionRecord, files: OldFiles): Promise<VoterRegister> {
+export function originalRegister(
+  client: Client,
+  copy: ElectionRecord,
+  files: OldFiles,
+): Promise<VoterRegister> {
   return ownRegister(client, copy, files)
 }
 

@@ -4,7 +4,16 @@
  */
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { type ElectionRecord, isBeforeClosing, isSameChange, madeChanges, provisionsOf, type VoterChange, canBeCopied, statusOf } from '../../../core/ledger/index.ts'
+import {
+  canBeCopied,
+  type ElectionRecord,
+  isBeforeClosing,
+  isSameChange,
+  madeChanges,
+  provisionsOf,
+  statusOf,
+  type VoterChange,
+} from '../../../core/ledger/index.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { planRequests, registrarIndex, type Signer } from '../changes/requests.ts'
 import { waitingRequests } from '../changes/standing.ts'
@@ -131,7 +140,10 @@ async function chooseCodes(
   for (const message of missed) problems.push({ code: 'missed-paper', message })
   for (const codes of register.elections)
     if (statusOf(codes.record) === 'on-hold' && register.currentCode(person, codes))
-      problems.push({ code: 'held-paper', message: (t) => t.spares.onHold({ paper: oneLine(codes.record.draft.name) }) })
+      problems.push({
+        code: 'held-paper',
+        message: (t) => t.spares.onHold({ paper: oneLine(codes.record.draft.name) }),
+      })
   if (hasBallot) problems.push({ code: 'has-ballot', message: (t) => t.spares.hasBallot })
   if (held !== undefined)
     problems.push({ code: 'has-spare', message: (t) => t.spares.held({ number: held }) })
@@ -155,7 +167,11 @@ async function chooseCodes(
 }
 
 export function takesVoterChanges(record: ElectionRecord): boolean {
-  return record.roll !== undefined && provisionsOf(record).spares !== undefined && (isBeforeClosing(record) || statusOf(record) === 'closed')
+  return (
+    record.roll !== undefined &&
+    provisionsOf(record).spares !== undefined &&
+    (isBeforeClosing(record) || statusOf(record) === 'closed')
+  )
 }
 
 export function unseenProblems({ unseenAdditions: count }: VoterRegister): readonly Problem[] {
@@ -175,8 +191,7 @@ export async function missedPapers(
   const { papers } = await fetchPapers(client, member.id)
   const warnings: Message[] = []
   for (const { record } of papers)
-    if (canBeCopied(record))
-      warnings.push((t) => t.spares.missed({ paper: oneLine(record.draft.name) }))
+    if (canBeCopied(record)) warnings.push((t) => t.spares.missed({ paper: oneLine(record.draft.name) }))
   return warnings
 }
 

@@ -7,7 +7,14 @@ import { dirname } from 'node:path'
 import type { Client, Custody } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import { type ElectionRecord, eligibleOf, isSeriesId, isVoid, membershipOf, provisionsOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  eligibleOf,
+  isSeriesId,
+  isVoid,
+  membershipOf,
+  provisionsOf,
+} from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { checkReserve, noteShortExchanges, requireExchanged, requireOwnTickets } from '../exchange/compare.ts'
 import type { ListedExchangeOptions } from '../exchange/credentials.ts'

@@ -3,7 +3,17 @@
 import type { Client } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { createSigner } from '../../../core/crypto/index.ts'
-import { chunkCount, type ElectionRecord, hasSignedRoll, rollChunk, signTransaction, signTransactionBy, type Transaction, withStep, seatOf } from '../../../core/ledger/index.ts'
+import {
+  chunkCount,
+  type ElectionRecord,
+  hasSignedRoll,
+  rollChunk,
+  seatOf,
+  signTransaction,
+  signTransactionBy,
+  type Transaction,
+  withStep,
+} from '../../../core/ledger/index.ts'
 import { isFailure } from '../error.ts'
 import type { Session } from '../offices.ts'
 import { send } from '../transact.ts'

@@ -10,7 +10,22 @@
 import { asResult, type CertifiedElection } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../core/election/internal.ts'
-import { companionOf, currentCredential, type ElectionRecord, hasResult, isBeforeCount, isDraft, isRoster, statusOf, type Transaction, takesStrikes, provisionsOf, seatOf, strikeActs, type Strike as List } from '../../../core/ledger/index.ts'
+import {
+  companionOf,
+  currentCredential,
+  type ElectionRecord,
+  hasResult,
+  isBeforeCount,
+  isDraft,
+  isRoster,
+  type Strike as List,
+  provisionsOf,
+  seatOf,
+  statusOf,
+  strikeActs,
+  type Transaction,
+  takesStrikes,
+} from '../../../core/ledger/index.ts'
 import { isFailure, OfficeError, orFail } from '../error.ts'
 import { PROPAGATION_MS } from '../limits.ts'
 import type { Connection } from '../network.ts'
@@ -240,7 +255,10 @@ function requireOpen(record: ElectionRecord): void {
         "motion. To revoke a member's code, use psephos change remove",
     )
   if (provisionsOf(record).paper === false)
-    throw new OfficeError('refused', `the draft of election ${draft.uuid} says that there are no paper ballots`)
+    throw new OfficeError(
+      'refused',
+      `the draft of election ${draft.uuid} says that there are no paper ballots`,
+    )
   if (takesStrikes(record)) return
   throw new OfficeError(
     'wrong-phase',

@@ -3,7 +3,18 @@
 import type { CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, fromHex, present, toHex } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
-import { currentCredential, type ElectionRecord, firstCredential, isBeforeCount, issueOf, isVoterChange, madeChanges, revocationOf, type VoterChange, statusOf } from '../../../core/ledger/index.ts'
+import {
+  currentCredential,
+  type ElectionRecord,
+  firstCredential,
+  isBeforeCount,
+  issueOf,
+  isVoterChange,
+  madeChanges,
+  revocationOf,
+  statusOf,
+  type VoterChange,
+} from '../../../core/ledger/index.ts'
 import { requestId, waitingRequests } from '../changes/standing.ts'
 import { OfficeError, usageError } from '../error.ts'
 import { type Added, addedVoters, notedPeople, type Paper, type Registers } from '../spares/added.ts'

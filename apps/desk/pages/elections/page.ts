@@ -2,7 +2,17 @@
 
 import { fromHex } from '../../../../core/base/index.ts'
 import { checkedExchangesAmong } from '../../../../core/election/internal.ts'
-import { type ElectionSummary, isBeforeCount, isSeriesId, isUpcoming, pollIdIn, seriesIdIn, statusOf, takesBallots, isMotion } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionSummary,
+  isBeforeCount,
+  isMotion,
+  isSeriesId,
+  isUpcoming,
+  pollIdIn,
+  seriesIdIn,
+  statusOf,
+  takesBallots,
+} from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { nameOf } from '../../../office/names.ts'
 import { requestsOf } from '../../../office/requests/requests.ts'

@@ -15,6 +15,7 @@ import {
   isIdTaken,
   isPollId,
   isVoid,
+  lacksTotals,
   MAX_ELECTORATES,
   recount,
   statusOf,
@@ -24,8 +25,7 @@ import { encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE } from '../limits.ts'
 import { askProved, electionCheck, type Reader, readElection } from '../reads.ts'
-import { paperFigures } from '../records/figures.ts'
-import { gapInSum } from '../result/figures.ts'
+import type { gapInSum } from '../result/figures.ts'
 import type { CertifiedElection, CertifiedPoll, Electorate } from '../types.ts'
 import { latestCopy } from './series.ts'
 
@@ -189,5 +189,6 @@ function sumOf([first, ...others]: readonly Counts[]): Counts | undefined {
 
 /** Says what a poll's sum lacks of an electorate. */
 export function gapOf({ read: { record } }: Pick<Electorate, 'read'>): ReturnType<typeof gapInSum> {
-  return gapInSum({ result: record.result, paper: paperFigures(record) })
+  if (record.result === undefined) return 'result'
+  return lacksTotals(record) ? 'paper' : undefined
 }

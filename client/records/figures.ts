@@ -119,8 +119,7 @@ export function splitVotes(
   }
 }
 
-/** Returns the figures of voting on paper; undefined if the record shows no sign of it. */
-export function paperFigures(record: ElectionRecord): PaperFigures | undefined {
+function paperFigures(record: ElectionRecord): PaperFigures | undefined {
   const { paper, tickets, changes, ending } = record
   const struck = votersOnPaper(record)
   // A record also has the field `paper` if it only counts the ballots of revoked credentials.

@@ -105,7 +105,7 @@ export interface PaperFigures {
   readonly isCutOff?: true
 }
 
-type WithPaper = { readonly paper?: Pick<PaperFigures, 'struck' | 'totals' | 'isExpected'> | undefined }
+type WithPaper = { readonly paper?: Pick<PaperFigures, 'struck' | 'totals' | 'isExpected'> }
 
 /** Whether people voted on paper. */
 export function hasPaperBallots({ paper }: WithPaper): boolean {

@@ -2,9 +2,9 @@
  * Converts results to the rows of CSV files and spreadsheets. Programs rely on these columns and their order.
  */
 import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/index.ts'
-import type { ElectionRecord } from '../../core/ledger/index.ts'
-import { paperFigures, pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
-import { type Amounts, inChoiceOrder, lacksPaperTotals, rowName } from '../result/index.ts'
+import { type ElectionRecord, lacksTotals } from '../../core/ledger/index.ts'
+import { pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
+import { type Amounts, inChoiceOrder, rowName } from '../result/index.ts'
 import type { CertifiedPoll, Electorate } from '../types.ts'
 import { decide } from './decide.ts'
 import type { DecidedNumbers, Decision } from './types.ts'
@@ -80,7 +80,7 @@ function labelOf({ name, read }: Electorate): string {
 function gapRows({ name, read, result }: Electorate): readonly (readonly string[])[] {
   const row = (lack: string): readonly string[] => [name, '', `not in the sum: ${lack}`, '', '', '']
   if (result === undefined) return [row('no result')]
-  return lacksPaperTotals({ paper: paperFigures(read.record) }) ? [row('paper ballots')] : []
+  return lacksTotals(read.record) ? [row('paper ballots')] : []
 }
 
 /**

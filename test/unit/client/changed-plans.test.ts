@@ -2,10 +2,12 @@
 import { strict as assert } from 'node:assert'
 import { setImmediate } from 'node:timers/promises'
 import type { OwnPaper, Voter } from '../../../client/api.ts'
+import { followMeeting, type Proceedings } from '../../../client/index.ts'
 import { MEETING_PAUSE_MS, RECORD_READS_MAX } from '../../../client/limits.ts'
 import type { Series } from '../../../core/election/rules/index.ts'
-import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
+import { memberUuid, seriesId, statusOf } from '../../../core/ledger/index.ts'
 import type { ElectionAnswer, Lies } from '../../support/client/certified-peers.ts'
+import { aClientOn, declare } from '../../support/client/ending-scenes.ts'
 import {
   ADA,
   aMeetingWithCodes,
@@ -20,10 +22,19 @@ import {
   publicIn,
   replaceCode,
   SPARE,
+  withCodes,
 } from '../../support/client/voters-with-codes.ts'
 import { atSecond, published, RANGE } from '../../support/ledger/changes.ts'
 import { aDraftWith, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
-import { aChain, aDraft, extend, keyOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import {
+  aChain,
+  aChainOfVersion,
+  aDraft,
+  closeElection,
+  extend,
+  keyOf,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 
 const answers = [[1, 0]]
 const reason = 'The board has decided so'
@@ -131,15 +142,18 @@ describe('a voter whose election changes', () => {
       ))
   }
 
-  it('is refused during a hold, and that ballot cannot override one that is cast after the reopening @long', () =>
+  it('is refused while the count waits, and that ballot cannot override one that is cast after the reopening @long', () =>
     withVoter(async (chain, voter) => {
       const election = openWithCodes(chain, { provisions: { closing: RANGE } })
       const vote = { election, credential: ADA, answers }
       await voter.election(election)
       const late = await voter.prepare(vote)
       extend(chain, [], atSecond(100))
-      await assert.rejects(late.cast(), { code: 'not-open', message: /on hold/ })
-      await assert.rejects(voter.prepare(vote), /on hold/)
+      await assert.rejects(late.cast(), {
+        code: 'not-open',
+        message: /has not begun\. If the registrars reopen/,
+      })
+      await assert.rejects(voter.prepare(vote), /has not begun/)
       change(chain, election, { kind: 'move', from: atSecond(20), to: atSecond(200) })
       const { receipt } = await voter.cast(vote)
       await late.cast()
@@ -150,6 +164,25 @@ describe('a voter whose election changes', () => {
         [atSecond(200), { from: atSecond(20), reason }, undefined],
       )
     }))
+
+  it('is not told of a reopening that the draft does not allow', () =>
+    withVoter(async (chain, voter) => {
+      const election = openWithCodes(chain, { provisions: { release: true } })
+      const late = await voter.prepare({ election, credential: ADA, answers })
+      closeElection(chain, election)
+      await assert.rejects(late.cast(), { code: 'not-open', message: /closed at .*has not begun$/ })
+      const { status, awaits } = await voter.election(election)
+      assert.deepEqual([status, awaits], ['closed', 'release'])
+    }))
+
+  it('learns when the hold of an election of version 4 ends @long', async () => {
+    const chain = aChainOfVersion(4)
+    const election = openWithCodes(chain, { provisions: { closing: RANGE } })
+    extend(chain, [], atSecond(100))
+    const voter = await aVoterOn(chain)
+    const prepared = voter.prepare({ election, credential: ADA, answers }).finally(voter.close)
+    await assert.rejects(prepared, /on hold until .* If the registrars reopen/)
+  })
 
   it('finds a withdrawn candidate of a list among the answers', () =>
     withVoter(async (chain, voter) => {
@@ -196,6 +229,35 @@ describe('a voter in a series', () => {
       correct(chain, memberUuid(id, 1), [ADA])
       assert.deepEqual(await found(), [2, 0])
     }))
+
+  it('gets the copy of a motion in its place, and the declaration of an earlier motion @long', async () => {
+    const chain = aChain()
+    const meeting = aMeetingWithCodes(chain)
+    const [first, second] = [meeting.word(1), meeting.word(2)]
+    const voter = await aVoterOn(chain)
+    change(chain, first, { kind: 'open' })
+    for (const credential of [ADA, BEN, CY]) await voter.cast({ election: first, credential, answers })
+    meeting.count(first)
+    change(chain, second, { kind: 'cancel' })
+    const follow = async (before?: Proceedings): Promise<Proceedings> =>
+      followMeeting(await aClientOn({ chain, uuid: first }), meeting.id, before)
+    const before = await follow()
+    declare({ chain, uuid: first })
+    withCodes(chain, { corrects: second }, { uuid: COPY, opensAt: atSecond(100), closesAt: atSecond(200) })
+    const { motions } = await follow(before)
+    assert.deepEqual(
+      motions.map(({ record }) => [record.draft.uuid, statusOf(record)]),
+      [
+        [first, 'declared'],
+        [COPY, 'frozen'],
+      ],
+    )
+    const { papers } = await voter.papers({ series: meeting.id, credential: ADA }).finally(voter.close)
+    assert.deepEqual(
+      papers.map(({ election }) => election.uuid),
+      [first, COPY],
+    )
+  })
 
   it('learns of an opened motion after one pause, also finds one that opens out of turn, and stops at the end', async () => {
     const chain = aChain()

@@ -1,9 +1,10 @@
 /** The status of an election in the answers of `psephos/client`. */
 import assert from 'node:assert/strict'
 import type { Lies } from '../../support/client/certified-peers.ts'
+import { declare, decrypt } from '../../support/client/ending-scenes.ts'
 import { ADA, aVoterOn, change, openWithCodes, SPARE } from '../../support/client/voters-with-codes.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
-import { aChain, extend } from '../../support/ledger/ledger-builders.ts'
+import { aChain, aChainOfVersion, closeElection, extend } from '../../support/ledger/ledger-builders.ts'
 
 describe('each answer of the library with a phase', () => {
   it('needs no read of the election if it is about a ballot or a stranger', async () => {
@@ -27,40 +28,62 @@ describe('each answer of the library with a phase', () => {
     await Promise.all([first.close(), voter.close()])
   })
 
-  it('has the present status, or none if the election that was read last is too old to show it', async () => {
+  for (const [version, waiting] of [
+    [4, 'on-hold'],
+    [5, 'closed'],
+  ] as const)
+    it(`has the present status in version ${version}, or none if the last read is too old to show it`, async () => {
+      const chain = aChainOfVersion(version)
+      const election = openWithCodes(chain, { provisions: { closing: RANGE } })
+      const voter = await aVoterOn(chain)
+      const { receipt, tracker } = await voter.cast({ election, credential: ADA, answers: [[1, 0]] })
+      const answered = async (): Promise<readonly string[]> => {
+        const answers = [
+          await voter.check(receipt),
+          await voter.find({ election, tracker }),
+          await voter.ballotOf({ election, credential: ADA }),
+          await voter.ballotOf({ election, credential: SPARE }),
+          ...(await voter.elections()),
+          await voter.election(election),
+        ]
+        return [...new Set(answers.map(({ phase, status }) => `${phase} ${status}`))]
+      }
+      const said = async (): Promise<readonly string[]> => {
+        const [before, after] = [await answered(), await answered()]
+        assert.deepEqual(
+          before.filter((one) => !one.endsWith('undefined')),
+          after,
+        )
+        return after
+      }
+      assert.deepEqual(await said(), ['open open'])
+      extend(chain, [], atSecond(100))
+      assert.deepEqual(await said(), [`open ${waiting}`])
+      change(chain, election, { kind: 'move', from: atSecond(20), to: atSecond(200) })
+      assert.deepEqual(await said(), ['open open'])
+      change(chain, election, { kind: 'move', from: atSecond(200), to: atSecond(110) })
+      extend(chain, [], atSecond(190))
+      assert.deepEqual(await said(), [`open ${waiting}`])
+      change(chain, election, { kind: 'cancel' })
+      assert.deepEqual(await said(), ['abandoned cancelled'])
+      await voter.close()
+    })
+
+  it('tells a declared result from a provisional one, also after an older read', async () => {
     const chain = aChain()
-    const election = openWithCodes(chain, { provisions: { closing: RANGE } })
+    const uuid = openWithCodes(chain, { timeZone: 'UTC' })
     const voter = await aVoterOn(chain)
-    const { receipt, tracker } = await voter.cast({ election, credential: ADA, answers: [[1, 0]] })
-    const answered = async (): Promise<readonly string[]> => {
-      const answers = [
-        await voter.check(receipt),
-        await voter.find({ election, tracker }),
-        await voter.ballotOf({ election, credential: ADA }),
-        await voter.ballotOf({ election, credential: SPARE }),
-        ...(await voter.elections()),
-        await voter.election(election),
-      ]
-      return [...new Set(answers.map(({ phase, status }) => `${phase} ${status}`))]
-    }
-    const said = async (): Promise<readonly string[]> => {
-      const [before, after] = [await answered(), await answered()]
-      assert.deepEqual(
-        before.filter((one) => !one.endsWith('undefined')),
-        after,
-      )
-      return after
-    }
-    assert.deepEqual(await said(), ['open open'])
-    extend(chain, [], atSecond(100))
-    assert.deepEqual(await said(), ['open on-hold'])
-    change(chain, election, { kind: 'move', from: atSecond(20), to: atSecond(200) })
-    assert.deepEqual(await said(), ['open open'])
-    change(chain, election, { kind: 'move', from: atSecond(200), to: atSecond(110) })
-    extend(chain, [], atSecond(190))
-    assert.deepEqual(await said(), ['open on-hold'])
-    change(chain, election, { kind: 'cancel' })
-    assert.deepEqual(await said(), ['abandoned cancelled'])
+    const { receipt } = await voter.cast({ election: uuid, credential: ADA, answers: [[1, 0]] })
+    const statuses = async (): Promise<readonly unknown[]> => [
+      (await voter.check(receipt)).status,
+      (await voter.ballotOf({ election: uuid, credential: ADA })).status,
+      (await voter.election(uuid)).status,
+    ]
+    closeElection(chain, uuid)
+    decrypt({ chain, uuid })
+    assert.deepEqual(await statuses(), ['tallied', 'tallied', 'tallied'])
+    declare({ chain, uuid })
+    assert.deepEqual(await statuses(), ['declared', 'declared', 'declared'])
     await voter.close()
   })
 })

@@ -68,6 +68,7 @@ describe('an election that waits for tickets', () => {
       told()[0]!,
       /^0 voters are struck off.* 1 more will be once .* opened their tickets\. 1 more had no credential.* 1 more voter is not struck off/,
     )
+    extend(chain, [aTicketStrike(chain, 'registrar 1', [1], true)])
     closeElection(chain, ELECTION)
     const [text, waiting] = told()
     assert.match(text!, /and the count waits for that/)

@@ -105,7 +105,7 @@ describe('the records of an election whose plans changed', () => {
       read,
       acts.filter(({ kind }) => kind !== 'retraction'),
     )
-    assert.match(hidden.join(), /^1 act of registrar \w+ about changes of plans$/)
+    assert.match(hidden.join(), /^1 act of registrar \w+ about changes of plans or other requests$/)
   })
 
   it('end with a cancellation before the opening, during the voting, or on hold', async () => {

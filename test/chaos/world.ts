@@ -207,7 +207,9 @@ export async function openWorld(options: WorldOptions, onWorld: (world: World) =
   const at = (ms: number): string => new Date(Date.now() + ms).toISOString()
   const closesInMs = opensInMs + options.lastsMs * Math.sqrt(slowness)
   const closesAt = Date.now() + closesInMs
-  const uuid = await draft(offices, { ...DRAFT, opensAt: at(opensInMs), closesAt: at(closesInMs) })
+  // Kills can stop the network over the closing, and no registrar would release the count then.
+  const times = { opensAt: at(opensInMs), closesAt: at(closesInMs), releaseWithin: '1s' }
+  const uuid = await draft(offices, { ...DRAFT, ...times })
   const { credentials } = await aRoll(offices, uuid, VOTERS)
   const { record } = await offices.client.waitFor(uuid, ({ phase }) => phase === 'open', PATIENCE_MS)
   const election = choiceElectionOf(record)

@@ -8,13 +8,13 @@ import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } f
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { aTownWithPages, skipToClosing } from '../browser/town.ts'
+import { aTownWithPages } from '../browser/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { expectRefusal, requireBuild, until } from './processes.ts'
-import { anElectionOpenAtOnce, someOffices } from './town.ts'
+import { anElectionOpenAtOnce, skipToClosing, someOffices } from './town.ts'
 
 const run = promisify(execFile)
 

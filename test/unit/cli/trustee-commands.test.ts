@@ -193,6 +193,20 @@ describe('psephos trustee allow', () => {
       assert.equal(await decryptions.isAllowed(of, 'cc'), true)
     }))
 
+  it('shows the successors who may have signed for tickets, also in a restored home', () =>
+    withStage(async (stage) => {
+      await done(init(stage, ...stage.home))
+      const successors = [{ name: 'Court', publicKey: 'dd' }]
+      for (const reason of ['successors', 'restored'] as const) {
+        await openDecryptions(stage.at('notary')).showWaiting([
+          { ...waiting, kind: 'tickets', reason, successors },
+        ])
+        const { stdout } = await runCommand(['trustee', 'allow', '--home', stage.at('notary')])
+        assert.match(stdout, /as successors.*Court: dd\n/s)
+        assert.equal(/restored from a backup/.test(stdout), reason === 'restored')
+      }
+    }))
+
   it('refuses an election that does not wait', () =>
     withStage(async (stage) => {
       await done(init(stage, ...stage.home))

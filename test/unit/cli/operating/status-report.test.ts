@@ -15,7 +15,22 @@ describe('the report of a node', () => {
     const { consensus, ...between } = report
     assert.notEqual(consensus, undefined)
     assert.match(reportText(between), /\. It signs nothing at this moment\.\n/)
-    assert.match(text, /protocol +version 4; this node knows up to version 4\n/)
+    assert.match(text, /protocol +version 5; this node knows up to version 5\n/)
+    const closed = { uuid: 'xVDErXArD7asnG', name: 'The bridge', awaits: 'standstill', until: 0 } as const
+    const statuses = { ...report.statuses!, closed: 1, declared: 2 }
+    const waiting = reportText(
+      readReport(utf8(JSON.stringify({ ...report, statuses, closedElections: [closed] }))),
+    )
+    assert.match(
+      waiting,
+      /elections +1 closed, 2 declared\n.*xVDErXArD7asnG +standstill +1970-01-01T00:00:00/s,
+    )
+    const { statuses: _, closedElections: __, ...ofOlderNode } = report
+    const elections = { ...report.elections, open: 1 }
+    assert.match(
+      reportText(readReport(utf8(JSON.stringify({ ...ofOlderNode, elections })))),
+      /elections +1 open\n/,
+    )
     const older = reportText({ ...report, protocol: { version: 1, knownTo: 4 } })
     assert.match(older, /At risk: .*one trustee can falsify a decryption.*upgrade to version/s)
     assert.doesNotMatch(text, /At risk/)

@@ -31,7 +31,13 @@ import {
 } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'
 import { anAttempt, certificateBy, commitmentBy } from '../../../support/ledger/ceremony-builders.ts'
-import { aMotion, anApproval, LATER_RELEASE } from '../../../support/ledger/governance-builders.ts'
+import {
+  aChange,
+  aMotion,
+  aMotionFor,
+  anApproval,
+  LATER_RELEASE,
+} from '../../../support/ledger/governance-builders.ts'
 import {
   aBallot,
   aChain,
@@ -142,6 +148,17 @@ function aFakeChain(honest: TestChain): TestChain {
 }
 
 describe('the board of a trustee that runs alone', () => {
+  it('knows a trustee that the validators have removed from one that stays, or that never held the office', async () => {
+    const chain = aChain(aGenesis({ trustees: TRUSTEES.trustees, noticeBlocks: 2 }))
+    const changes = [aChange('trustee', { leaving: 'trustee 1' })]
+    const motion = aMotionFor(chain, 'validator 1', { kind: 'offices', changes, from: 6 })
+    extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
+    while (chain.state.head.height < 6) extend(chain, [])
+    const { board } = await aBoard(chain, [{ view: () => viewOf(chain) }])
+    const answers = ['trustee 1', 'trustee 2', 'notary'].map((name) => board.hasLeft(keyOf(name)))
+    assert.deepEqual(await Promise.all(answers), [true, false, false])
+  })
+
   it('has the elections of this trustee in which it may have something to do, as a quorum certified them', async () => {
     const chain = aDraftedChain()
     const view = viewOf(chain)

@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { officialDiffAccepts, officialRefusals } from './official-tool.ts'
@@ -85,6 +86,19 @@ describe('psephos demo', () => {
     requireBuild()
     requireBeleniosTool(this)
   })
+
+  it('comes to its result if the machine sleeps over the closing @long', () =>
+    withDirectoryAndClock(async (directory, skipTo) => {
+      let hasSlept = false
+      const onStderr = (text: string): void => {
+        if (hasSlept || !text.includes('closing in')) return
+        hasSlept = true
+        skipTo(Date.now() + 120_000)
+      }
+      const words = ['demo', '--validators', '1', '--voters', '2', '--out', directory]
+      const { exitCode, stderr } = await psephos(words, { limitMs: LIMIT_MS, onStderr })
+      assert.deepEqual([exitCode, hasSlept], [0, true], stderr)
+    }))
 
   it('runs an election with lists, rankings and grades, which the trustees shuffle', () =>
     inTemporaryDirectory(async (directory) => {

@@ -23,9 +23,9 @@ interface Town {
 }
 
 function inTown(use: (town: Town) => Promise<void>): Promise<void> {
-  const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 10 }))
+  const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 10, protocolVersion: 4 }))
   extend(chain, [])
-  // A search found these numbers.
+  // A search found these numbers for the id of this network, which covers its protocol version.
   const values = { heartbeatMs: 1006, roundTimeoutMs: 3307 }
   const harmless = aMotionFor(chain, 'validator 4', { kind: 'parameters', from: 20, values })
   const changes = [1, 2].map((n) =>

@@ -70,9 +70,10 @@ export function withdrawalsOf(election: Pick<ElectionRecord, 'changes' | 'ending
   return [...(election.ending?.withdrawals ?? []), ...own.filter((change) => change.kind === 'withdraw')]
 }
 
-/** Returns how long the count may wait after the closing, while the network runs. */
+/** Returns how long the count may wait after the closing. The default never cuts short the time to reopen. */
 export function releaseMsOf(election: WithCompanion): number {
-  return provisionsOf(election).releaseMs ?? DEFAULT_RELEASE_MS
+  const { releaseMs, closing } = provisionsOf(election)
+  return releaseMs ?? Math.max(DEFAULT_RELEASE_MS, closing?.reopenMs ?? 0)
 }
 
 /** Returns how long the count may take, while the network runs. */

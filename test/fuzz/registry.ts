@@ -20,6 +20,7 @@ import { commandFiles, homeFiles, preparedBallots, reports } from './targets/nod
 import { basePieces, consensusPieces, cryptoPieces } from './targets/pieces.ts'
 import { questionTypes } from './targets/question-types.ts'
 import { repaired } from './targets/repair.ts'
+import { requestDecoders } from './targets/requests.ts'
 import { returnCodes } from './targets/return-codes.ts'
 import { signedThings } from './targets/signed.ts'
 import { databaseDecoders, journalDecoders } from './targets/storage.ts'
@@ -194,6 +195,7 @@ async function make(): Promise<readonly Target[]> {
     ...returnCodes(),
     ...chainDecoders(),
     ...stateDecoders(),
+    ...requestDecoders(),
     ...paperDecoders(),
     ...companions(),
     ...consensusPieces(),

@@ -54,7 +54,7 @@ function computed(): Readonly<Record<string, string>> {
 }
 
 function withReview(): Readonly<Record<string, string>> {
-  const count = aClosedCount()
+  const count = aClosedCount(4)
   const [piece] = mixingPieces(count.uuid, { owner: 2, step: 3 }, Uint8Array.of(4, 5))
   const finding = aFinding(count, 1, { hash: new Uint8Array(32).fill(6), length: 7, counts: [], pieces: [] })
   extend(count.chain, [finding])

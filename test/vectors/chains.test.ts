@@ -6,7 +6,15 @@
  * The lists here say what the chains must hold. They follow docs/protocol.md, and not the ledger's tables.
  */
 import { strict as assert } from 'node:assert'
-import { electionRecord, NEWEST_VERSION, OLDEST_VERSION, type Phase } from '../../core/ledger/index.ts'
+import {
+  type Cause,
+  electionRecord,
+  elections,
+  NEWEST_VERSION,
+  OLDEST_VERSION,
+  type Phase,
+  statusOf,
+} from '../../core/ledger/index.ts'
 import { FIRST_VERSIONS } from '../support/ledger/first-versions.ts'
 import { assertAsRecorded, loadChains, movedElections, type ReplayedBlock } from './chains/recording.ts'
 
@@ -78,6 +86,34 @@ const SENTENCES: readonly Row[] = [
   ['the validators cannot compute the result', 4],
 ]
 
+/** The first version whose elections have an ending. The following lists are about such elections. */
+const ENDINGS = 5
+
+const rowsOf = (list: string): readonly Row[] =>
+  list
+    .trim()
+    .split(/,\s+/)
+    .map((text) => [text, ENDINGS])
+
+const STATUS_MOVES = rowsOf(`
+  nothing to draft, draft to frozen, draft to cancelled, draft to abandoned,
+  frozen to open, frozen to closed, frozen to decrypting, frozen to cancelled, frozen to abandoned,
+  open to closed, open to sorting, open to decrypting, open to cancelled,
+  closed to open, closed to sorting, closed to decrypting, closed to cancelled, closed to failed,
+  sorting to decrypting, sorting to failed, decrypting to tallied, decrypting to failed, tallied to declared`)
+
+const ACTS = rowsOf(`
+  open, close, move, withdraw, replace, proxy, add, remove, cancel, strike, ticketStrike, totals, release, declare,
+  succeed, retracted roll, retracted strike, retracted ticketStrike, retracted cancel`)
+
+const REASONS_TO_WAIT = rowsOf('voting, ballots, release, strikes, request, standstill, copy, others')
+
+const CAUSES = rowsOf(`
+  cancelled, notOpened, notReady, tooFewTrustees, tooLittleTime, sameKey, neutralKey, notComputed, tooFewBallots,
+  countTimedOut, countGivenUp, ceremonyWaits, step, laterAttempt, moreNames, filesMissing, sparesDiffer,
+  rollUnsigned, rollIncomplete, noRoll, noReturnKey, no-certificate, no-commitment, no-dealing, no-key,
+  late-commitment, late-key, bad-share, false-complaint`)
+
 function assertHolds(found: readonly string[], rows: readonly Row[], version: number): void {
   const due = rows.filter(([, from, until = version]) => from <= version && version <= until)
   assert.deepEqual([...new Set(found)].sort(), due.map(([text]) => text).sort())
@@ -93,14 +129,43 @@ function sentencesIn({ before, after }: ReplayedBlock): readonly string[] {
   return movedElections(before, after).flatMap(({ reason }) => reason ?? [])
 }
 
+function actsIn({ transactions }: ReplayedBlock): readonly string[] {
+  return transactions
+    .filter((one) => one.kind === 'request')
+    .map(({ request, isRetraction }) => `${isRetraction ? 'retracted ' : ''}${request.parts[0]!.act.kind}`)
+}
+
+function statusMovesIn({ before, after }: ReplayedBlock): readonly string[] {
+  return elections(after).flatMap((record) => {
+    const earlier = electionRecord(before, record.draft.uuid)
+    const [from, to] = [earlier ? statusOf(earlier) : 'nothing', statusOf(record)]
+    return record.ending === undefined || from === to ? [] : `${from} to ${to}`
+  })
+}
+
+function codesIn({ code, values }: Cause): readonly string[] {
+  return [code, ...values.flatMap((value) => (typeof value === 'string' ? [] : value.flatMap(codesIn)))]
+}
+
+function assertHoldsEndings(blocks: readonly ReplayedBlock[], version: number): void {
+  const endings = blocks.flatMap(({ after }) => elections(after).flatMap(({ ending }) => ending ?? []))
+  const reasons = endings.flatMap(({ awaits }) => awaits ?? [])
+  const codes = endings.flatMap(({ cause }) => (cause === undefined ? [] : codesIn(cause)))
+  assertHolds(blocks.flatMap(actsIn), ACTS, version)
+  assertHolds(blocks.flatMap(statusMovesIn), STATUS_MOVES, version)
+  assertHolds(reasons, REASONS_TO_WAIT, version)
+  assertHolds(codes, CAUSES, version)
+}
+
 describe('recorded chains', () => {
   for (let version = OLDEST_VERSION; version <= NEWEST_VERSION; version++)
-    it(`of version ${version} execute as recorded, and hold every kind, move and stored sentence`, () => {
+    it(`of version ${version} execute as recorded, and hold every kind, move and stored reason`, () => {
       const blocks = loadChains(`version-${version}`)
         .flatMap(assertAsRecorded)
         .filter(({ header }) => (header.version ?? OLDEST_VERSION) === version)
       const kinds = blocks.flatMap(({ transactions }) => transactions.map(({ kind }) => kind))
       assertHolds(kinds, Object.entries(FIRST_VERSIONS), version)
+      if (version >= ENDINGS) return assertHoldsEndings(blocks, version)
       assertHolds(blocks.flatMap(movesIn), MOVES, version)
       assertHolds(blocks.flatMap(sentencesIn), SENTENCES, version)
     })

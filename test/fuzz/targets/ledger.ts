@@ -127,12 +127,13 @@ export function chainDecoders(): readonly Target[] {
       {
         name: 'named ticket',
         covers: 'core/ledger/state/ticket-book.ts decodeNamedTicket',
-        samples: ([0, 2] as const).map((signers) =>
+        samples: ([0, 1, 2] as const).map((signers) =>
           encodeNamedTicket({
             ticket: new Uint8Array(32).fill(7),
             exchange: signers,
-            standing: signers === 0 ? 'named' : 'waiting',
+            standing: signers < 2 ? 'named' : 'waiting',
             by: Array.from({ length: signers }, (_, registrar) => ({ registrar, list: new Uint8Array(32) })),
+            ...(signers === 1 && { waiting: { seats: 1, lapsesAt: 3_600_000, successions: 2 } }),
           }),
         ),
       },

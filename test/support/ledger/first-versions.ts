@@ -31,3 +31,11 @@ export const FIRST_VERSIONS: Readonly<Record<TransactionKind, number>> = {
   returnKey: 4,
   request: 5,
 }
+
+/** The last version whose drafts take these kinds. Later elections take a `request` in their place. */
+export const LAST_VERSIONS: Readonly<Partial<Record<TransactionKind, number>>> = {
+  rollStrike: 4,
+  paperTotals: 4,
+  ticketStrike: 4,
+  change: 4,
+}

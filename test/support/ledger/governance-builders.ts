@@ -118,7 +118,21 @@ export function anUpgradedChain(): TestChain {
  * Lets the validators decide on version 4, and adds blocks until the next one is the first of that version.
  */
 export function upgradeToVersion4(chain: TestChain): void {
-  const motion = aMotion(chain, 'validator 1', { version: 4, from: chain.state.head.height + 3 })
+  upgradeTo(chain, 4)
+}
+
+/** Upgrades a chain of {@link aChainOfVersion}, so that its next block has this version. */
+export function upgradeTo(chain: TestChain, version: number): void {
+  putInForce(chain, { kind: 'upgrade', version, from: chain.state.head.height + 3 })
+}
+
+/** Changes the offices of a chain with two validators and two blocks of notice, from its next block on. */
+export function changeOffices(chain: TestChain, ...changes: readonly OfficeChange[]): void {
+  putInForce(chain, { kind: 'offices', changes, from: chain.state.head.height + 3 })
+}
+
+function putInForce(chain: TestChain, measure: Measure): void {
+  const motion = aMotionFor(chain, 'validator 1', measure)
   extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
   extend(chain, [])
 }

@@ -25,7 +25,7 @@ import { aReturnKey, returnKeyBy } from './return-codes.ts'
 import { ALWAYS_REVIEWING, workInTurn } from './review-builders.ts'
 import { holdExchange, nameTickets, openTickets, ELECTION as uuid } from './ticket-builders.ts'
 
-/** A phase, or `held`: an open election whose count is on hold. */
+/** A phase, or `held`: an election that is closed or on hold. */
 export type Station = Phase | 'held'
 
 export interface Life {

@@ -45,8 +45,8 @@ export function pieceLoader({ blocks }: Pick<TestChain, 'blocks'>): ledger.LoadP
 }
 
 /** Closes an election with three ballots, four validators and two of three trustees. Voter 0 votes twice. */
-export function aClosedCount(): Count {
-  const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 2 }), ALWAYS_REVIEWING)
+export function aClosedCount(protocolVersion: number = ledger.NEWEST_VERSION): Count {
+  const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 2, protocolVersion }), ALWAYS_REVIEWING)
   const uuid = anOpenElection(chain, {
     voters: 4,
     draft: { questions: ALL_TYPES, ...thresholdTrustees(3, 2) },

@@ -7,6 +7,7 @@ import { strict as assert } from 'node:assert'
 import { encodeBlock, genesisFile, RELEASE, rulesOf } from '../../../core/ledger/index.ts'
 import { aChain, aGenesis } from '../../support/ledger/ledger-builders.ts'
 import { ALWAYS_REVIEWING } from '../../support/ledger/review-builders.ts'
+import { ENDING_STORIES } from './ending-stories.ts'
 import { type RecordedChain, saveChains } from './recording.ts'
 import { STORIES } from './stories.ts'
 
@@ -14,7 +15,10 @@ const version = Number(process.argv[2])
 assert.ok(rulesOf(RELEASE, version), 'name a protocol version that this release knows')
 
 const chains: RecordedChain[] = []
-for (const { name, from = 1, until = version, isUpgraded, isReviewed, play } of STORIES) {
+for (const { name, from = 1, until = version, isUpgraded, isReviewed, play } of [
+  ...STORIES,
+  ...ENDING_STORIES,
+]) {
   if (version < from || version > until) continue
   const protocolVersion = isUpgraded ? version - 1 : version
   const genesis = aGenesis({ validators: 4, noticeBlocks: 2, protocolVersion })

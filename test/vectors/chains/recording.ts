@@ -92,8 +92,10 @@ export function* replay(chain: RecordedChain): Generator<ReplayedBlock> {
     const { state: after, changes } = executed.ok ? executed.value : build(transactions).execution
     const facts: Record<string, string> = {}
     if (!executed.ok) facts['refusal of the block'] = `${executed.error.code}: ${executed.error.detail}`
-    for (const { draft, phase, reason } of movedElections(before, after))
-      facts[`phase of ${draft.uuid}`] = reason === undefined ? phase : `${phase} (${reason})`
+    for (const { draft, phase, reason, ending } of movedElections(before, after)) {
+      const stored = ending?.cause?.code ?? reason
+      facts[`phase of ${draft.uuid}`] = stored === undefined ? phase : `${phase} (${stored})`
+    }
     for (const { key, value } of changes)
       facts[`hash of the stored value ${toHex(key)}`] = value ? toHex(sha256(value)).slice(0, 12) : 'deleted'
     const newest = new Map(parent.newest)

@@ -108,7 +108,7 @@ function decrypt(chain: TestChain, names = MANDATORY): void {
 }
 
 /** Lets a quorum decide on a measure in one block. */
-function decide(chain: TestChain, measure: Measure): void {
+export function decide(chain: TestChain, measure: Measure): void {
   const motion = aMotionFor(chain, 'validator 1', measure)
   extend(chain, [motion, anApproval(chain, 'validator 2', motion), anApproval(chain, 'validator 3', motion)])
 }
@@ -312,7 +312,7 @@ const COUNTS: readonly Story[] = [
   {
     name: 'one block opens and closes an election',
     play: (chain) => {
-      closeElection(chain, aFrozenElection(chain))
+      closeElection(chain, aFrozenElection(chain, { draft: opensAtSecond(1) }))
       decrypt(chain)
     },
   },
@@ -416,6 +416,7 @@ const CHANGES: readonly Story[] = [
     ([phase, reach]): Story => ({
       name: `an election is cancelled in phase ${phase}`,
       from: 4,
+      ...(phase === 'sorting' && { until: 4 }),
       play: (chain) => {
         reach(chain)
         change(chain, { kind: 'cancel' })
@@ -470,7 +471,7 @@ const CHANGES: readonly Story[] = [
     },
   },
   {
-    name: 'a hold runs out',
+    name: 'the time to reopen runs out',
     from: 4,
     play: (chain) => {
       frozenWith(chain, aDraftWith({ provisions: { closing: RANGE } }))

@@ -1,0 +1,152 @@
+/** Builds what the end of an election needs from protocol version 5 on: groups, releases and declarations. */
+import type { Provisions, Series } from '../../../core/election/rules/index.ts'
+import {
+  type AccompaniedDraft,
+  type Act,
+  type ElectionDraft,
+  type ElectionOffice,
+  type ElectionRecord,
+  type Lot,
+  memberUuid,
+  pollDrafts,
+  type Request,
+  releaseFigures,
+  resultFigures,
+  seriesId,
+  statusOf,
+  type Transaction,
+} from '../../../core/ledger/index.ts'
+import { aVote } from './changes.ts'
+import { aDraftWith } from './companions.ts'
+import {
+  aDecryption,
+  aDraft,
+  aRequestFor,
+  aRequestSignature,
+  aStrike,
+  extend,
+  keyOf,
+  recordOf,
+  type TestChain,
+} from './ledger-builders.ts'
+
+/** As many registrars as `aDraft` needs. */
+export const TWO_REGISTRARS: readonly string[] = ['registrar 1', 'registrar 2']
+
+/** An act, or a function that gives it for each election of a request. */
+export type Asked = Act | ((record: ElectionRecord) => Act)
+
+export const CANCEL: Act = { kind: 'cancel' }
+export const RELEASE: Asked = (record) => ({ kind: 'release', figures: releaseFigures(record) })
+
+export function declaring(...lots: readonly Lot[]): (record: ElectionRecord) => Act {
+  return (record) => ({ kind: 'declare', figures: resultFigures(record), lots })
+}
+
+/** Returns the act that gives one named party's seat to another. */
+export function succeeding(office: ElectionOffice, leaving: string, joining: string): Act {
+  return { kind: 'succeed', office, leaving: keyOf(leaving), joining: keyOf(joining) }
+}
+
+/** Returns a request for an act in one or several elections. */
+export function asking(chain: TestChain, uuids: string | readonly string[], act: Asked): Request {
+  const parts = [uuids]
+    .flat()
+    .map((uuid) => ({ uuid, act: typeof act === 'function' ? act(recordOf(chain, uuid)) : act }))
+  return aRequestFor(chain, 'registrar 1', parts)
+}
+
+/** Returns one registrar's signature under {@link asking}. */
+export function askedBy(
+  chain: TestChain,
+  name: string,
+  uuids: string | readonly string[],
+  act: Asked,
+  isRetraction = false,
+): Transaction {
+  return aRequestSignature(chain, name, asking(chain, uuids, act), isRetraction)
+}
+
+/** Adds a block in which these registrars sign one request. */
+export function agreeOn(
+  chain: TestChain,
+  uuids: string | readonly string[],
+  act: Asked,
+  names: readonly string[] = TWO_REGISTRARS,
+): void {
+  extend(
+    chain,
+    names.map((name) => askedBy(chain, name, uuids, act)),
+  )
+}
+
+/** Adds a block in which two registrars strike off these voters. */
+export function strikeOff(chain: TestChain, uuid: string, ...voters: readonly number[]): void {
+  extend(
+    chain,
+    TWO_REGISTRARS.map((name) => aStrike(chain, uuid, name, voters)),
+  )
+}
+
+export function castVotes(chain: TestChain, uuid: string, ...voters: readonly number[]): void {
+  extend(
+    chain,
+    voters.map((voter) => aVote(chain, uuid, voter)),
+  )
+}
+
+/** Adds a block with the decryptions of these trustees. The default is those of `aDraft`. */
+export function decryptBy(chain: TestChain, uuid: string, names = ['validator 1', 'validator 2']): void {
+  extend(
+    chain,
+    names.map((name) => aDecryption(chain, uuid, name)),
+  )
+}
+
+/** Returns an election's status, and for a closed one its reason to wait: `closed: release`. */
+export function standingOf(chain: TestChain, uuid: string): string {
+  const record = recordOf(chain, uuid)
+  return [statusOf(record), record.ending?.awaits ?? []].flat().join(': ')
+}
+
+/** Returns the drafts of a poll. Each element of `electorates` has what its draft differs in. */
+export function electorateDrafts(
+  { networkId }: TestChain,
+  provisions: Provisions,
+  electorates: readonly Partial<ElectionDraft>[] = [{}, {}],
+): readonly AccompaniedDraft[] {
+  const names = { poll: 'Bridge', electorates: electorates.map((_, i) => `Ward ${i + 1}`) }
+  const drafts = electorates.map((changes) => aDraftWith({ provisions }, changes))
+  return pollDrafts(networkId, keyOf('administrator 1'), names, drafts).drafts
+}
+
+const NAMED = { name: 'Town', nonce: aDraft().uuid }
+
+function memberUuidOf(
+  { networkId }: TestChain,
+  series: Series,
+  first: ElectionDraft,
+  number: number,
+): string {
+  return memberUuid(seriesId(networkId, keyOf('administrator 1'), first, series), number)
+}
+
+/** Returns the drafts of a series of two ballot papers. */
+export function paperDrafts(chain: TestChain, provisions: Provisions): readonly AccompaniedDraft[] {
+  const series: Series = { kind: 'papers', ...NAMED, papers: ['Mayor', 'Council'] }
+  return series.papers.map((name, number) =>
+    aDraftWith({ series, provisions }, { uuid: memberUuidOf(chain, series, aDraft(), number), name }),
+  )
+}
+
+/** Returns the draft of a meeting's roster, which has number 0, or of a motion. `officers` are the roster's. */
+export function meetingDraft(
+  chain: TestChain,
+  number: number,
+  provisions: Provisions = {},
+  officers: Partial<ElectionDraft> = {},
+): AccompaniedDraft {
+  const series: Series = { kind: 'meeting', ...NAMED, motions: 8 }
+  const uuid = memberUuidOf(chain, series, aDraft(officers), number)
+  return aDraftWith({ series, provisions: { ...provisions, opensByHand: true } }, { ...officers, uuid })
+}

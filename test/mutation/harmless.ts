@@ -17,5 +17,4 @@ export const HARMLESS: Readonly<Record<string, string>> = {
   '5a7ab3770c': 'seatCandidates: readers treat a `tie` that is undefined like a missing one.',
   '126e69027c': 'climb: every overlap but `quorum` means a third.',
   '7b30805150': 'eligibleWeight: an election with a result has a roll, whose weight is at least 1.',
-  fe90b00365: 'succeededBy: its only caller has just accepted the roll.',
 }

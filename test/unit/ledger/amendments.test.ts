@@ -245,7 +245,8 @@ describe('offices that change', () => {
     const rollBy = (name: string): Transaction =>
       signed(networkId, splitRoll(draft.uuid, keyOf(name), aRoll(3), false)[0]!, name)
     assertRefused(chain, rollBy('registrar 9'), 'unknown-registrar', 'check')
-    extend(chain, [rollBy('registrar 1')])
+    assertRefused(chain, rollBy('registrar 1'), 'unknown-registrar', 'check', /have removed/)
+    extend(chain, [rollBy('registrar 2')])
   })
 
   it('are never left empty, doubled, or held by what is no key', () => {

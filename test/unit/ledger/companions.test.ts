@@ -128,7 +128,7 @@ describe('the companion of a draft', () => {
     assert.deepEqual([...chain.state.inside.usedPlaces.values()], [2])
   })
 
-  it('adds one hash to a receipt, and nothing to the writes of a block of ballots', () => {
+  it('adds nothing to a receipt, or to the writes of a block of ballots', () => {
     const [plain, large] = [
       aDraft({ description: 'a'.repeat(ATHENS.description.length) }),
       aDraftWith(companionOfSize(MAX_COMPANION_BYTES)),
@@ -145,7 +145,7 @@ describe('the companion of a draft', () => {
         proof: ledger.encodeBallotProof(proof).length,
       }
     })
-    assert.deepEqual(large, { writes: plain!.writes, proof: plain!.proof + 32 })
+    assert.deepEqual(large, plain)
   })
 
   it("is covered by a poll's id, so that no electorate can have other rules", () => {

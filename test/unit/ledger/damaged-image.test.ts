@@ -31,7 +31,7 @@ describe('the image of an election that is being mixed', () => {
   const chain = aChain()
   const uuid = anOpenElection(chain, { draft: { questions: ALL_TYPES } })
   extend(chain, [
-    aStrike(chain, uuid, 'registrar 1', [2]),
+    ...['registrar 1', 'registrar 2'].map((name) => aStrike(chain, uuid, name, [2])),
     ...[0, 1].map((voter) => cast(anAnyBallot(chain, uuid, voter))),
   ])
   const whileOpen = new Map(chain.image)

@@ -1,6 +1,6 @@
 /**
  * Offers every kind of transaction in every phase, under every protocol version. The table follows
- * docs/protocol.md, and takes nothing from the ledger's own lists.
+ * docs/protocol.md, and takes nothing from the ledger's own lists. ending/acts.test.ts has the acts of a request.
  */
 import { strict as assert } from 'node:assert'
 import {
@@ -17,7 +17,7 @@ import { anAttempt, complaintBy, dealingBy } from '../../support/ledger/ceremony
 import { agreed, aRequest, aSignature, atSecond, aVote } from '../../support/ledger/changes.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
-import { FIRST_VERSIONS } from '../../support/ledger/first-versions.ts'
+import { FIRST_VERSIONS, LAST_VERSIONS } from '../../support/ledger/first-versions.ts'
 import {
   aChange,
   aMotion,
@@ -50,7 +50,7 @@ import {
   ELECTION as uuid,
 } from '../../support/ledger/ticket-builders.ts'
 
-/** A cell is `yes`, or a key of {@link CODES}. The points are those of the row's example in the newest version. */
+/** A cell is `yes`, or a key of {@link CODES}. The points are those of the row's example in its last version. */
 const TABLE = `
   kind                 points  draft  frozen  open   held   sorting  decrypting  tallied  abandoned
   draft                0       yes    yes     yes    yes    yes      yes         yes      yes
@@ -72,6 +72,7 @@ const TABLE = `
   change               0       yes    yes     yes    plan   plan     plan        plan     plan
   change:move          0       yes    yes     yes    yes    plan     plan        plan     plan
   change:cancel        0       yes    yes     yes    yes    yes      plan        plan     plan
+  request              4       yes    yes     yes    yes    plan     plan        plan     plan
   ballot               0       shut   shut    yes    shut   shut     shut        shut     shut
   rollStrike           16      -      yes     yes    yes    -        -           -        -
   ticketStrike         1       -      yes     yes    yes    late     late        late     -
@@ -154,6 +155,7 @@ const EXAMPLES: Readonly<Record<Name, Example>> = {
   'change:move': (chain, { draft }) =>
     aSignature(chain, uuid, 3, aRequest({ kind: 'move', from: draft.closesAt, to: atSecond(800) })),
   'change:cancel': (chain) => aSignature(chain, uuid, 3, aRequest({ kind: 'cancel' }, { reason: 'A storm' })),
+  request: (chain) => aSignature(chain, uuid, 3, aRequest({ kind: 'cancel' }, { reason: 'A storm' })),
   ballot: (chain) => aVote(chain, uuid, 1),
   rollStrike: (chain) => aStrike(chain, uuid, 'registrar 1', [1, 2]),
   ticketStrike: (chain) => aTicketStrike(chain, 'registrar 1', [0]),
@@ -219,7 +221,8 @@ async function assertRow(
     assert.equal(recordOf(chain, uuid).phase, recordOf(kept, uuid).phase)
     assertAnswer(chain, transaction, 'accepted', station)
     last = [aCopy(chain), transaction]
-    if (version < FIRST_VERSIONS.change || cellOf('change:cancel', station) !== 'yes') continue
+    const cancellation = version < FIRST_VERSIONS.request ? 'change:cancel' : 'request'
+    if (version < FIRST_VERSIONS.change || cellOf(cancellation, station) !== 'yes') continue
     extend(chain, agreed(chain, uuid, { kind: 'cancel' }))
     assertAnswer(chain, transaction, CODES[cellOf(name, 'abandoned')], `cancelled when ${station}`)
   }
@@ -240,13 +243,14 @@ for (let version = OLDEST_VERSION; version <= NEWEST_VERSION; version++)
 
     for (const name of Object.keys(EXAMPLES) as Name[]) {
       const kind = name.split(':')[0] as TransactionKind
-      if (version < FIRST_VERSIONS[kind]) continue
+      const last = LAST_VERSIONS[kind] ?? NEWEST_VERSION
+      if (version < FIRST_VERSIONS[kind] || version > last) continue
       it(`of kind ${name} is valid only in its phases, and from version ${FIRST_VERSIONS[kind]} on`, async () => {
         const [chain, transaction] = await assertRow(name, RANKED.includes(kind) ? ranked : plain, version)
         assert.equal(transaction.kind, kind)
         for (let older = OLDEST_VERSION; older < FIRST_VERSIONS[kind]; older++)
           assertAnswer(foundedWith(chain, older), transaction, 'wrong-version', `version ${older}`)
-        if (version === NEWEST_VERSION)
+        if (version === last)
           assert.deepEqual(
             { points: pointsOf(chain.state, transaction) },
             { points: Number(cellOf(name, 'points')) },

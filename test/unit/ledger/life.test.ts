@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { TransactionKind } from '../../../core/ledger/index.ts'
 import { kindOf } from '../../../core/ledger/kinds/kinds.ts'
-import { cutReason, joinedNames, SENTENCES, sentence } from '../../../core/ledger/reasons.ts'
+import { causeOf, cutReason, joinedNames, SENTENCES, wordsOf } from '../../../core/ledger/reasons.ts'
 import { LIFE } from '../../../core/ledger/state/life.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
@@ -14,10 +14,12 @@ describe("an election's life", () => {
     const drawn = [...PROTOCOL.matchAll(/^ {2}(\w+) --> (\w+): (.+)$/gm)].flatMap(([, from, to, moves]) =>
       moves!.split(', ').map((move) => `${move}: ${from} to ${to}`),
     )
+    // The picture has one state for a count that waits.
+    const nameOf = (status: string): string => status.replace('on-hold', 'closed')
     const made = Object.entries(LIFE).flatMap(([move, { from, to }]) =>
-      from.map((one) => `${move}: ${one} to ${to}`),
+      from.map((one) => `${move}: ${nameOf(one)} to ${nameOf(to)}`),
     )
-    assert.deepEqual(made.sort(), drawn.sort())
+    assert.deepEqual([...new Set(made)].sort(), drawn.sort())
   })
 
   it('takes each kind of transaction in the phases that the protocol lists', () => {
@@ -30,21 +32,24 @@ describe("an election's life", () => {
 })
 
 describe('the sentences in the state', () => {
-  it('all stand in the protocol, word for word', () => {
-    const missing = Object.values(SENTENCES).filter((text) => !PROTOCOL.includes(`\`${text}\``))
+  it('all stand in the protocol with their codes, word for word', () => {
+    const missing = Object.entries(SENTENCES).filter(
+      ([code, text]) => !PROTOCOL.includes(`| \`${code}\` | \`${text}\` |`),
+    )
     assert.deepEqual(missing, [])
   })
 
   it('keep names that look like blanks or patterns', () => {
     assert.equal(
-      sentence('sameKey', { first: '{second}', second: '$&' }),
+      wordsOf(causeOf('sameKey', { first: '{second}', second: '$&' })),
       '{second} and $& have the same key',
     )
   })
 
   it('name four trustees, and count the others', () => {
     assert.equal(joinedNames([...'ABCD']), 'A, B, C, D')
-    assert.equal(joinedNames([...'ABCDE']), 'A, B, C, D and 1 more')
+    const waits = causeOf('ceremonyWaits', { step: 'a step', names: joinedNames([...'ABCDE']) })
+    assert.match(wordsOf(waits), / for A, B, C, D and 1 more$/)
   })
 
   it('are cut between characters if they have more than 2,048 bytes', () => {

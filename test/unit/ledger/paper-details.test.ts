@@ -44,8 +44,8 @@ const withRow = (at: number, row: readonly bigint[]): PaperTotals => ({
 })
 
 describe('the details of paper totals', () => {
-  it('are part of the agreement, and stand after a restart and a further statement', () => {
-    const chain = closed()
+  it('are part of the agreement, and stand after a restart and a further statement of version 4', () => {
+    const chain = closed({}, aChainOfVersion(4))
     const states = (name: string, totals: PaperTotals, number: number): PaperTotals | undefined => {
       extend(chain, [aPaperCount(chain, uuid, name, totals, number)])
       const before = recordOf(chain, uuid).paper
@@ -77,8 +77,22 @@ describe('the details of paper totals', () => {
     for (const number of [-1, 0.5, 256]) assert.match(faultOf(number) ?? '', /from 0 to 255/)
   })
 
-  it('are signed, and stay out of the list of elections', () => {
+  it('are part of a request, and stand after a restart', () => {
     const chain = closed()
+    const states = (name: string, totals: PaperTotals): PaperTotals | undefined => {
+      extend(chain, [aPaperCount(chain, uuid, name, totals)])
+      restart(chain)
+      return ledger.agreedTotals(recordOf(chain, uuid))
+    }
+    assert.equal(states('registrar 3', DETAILED_TOTALS), undefined)
+    assert.equal(states('registrar 1', BARE), undefined)
+    assert.deepEqual(states('registrar 2', DETAILED_TOTALS), DETAILED_TOTALS)
+    assert.deepEqual(states('registrar 2', BARE), DETAILED_TOTALS)
+    assert.deepEqual(states('registrar 1', BARE), BARE)
+  })
+
+  it('are signed, and stay out of the list of elections, in version 4', () => {
+    const chain = closed({}, aChainOfVersion(4))
     const stated = aPaperCount(chain, uuid, 'registrar 1', DETAILED_TOTALS)
     for (const totals of [BARE, withPiles(pile(3, 1, 0, 0))])
       assertRefused(chain, { ...stated, totals } as ledger.Transaction, 'bad-signature', 'verify')

@@ -24,6 +24,8 @@ import {
   STRUCK_OFF,
   splitStrikes,
   stateRoot,
+  type Transaction,
+  undecidedStrikes,
   verifyBallot,
   verifyBoardGrowth,
   verifyCounting,
@@ -38,6 +40,7 @@ import {
   aDecryption,
   aDraft,
   aFrozenElection,
+  anAct,
   anOpenElection,
   aPaperCount,
   aPreparation,
@@ -50,7 +53,6 @@ import {
   inputsOf,
   keyOf,
   recordOf,
-  signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
@@ -108,7 +110,7 @@ describe('a voter who voted on paper', () => {
     extend(chain, [aStrike(chain, uuid, 'registrar 1', [0, 1])])
     assert.equal(countingOf(chain, uuid, 1), toHex(STRUCK_OFF))
     const { paper, voted, votedWeight, ballots } = recordOf(chain, uuid)
-    assert.deepEqual([paper?.named, paper?.struck, paper?.withdrawn], [2, 1, 1])
+    assert.deepEqual([undecidedStrikes(recordOf(chain, uuid)), paper?.struck, paper?.withdrawn], [1, 1, 1])
     assert.deepEqual([voted, votedWeight, ballots], [0, 0n, 1])
     assertLoads(chain)
   })
@@ -181,7 +183,16 @@ describe('a voter who voted on paper', () => {
     assertRefused(chain, old!, 'struck-off', 'check')
     assertRefused(chain, newer!, 'struck-off', 'check')
     assertRefused(chain, aStrike(chain, uuid, 'registrar 1', [0]), 'already-struck', 'check')
-    // A third registrar may say the same, which changes nothing any more.
+    assertRefused(chain, aStrike(chain, uuid, 'registrar 3', [0]), 'already-struck', 'check')
+    assertRefused(chain, aStrike(chain, uuid, 'registrar 1', [0], true), 'already-struck', 'check')
+  })
+
+  it('T14 is struck off once in version 4, where a third registrar may say the same', () => {
+    const chain = aChainOfVersion(4)
+    const uuid = anOpenElection(chain)
+    extend(chain, [cast(aBallot(beleniosOf(chain, uuid), 0))])
+    strike(chain, uuid, [0])
+    assertRefused(chain, aStrike(chain, uuid, 'registrar 1', [0]), 'already-struck', 'check')
     extend(chain, [aStrike(chain, uuid, 'registrar 3', [0])])
     assert.deepEqual(
       [
@@ -213,8 +224,8 @@ describe('a voter who voted on paper', () => {
     })
     assertRefused(chain, aStrike(chain, uuid, 'registrar 3', [0]), 'unknown-registrar', 'check')
     const good = aStrike(chain, uuid, 'registrar 1', [0])
-    assert.ok(good.kind === 'rollStrike')
-    assertRefused(chain, { ...good, registrar: keyOf('registrar 2') }, 'bad-signature', 'verify')
+    assert.ok(good.kind === 'request')
+    assertRefused(chain, { ...good, registrar: keyOf('registrar 2') }, 'bad-signature', 'check')
     extend(chain, [good])
     extend(chain, [aStrike(chain, uuid, 'registrar 1', [0, 1])])
     assert.equal(recordOf(chain, uuid).paper?.struck, 0)
@@ -223,15 +234,11 @@ describe('a voter who voted on paper', () => {
   it('stands once on a list, in order, and on the roll', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain)
-    const good = aStrike(chain, uuid, 'registrar 1', [0, 1])
-    assert.ok(good.kind === 'rollStrike')
-    const list = (credentials: readonly Uint8Array[]): typeof good =>
-      signed(
-        chain.networkId,
-        { kind: 'rollStrike', uuid, registrar: keyOf('registrar 1'), credentials },
-        'registrar 1',
-      ) as typeof good
-    const [first, second] = good.credentials
+    const list = (voters: readonly Uint8Array[]): Transaction =>
+      anAct(chain, uuid, 'registrar 1', { kind: 'strike', voters, step: 0 })
+    const [first, second] = aRoll(2)
+      .map(({ credential }) => credential)
+      .sort(compareCredentials)
     assertRefused(chain, list([]), 'strike-invalid', 'check', /0 voters in a list/)
     assertRefused(chain, list([first!, first!]), 'strike-invalid', 'check')
     assertRefused(chain, list([second!, first!]), 'strike-invalid', 'check')
@@ -334,8 +341,8 @@ describe('a struck-off voter in proofs', () => {
 describe('the count of the paper ballots', () => {
   const totals = { ballots: 7, counts: [[4n, 2n]] }
 
-  it('is what enough registrars agree on by their last words', () => {
-    const chain = aChain()
+  it('is what enough registrars agree on by their last words, in version 4', () => {
+    const chain = aChainOfVersion(4)
     const uuid = anOpenElection(chain, { voters: 8 })
     assertRefused(chain, aPaperCount(chain, uuid, 'registrar 1', totals), 'wrong-phase', 'check')
     closeElection(chain, uuid)
@@ -365,13 +372,17 @@ describe('the count of the paper ballots', () => {
   })
 
   it('T14 is not turned back by what a registrar said before', () => {
-    const chain = aChain()
-    const uuid = anOpenElection(chain, { voters: 8 })
-    closeElection(chain, uuid)
-    const first = aPaperCount(chain, uuid, 'registrar 1', totals)
-    extend(chain, [first])
-    extend(chain, [aPaperCount(chain, uuid, 'registrar 1', { ...totals, ballots: 8 }, 2)])
-    assertRefused(chain, first, 'stale-totals', 'check')
+    for (const [chain, code] of [
+      [aChainOfVersion(4), 'stale-totals'],
+      [aChain(), 'change-invalid'],
+    ] as const) {
+      const uuid = anOpenElection(chain, { voters: 8 })
+      closeElection(chain, uuid)
+      const first = aPaperCount(chain, uuid, 'registrar 1', totals)
+      extend(chain, [first])
+      extend(chain, [aPaperCount(chain, uuid, 'registrar 1', { ...totals, ballots: 8 }, 2)])
+      assertRefused(chain, first, code, 'check')
+    }
   })
 
   for (const [what, wrong] of [

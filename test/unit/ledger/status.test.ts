@@ -7,15 +7,21 @@ const RECORDS: Readonly<Record<ledger.ElectionStatus, ledger.WithStatus>> = {
   frozen: { phase: 'frozen', course: { awaitsOpening: true } },
   open: { phase: 'open', course: { reopenUntil: 1 } },
   'on-hold': { phase: 'open', course: { heldUntil: 1 } },
+  closed: { phase: 'open', course: { heldUntil: 1 }, ending: { revision: 0 } },
   sorting: { phase: 'sorting' },
   decrypting: { phase: 'decrypting' },
   tallied: { phase: 'tallied' },
+  declared: {
+    phase: 'tallied',
+    ending: { revision: 0, declaration: { time: 1, signers: [], lots: [], reason: '' } },
+  },
   cancelled: { phase: 'abandoned', course: { cancelledAt: 1 } },
   abandoned: { phase: 'abandoned' },
+  failed: { phase: 'abandoned', ending: { revision: 0, failedIn: 'open' } },
 }
 
 describe('the status of an election', () => {
-  it('follows from its phase and its course', () => {
+  it('follows from its phase, its course and its ending', () => {
     assert.deepEqual(Object.values(RECORDS).map(ledger.statusOf), Object.keys(RECORDS))
   })
 
@@ -27,15 +33,16 @@ describe('the status of an election', () => {
     [ledger.isDraft, 'draft'],
     [ledger.isUpcoming, 'draft, frozen'],
     [ledger.isBeforeClosing, 'draft, frozen, open'],
-    [ledger.isBeforeCount, 'draft, frozen, open, on-hold'],
-    [ledger.isUnderWay, 'open, on-hold'],
+    [ledger.isBeforeCount, 'draft, frozen, open, on-hold, closed'],
+    [ledger.isUnderWay, 'open, on-hold, closed'],
+    [ledger.awaitsCount, 'on-hold, closed'],
     [ledger.takesBallots, 'open'],
-    [ledger.takesStrikes, 'frozen, open, on-hold'],
-    [ledger.hasCountBegun, 'sorting, decrypting, tallied'],
-    [ledger.isSorted, 'decrypting, tallied'],
-    [ledger.hasResult, 'tallied'],
-    [ledger.isVoid, 'cancelled, abandoned'],
-    [ledger.hasEnded, 'tallied, cancelled, abandoned'],
+    [ledger.takesStrikes, 'frozen, open, on-hold, closed'],
+    [ledger.hasCountBegun, 'sorting, decrypting, tallied, declared'],
+    [ledger.isSorted, 'decrypting, tallied, declared'],
+    [ledger.hasResult, 'tallied, declared'],
+    [ledger.isVoid, 'cancelled, abandoned, failed'],
+    [ledger.hasEnded, 'tallied, declared, cancelled, abandoned, failed'],
   ] as const)
     it(`satisfies ${question.name} only if it is ${statuses}`, () => {
       assert.equal(Object.values(RECORDS).filter(question).map(ledger.statusOf).join(', '), statuses)

@@ -6,6 +6,8 @@ import {
   aDraft,
   anOpenElection,
   aPreparation,
+  aRequestFor,
+  aRequestSignature,
   aRoll,
   beleniosOf,
   cast,
@@ -19,6 +21,14 @@ describe('the subjects of a block', () => {
     const second = aPreparation(networkId, other, aRoll(2))
     const block = [...first.keys, second.draft, ...first.chunks, ...first.signatures]
     assert.deepEqual(subjectsOf(block), [subjectOf(one.uuid), subjectOf(other.uuid)])
+  })
+
+  it('are all elections that a request names', () => {
+    const chain = aChain()
+    const uuids = ['ABCDEFGHIJKLMN', 'BCDEFGHIJKLMNP']
+    const parts = uuids.map((uuid) => ({ uuid, act: { kind: 'cancel' } as const }))
+    const signature = aRequestSignature(chain, 'registrar 1', aRequestFor(chain, 'registrar 1', parts))
+    assert.deepEqual(subjectsOf([signature]), uuids.map(subjectOf))
   })
 
   it('are not those that only ballots are for', () => {

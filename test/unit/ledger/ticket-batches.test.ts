@@ -1,7 +1,7 @@
 /** Tickets are opened in batches, so that a registrar cannot have the ticket of one voter opened alone. */
 import { strict as assert } from 'node:assert'
 import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
-import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { closeElection, extend } from '../../support/ledger/ledger-builders.ts'
 import {
   anExchangedElection,
   aTicketStrike,
@@ -20,7 +20,7 @@ function batchSizes(voters: number, version: number): readonly (readonly number[
   extend(chain, [aTicketStrike(chain, 'registrar 3', all)])
   const early = openBatches(chain).map(({ tickets }) => tickets.length)
   openTickets(chain)
-  extend(chain, [], recordOf(chain, ELECTION).draft.closesAt)
+  closeElection(chain, ELECTION)
   return [early, openBatches(chain).map(({ tickets }) => tickets.length)]
 }
 

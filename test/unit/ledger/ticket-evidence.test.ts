@@ -9,7 +9,14 @@ import {
   provenCiphertexts,
   provenCredentials,
 } from '../../../core/ledger/tickets/ticket-evidence.ts'
-import { closeElection, extend, keyOf, recordOf, signed } from '../../support/ledger/ledger-builders.ts'
+import {
+  anAct,
+  closeElection,
+  extend,
+  keyOf,
+  recordOf,
+  signed,
+} from '../../support/ledger/ledger-builders.ts'
 import {
   anExchangedElection,
   aTicketDecryption,
@@ -22,7 +29,7 @@ import {
   openElection,
 } from '../../support/ledger/ticket-builders.ts'
 
-type List = TransactionOf<'ticketStrike'>
+type List = TransactionOf<'request'>
 type Shuffle = TransactionOf<'ticketShuffle'>
 type Decryption = TransactionOf<'ticketDecryption'>
 
@@ -64,6 +71,17 @@ describe('a batch of two tickets', () => {
   const decryptionBy = (name: string) =>
     signed(networkId, { ...decryption2, trustee: keyOf(name) }, name) as Decryption
 
+  const olderList = (uuid: string) =>
+    signed(
+      networkId,
+      { kind: 'ticketStrike', uuid, registrar: keyOf('registrar 2'), tickets },
+      'registrar 2',
+    ) as TransactionOf<'ticketStrike'>
+
+  it('is proved by lists of version 4, too', () => {
+    assert.ok(provenCiphertexts(place, { ...evidence, lists: [list1, olderList(ELECTION)] }).ok)
+  })
+
   it('is proved by its lists, ballots, shuffles and decryptions', () => {
     assert.deepEqual(unwrap(provenCiphertexts(place, evidence)), ciphertexts)
     assert.deepEqual(
@@ -82,7 +100,19 @@ describe('a batch of two tickets', () => {
     ],
     'a list for another election': [
       /not signed by a registrar/,
-      { lists: [list1, signed(networkId, { ...list2, uuid: 'Second1Bridge2' }, 'registrar 2') as List] },
+      { lists: [list1, anAct(chain, 'Second1Bridge2', 'registrar 2', list2.request.parts[0]!.act) as List] },
+    ],
+    'a retraction': [
+      /not signed by a registrar/,
+      { lists: [list1, aTicketStrike(chain, 'registrar 2', [0, 1], true) as List] },
+    ],
+    'a request for another act': [
+      /not signed by a registrar/,
+      { lists: [list1, anAct(chain, ELECTION, 'registrar 2', { kind: 'cancel' }) as List] },
+    ],
+    'a list of version 4 for another election': [
+      /not signed by a registrar/,
+      { lists: [list1, olderList('Second1Bridge2')] },
     ],
     'one list twice': [/^1 of 2 registrars/, { lists: [list1, list1] }],
     'a list that lacks a ticket': [

@@ -8,12 +8,11 @@ import {
   electionCeremony,
   MAX_VOTERS,
   provenCiphertexts,
-  type TransactionOf,
 } from '../../../core/ledger/index.ts'
 import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
 import { findElection } from '../../../core/ledger/state/state.ts'
 import { strikesWeight } from '../../../core/ledger/tickets/ticket-evidence.ts'
-import { checkTicketStrike, splitTicketStrikes } from '../../../core/ledger/tickets/tickets.ts'
+import { checkTickets, splitTicketStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
@@ -116,8 +115,10 @@ describe('a full book of tickets', () => {
       const entries = { ...election.tickets.entries, length: MAX_VOTERS }
       const full = { ...election, tickets: { ...election.tickets, entries } }
       const isTooMany = (voter: number): boolean => {
-        const list = aTicketStrike(chain, 'registrar', [voter]) as TransactionOf<'ticketStrike'>
-        return JSON.stringify(checkTicketStrike(full, list, find)).includes('tickets are named')
+        const by = { seat: 2, isRetraction: false, vacant: [], time: chain.state.head.time }
+        return JSON.stringify(checkTickets(full, [tickets.ticketOf(voter)], by, find)).includes(
+          'tickets are named',
+        )
       }
       assert.deepEqual([isTooMany(0), isTooMany(1)], [version === 3, true])
     })

@@ -38,15 +38,14 @@ import {
   aBallot,
   aDecryption,
   aFrozenElection,
+  anAct,
   anyBeleniosOf,
   beleniosOf,
   cast,
   closeElection,
   extend,
-  keyOf,
   recordOf,
   seededRandom,
-  signed,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
@@ -228,11 +227,7 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
 describe('a list of tickets', () => {
   const chain = anExchangedElection({ voters: 5 })
   const strike = (name: string, tickets: readonly Uint8Array[]) =>
-    signed(
-      chain.networkId,
-      { kind: 'ticketStrike', uuid: ELECTION, registrar: keyOf(name), tickets: [...tickets] },
-      name,
-    )
+    anAct(chain, ELECTION, name, { kind: 'ticketStrike', voters: tickets, step: 0 })
 
   it('is refused with tickets that are not on the roll of the exchange', () => {
     assertRefused(chain, aTicketStrike(chain, 'registrar 1', [7]), 'unknown-ticket', 'check')
@@ -257,7 +252,8 @@ describe('a list of tickets', () => {
     assertRefused(chain, third, 'already-struck', 'check')
   })
 
-  it('comes too late after the closing, and is told what remains', () => {
+  it('comes too late after the closing in version 4, and is told what remains', () => {
+    const chain = anExchangedElection({ voters: 3 }, 4)
     openElection(chain)
     closeElection(chain, ELECTION)
     const late = aTicketStrike(chain, 'registrar 1', [2])

@@ -21,6 +21,7 @@ import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts
 import {
   aBallot,
   aChain,
+  aChainOfVersion,
   aDecryption,
   aDraft,
   anOpenElection,
@@ -65,8 +66,10 @@ function oneOfEach(): readonly Transaction[] {
     evidenceAgainst(chain.networkId, 'validator 1'),
     aMotion(chain, 'validator 1'),
     anApproval(chain, 'validator 2', transactionId(first)),
-    aStrike(chain, uuid, 'registrar 1', [0, 1]),
-    aPaperCount(chain, uuid, 'registrar 1', { ballots: 3, counts: [[1n, 2n]] }),
+    ...[aChainOfVersion(4).state, chain.state].flatMap((state) => [
+      aStrike({ ...chain, state }, uuid, 'registrar 1', [0, 1]),
+      aPaperCount({ ...chain, state }, uuid, 'registrar 1', { ballots: 3, counts: [[1n, 2n]] }),
+    ]),
   ]
 }
 
@@ -94,6 +97,8 @@ describe('a transaction', () => {
         'approval',
         'rollStrike',
         'paperTotals',
+        'request',
+        'request',
       ],
     )
     for (const transaction of all)

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
+import type { Provisions } from '../../../../core/election/rules/index.ts'
 import {
   boardEntries,
   cancellationOf,
@@ -13,6 +14,7 @@ import {
   type Transaction,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
+import { MAX_ENDING_ACTS } from '../../../../core/ledger/limits.ts'
 import {
   agreed,
   aRequest,
@@ -42,95 +44,111 @@ import {
   signed,
 } from '../../../support/ledger/ledger-builders.ts'
 import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
-import { assertImpossible, openWith } from './stage.ts'
+import { assertImpossible, openInVersion4, openWith } from './stage.ts'
 
 const CANCEL = aRequest({ kind: 'cancel' })
 
-describe('requests for a change of plans', () => {
-  it('T46 change nothing until enough registrars have signed the same one', () => {
-    const { chain, uuid } = openWith({})
-    extend(chain, [
-      aSignature(chain, uuid, 1, CANCEL),
-      aSignature(chain, uuid, 2, { ...CANCEL, reason: 'Rain' }),
-    ])
-    assertRefused(chain, aSignature(chain, uuid, 1, CANCEL), 'already-signed', 'check')
-    assertRefused(chain, aSignature(chain, uuid, 4, CANCEL), 'unknown-registrar', 'check')
-    assert.equal(recordOf(chain, uuid).phase, 'open')
-    restart(chain)
-    extend(chain, [aSignature(chain, uuid, 3, CANCEL)])
-    const made = cancellationOf(recordOf(chain, uuid))
-    assert.deepEqual([made?.signers, made?.request], [[0, 2], CANCEL])
-    assert.deepEqual(openRequests(recordOf(chain, uuid), chain.state.head.time), [])
-  })
+for (const version of [4, 5])
+  describe(`requests for a change of plans in version ${version}${version === 4 ? ' @long' : ''}`, () => {
+    const open = (provisions: Provisions) => openWith(provisions, undefined, aChainOfVersion(version))
 
-  it('T46 cannot be completed after they expire, or with a retracted signature that is sent again', () => {
-    const { chain, uuid } = openWith({})
-    const request = { ...CANCEL, expiresAt: atSecond(12) }
-    extend(chain, [aSignature(chain, uuid, 1, request), aSignature(chain, uuid, 1, request, true)])
-    assertRefused(chain, aSignature(chain, uuid, 1, request), 'already-signed', 'check')
-    assertRefused(chain, aSignature(chain, uuid, 1, request, true), 'change-invalid', 'check')
-    extend(chain, [aSignature(chain, uuid, 2, request)])
-    assertLastRefused(chain, [aSignature(chain, uuid, 3, request)], 'change-invalid', /expired/, atSecond(12))
-    assert.equal(recordOf(chain, uuid).phase, 'open')
-  })
+    it('T46 change nothing until enough registrars have signed the same one', () => {
+      const { chain, uuid } = open({})
+      extend(chain, [
+        aSignature(chain, uuid, 1, CANCEL),
+        aSignature(chain, uuid, 2, { ...CANCEL, reason: 'Rain' }),
+      ])
+      assertRefused(chain, aSignature(chain, uuid, 1, CANCEL), 'already-signed', 'check')
+      assertRefused(chain, aSignature(chain, uuid, 4, CANCEL), 'unknown-registrar', 'check')
+      assert.equal(recordOf(chain, uuid).phase, 'open')
+      restart(chain)
+      extend(chain, [aSignature(chain, uuid, 3, CANCEL)])
+      const made = cancellationOf(recordOf(chain, uuid))
+      assert.deepEqual([made?.signers, made?.request], [[0, 2], CANCEL])
+      assert.deepEqual(openRequests(recordOf(chain, uuid), chain.state.head.time), [])
+    })
 
-  it('need a reason of one line, and expire within the limit', () => {
-    const { chain, uuid } = openWith({})
-    for (const reason of ['', '  ', 'two\nlines', '\u202eesrever'])
-      assertRefused(
+    it('T46 cannot be completed after they expire, or with a retracted signature that is sent again', () => {
+      const chain = aChainOfVersion(version)
+      const uuid = anOpenElection(chain, { draft: { registrarThreshold: 3 } })
+      const request = { ...CANCEL, expiresAt: atSecond(12) }
+      extend(chain, [aSignature(chain, uuid, 1, request), aSignature(chain, uuid, 2, request)])
+      extend(chain, [aSignature(chain, uuid, 1, request, true)])
+      assertRefused(chain, aSignature(chain, uuid, 1, request), 'already-signed', 'check')
+      assertRefused(chain, aSignature(chain, uuid, 1, request, true), 'change-invalid', 'check')
+      assertLastRefused(
         chain,
-        aSignature(chain, uuid, 1, { ...CANCEL, reason }),
+        [aSignature(chain, uuid, 3, request)],
         'change-invalid',
-        'check',
-        /reason/,
+        /expired/,
+        atSecond(12),
       )
-    const expiresAt = chain.state.head.time + 2 + MAX_REQUEST_MS
-    const late = aSignature(chain, uuid, 1, { ...CANCEL, expiresAt })
-    assertRefused(chain, late, 'change-invalid', 'check', /four days/)
-    extend(chain, [late], chain.state.head.time + 2)
+      extend(chain, [aSignature(chain, uuid, 3, request)])
+      assert.equal(recordOf(chain, uuid).phase, 'open')
+    })
+
+    it('need a reason of one line, and expire within the limit', () => {
+      const { chain, uuid } = open({})
+      for (const reason of ['', '  ', 'two\nlines', '\u202eesrever'])
+        assertRefused(
+          chain,
+          aSignature(chain, uuid, 1, { ...CANCEL, reason }),
+          'change-invalid',
+          'check',
+          /reason/,
+        )
+      const expiresAt = chain.state.head.time + 2 + MAX_REQUEST_MS
+      const late = aSignature(chain, uuid, 1, { ...CANCEL, expiresAt })
+      assertRefused(chain, late, 'change-invalid', 'check', /four days/)
+      extend(chain, [late], chain.state.head.time + 2)
+    })
+
+    it('T45 of one registrar leave room for those of the others', () => {
+      const { chain, uuid } = open({ spares: 2 })
+      for (const [change, most] of [
+        [replacing(0, 5), MAX_PENDING_REQUESTS],
+        [CANCEL.change, MAX_OTHER_REQUESTS],
+      ] as const) {
+        extend(
+          chain,
+          Array.from({ length: most }, (_, i) =>
+            aSignature(chain, uuid, 3, aRequest(change, { reason: `${i}` })),
+          ),
+        )
+        assertImpossible(chain, uuid, change, /neither made nor expired/)
+      }
+      extend(chain, agreed(chain, uuid, CANCEL.change))
+      assert.equal(recordOf(chain, uuid).phase, 'abandoned')
+    })
+
+    it('T45 of one registrar are limited even if they expire at once @long', () => {
+      const { chain, uuid } = open({})
+      // From version 5 on, a cancellation has further room.
+      const most = MAX_CHANGE_ACTS + (version === 4 ? 0 : MAX_ENDING_ACTS)
+      for (let sent = 0; sent < most; sent += MAX_OTHER_REQUESTS) {
+        const expiresAt = chain.state.head.time + 101
+        extend(
+          chain,
+          Array.from({ length: MAX_OTHER_REQUESTS }, (_, i) =>
+            aSignature(chain, uuid, 3, { ...CANCEL, reason: `${i}`, expiresAt }),
+          ),
+        )
+      }
+      assertImpossible(chain, uuid, CANCEL.change, new RegExp(`signed or retracted ${most} `))
+    })
+
+    it('are refused unless the draft provides for the change', () => {
+      const { chain, uuid } = open({})
+      assertImpossible(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(30) }, /does not allow/)
+      assertImpossible(chain, uuid, { kind: 'close' }, /does not allow/)
+      assertImpossible(chain, uuid, { kind: 'withdraw', question: 0, answer: 0 }, /does not allow/)
+      assertImpossible(chain, uuid, { kind: 'remove', credential: credentialOf(0) }, /no spare codes/)
+      const frozen = aChainOfVersion(version)
+      assertImpossible(frozen, frozenWith(frozen, aDraft()), { kind: 'open' }, /by hand/)
+    })
   })
 
-  it('T45 of one registrar leave room for those of the others', () => {
-    const { chain, uuid } = openWith({ spares: 2 })
-    for (const [change, most] of [
-      [replacing(0, 5), MAX_PENDING_REQUESTS],
-      [CANCEL.change, MAX_OTHER_REQUESTS],
-    ] as const) {
-      extend(
-        chain,
-        Array.from({ length: most }, (_, i) =>
-          aSignature(chain, uuid, 3, aRequest(change, { reason: `${i}` })),
-        ),
-      )
-      assertImpossible(chain, uuid, change, /neither made nor expired/)
-    }
-    extend(chain, agreed(chain, uuid, CANCEL.change))
-    assert.equal(recordOf(chain, uuid).phase, 'abandoned')
-  })
-
-  it('T45 of one registrar are limited even if they expire at once', () => {
-    const { chain, uuid } = openWith({})
-    for (let sent = 0; sent < MAX_CHANGE_ACTS; sent += MAX_OTHER_REQUESTS) {
-      const expiresAt = chain.state.head.time + 101
-      extend(
-        chain,
-        Array.from({ length: MAX_OTHER_REQUESTS }, (_, i) =>
-          aSignature(chain, uuid, 3, { ...CANCEL, reason: `${i}`, expiresAt }),
-        ),
-      )
-    }
-    assertImpossible(chain, uuid, CANCEL.change, /signed or retracted 256/)
-  })
-
-  it('are refused unless the draft provides for the change', () => {
-    const { chain, uuid } = openWith({})
-    assertImpossible(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(30) }, /does not allow/)
-    assertImpossible(chain, uuid, { kind: 'close' }, /does not allow/)
-    assertImpossible(chain, uuid, { kind: 'open' }, /by hand/)
-    assertImpossible(chain, uuid, { kind: 'withdraw', question: 0, answer: 0 }, /does not allow/)
-    assertImpossible(chain, uuid, { kind: 'remove', credential: credentialOf(0) }, /no spare codes/)
-  })
-
+describe('transactions of kind change', () => {
   it('do not apply to an election of an older protocol version', () => {
     const chain = aChainOfVersion(3)
     const uuid = anOpenElection(chain)
@@ -140,7 +158,7 @@ describe('requests for a change of plans', () => {
   })
 
   it('have one encoding', () => {
-    const chain = aChain()
+    const chain = aChainOfVersion(4)
     const signature = aSignature(
       chain,
       aDraft().uuid,
@@ -182,8 +200,8 @@ describe('a cancellation', () => {
     assert.equal(recordOf(chain, uuid).course?.cancelledAt, chain.state.head.time)
   })
 
-  it('is too late once the tally is on the board', () => {
-    const { chain, uuid } = openWith({})
+  it('is too late once the tally is on the board, in version 4', () => {
+    const { chain, uuid } = openInVersion4({})
     extend(chain, [aSignature(chain, uuid, 1, CANCEL)])
     assertLastRefused(
       chain,

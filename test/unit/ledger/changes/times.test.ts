@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import type { Series } from '../../../../core/election/rules/index.ts'
 import {
+  buildBlock,
   CLOSING_NOTICE_MS,
   closingOf,
   MAX_MOVES,
@@ -11,6 +12,7 @@ import {
   pollDrafts,
   restsUntil,
   seriesId,
+  type Transaction,
 } from '../../../../core/ledger/index.ts'
 import {
   agreed,
@@ -24,6 +26,7 @@ import {
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import {
   aChain,
+  aChainOfVersion,
   aDecryption,
   aDraft,
   aGenesis,
@@ -31,6 +34,7 @@ import {
   aPaperCount,
   aStrike,
   extend,
+  inputsOf,
   keyOf,
   recordOf,
   restart,
@@ -38,7 +42,7 @@ import {
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
 import { assertRefused } from '../../../support/ledger/refusals.ts'
-import { assertImpossible, openWith } from './stage.ts'
+import { assertImpossible, openInVersion4, openWith } from './stage.ts'
 
 const moving = (from: number, to: number): PlanChange => ({
   kind: 'move',
@@ -50,6 +54,12 @@ function phaseAt(chain: TestChain, uuid: string, second: number): string {
   extend(chain, [], atSecond(second))
   const { phase, course } = recordOf(chain, uuid)
   return course?.heldUntil === undefined ? phase : 'held'
+}
+
+/** Adds a block with a signature under a void request. Version 4 takes it, and later versions may refuse it. */
+function offer(chain: TestChain, signature: Transaction, time = chain.state.head.time + 100): void {
+  const { rejected } = buildBlock(chain.state, [signature], time, inputsOf(chain, []))
+  extend(chain, rejected.length === 0 ? [signature] : [], time)
 }
 
 describe('the closing', () => {
@@ -74,11 +84,16 @@ describe('the closing', () => {
   })
 
   it('T46 is not moved by a request that was half signed before another move', () => {
-    const { chain, uuid } = openWith({ closing: RANGE })
-    const [first, second] = agreed(chain, uuid, moving(20, 200))
-    extend(chain, [first!, ...agreed(chain, uuid, moving(20, 100)), ...agreed(chain, uuid, moving(100, 20))])
-    extend(chain, [second!])
-    assert.equal(closingOf(recordOf(chain, uuid)), atSecond(20))
+    for (const { chain, uuid } of [openInVersion4({ closing: RANGE }), openWith({ closing: RANGE })]) {
+      const [first, second] = agreed(chain, uuid, moving(20, 200))
+      extend(chain, [
+        first!,
+        ...agreed(chain, uuid, moving(20, 100)),
+        ...agreed(chain, uuid, moving(100, 20)),
+      ])
+      offer(chain, second!)
+      assert.equal(closingOf(recordOf(chain, uuid)), atSecond(20))
+    }
   })
 
   it('T48 comes early only if enough ballots hide each other', () => {
@@ -93,8 +108,13 @@ describe('the closing', () => {
   })
 
   it('T46 is not brought forward by a request from before an extension or a standstill', () => {
-    for (const isExtended of [true, false]) {
-      const { chain, uuid } = openWith({ closing: RANGE })
+    for (const [isExtended, version] of [
+      [true, 4],
+      [false, 4],
+      [true, 5],
+      [false, 5],
+    ] as const) {
+      const { chain, uuid } = openWith({ closing: RANGE }, undefined, aChainOfVersion(version))
       const [first, second] = agreed(chain, uuid, { kind: 'close' })
       extend(
         chain,
@@ -103,7 +123,7 @@ describe('the closing', () => {
       )
       extend(chain, [first!])
       if (isExtended) extend(chain, agreed(chain, uuid, moving(20, 200)))
-      extend(chain, [second!], atSecond(isExtended ? 15 : 100))
+      offer(chain, second!, atSecond(isExtended ? 15 : 100))
       assert.equal(phaseAt(chain, uuid, 102), isExtended ? 'open' : 'held')
     }
   })
@@ -141,8 +161,8 @@ describe('the closing', () => {
 })
 
 describe('a standstill', () => {
-  it('T48 over the closing holds the count, so that registrars can reopen', () => {
-    const { chain, uuid } = openWith({ closing: RANGE })
+  it('T48 over the closing holds the count, so that registrars can reopen, in version 4', () => {
+    const { chain, uuid } = openInVersion4({ closing: RANGE })
     assert.equal(phaseAt(chain, uuid, 100), 'held')
     restart(chain)
     assertImpossible(chain, uuid, replacing(0, 5), /reopen it first/)
@@ -161,23 +181,24 @@ describe('a standstill', () => {
   })
 
   it('holds the count for the stated time, also if it ends just before the closing', () => {
-    const { chain, uuid } = openWith({ closing: RANGE })
-    extend(chain, agreed(chain, uuid, moving(20, 101)))
-    assert.deepEqual(
-      [100, 101, 109, 110].map((second) => phaseAt(chain, uuid, second)),
-      ['open', 'held', 'held', 'decrypting'],
-    )
+    for (const { chain, uuid } of [openInVersion4({ closing: RANGE }), openWith({ closing: RANGE })]) {
+      extend(chain, agreed(chain, uuid, moving(20, 101)))
+      assert.deepEqual(
+        [100, 101, 109, 110].map((second) => phaseAt(chain, uuid, second)),
+        ['open', 'held', 'held', 'decrypting'],
+      )
+    }
   })
 
-  it('does not hold the count once registrars decide against reopening', () => {
-    const { chain, uuid } = openWith({ closing: RANGE })
+  it('does not hold the count once registrars decide against reopening, in version 4', () => {
+    const { chain, uuid } = openInVersion4({ closing: RANGE })
     extend(chain, agreed(chain, uuid, { kind: 'close' }), atSecond(100))
     assert.equal(phaseAt(chain, uuid, 101), 'decrypting')
     assert.equal(closingOf(recordOf(chain, uuid)), atSecond(20))
   })
 
-  it('is only noted if the closing is fixed, or the latest closing has passed', () => {
-    for (const { chain, uuid } of [openWith({}), openWith({ closing: RANGE })]) {
+  it('is only noted if the closing is fixed, or the latest closing has passed, in version 4', () => {
+    for (const { chain, uuid } of [openInVersion4({}), openInVersion4({ closing: RANGE })]) {
       assert.equal(phaseAt(chain, uuid, 300), 'decrypting')
       assert.equal(recordOf(chain, uuid).changes?.standstills.length, 1)
     }
@@ -206,9 +227,14 @@ function aMember(chain: TestChain, series: Series, number: number): ReturnType<t
 }
 
 describe('elections that belong together', () => {
-  for (const kind of ['poll', 'series'])
-    it(`T48 are not counted while another one of their ${kind} takes ballots`, () => {
-      const chain = aChain()
+  for (const [kind, version] of [
+    ['poll', 4],
+    ['series', 4],
+    ['poll', 5],
+    ['series', 5],
+  ] as const)
+    it(`T48 are not counted while another one of their ${kind} takes ballots, in version ${version}`, () => {
+      const chain = aChainOfVersion(version)
       const draft = aDraftWith({ provisions: { closing: RANGE } })
       const poll = pollDrafts(
         chain.networkId,
@@ -227,14 +253,15 @@ describe('elections that belong together', () => {
     })
 
   it('T48 include a corrected paper, which waits for the others', () => {
-    const chain = aChain()
-    const [first, second] = [0, 1].map((number) => frozenWith(chain, aMember(chain, PAPERS, number)))
-    extend(chain, [...agreed(chain, first!, { kind: 'cancel' }), ...agreed(chain, second!, moving(20, 30))])
-    const copy = frozenWith(chain, aDraftWith({ corrects: first!, provisions: { closing: RANGE } }))
-    assert.deepEqual(
-      [10, 20, 30].map((time) => phaseAt(chain, copy, time)),
-      ['open', 'held', 'decrypting'],
-    )
+    for (const chain of [aChainOfVersion(4), aChain()]) {
+      const [first, second] = [0, 1].map((number) => frozenWith(chain, aMember(chain, PAPERS, number)))
+      extend(chain, [...agreed(chain, first!, { kind: 'cancel' }), ...agreed(chain, second!, moving(20, 30))])
+      const copy = frozenWith(chain, aDraftWith({ corrects: first!, provisions: { closing: RANGE } }))
+      assert.deepEqual(
+        [10, 20, 30].map((time) => phaseAt(chain, copy, time)),
+        ['open', 'held', 'decrypting'],
+      )
+    }
   })
 
   it('T49 cannot be joined by a draft with other officers, or one that the series does not list', () => {

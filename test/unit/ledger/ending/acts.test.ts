@@ -1,0 +1,215 @@
+/** Offers every act of registrars in every status. The table takes nothing from the ledger's own lists. */
+import { strict as assert } from 'node:assert'
+import { sha256 } from '../../../../core/crypto/index.ts'
+import {
+  type Act,
+  checkTransaction,
+  type ElectionStatus,
+  statusOf,
+  type Transaction,
+} from '../../../../core/ledger/index.ts'
+import { aCopy } from '../../../support/client/certified-peers.ts'
+import {
+  aRequest,
+  aSignature,
+  atSecond,
+  credentialOf,
+  placesOf,
+  RANGE,
+  ROLL_SIZE,
+} from '../../../support/ledger/changes.ts'
+import { aDraftWith } from '../../../support/ledger/companions.ts'
+import * as end from '../../../support/ledger/endings.ts'
+import { aChange, changeOffices } from '../../../support/ledger/governance-builders.ts'
+import {
+  aChainOfVersion,
+  aPaperCount,
+  aPreparation,
+  aRoll,
+  aStrike,
+  extend,
+  recordOf,
+  runUntil,
+  signed,
+  type TestChain,
+} from '../../../support/ledger/ledger-builders.ts'
+import { assertRefused } from '../../../support/ledger/refusals.ts'
+import * as tickets from '../../../support/ledger/ticket-builders.ts'
+import { aNetwork, assertSurvivesRestart, opened, reach, UUID } from './stage.ts'
+
+const TABLE = `
+  act           draft  frozen  open  closed  sorting  decrypting  tallied  declared  cancelled  abandoned  failed
+  roll          x      -       -     -       -        -           -        -         -          -          -
+  open          -      x       -     -       -        -           -        -         -          -          -
+  close         -      -       x     -       -        -           -        -         -          -          -
+  move          x      x       x     x       -        -           -        -         -          -          -
+  withdraw      x      x       x     x       -        -           -        -         -          -          -
+  replace       x      x       x     x       -        -           -        -         -          -          -
+  proxy         x      x       x     x       -        -           -        -         -          -          -
+  add           x      x       x     x       -        -           -        -         -          -          -
+  remove        x      x       x     x       -        -           -        -         -          -          -
+  strike        -      x       x     x       -        -           -        -         -          -          -
+  ticketStrike  -      x       x     x       -        -           -        -         -          -          -
+  totals        -      -       -     x       x        x           x        -         -          -          -
+  release       -      -       -     x       -        -           -        -         -          -          -
+  cancel        x      x       x     x       -        -           -        -         -          -          -
+  declare       -      -       -     -       -        -           x        -         -          -          -
+  succeed       x      x       x     x       x        x           x        -         x          x          x`
+
+type Status = Exclude<ElectionStatus, 'on-hold'>
+
+/** The words with which each status refuses an act. */
+const REFUSALS: Readonly<Record<Status, RegExp>> = {
+  draft: /lacks its key or its roll/,
+  frozen: /has not opened/,
+  open: /voting is running/,
+  closed: /voting has ended/,
+  sorting: /count has begun/,
+  decrypting: /count has begun/,
+  tallied: /ballots are counted/,
+  declared: /can never change/,
+  cancelled: /cancelled or abandoned/,
+  abandoned: /cancelled or abandoned/,
+  failed: /count has failed/,
+}
+
+const [voter, spare] = [credentialOf(3), credentialOf(6)]
+const totals = (ballots: number): Act => ({ kind: 'totals', totals: { ballots, counts: [[0n, 1n]] } })
+
+const ACTS: Readonly<Record<Act['kind'], end.Asked>> = {
+  roll: { kind: 'roll', step: 1 },
+  open: { kind: 'open' },
+  close: { kind: 'close' },
+  move: { kind: 'move', from: atSecond(60), to: atSecond(200) },
+  withdraw: { kind: 'withdraw', question: 0, answer: 0 },
+  replace: { kind: 'replace', credential: voter, spare },
+  proxy: { kind: 'proxy', credential: voter, spare },
+  add: { kind: 'add', spare, person: sha256('Ada') },
+  remove: { kind: 'remove', credential: voter },
+  strike: { kind: 'strike', voters: [voter], step: 0 },
+  ticketStrike: { kind: 'ticketStrike', voters: [tickets.ticketOf(1)], step: 0 },
+  totals: totals(2),
+  release: end.RELEASE,
+  cancel: end.CANCEL,
+  declare: end.declaring(),
+  succeed: end.succeeding('registrar', 'registrar 3', 'registrar 4'),
+}
+
+interface Stations extends Readonly<Record<Status, TestChain>> {
+  /** A draft whose roll has one signature. The roll of `draft` is accepted, but its key is missing. */
+  readonly halfSigned: TestChain
+}
+
+function stationsOfLife(): Stations {
+  const chain = aNetwork()
+  tickets.holdExchange(chain, { voters: 2 })
+  const draft = aDraftWith(
+    {
+      provisions: {
+        closing: { ...RANGE, earliest: atSecond(1) },
+        opensByHand: true,
+        spares: 1,
+        withdrawals: true,
+        release: true,
+        countMs: 9000,
+      },
+    },
+    { ...tickets.TWO_OF_THREE, opensAt: atSecond(50), closesAt: atSecond(60) },
+  )
+  const parts = aPreparation(chain.networkId, draft, aRoll(ROLL_SIZE))
+  const [first, second] = parts.signatures.map((one, i) => {
+    assert.ok(one.kind === 'rollSignature')
+    return signed(chain.networkId, { ...one, spares: placesOf([6]) }, `registrar ${i + 1}`)
+  })
+  const after = (step: (chain: TestChain) => void, from: TestChain = chain): TestChain => {
+    step(from)
+    return aCopy(from)
+  }
+  extend(chain, [parts.draft, ...parts.chunks, first!])
+  changeOffices(chain, aChange('registrar', { leaving: 'registrar 3', joining: 'registrar 4' }))
+  const halfSigned = aCopy(chain)
+  const stations = {
+    halfSigned,
+    draft: after(() => extend(chain, [second!])),
+    abandoned: after((copy) => reach(copy, 50), aCopy(chain)),
+    frozen: after(() => extend(chain, parts.keys)),
+    open: after(() => {
+      end.agreeOn(chain, UUID, { kind: 'open' })
+      end.castVotes(chain, UUID, 0, 1, 2)
+      tickets.nameTickets(chain, [0])
+    }),
+    closed: after(() => runUntil(chain, atSecond(60))),
+    cancelled: after((copy) => end.agreeOn(copy, UUID, end.CANCEL), aCopy(chain)),
+    sorting: after(() => {
+      end.agreeOn(chain, UUID, end.RELEASE)
+      extend(chain, [])
+    }),
+    failed: after((copy) => runUntil(copy, atSecond(70)), aCopy(chain)),
+    decrypting: after(() => tickets.openTickets(chain)),
+    tallied: after(() => {
+      end.decryptBy(chain, UUID, ['trustee 1', 'trustee 2'])
+      end.agreeOn(chain, UUID, totals(1))
+    }),
+    declared: after(() => end.agreeOn(chain, UUID, end.declaring())),
+  }
+  for (const status of Object.keys(REFUSALS) as Status[])
+    assert.equal(statusOf(recordOf(stations[status], UUID)), status)
+  return stations
+}
+
+describe('an act of registrars', () => {
+  const [headings, ...rows] = TABLE.trim()
+    .split('\n')
+    .map((line) => line.trim().split(/ +/))
+  const statuses = headings!.slice(1) as Status[]
+  let stations: Stations
+  before(() => {
+    stations = stationsOfLife()
+  })
+
+  for (const [kind, act] of Object.entries(ACTS))
+    it(`of kind ${kind} is possible only in its statuses`, () => {
+      const cells = statuses.map((status) => {
+        const isRoll = kind === 'roll'
+        const chain = aCopy(isRoll && status === 'draft' ? stations.halfSigned : stations[status])
+        const signature = end.askedBy(chain, 'registrar 1', UUID, act, isRoll)
+        const checked = checkTransaction(chain.state, signature, chain.state.head.time + 1)
+        if (!checked.ok) return REFUSALS[status].test(checked.error.detail) ? '-' : checked.error.detail
+        extend(chain, isRoll ? [signature] : [signature, end.askedBy(chain, 'registrar 2', UUID, act)])
+        return 'x'
+      })
+      assert.deepEqual(
+        [kind, ...cells],
+        rows.find(([name]) => name === kind),
+      )
+    })
+
+  it('finds the same election in each status after a restart', async () => {
+    for (const chain of Object.values(stations)) await assertSurvivesRestart(aCopy(chain))
+  })
+
+  it('finds the election closed from its closing on, even before a block closes it', () => {
+    const { open } = stations
+    const isTaken = (act: end.Asked, time: number): boolean =>
+      checkTransaction(open.state, end.askedBy(open, 'registrar 1', UUID, act), time).ok
+    assert.deepEqual(
+      [isTaken(end.RELEASE, atSecond(60) - 1), isTaken(end.RELEASE, atSecond(60))],
+      [false, true],
+    )
+  })
+})
+
+describe('the transactions that requests replace', () => {
+  it('are refused by an election of version 5', () => {
+    const chain = opened()
+    const older = { networkId: chain.networkId, state: aChainOfVersion(4).state }
+    const replaced: readonly Transaction[] = [
+      aStrike(older, UUID, 'registrar 1', [0]),
+      tickets.aTicketStrike(older, 'registrar 1', [0]),
+      aPaperCount(older, UUID, 'registrar 1', { ballots: 0, counts: [[0n, 0n]] }),
+      aSignature(older, UUID, 1, aRequest({ kind: 'cancel' })),
+    ]
+    for (const one of replaced)
+      assertRefused(chain, one, 'wrong-version', 'check', new RegExp(`in place of ${one.kind}`))
+  })
+})

@@ -2,20 +2,21 @@
 import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import {
+  administratorOf,
   type ChangeRequest,
   type ElectionRecord,
   faultOfChange,
   isDraft,
   isVoid,
-  openRequests,
-  supportersOf,
 } from '../../../core/ledger/index.ts'
-import { checkedReason, registrarIndex, signRequests, withdrawDrafts } from '../changes/requests.ts'
-import type { ChangeStatus } from '../changes/standing.ts'
+import { checkedReason, newRequest, registrarIndex } from '../changes/requests.ts'
+import { awaitedBy, type ChangeStatus, outcomeOf, waitingRequests } from '../changes/standing.ts'
+import { withdrawDrafts } from '../changes/withdraw-drafts.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
-import { OfficeError } from '../error.ts'
+import { isFailure, OfficeError } from '../error.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
+import { signRequests } from '../requests/send.ts'
 import type { RollFile } from '../voters/roll.ts'
 import { despiteCopies, publishRoll, signRoll, standingOf } from '../voters/roll-transactions.ts'
 import { motionDraft, unusualTerms, type Wording } from './drafts.ts'
@@ -72,15 +73,22 @@ export async function signWording(
   const { key } = session
   const draft = motionDraft(meeting, wording)
   requireSitting(meeting)
-  if (!equalBytes(key.publicKey, meeting.roster.record.administrator))
+  if (!equalBytes(key.publicKey, administratorOf(meeting.roster.record)))
     throw new OfficeError(
       'unknown-administrator',
       'only the administrator who drafted a meeting words its motions',
     )
   const unsigned = meeting.motions.filter(({ stage }) => stage === 'unsigned').map(({ record }) => record)
   if (unsigned.length > 0) await withdrawDrafts(session, unsigned, reason)
-  const [read] = await sendDrafts(session, [draft])
+  const [read] = await sendDrafts(session, [draft]).catch(withAdviceOnSeats)
   return { ...read!, number, stage: 'unsigned' }
+}
+
+function withAdviceOnSeats(error: unknown): never {
+  if (!isFailure(error, 'unknown-registrar', 'draft-invalid') || !/registrar|trustee/.test(error.message))
+    throw error
+  const advice = 'If an officer has left, the registrars name a successor: psephos change successor --help'
+  throw new OfficeError(error.code, `${error.message}. ${advice}`, error)
 }
 
 /** Plans a registrar's act. Signing and opening need the motion's `roll`. A published wording never changes. */
@@ -174,14 +182,15 @@ export function requestsFor(
 ): Readonly<Record<'signed' | 'unsigned', readonly ChangeRequest[]>> {
   const own = registrarIndex(record, { publicKey: registrar })
   // Ignore long-lived requests, because a third registrar could complete them much later.
-  const open = openRequests(record, time).filter(
-    ({ request }) =>
+  const open = waitingRequests([record], time).filter(
+    ({ request, whole }) =>
       request.change.kind === kind &&
+      (whole?.elections ?? 1) === 1 &&
       (kind === 'cancel' || request.expiresAt <= time + 2 * MOTION_REQUEST_MS),
   )
   return {
-    signed: open.filter((one) => supportersOf(one).includes(own)).map(({ request }) => request),
-    unsigned: open.filter(({ signers }) => !signers.includes(own)).map(({ request }) => request),
+    signed: open.filter((one) => one.signers.includes(own)).map(({ request }) => request),
+    unsigned: open.filter((one) => awaitedBy(one).includes(own)).map(({ request }) => request),
   }
 }
 
@@ -200,8 +209,10 @@ async function requestOnMotion(
   const known = [...unsigned, ...signed].find((one) => one.reason === reason)
   // The expiry is a full minute, so that registrars who press at the same moment make the same request.
   const expiresAt = time - (time % 60_000) + MOTION_REQUEST_MS
-  const request = known ?? { change: { kind }, reason: checkedReason(reason), expiresAt }
-  return (await signRequests(session, [{ record, request }]))[0]!
+  const asked = known
+    ? [outcomeOf({ record, request: known }, time)]
+    : newRequest([{ record, change: { kind } }], checkedReason(reason), expiresAt)
+  return (await signRequests(session, asked))[0]!
 }
 
 function requireSitting({ roster: { record } }: Proceedings): void {

@@ -8,6 +8,7 @@ import {
   type ElectionRecord,
   hasSignedRoll,
   rollChunk,
+  seatOf,
   signTransaction,
   signTransactionBy,
   type Transaction,
@@ -40,9 +41,10 @@ export async function despiteCopies<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   const begunByOthers = async (): Promise<number> => {
-    const { draft, roll, safeguards } = (await client.election(uuid)).record
+    const { record } = await client.election(uuid)
+    const { roll, safeguards } = record
     if (roll !== undefined) return 0
-    const steps = (safeguards?.rollSteps ?? []).filter((_, i) => !equalBytes(draft.registrars[i]!, publicKey))
+    const steps = (safeguards?.rollSteps ?? []).filter((_, i) => i !== seatOf(record, publicKey))
     return steps.reduce((sum, step) => sum + step, 0)
   }
   for (let before = await begunByOthers(); ; ) {

@@ -12,6 +12,7 @@ import {
   isVoterChange,
   madeChanges,
   revocationOf,
+  statusOf,
   type VoterChange,
 } from '../../../core/ledger/index.ts'
 import { requestId, waitingRequests } from '../changes/standing.ts'
@@ -167,8 +168,9 @@ export function isUnusedOn({ record, spares }: ElectionCodes, number: number): b
   return spares.has(number) && issueOf(record, spares.get(number)!) === undefined
 }
 
+/** Whether an election's voters can still change. Those of one on hold cannot, unless it is reopened. */
 export function isLive({ record }: ElectionCodes): boolean {
-  return isBeforeCount(record)
+  return isBeforeCount(record) && statusOf(record) !== 'on-hold'
 }
 
 /** Whether an election lacks a person's change, or lets the person's new letter vote for another. */

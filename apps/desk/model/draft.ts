@@ -20,7 +20,19 @@ import { checkWithoutLetters } from '../../office/drafts/provisions.ts'
 import { faultOfQuestions, repeatedIn, trusteesFault } from '../../office/drafts/return-codes.ts'
 import type { Problem } from '../../office/problem.ts'
 import { nameKey } from '../../office/voters/names.ts'
-import { accessOf, answersOf, type DraftAnswer, type DraftContent, finishedQuestions, groupNames, paperStarts, profileOf, profilesOf, withoutLook, paperAnswer } from '../store/draft.ts'
+import {
+  accessOf,
+  answersOf,
+  type DraftAnswer,
+  type DraftContent,
+  finishedQuestions,
+  groupNames,
+  paperAnswer,
+  paperStarts,
+  profileOf,
+  profilesOf,
+  withoutLook,
+} from '../store/draft.ts'
 
 /** Returns what the clerk must correct before publishing. With `genesis`, also checks the trustees. */
 export function draftProblems(draft: DraftContent, now: number, genesis?: Genesis): readonly Problem[] {

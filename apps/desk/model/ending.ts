@@ -15,7 +15,10 @@ export async function familyAt({ network }: Desk, { uuid }: { readonly uuid: str
 }
 
 /** Returns the id of the poll that is counted and declared with this election or its original, if any. */
-export async function pollOfMember(network: NetworkCache, record: ElectionRecord): Promise<string | undefined> {
+export async function pollOfMember(
+  network: NetworkCache,
+  record: ElectionRecord,
+): Promise<string | undefined> {
   if (record.ending === undefined) return undefined
   const origin = (await originalsOf(network, record)).at(-1) ?? record
   return origin.ending?.electorates === undefined ? undefined : pollIdIn(origin.draft.uuid)

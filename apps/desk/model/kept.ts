@@ -19,7 +19,16 @@ export function recordFiles({ path }: ElectionFolder): { readonly report: string
   return { report: fileIn(path, 'report.html'), archive: fileIn(path, 'election.bel') }
 }
 
-export const KEPT = ['declaration', 'record', 'proofs', 'companion', 'report', 'table', 'roll', 'network'] as const
+export const KEPT = [
+  'declaration',
+  'record',
+  'proofs',
+  'companion',
+  'report',
+  'table',
+  'roll',
+  'network',
+] as const
 export type KeptId = (typeof KEPT)[number]
 
 export interface KeptFile extends ZippedFile {

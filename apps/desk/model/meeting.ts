@@ -3,9 +3,9 @@
  * stay in memory for this one meeting, until the clerk locks them, their time ends or the desk closes.
  */
 
-import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
 import type { Motion, Proceedings } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { readText } from '../../office/files.ts'
 import type { Wording } from '../../office/meeting/drafts.ts'

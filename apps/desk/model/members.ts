@@ -4,7 +4,19 @@ import * as z from 'zod'
 import { type CertifiedElection, type ElectionWithCeremony, readSeries } from '../../../client/index.ts'
 import { concatAll, equalBytes, present, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { closingOf, companionOf, type ElectionRecord, type ElectionStatus, isRoster, isSeriesId, isVoid, memberUuid, seriesIdIn, statusOf, registrarsOf } from '../../../core/ledger/index.ts'
+import {
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  type ElectionStatus,
+  isRoster,
+  isSeriesId,
+  isVoid,
+  memberUuid,
+  registrarsOf,
+  seriesIdIn,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { type CertifiedPapers, papersIn } from '../../office/series/papers.ts'
 import type { ElectionFolder } from '../store/election.ts'

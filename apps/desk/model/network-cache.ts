@@ -2,7 +2,7 @@
  * Reads certified answers from the network and caches them for the desk's pages. If the network does not
  * respond, the cache returns the last answer that it received. The connection stays open while the desk runs.
  */
-import { electionsOf } from '../../office/changes/scope.ts'
+
 import { setTimeout as wait } from 'node:timers/promises'
 import {
   type CertifiedElection,
@@ -19,8 +19,9 @@ import {
   validatorPages,
 } from '../../../client/index.ts'
 import { type Refusal, reasonOf, toHex } from '../../../core/base/index.ts'
-import { type ElectionSummary, type Genesis, type ElectionRecord } from '../../../core/ledger/index.ts'
+import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
+import { electionsOf } from '../../office/changes/scope.ts'
 import { foundersOf } from '../../office/names.ts'
 import { type Connection, genesisPeers, openClient, withClient } from '../../office/network.ts'
 import type { Reporter } from '../../office/reporter.ts'

@@ -3,17 +3,17 @@
  * crash, the desk therefore knows that the draft might already have been published.
  */
 
-import { LEAST_BALLOTS, RELEASE_WITHIN } from '../limits.ts'
-import { applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { asResult } from '../../../client/index.ts'
-import { toHex, utf8, present } from '../../../core/base/index.ts'
+import { present, toHex, utf8 } from '../../../core/base/index.ts'
+import { applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { type PublicationPlan, planPublication } from '../../office/drafts/plan.ts'
 import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
 import { isFailure } from '../../office/error.ts'
 import type { Session } from '../../office/offices.ts'
 import type { Approved } from '../../office/plan.ts'
 import { readStructured } from '../../office/reading/structured.ts'
-import { accessOf, type DraftContent, papersFile, paperAnswer } from '../store/draft.ts'
+import { LEAST_BALLOTS, RELEASE_WITHIN } from '../limits.ts'
+import { accessOf, type DraftContent, paperAnswer, papersFile } from '../store/draft.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import type { Desk } from './desk.ts'
 import { lacksEligible } from './draft.ts'
@@ -49,7 +49,8 @@ export async function planDraft(
     draft = { ...draft, eligible: { people: listed.length, weight } }
   }
   const context = { ...(await planContext(desk, draft, folder.path)), listed }
-  if (applies('endings', context.version ?? NEWEST_VERSION) && !journal.isPublishing) draft = withEnding(draft)
+  if (applies('endings', context.version ?? NEWEST_VERSION) && !journal.isPublishing)
+    draft = withEnding(draft)
   const file = draft.paperHeads
     ? papersFile(draft)
     : { ...draft, ...(draft.electorates && { uuid: undefined }) }

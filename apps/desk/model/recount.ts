@@ -1,5 +1,5 @@
 /** Fetches and recounts public records, and stores them with their reports. */
-import { declarationPage } from '../../office/report/declaration.ts'
+
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
@@ -9,6 +9,7 @@ import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 import type { Connection } from '../../office/network.ts'
 import { wholeSeries } from '../../office/records/series.ts'
 import { keepRecord, seriesReport } from '../../office/report/certified.ts'
+import { declarationPage } from '../../office/report/declaration.ts'
 import type { Reporter } from '../../office/reporter.ts'
 import { afterwardsFile, isCurrent, stateOf } from '../store/afterwards.ts'
 import type { ElectionFolder } from '../store/election.ts'

@@ -3,18 +3,23 @@
  * registrar).
  */
 
-import { vacanciesOf } from '../../office/ending/succession.ts'
-import { decisionsOf, hasOpenTie, pollOfMember } from './ending.ts'
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
-import { companionOf, isUpcoming, isVoid, seriesIdIn, type WithCompanion, provisionsOf } from '../../../core/ledger/index.ts'
+import {
+  companionOf,
+  isUpcoming,
+  isVoid,
+  provisionsOf,
+  seriesIdIn,
+  type WithCompanion,
+} from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { isYes } from '../../office/drafts/provisions.ts'
+import { vacanciesOf } from '../../office/ending/succession.ts'
 import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { canShowTimesIn, machineTimeZone } from '../../office/local-time.ts'
 import { readTime } from '../../office/reading/times.ts'
-import { isPutAway, isRecounted, placesLeft, afterwardsFile } from '../store/afterwards.ts'
+import { afterwardsFile, isPutAway, isRecounted, placesLeft } from '../store/afterwards.ts'
 import { attendanceUntil } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
 import { accessOf, paperAnswer } from '../store/draft.ts'
@@ -25,6 +30,7 @@ import { mailsSent } from '../store/mail.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
 import { draftProblems } from './draft.ts'
+import { decisionsOf, hasOpenTie, pollOfMember } from './ending.ts'
 import { readFollowUps } from './follow-ups.ts'
 import { publishedPoll, sentGroups } from './groups.ts'
 import { ownRecord, type Published, recordsOf, resolveElection, singleMember } from './members.ts'

@@ -11,6 +11,7 @@ export const DRAFT: Omit<DraftContent, 'questions'> & { readonly questions: read
   opensAt: '2027-05-03 08:00',
   closesAt: '2027-05-14 18:00',
   timeZone: 'Europe/Athens',
+  paper: false,
 }
 
 /** All days count from this moment, so that they fit together in a run that passes midnight. */
@@ -29,6 +30,7 @@ export const WRITTEN: Readonly<Record<string, string>> & { readonly name: string
   'closes-date': dayIn(30),
   'closes-time': '18:00',
   zone: 'Europe/Athens',
+  paper: 'no',
 }
 
 /** Returns the fields of a page's forms with their prefilled values. */

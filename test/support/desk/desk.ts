@@ -46,7 +46,7 @@ export interface Reply {
 }
 
 /** Pages that are no part of the desk: letters and reports to print, and the voters' page. */
-const DOCUMENTS = /^(?:practice\/)?(?:letters-file|kept|vote|trial-letter)\b/
+const DOCUMENTS = /^(?:practice\/)?(?:letters-file|declaration-file|kept|vote|trial-letter)\b/
 
 /** A simulated browser without scripts. */
 export interface Browser {

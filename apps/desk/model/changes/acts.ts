@@ -1,7 +1,15 @@
 /** Says which changes a clerk can ask for now. */
 
 import { equalBytes } from '../../../../core/base/index.ts'
-import { closingOf, type ElectionRecord, faultOfChange, isRoster, provisionsOf, statusOf, awaitsCount, administratorOf } from '../../../../core/ledger/index.ts'
+import {
+  administratorOf,
+  awaitsCount,
+  closingOf,
+  type ElectionRecord,
+  faultOfChange,
+  isRoster,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
 import { registrarIndex } from '../../../office/changes/requests.ts'
 import {
   affectedBy,
@@ -63,7 +71,9 @@ export function subjectsOf(act: Act, scope: Scope, situation: Situation): readon
     if (awaitsCount(record) !== (act === 'reopen' || act === 'count')) return false
     if (kind === 'close') return faultOfChange(record, { kind }, now) === undefined
     const { from, to } = closingRange(act, [record], now)
-    return provisionsOf(record).closing !== undefined && from < to && !live.some(({ ending }) => ending?.totals)
+    return (
+      provisionsOf(record).closing !== undefined && from < to && !live.some(({ ending }) => ending?.totals)
+    )
   }
   return signable.some(allows) ? signable : []
 }

@@ -1,5 +1,13 @@
 /** A corrected copy begins without strikes. The clerk decides whether those of its original still hold. */
-import { companionOf, type ElectionRecord, hasCountBegun, isSeriesId, takesStrikes, applies, undecidedStrikes } from '../../../../core/ledger/index.ts'
+import {
+  applies,
+  companionOf,
+  type ElectionRecord,
+  hasCountBegun,
+  isSeriesId,
+  takesStrikes,
+  undecidedStrikes,
+} from '../../../../core/ledger/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'

@@ -14,7 +14,9 @@ import { waitingIn } from './ticks.ts'
 
 /** Returns the voters who are ticked off here, and whose strike this desk cannot be sure of. */
 export function doubtfulIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
-  return waitingIn({ waiting: [...file.waiting, ...(mayLackStrikes(recordsOf(election), file.sent.length) ? file.sent : [])] })
+  return waitingIn({
+    waiting: [...file.waiting, ...(mayLackStrikes(recordsOf(election), file.sent.length) ? file.sent : [])],
+  })
 }
 
 /** Returns the doubtful voters who are not struck off. Other registrars may have struck them off. */

@@ -2,8 +2,18 @@
  * Says how far striking off has come, for the task list and the page of paper voters. The network certifies
  * only counters, and not who has named whom, so this desk's own ticks decide whose turn it is.
  */
+
+import {
+  applies,
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  isCopy,
+  isVoid,
+  takesStrikes,
+  undecidedStrikes,
+} from '../../../../core/ledger/index.ts'
 import { requestDeadline, requestsOf } from '../../../office/requests/requests.ts'
-import { closingOf, companionOf, type ElectionRecord, isVoid, takesStrikes, undecidedStrikes, applies, isCopy } from '../../../../core/ledger/index.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { paperFileOf } from '../../store/paper.ts'
@@ -21,7 +31,14 @@ import { waitingIn } from './ticks.ts'
  * - `awaits-others`: this registrar has signed, and passes the file on.
  * - `lacking`: the clerk ticks off or imports the voters whom others had struck off before a correction.
  */
-export type PaperStep = 'uncopied' | 'unsent' | 'lapsed' | 'unclear' | 'awaits-me' | 'awaits-others' | 'lacking'
+export type PaperStep =
+  | 'uncopied'
+  | 'unsent'
+  | 'lapsed'
+  | 'unclear'
+  | 'awaits-me'
+  | 'awaits-others'
+  | 'lacking'
 
 export interface PaperStatus {
   /** Undefined if nothing is outstanding. After the closing, only `uncopied` and `unclear` remain. */
@@ -77,7 +94,9 @@ export async function paperStatus(
     atRisk:
       Math.max(uncopied, lacking, lapsed, undecided, isAwaited ? waiting : waiting + undecided) ||
       file.unclear.length,
-    deadline: requestsOf(open, 0).find(({ kind }) => kind === 'strikes')?.deadline ?? requestDeadline('strikes', open),
+    deadline:
+      requestsOf(open, 0).find(({ kind }) => kind === 'strikes')?.deadline ??
+      requestDeadline('strikes', open),
   }
 }
 

@@ -1,14 +1,21 @@
 /** Strikes off the voters who are ticked off at this desk. An interrupted run can be repeated. */
 
-import { unfinishedIn } from './late.ts'
-import { type PaperVoter } from '../../../office/voters/paper-voters.ts'
-import { OfficeError } from '../../../office/error.ts'
 import { reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, takesStrikes, provisionsOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, provisionsOf, takesStrikes } from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../../office/error.ts'
 import type { Session } from '../../../office/offices.ts'
 import type { Approved } from '../../../office/plan.ts'
-import { isDraftOfCopy, planStrikes, requireAllStruck, type StrikePlan, signStrikes, planStrikeRetraction, type Struck } from '../../../office/voters/strike.ts'
+import type { PaperVoter } from '../../../office/voters/paper-voters.ts'
+import {
+  isDraftOfCopy,
+  planStrikeRetraction,
+  planStrikes,
+  requireAllStruck,
+  type StrikePlan,
+  type Struck,
+  signStrikes,
+} from '../../../office/voters/strike.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type Members, originalsOf, recordsOf } from '../members.ts'
@@ -16,8 +23,9 @@ import type { DeskElection } from '../situation.ts'
 import { boxesOf } from './boxes.ts'
 import { uncheckedAmong } from './checked.ts'
 import { answered, copiesAmong, uncopiedVoters, undecidedIn } from './copies.ts'
+import { unfinishedIn } from './late.ts'
 import { paperPeopleOf } from './people.ts'
-import { struckOff, ticked, waitingIn, unsigned } from './ticks.ts'
+import { struckOff, ticked, unsigned, waitingIn } from './ticks.ts'
 
 export interface TicksPlan extends StrikePlan {
   readonly ticks: readonly KnownVoter[]
@@ -67,8 +75,14 @@ function paperVoterOf(tick: KnownVoter, isUnconfirmed = false): PaperVoter {
 }
 
 /** Plans to take back this registrar's signature under one voter's strike. */
-export async function planUnstriking(desk: Desk, election: DeskElection, voter: KnownVoter): Promise<StrikePlan> {
-  return planStrikeRetraction(await desk.network!.connection(), await boxesOf(election), [paperVoterOf(voter)])
+export async function planUnstriking(
+  desk: Desk,
+  election: DeskElection,
+  voter: KnownVoter,
+): Promise<StrikePlan> {
+  return planStrikeRetraction(await desk.network!.connection(), await boxesOf(election), [
+    paperVoterOf(voter),
+  ])
 }
 
 /** Signs the retraction, and forgets the voter's tick. Fails if the strike was made first. */

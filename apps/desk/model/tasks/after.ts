@@ -1,10 +1,27 @@
 /** The tasks after the vote. */
 
-import { declare, hasTooFewBallots, lacksDeclaration, print, provisional, release } from './ending.ts'
 import { type ElectionWithCeremony, missingForTickets, missingNames } from '../../../../client/index.ts'
-import { agreedTotals, allTrustees, awaitsValidators, closingOf, type ElectionRecord, hasCountBegun, hasResult, isRoster, isVoid, missingDecryptions, statusOf, votersOnPaper, applies, awaitsCount, lacksTotals, provisionsOf } from '../../../../core/ledger/index.ts'
+import {
+  agreedTotals,
+  allTrustees,
+  applies,
+  awaitsCount,
+  awaitsValidators,
+  closingOf,
+  type ElectionRecord,
+  hasCountBegun,
+  hasResult,
+  isRoster,
+  isVoid,
+  lacksTotals,
+  missingDecryptions,
+  provisionsOf,
+  statusOf,
+  votersOnPaper,
+} from '../../../../core/ledger/index.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { recordsOf } from '../members.ts'
+import { declare, hasTooFewBallots, lacksDeclaration, print, provisional, release } from './ending.ts'
 import {
   blocked,
   done,
@@ -25,7 +42,11 @@ export function areTotalsDue(record: ElectionRecord, { files }: Situation): bool
   // Count only the voters whom enough registrars have struck off, and the voters who are ticked off at this
   // desk. One registrar's claim alone must not make the result look incomplete at other desks.
   const hasOwnVoters = (files.paper?.waiting ?? 0) + (files.paper?.sent ?? 0) > 0
-  return provisionsOf(record).paper === true || votersOnPaper(record) > 0 || (record.paper !== undefined && hasOwnVoters)
+  return (
+    provisionsOf(record).paper === true ||
+    votersOnPaper(record) > 0 ||
+    (record.paper !== undefined && hasOwnVoters)
+  )
 }
 
 /** The task of reporting the totals of the paper ballots. It exists if the draft or a registrar speaks of any. */
@@ -42,7 +63,10 @@ const totals: Rule = (situation) => {
   const missing = due.filter((one) => !agreedTotals(one) && statusOf(one) !== 'declared')
   if (missing.some(hasCountBegun)) return todo('totals')
   if (missing.length === 0) return done('totals')
-  return blocked('totals', missing.every(({ ending }) => ending?.awaits === 'voting') ? 'others-vote' : 'not-closed')
+  return blocked(
+    'totals',
+    missing.every(({ ending }) => ending?.awaits === 'voting') ? 'others-vote' : 'not-closed',
+  )
 }
 
 const result: Rule = (situation) => {
@@ -51,7 +75,8 @@ const result: Rule = (situation) => {
   const { record } = slowest
   if (isRoster(record)) return undefined
   if (hasResult(record)) {
-    if (applies('endings', record) && statusOf(record) !== 'declared') return blocked('result', 'not-declared')
+    if (applies('endings', record) && statusOf(record) !== 'declared')
+      return blocked('result', 'not-declared')
     // An older result stays in reach while it lacks its paper totals.
     return files.isRecounted ? done('result') : { ...todo('result'), isOptional: lacksTotals(record) }
   }
@@ -86,7 +111,8 @@ const putAway: Rule = (situation) => {
   // `CONTEST_MS` after voting closes.
   if (now < closingOf(record) + CONTEST_MS) {
     if (!hasResult(record)) return blocked('put-away', 'no-result')
-    if (recordsOf(situation).some((one) => !isVoid(one) && lacksTotals(one))) return blocked('put-away', 'no-totals')
+    if (recordsOf(situation).some((one) => !isVoid(one) && lacksTotals(one)))
+      return blocked('put-away', 'no-totals')
     if (lacksDeclaration(situation)) return blocked('put-away', 'not-declared')
   }
   return files.isPutAway === true ? done('put-away') : todo('put-away')
@@ -98,4 +124,13 @@ const attendance: Rule = ({ files, now }) => {
   return now >= Date.parse(files.attendance) ? todo('attendance') : { id: 'attendance', state: 'awaited' }
 }
 
-export const AFTER: readonly Rule[] = [totals, release, provisional, declare, print, result, putAway, attendance]
+export const AFTER: readonly Rule[] = [
+  totals,
+  release,
+  provisional,
+  declare,
+  print,
+  result,
+  putAway,
+  attendance,
+]

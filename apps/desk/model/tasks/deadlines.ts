@@ -1,8 +1,9 @@
 /** The deadlines of tasks. Those of signatures come from the model of requests. */
-import { reopeningUntil } from './during.ts'
+
 import { closingOf, type ElectionRecord, isVoid, openingOf } from '../../../../core/ledger/index.ts'
 import { requestDeadline } from '../../../office/requests/requests.ts'
 import { recordsOf } from '../members.ts'
+import { reopeningUntil } from './during.ts'
 import { enrolledIn } from './enrolment.ts'
 import type { Situation, Task } from './task.ts'
 

@@ -1,9 +1,21 @@
 /** The tasks while people vote. */
-import { hasTooFewBallots } from './ending.ts'
-import { hasCountBegun, isDraft, isUnderWay, isVoid, statusOf, takesBallots, awaitsCount, closingOf, type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
+
+import {
+  awaitsCount,
+  closingOf,
+  type ElectionRecord,
+  hasCountBegun,
+  isDraft,
+  isUnderWay,
+  isVoid,
+  provisionsOf,
+  statusOf,
+  takesBallots,
+} from '../../../../core/ledger/index.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits, isReturnKeyDue } from './digits.ts'
+import { hasTooFewBallots } from './ending.ts'
 import { blocked, done, isRegistrar, type Rule, requestsIn, todo, waiting } from './task.ts'
 
 const voting: Rule = (situation) => {
@@ -49,7 +61,8 @@ const paper: Rule = (situation) => {
   if (step === undefined) {
     if (files.allowsPaper === false) return undefined
     // After the closing, the next step is the count, unless the clerk has further voters to tick off.
-    if (!files.allowsPaper || statusOf(slowest!.record) === 'closed') return { ...todo('paper'), isOptional: true }
+    if (!files.allowsPaper || statusOf(slowest!.record) === 'closed')
+      return { ...todo('paper'), isOptional: true }
     return records.some(isUnderWay) ? todo('paper') : { id: 'paper', state: 'awaited' }
   }
   const [request] = requestsIn(situation, 'strikes')

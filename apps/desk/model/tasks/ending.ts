@@ -94,7 +94,9 @@ export const print: Rule = (situation) => {
 /** Whether work waits for a seat. Only a later motion or a copy needs an administrator or a new trustee. */
 function isNeeded({ office, records }: VacantSeat): boolean {
   return records.some((one) =>
-    office === 'registrar' ? !isVoid(one) : !isVoid(one) && (isRoster(one) || (isDraft(one) && office !== 'trustee')),
+    office === 'registrar'
+      ? !isVoid(one)
+      : !isVoid(one) && (isRoster(one) || (isDraft(one) && office !== 'trustee')),
   )
 }
 

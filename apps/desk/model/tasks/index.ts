@@ -4,15 +4,24 @@
  * desk, even after an interruption.
  */
 
-import { successor } from './ending.ts'
 import { isRoster, isVoid } from '../../../../core/ledger/index.ts'
 import { AFTER } from './after.ts'
 import { BEFORE } from './before.ts'
 import { deadlineOf } from './deadlines.ts'
 import { DURING } from './during.ts'
+import { successor } from './ending.ts'
 import { MAIL_BEFORE, MAIL_DURING } from './mail.ts'
 import { requestTasks } from './requests.ts'
-import { blocked, type Rule, requestsIn, type Situation, signing, type Task, todo, type TaskId } from './task.ts'
+import {
+  blocked,
+  type Rule,
+  requestsIn,
+  type Situation,
+  signing,
+  type Task,
+  type TaskId,
+  todo,
+} from './task.ts'
 
 export {
   foreignRolls,
@@ -62,10 +71,7 @@ export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(
     return open.filter((task) => followUps.includes(task) || AFTER_THE_END.includes(task.id))
   const timeOf = (task: Task): number => deadlineOf(task, situation)?.at ?? 0
   const urgent = open
-    .filter(
-      ({ id }) =>
-        URGENT.includes(id) || (id === 'paper' && situation.files.paper?.step),
-    )
+    .filter(({ id }) => URGENT.includes(id) || (id === 'paper' && situation.files.paper?.step))
     .sort((a, b) => timeOf(a) - timeOf(b))
   const others = open.filter((task) => !urgent.includes(task) && !followUps.includes(task))
   // The result is incomplete until the totals are signed, so no later step leads.

@@ -3,12 +3,12 @@
  * situation.
  */
 
-import { type VacantSeat } from '../../../office/ending/succession.ts'
-import { type Family } from '../../../office/changes/scope.ts'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { type ElectionRecord, seatOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { Family } from '../../../office/changes/scope.ts'
+import type { VacantSeat } from '../../../office/ending/succession.ts'
 import {
   awaits,
   type RequestKind,

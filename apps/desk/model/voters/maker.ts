@@ -1,5 +1,5 @@
 /** Says which registrar makes an election's voting codes, so that all desks agree. */
-import { provisionsOf, printerOf, presentDraft } from '../../../../core/ledger/index.ts'
+import { presentDraft, printerOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Situation } from '../tasks/task.ts'
 
 /**

@@ -2,7 +2,14 @@
 
 import { withdrawnName } from '../../../../client/changes/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import { type ElectionRecord, membershipOf, statusOf, withdrawalsOf, applies, administratorOf } from '../../../../core/ledger/index.ts'
+import {
+  administratorOf,
+  applies,
+  type ElectionRecord,
+  membershipOf,
+  statusOf,
+  withdrawalsOf,
+} from '../../../../core/ledger/index.ts'
 import { electoratesWith } from '../../../office/changes/scope.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/drafts/copy.ts'
 import type { Html } from '../../../office/html.ts'
@@ -86,7 +93,10 @@ export async function copyHtml(
       withdrawn.map((name) => paragraph(lineHtml(t.copyWithdrawn({ name })))),
     letters,
     mayCopy &&
-      electionForm('copy', uuid, [begun ? hidden('copy', begun) : newId('copy'), actions(button(statusOf(record) === 'failed' ? request.texts.ending.again : t.copy))]),
+      electionForm('copy', uuid, [
+        begun ? hidden('copy', begun) : newId('copy'),
+        actions(button(statusOf(record) === 'failed' ? request.texts.ending.again : t.copy)),
+      ]),
     !situation.files.hasDraft && draftLinks(request.texts, uuid, record),
     situation.files.hasDraft && [
       letters && !hasDigits(situation) && paragraph(t.againStory),

@@ -1,18 +1,23 @@
 /** The requests that lack signatures, and the page on which a registrar signs one or retracts. */
 
-import { problemHtml } from '../frame/problem.ts'
-import { isFailure } from '../../../office/error.ts'
-import { familyAt } from '../../model/ending.ts'
 import { type ChangeWords, changeText } from '../../../../client/changes/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
-import { isVoterChange, registrarsOf, isPlanChange } from '../../../../core/ledger/index.ts'
-import { planCosigning, planRetraction, type AnyPlan } from '../../../office/changes/plan.ts'
+import { isPlanChange, isVoterChange, registrarsOf } from '../../../../core/ledger/index.ts'
+import { type AnyPlan, planCosigning, planRetraction } from '../../../office/changes/plan.ts'
 import { registrarIndex } from '../../../office/changes/requests.ts'
 import type { Family } from '../../../office/changes/scope.ts'
-import { awaitedBy, type AnyStatus, dormantRequests, lapsesAt, requestId, waitingRequests, idOf, waitingActs } from '../../../office/changes/standing.ts'
+import {
+  type AnyStatus,
+  awaitedBy,
+  dormantRequests,
+  idOf,
+  lapsesAt,
+  waitingActs,
+} from '../../../office/changes/standing.ts'
+import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/report/custody.ts'
-import { scopeAt } from '../../model/changes/acts.ts'
+import { familyAt } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { votersHomeOf } from '../../model/spares.ts'
 import type { Situation } from '../../model/tasks/task.ts'
@@ -21,12 +26,18 @@ import type { Form } from '../forms.ts'
 import { details, linkButton, paragraph, remark, sheet, subheading } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { problemHtml } from '../frame/problem.ts'
 import { toMeeting } from '../meeting/entries.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { changeSigningPage } from './signing.ts'
 
 /** The acts whose figures only a page of their own can show. */
-const PAGE_OF_ACT = { totals: 'totals', release: 'release', declare: 'declare', succeed: 'successor' } as const
+const PAGE_OF_ACT = {
+  totals: 'totals',
+  release: 'release',
+  declare: 'declare',
+  succeed: 'successor',
+} as const
 
 export const requestPage: Page = electionPage({
   path: 'request',
@@ -97,7 +108,11 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const { record, request: asked } = signings[0]!
   const { change } = asked
   if (does === 'sign' && !isPlanChange(change))
-    return { goTo: linkTo(PAGE_OF_ACT[change.kind], { election: change.kind === 'totals' ? record.draft.uuid : uuid }) }
+    return {
+      goTo: linkTo(PAGE_OF_ACT[change.kind], {
+        election: change.kind === 'totals' ? record.draft.uuid : uuid,
+      }),
+    }
   // Only the page for spare codes can show which person a request is about.
   if (does === 'sign' && isVoterChange(change))
     return { goTo: linkTo('spares', { election: await votersHomeOf(request, record), request: id }) }
@@ -106,7 +121,9 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   if (meeting) return meeting
   let plan: AnyPlan
   try {
-    plan = (does === 'sign' ? planCosigning : planRetraction)(family.all, id, { publicKey: situation.registrar! })
+    plan = (does === 'sign' ? planCosigning : planRetraction)(family.all, id, {
+      publicKey: situation.registrar!,
+    })
   } catch (error) {
     if (isFailure(error, 'change-invalid')) return { ...common, body: problemHtml(texts, error) }
     throw error

@@ -10,11 +10,20 @@ import type { Html } from '../../../office/html.ts'
 import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
 import { suggestedFor } from '../../model/draft-editing.ts'
 import { surroundingsOf } from '../../model/surroundings.ts'
-import { type DraftContent, storedNumber, textIn, paperAnswer } from '../../store/draft.ts'
+import { type DraftContent, paperAnswer, storedNumber, textIn } from '../../store/draft.ts'
 import { heldKey } from '../../store/keys.ts'
 import type { Form } from '../forms.ts'
 import { block, type Content, heading, list, paragraph, remark } from '../frame/components.ts'
-import { COUNT, checkbox, errorAt, field, foldedFields, type Select, selectField, choices } from '../frame/fields.ts'
+import {
+  COUNT,
+  checkbox,
+  choices,
+  errorAt,
+  field,
+  foldedFields,
+  type Select,
+  selectField,
+} from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import type { PageRequest } from '../page.ts'

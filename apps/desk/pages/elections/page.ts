@@ -2,7 +2,19 @@
 
 import { fromHex } from '../../../../core/base/index.ts'
 import { checkedExchangesAmong } from '../../../../core/election/internal.ts'
-import { type ElectionSummary, isBeforeCount, isSeriesId, isUpcoming, pollIdIn, seriesIdIn, statusOf, takesBallots, awaitsCount, memberUuid, membershipOf, isMotion } from '../../../../core/ledger/index.ts'
+import {
+  awaitsCount,
+  type ElectionSummary,
+  isBeforeCount,
+  isMotion,
+  isSeriesId,
+  isUpcoming,
+  membershipOf,
+  memberUuid,
+  pollIdIn,
+  seriesIdIn,
+  takesBallots,
+} from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { nameOf } from '../../../office/names.ts'
 import { requestsOf } from '../../../office/requests/requests.ts'
@@ -111,7 +123,10 @@ async function requestReminders(request: PageRequest, all: readonly Listed[]): P
   const lines = (await busyElections(request, all)).map(async (election) => {
     const { uuid, name, situation } = election
     const task = dueTasks(situation).find(
-      (one) => one.request || ['successor', 'too-few'].includes(one.id) || (one.id === 'paper' && situation.files.paper?.step),
+      (one) =>
+        one.request ||
+        ['successor', 'too-few'].includes(one.id) ||
+        (one.id === 'paper' && situation.files.paper?.step),
     )
     if (task === undefined) return []
     const subject = (await subjectOf(request, election, task)) ?? t.tasks[task.id]

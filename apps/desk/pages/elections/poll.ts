@@ -4,7 +4,18 @@
  */
 
 import { groupBy } from '../../../../core/base/index.ts'
-import { closingOf, type ElectionRecord, type ElectionStatus, type ElectionSummary, hasResult, isUpcoming, isVoid, pollIdIn, statusOf, takesBallots, awaitsCount } from '../../../../core/ledger/index.ts'
+import {
+  awaitsCount,
+  closingOf,
+  type ElectionRecord,
+  type ElectionStatus,
+  type ElectionSummary,
+  hasResult,
+  isUpcoming,
+  pollIdIn,
+  statusOf,
+  takesBallots,
+} from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import type { Listed } from '../../model/network-cache.ts'

@@ -1,7 +1,17 @@
 /** Draws the terms of a draft or a published election: its ballot, times and powers, and a copy's differences. */
 
 import { readDescription } from '../../../../client/index.ts'
-import { closingOf, companionOf, type ElectionRecord, isRoster, lacksCompanion, pollIdIn, provisionsOf, type WithCompanion, releaseMsOf } from '../../../../core/ledger/index.ts'
+import {
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  isRoster,
+  lacksCompanion,
+  pollIdIn,
+  provisionsOf,
+  releaseMsOf,
+  type WithCompanion,
+} from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import {
   type Difference,

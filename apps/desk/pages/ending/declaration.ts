@@ -18,7 +18,11 @@ export const declarationFilePage: Page = electionPage({
   show: async (request, election) => {
     const { texts, network, query } = request
     if (declaredAt(familyIn(election.situation).all) === 0) return unknownElection(request)
-    const text = await declarationFile(await declarationId(network!, election), await network!.connection(), texts.tag)
+    const text = await declarationFile(
+      await declarationId(network!, election),
+      await network!.connection(),
+      texts.tag,
+    )
     return query.save === undefined ? printable(text) : savedFile('declaration.html', text)
   },
 })

@@ -19,7 +19,17 @@ import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, type Content, details, facts, lead, link, paragraph, subheading, stack, heading } from '../frame/components.ts'
+import {
+  actions,
+  type Content,
+  details,
+  facts,
+  heading,
+  lead,
+  link,
+  paragraph,
+  stack,
+} from '../frame/components.ts'
 import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
 import { problemHtml } from '../frame/problem.ts'
 import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
@@ -31,7 +41,12 @@ import { askedFor, signedHtml, signingAt } from './parts.ts'
 /** Maximum number of verdicts that the signing page shows unfolded. */
 const VERDICTS_MAX = 4
 
-export const declarePage: Page = electionPage({ path: 'declare', show: answer, submit: answer, readsAnew: true })
+export const declarePage: Page = electionPage({
+  path: 'declare',
+  show: answer,
+  submit: answer,
+  readsAnew: true,
+})
 
 /** A plan with the results that it declares, and the fields from which the page plans it again. */
 interface Declaring {
@@ -53,7 +68,8 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const family = await familyAt(request, election)
   const { registrar: publicKey } = situation
   const due = requestsOf(family.all, now).filter(({ kind }) => kind === 'declare')
-  if (due.length === 0 && declaredAt(family.all) > 0) return { goTo: linkTo('declaration', { election: uuid }) }
+  if (due.length === 0 && declaredAt(family.all) > 0)
+    return { goTo: linkTo('declaration', { election: uuid }) }
   const { obstacle } = tasksOf(situation).find(({ id }) => id.startsWith('declare')) ?? {}
   if (due.length === 0 || (family.isPoll && obstacle))
     return { title, body: paragraph(texts.elections.obstacles[obstacle ?? 'no-result']) }
@@ -62,12 +78,14 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   for (const { record } of due) {
     const after = await afterwardsFile(new ElectionFolder(request.folder, record.draft.uuid)).read()
     const { isNotSound, isNotSoundStory } = texts.afterwards.result
-    if (after.record?.problem !== undefined) return { title, body: [lead(isNotSound), paragraph(isNotSoundStory)] }
+    if (after.record?.problem !== undefined)
+      return { title, body: [lead(isNotSound), paragraph(isNotSoundStory)] }
   }
   const asked = askedFor('declare', family.all, election)
   const isOwn = query.own !== undefined || form?.names.includes('drawn')
   const own = paragraph(link(linkTo('declare', { election: uuid, own: 'yes' }), t.other))
-  if (isOwn || asked.open.length + asked.signed.length === 0) return ownDeclaration(request, election, family, form)
+  if (isOwn || asked.open.length + asked.signed.length === 0)
+    return ownDeclaration(request, election, family, form)
   if (asked.open.length === 0) return { title, body: await signedHtml(request, election, asked) }
   try {
     const plan = planSignature(family, idOf(asked.open[0]![0]!), { publicKey }, { now })
@@ -92,7 +110,11 @@ async function ownDeclaration(
   const fault = typed === '' ? undefined : faultOfReason(typed)
   const reason = fault ? '' : typed
   const planWith = ({ lots }: Drawn): ReturnType<typeof planDeclaration> =>
-    planDeclaration(family, { publicKey: situation.registrar! }, { lots, leavesTies: true, reason: reason || undefined, now })
+    planDeclaration(
+      family,
+      { publicKey: situation.registrar! },
+      { lots, leavesTies: true, reason: reason || undefined, now },
+    )
   let drawn = drawnIn(form)
   let errors: FieldErrors = form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
   try {
@@ -120,7 +142,12 @@ async function ownDeclaration(
   ])
   const hasAnswers = drawn.left.length + Object.keys(drawn.lots).length > 0
   const again = hasAnswers && paragraph(link(linkTo('declare', { election: uuid, own: 'yes' }), t.lot.again))
-  const page = await signing(request, election, { plan, fields, more: [foldedFields(t.addRemark, remark), again] }, form)
+  const page = await signing(
+    request,
+    election,
+    { plan, fields, more: [foldedFields(t.addRemark, remark), again] },
+    form,
+  )
   return 'body' in page ? { ...page, errors: { ...page.errors, ...wrong } } : page
 }
 

@@ -2,7 +2,7 @@
 import * as z from 'zod'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
 import type { Contest, DrawnLots } from '../../../office/ending/declaration.ts'
-import { userText, html, listed } from '../../../office/html.ts'
+import { html, listed, userText } from '../../../office/html.ts'
 import type { Form } from '../forms.ts'
 import { actions, details, heading, paragraph } from '../frame/components.ts'
 import { button, electionForm, hidden, selectField } from '../frame/fields.ts'
@@ -41,7 +41,11 @@ export interface Tie extends OpenTie {
 export function nextTie(contests: readonly Contest[], { left }: Drawn): Tie | undefined {
   return contests
     .flatMap((contest) =>
-      contest.ties.map((tie) => ({ ...tie, contest, key: [contest.election, tie.question, ...tie.answers].join() })),
+      contest.ties.map((tie) => ({
+        ...tie,
+        contest,
+        key: [contest.election, tie.question, ...tie.answers].join(),
+      })),
     )
     .find(({ key }) => !left.includes(key))
 }
@@ -61,7 +65,13 @@ export function withAnswer(drawn: Drawn, tie: Tie, form: Form): Drawn | undefine
   return { ...drawn, lots: { ...drawn.lots, [election]: withLot(lots, { question: tie.question, order }) } }
 }
 
-export function lotScreen({ texts }: PageRequest, uuid: string, tie: Tie, drawn: Drawn, errors: FieldErrors): Screen {
+export function lotScreen(
+  { texts }: PageRequest,
+  uuid: string,
+  tie: Tie,
+  drawn: Drawn,
+  errors: FieldErrors,
+): Screen {
   const t = texts.ending.lot
   const { draft } = tie.contest.records[0]!
   const options = [
@@ -71,7 +81,9 @@ export function lotScreen({ texts }: PageRequest, uuid: string, tie: Tie, drawn:
   const fields = [
     hidden('drawn', JSON.stringify(drawn)),
     hidden('tie', tie.key),
-    placesOf(tie).map((name, i) => selectField({ name, label: t.place({ number: i + 1 }), chosen: '', options }, errors)),
+    placesOf(tie).map((name, i) =>
+      selectField({ name, label: t.place({ number: i + 1 }), chosen: '', options }, errors),
+    ),
     actions(button(texts.continue, 'lot')),
     details(t.none, [paragraph(t.noneStory), actions(button(t.leave, 'leave', 'secondary'))]),
   ]

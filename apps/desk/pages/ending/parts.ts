@@ -1,8 +1,9 @@
 /** The parts that the pages of the release, the declaration and a succession share. */
-import { requireInTime, type AnyPlan, signChange } from '../../../office/changes/plan.ts'
-import { type AnyStatus, awaitedBy, idOf, waitingActs } from '../../../office/changes/standing.ts'
+
 import { groupBy } from '../../../../core/base/index.ts'
 import { type ElectionRecord, seatOf, type WholeAct } from '../../../../core/ledger/index.ts'
+import { type AnyPlan, requireInTime, signChange } from '../../../office/changes/plan.ts'
+import { type AnyStatus, awaitedBy, idOf, waitingActs } from '../../../office/changes/standing.ts'
 import { signaturesUnder } from '../../../office/requests/signatures.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { changeWords } from '../changes/parts.ts'
@@ -27,14 +28,23 @@ export function askedFor(
   const parts = waitingActs(records, now).filter(({ request }) => request.change.kind === kind)
   const whole = [...groupBy(parts, idOf).values()].filter((own) => own.length === own[0]!.whole?.elections)
   const having = (seats: (part: AnyStatus) => readonly number[]): Asked['open'] =>
-    whole.filter((own) => own.some((part) => registrar && seats(part).includes(seatOf(part.record, registrar))))
+    whole.filter((own) =>
+      own.some((part) => registrar && seats(part).includes(seatOf(part.record, registrar))),
+    )
   return { signed: having(({ signers }) => signers), open: having(awaitedBy) }
 }
 
 /** Says that the clerk has signed, who must follow, and how to take the signature back. */
-export async function signedHtml(request: PageRequest, election: DeskElection, { signed }: Asked): Promise<Content> {
+export async function signedHtml(
+  request: PageRequest,
+  election: DeskElection,
+  { signed }: Asked,
+): Promise<Content> {
   const words = await changeWords(request.texts, signed[0]![0]!.record)
-  return [lead(request.texts.meeting.waits), signed.map((parts) => requestHtml(request, election, words, parts))]
+  return [
+    lead(request.texts.meeting.waits),
+    signed.map((parts) => requestHtml(request, election, words, parts)),
+  ]
 }
 
 /** Returns the fields that each of these signing pages has. The page at `path` also shows the outcome. */

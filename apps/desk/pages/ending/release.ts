@@ -1,11 +1,19 @@
 /** The page on which registrars compare ballots and voters, and release the count. */
-import { lineHtml } from '../../../office/report/custody.ts'
+
 import { reconciliationView, waitLines } from '../../../../client/changes/index.ts'
 import { reconciliationOf } from '../../../../client/index.ts'
-import { awaitsCount, type ElectionRecord, hasCountBegun, seatOf, undecidedStrikes, isVoid } from '../../../../core/ledger/index.ts'
-import { idOf, obstacleTo } from '../../../office/changes/standing.ts'
+import {
+  awaitsCount,
+  type ElectionRecord,
+  hasCountBegun,
+  isVoid,
+  seatOf,
+  undecidedStrikes,
+} from '../../../../core/ledger/index.ts'
+import { idOf } from '../../../office/changes/standing.ts'
 import { planRelease, readOriginals } from '../../../office/ending/release.ts'
 import { userText } from '../../../office/html.ts'
+import { lineHtml } from '../../../office/report/custody.ts'
 import { planSignature } from '../../../office/requests/cosign.ts'
 import { requestsOf } from '../../../office/requests/requests.ts'
 import { familyAt } from '../../model/ending.ts'
@@ -23,7 +31,12 @@ import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.
 import { lapsedForm } from '../polling/retract.ts'
 import { askedFor, signedHtml, signingAt } from './parts.ts'
 
-export const releasePage: Page = electionPage({ path: 'release', show: answer, submit: answer, readsAnew: true })
+export const releasePage: Page = electionPage({
+  path: 'release',
+  show: answer,
+  submit: answer,
+  readsAnew: true,
+})
 
 async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
   const { texts, network, now } = request

@@ -3,7 +3,7 @@ import { changeText } from '../../../../client/changes/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type SuccessionAct, seatOf } from '../../../../core/ledger/index.ts'
 import { planSuccession, vacanciesOf } from '../../../office/ending/succession.ts'
-import { userText, html } from '../../../office/html.ts'
+import { html, userText } from '../../../office/html.ts'
 import { nameOf } from '../../../office/names.ts'
 import { decisionsOf, familyAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
@@ -49,12 +49,13 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   )
   if (offers.length === 0) return { title, body: paragraph(texts.elections.obstacles['no-successor']) }
   const asked = askedFor('succeed', all, election)
-  const act = asked.open[0]?.[0]!.request.change
+  const act = asked.open[0]?.[0]?.request.change
   const isChoosing = query.own !== undefined
   const wanted = form ? form.text('seat') : !isChoosing && act?.kind === 'succeed' && keyOf(act)
   const isPlain = !form && !isChoosing && offers.length === 1 && asked.signed.length === 0
   const offer = isPlain ? offers[0] : offers.find(({ key }) => key === wanted)
-  const other = offers.length > 1 && paragraph(link(linkTo('successor', { election: uuid, own: 'yes' }), t.other))
+  const other =
+    offers.length > 1 && paragraph(link(linkTo('successor', { election: uuid, own: 'yes' }), t.other))
   if (!offer && !form && !isChoosing && asked.signed.length > 0)
     return { title, body: [await signedHtml(request, election, asked), other] }
   const words = await changeWords(texts, slowest.record)
@@ -65,7 +66,10 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
       text: userText(one.to),
       hint: html`${changeText(one.act, slowest.record.draft, words)}: ${userText(one.from)}`,
     }))
-    const fields = [choices({ name: 'seat', legend: t.who, options }, errors), actions(button(texts.continue))]
+    const fields = [
+      choices({ name: 'seat', legend: t.who, options }, errors),
+      actions(button(texts.continue)),
+    ]
     return { title, errors, body: electionForm('successor', uuid, fields) }
   }
   const plan = planSuccession(all, offer.act, decisions, { publicKey }, { now })

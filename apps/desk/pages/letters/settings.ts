@@ -1,6 +1,5 @@
 /** The form for the details that all letters share. */
 
-import { hasNoPaper } from '../../model/paper/strike.ts'
 import { parsePageAddress } from '../../../../client/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
 import { type Html, html } from '../../../office/html.ts'
@@ -12,6 +11,7 @@ import { CONTACT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../office/limits.ts
 import { electionJson } from '../../../office/records/election-text.ts'
 import { oneBallotField } from '../../../office/series/papers.ts'
 import { recordsOf } from '../../model/members.ts'
+import { hasNoPaper } from '../../model/paper/strike.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import type { LetterSettings } from '../../store/election.ts'

@@ -1,9 +1,6 @@
 /** Draws the motion on the floor, and the buttons with which a registrar takes it to its next stage. */
 
-import { lineHtml } from '../../../office/report/custody.ts'
-import { hasTooFewBallots } from '../../model/tasks/ending.ts'
-import { changeWords } from '../changes/parts.ts'
-import { waitLines, failureLines } from '../../../../client/changes/index.ts'
+import { failureLines, waitLines } from '../../../../client/changes/index.ts'
 import {
   isOnFloor,
   type Motion,
@@ -12,7 +9,17 @@ import {
   recordFigures,
   turnoutOf,
 } from '../../../../client/index.ts'
-import { cancellationOf, companionOf, hasSignedRoll, openRequests, provisionsOf, supportersOf, registrarsOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
+import {
+  cancellationOf,
+  companionOf,
+  type ElectionRecord,
+  hasSignedRoll,
+  openRequests,
+  provisionsOf,
+  registrarsOf,
+  statusOf,
+  supportersOf,
+} from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { html, userText } from '../../../office/html.ts'
@@ -20,11 +27,25 @@ import { type MotionAct, planMotion, requestsFor } from '../../../office/meeting
 import { unusualTerms } from '../../../office/meeting/drafts.ts'
 import { namesOf } from '../../../office/names.ts'
 import { hashOfPlan } from '../../../office/plan.ts'
+import { lineHtml } from '../../../office/report/custody.ts'
 import { proseHtml } from '../../../office/report/drawing.ts'
 import type { RollFile } from '../../../office/voters/roll.ts'
 import { standingOf } from '../../../office/voters/roll-transactions.ts'
+import { hasTooFewBallots } from '../../model/tasks/ending.ts'
+import { changeWords } from '../changes/parts.ts'
 import { draftWords, questionsHtml } from '../draft/preview.ts'
-import { actions, block, type Content, details, lead, paragraph, remark, reminder, sheet, linkButton } from '../frame/components.ts'
+import {
+  actions,
+  block,
+  type Content,
+  details,
+  lead,
+  linkButton,
+  paragraph,
+  remark,
+  reminder,
+  sheet,
+} from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'

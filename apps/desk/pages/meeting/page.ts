@@ -1,7 +1,5 @@
 /** The page of the chair and the registrars during a meeting. It follows the network by itself. */
 
-import { declaredAt } from '../../model/ending.ts'
-import { requestsOf } from '../../../office/requests/requests.ts'
 import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../../client/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
@@ -11,7 +9,9 @@ import { userText } from '../../../office/html.ts'
 import { motionOnFloor, planMotion, signMotion } from '../../../office/meeting/acts.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/meeting/rolls.ts'
 import { approve } from '../../../office/plan.ts'
+import { requestsOf } from '../../../office/requests/requests.ts'
 import { UNLOCKED_MS } from '../../limits.ts'
+import { declaredAt } from '../../model/ending.ts'
 import { meetingKeys, motionsOf, officesIn, rollOfMotion, rosterFolder, seatIn } from '../../model/meeting.ts'
 import { loadElection } from '../../model/situation.ts'
 import { versionOf } from '../../store/json-file.ts'
@@ -185,7 +185,9 @@ function endingLinks({ texts, now }: PageRequest, meeting: Proceedings, isOver: 
   const isDue = requestsOf(records, now).some(({ kind }) => kind === 'declare')
   const kind = isOver ? 'primary' : 'secondary'
   if (isDue) return paragraph(linkButton(linkIn(meeting, 'declare'), tasks['declare-all'], kind))
-  return declaredAt(records) > 0 && paragraph(linkButton(linkIn(meeting, 'declaration'), tasks.declaration, kind))
+  return (
+    declaredAt(records) > 0 && paragraph(linkButton(linkIn(meeting, 'declaration'), tasks.declaration, kind))
+  )
 }
 
 async function moreLinks(request: PageRequest, meeting: Proceedings): Promise<Content> {

@@ -3,9 +3,14 @@
  * ticked-off voters are collected and later struck off together (`strike.ts`).
  */
 
-import { canRetract, lapsedForm } from './retract.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import { hasCountBegun, isDraft, isVoid, undecidedStrikes, registrarsOf } from '../../../../core/ledger/index.ts'
+import {
+  hasCountBegun,
+  isDraft,
+  isVoid,
+  registrarsOf,
+  undecidedStrikes,
+} from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
@@ -16,7 +21,7 @@ import { doubtfulIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, type PaperStatus, type PaperStep, paperStatus } from '../../model/paper/status.ts'
-import { carryOver, pollingRecord, hasNoPaper, tickAgain } from '../../model/paper/strike.ts'
+import { carryOver, hasNoPaper, pollingRecord, tickAgain } from '../../model/paper/strike.ts'
 import {
   sourcesIn,
   ticked,
@@ -67,6 +72,7 @@ import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterBu
 import { saveFile, saveHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
+import { canRetract, lapsedForm } from './retract.ts'
 import { rankingsHtml } from './strike.ts'
 
 /**
@@ -167,7 +173,9 @@ async function screenOf(
     ...common,
     notices,
     body: [
-      step === 'lapsed' ? lapsedForm(texts, uuid) : status.sent > 0 && paragraph(t.struck({ count: status.sent })),
+      step === 'lapsed'
+        ? lapsedForm(texts, uuid)
+        : status.sent > 0 && paragraph(t.struck({ count: status.sent })),
       view === 'tick' && (await tickHtml(request, election, file, status, outcome)),
       view === 'take-over' && (await takeOverHtml(request, uuid, errors)),
       view === 'handover' && (await saveHtml(request, election, errors)),

@@ -48,7 +48,10 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   if (voter === undefined) {
     const errors = form ? { voter: t.who } : {}
     const options = voters.map((one) => ({ value: tickOf(one), text: nameHtml(texts, one, false) }))
-    const fields = [choices({ name: 'voter', legend: t.who, options }, errors), actions(button(texts.continue))]
+    const fields = [
+      choices({ name: 'voter', legend: t.who, options }, errors),
+      actions(button(texts.continue)),
+    ]
     return { ...frame, errors, body: electionForm(PATH, uuid, fields) }
   }
   const signing: Signing<StrikePlan> = {

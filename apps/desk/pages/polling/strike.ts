@@ -1,7 +1,7 @@
 /** The page that signs the strikes of all ticked-off voters. */
 
 import { isNumbers } from '../../../../core/election/index.ts'
-import { type ElectionRecord, undecidedStrikes, registrarsOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, registrarsOf, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'

@@ -4,7 +4,15 @@
  */
 
 import type { CertifiedElection } from '../../../../client/index.ts'
-import { closingOf, hasCountBegun, isDraft, isVoid, openingOf, statusOf, isBeforeClosing } from '../../../../core/ledger/index.ts'
+import {
+  closingOf,
+  hasCountBegun,
+  isBeforeClosing,
+  isDraft,
+  isVoid,
+  openingOf,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { registerOf } from '../../model/paper/people.ts'
@@ -46,7 +54,8 @@ async function screenOf(
       body: paragraph(texts.elections.obstacles[isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready']),
     }
   const isOver = !isBeforeClosing(slowest.record)
-  const mayList = hasCountBegun(slowest.record) && isRegistrar(situation) && (await registerOf(election)) !== undefined
+  const mayList =
+    hasCountBegun(slowest.record) && isRegistrar(situation) && (await registerOf(election)) !== undefined
   return {
     ...common,
     ...(isOver && { title: texts.paper.lateTitle }),

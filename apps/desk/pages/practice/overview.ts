@@ -1,6 +1,15 @@
 /** The first page of the practice. For each election, it leads from the clerk's own ballot to the result. */
 import { letterLink } from '../../../../client/index.ts'
-import { type ElectionRecord, faultOfChange, hasResult, isRoster, isUnderWay, isVoid, statusOf, takesBallots, awaitsCount } from '../../../../core/ledger/index.ts'
+import {
+  awaitsCount,
+  type ElectionRecord,
+  faultOfChange,
+  hasResult,
+  isRoster,
+  isVoid,
+  statusOf,
+  takesBallots,
+} from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'
 import { codeHolders, neighboursVote } from '../../model/practice/neighbours.ts'

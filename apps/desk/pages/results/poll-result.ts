@@ -1,6 +1,5 @@
 /** The page that adds up the results of several groups of voters who answered the same questions. */
 
-import { announcementHtml } from './result.ts'
 import { addFigures, type CertifiedPoll, gapOf } from '../../../../client/index.ts'
 import { closingOf, isPollId } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -10,7 +9,7 @@ import { checkedFigures } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { unknownElection } from '../elections/election-page.ts'
-import { heading, linkButton, panelOf, paragraph } from '../frame/components.ts'
+import { linkButton, panelOf, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
@@ -19,6 +18,7 @@ import { problemHtml } from '../frame/problem.ts'
 import { about } from '../frame/subject.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
+import { announcementHtml } from './result.ts'
 import { noticeText, oneLine, resultHtml, resultTable } from './tables.ts'
 
 export const pollResultPage: Page = { path: 'poll-result', show }
@@ -87,9 +87,14 @@ async function resultOf(request: PageRequest, id: string, poll: CertifiedPoll): 
       await resultHtml(texts, figures),
       paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'table' }), t.saveTable, 'secondary')),
       recountFilesHtml(texts, figures, (file) => linkTo('poll-result', { poll: id, file })),
-      announcementHtml(texts, elections.map(({ record }) => record), [      readyText(texts, 'notice', t.notice, publicText(request, own, [notice, ...warnings].join('\n\n'))),
-      textLanguageForm(texts, own, { page: 'poll-result', id: 'notice', query: { poll: id } }),
-]),
+      announcementHtml(
+        texts,
+        elections.map(({ record }) => record),
+        [
+          readyText(texts, 'notice', t.notice, publicText(request, own, [notice, ...warnings].join('\n\n'))),
+          textLanguageForm(texts, own, { page: 'poll-result', id: 'notice', query: { poll: id } }),
+        ],
+      ),
     ],
   }
 }

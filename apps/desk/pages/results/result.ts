@@ -3,24 +3,44 @@
  * the public record. Until there is a result, the page lists the trustees who still have to decrypt.
  */
 
-import { pollOfMember } from '../../model/ending.ts'
-import { type Texts } from '../../../locales/compiled/desk.ts'
 import { factorProofsOf } from '../../../../client/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
-import { agreedTotals, closingOf, type ElectionRecord, votersOnPaper, applies, statusOf } from '../../../../core/ledger/index.ts'
+import {
+  agreedTotals,
+  applies,
+  closingOf,
+  type ElectionRecord,
+  statusOf,
+  votersOnPaper,
+} from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { publicText, votersTexts } from '../../languages.ts'
+import { pollOfMember } from '../../model/ending.ts'
 import { ownRecord } from '../../model/members.ts'
 import { recountElection } from '../../model/recount.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
-import { findTask, tasksOf, type TaskId } from '../../model/tasks/index.ts'
+import { findTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
 import { type Afterwards, afterwardsFile, checkedFigures, isCurrent } from '../../store/afterwards.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { awaitedHtml, addressOf } from '../elections/task-parts.ts'
-import { actions, details, heading, link, linkButton, NEW_TAB, panel, paragraph, section, stack, subheading, type Content } from '../frame/components.ts'
+import { addressOf, awaitedHtml } from '../elections/task-parts.ts'
+import {
+  actions,
+  type Content,
+  details,
+  heading,
+  link,
+  linkButton,
+  NEW_TAB,
+  panel,
+  paragraph,
+  section,
+  stack,
+  subheading,
+} from '../frame/components.ts'
 import { button, electionForm, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
@@ -71,17 +91,25 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
       heading(t.recount),
       recordHtml(request, uuid, record, after),
       recountFilesHtml(texts, figures, (file) => linkTo('result', { election: uuid, file })),
-      announcementHtml(texts, [record], [
-        readyText(texts, 'notice', t.notice, publicText(request, own, [notice, ...warnings].join('\n\n'))),
-        textLanguageForm(texts, own, { page: 'result', id: 'notice', query: { election: uuid } }),
-      ]),
+      announcementHtml(
+        texts,
+        [record],
+        [
+          readyText(texts, 'notice', t.notice, publicText(request, own, [notice, ...warnings].join('\n\n'))),
+          textLanguageForm(texts, own, { page: 'result', id: 'notice', query: { election: uuid } }),
+        ],
+      ),
       onwardHtml(texts, election),
     ],
   }
 }
 
 /** Draws the text for the public. It is folded while a result is provisional. */
-export function announcementHtml(texts: Texts, records: readonly ElectionRecord[], content: Content): Content {
+export function announcementHtml(
+  texts: Texts,
+  records: readonly ElectionRecord[],
+  content: Content,
+): Content {
   const isProvisional = records.some((one) => applies('endings', one) && statusOf(one) === 'tallied')
   return isProvisional
     ? details(texts.ending.announceProvisional, content)

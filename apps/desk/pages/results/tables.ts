@@ -28,7 +28,11 @@ import { workbook } from '../../../office/spreadsheet.ts'
 import { heading } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 
-export async function viewOf(texts: LocalTexts, decision: Decision, name: (name: string) => string): Promise<ResultView> {
+export async function viewOf(
+  texts: LocalTexts,
+  decision: Decision,
+  name: (name: string) => string,
+): Promise<ResultView> {
   return resultView(decision, { ...(await loadVerdictTexts(texts.tag)), format: formatOf(texts), name })
 }
 

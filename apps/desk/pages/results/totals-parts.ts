@@ -3,7 +3,7 @@
  * signs, and the view afterwards.
  */
 
-import { type ElectionRecord, registrarsOf, awaitsCount } from '../../../../core/ledger/index.ts'
+import { awaitsCount, type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
@@ -129,7 +129,12 @@ export function standing(request: PageRequest, election: DeskElection, counting:
   }
   const task = findTask(situation, 'totals')
   const next = awaitsCount(record) ? 'release' : 'result'
-  const onward = paragraph(linkButton(linkTo(next, { election: uuid }), texts.elections.tasks[next === 'result' && record.ending ? 'provisional' : next]))
+  const onward = paragraph(
+    linkButton(
+      linkTo(next, { election: uuid }),
+      texts.elections.tasks[next === 'result' && record.ending ? 'provisional' : next],
+    ),
+  )
   return stack([
     lead(verdicts[fate]),
     fate !== 'agreed' && plan.rivals.length > 0 && paragraph(textOf((all) => all.totals.differ, texts.tag)),

@@ -3,12 +3,12 @@
  * registrar signs them. All registrars must state the same totals.
  */
 
-import { hasNoPaper } from '../../model/paper/strike.ts'
 import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
 import { sheetOf } from '../../../office/records/paper-figures.ts'
 import { readPaperRankings } from '../../../office/records/paper-files.ts'
 import { fateOf, lastTotals } from '../../../office/records/paper-standing.ts'
 import { ownRecord } from '../../model/members.ts'
+import { hasNoPaper } from '../../model/paper/strike.ts'
 import {
   personOf,
   progressOf,
@@ -76,7 +76,12 @@ async function screenOf(
     const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
     const record = election.slowest?.record
     const final = record && statusOf(record) === 'declared' && texts.ending.isDeclared
-    const why = record === undefined ? whyNoRecord(request, election) : hasNoPaper(election) ? texts.ending.noPaper : final || other
+    const why =
+      record === undefined
+        ? whyNoRecord(request, election)
+        : hasNoPaper(election)
+          ? texts.ending.noPaper
+          : final || other
     return {
       title: texts.elections.tasks.totals,
       body: [paragraph(why), task && awaitedHtml(request, election, task)],

@@ -1,5 +1,5 @@
 /** The page with the results of all ballot papers. */
-import { announcementHtml, onwardHtml } from '../results/result.ts'
+
 import { lacksPaperTotals } from '../../../../client/index.ts'
 import { closingOf, type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -15,6 +15,7 @@ import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { announcementHtml, onwardHtml } from '../results/result.ts'
 import { noticeText, oneLine, resultHtml } from '../results/tables.ts'
 
 export const papersResultPage: Page = electionPage({ path: 'papers-result', show })
@@ -33,14 +34,15 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
       results.map(({ content }, i) => [heading(userText(records[i]!.draft.name)), content]),
       records.some(({ result }) => result !== undefined) && [
         paragraph(link(linkTo('series-report', { election: uuid }), t.wholeReport)),
-        announcementHtml(texts, records, [        readyText(
-          texts,
-          'notice',
-          t.notice,
-          publicText(request, own, results.map(({ notice }) => notice).join('\n\n')),
-        ),
-        textLanguageForm(texts, own, { page: 'papers-result', id: 'notice', query: { election: uuid } }),
-]),
+        announcementHtml(texts, records, [
+          readyText(
+            texts,
+            'notice',
+            t.notice,
+            publicText(request, own, results.map(({ notice }) => notice).join('\n\n')),
+          ),
+          textLanguageForm(texts, own, { page: 'papers-result', id: 'notice', query: { election: uuid } }),
+        ]),
         onwardHtml(texts, election),
       ],
     ],

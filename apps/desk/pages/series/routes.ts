@@ -24,7 +24,15 @@ const OF_ALL: readonly string[] = [
 ]
 
 /** The tasks that each paper has for itself. */
-export const TASKS_OF_PAPER: readonly TaskId[] = ['draft', 'key', 'voting', 'totals', 'provisional', 'result', 'put-away']
+export const TASKS_OF_PAPER: readonly TaskId[] = [
+  'draft',
+  'key',
+  'voting',
+  'totals',
+  'provisional',
+  'result',
+  'put-away',
+]
 
 /** Returns the answer that replaces the page `path`, if that page is not meant for this series or paper. */
 export function detourOf(

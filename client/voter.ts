@@ -27,7 +27,6 @@ import type { LightHead } from './light/block.ts'
 import { ballotIdOf, readStanding, readStatus } from './questions/ballots.ts'
 import { listElections } from './questions/elections.ts'
 import { readExchanges } from './questions/exchanges.ts'
-import { readPoll, readResult } from './questions/results.ts'
 import {
   correctionOf,
   listedElections,
@@ -167,9 +166,12 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     ballotOf,
     find: async ({ election, tracker }) =>
       readStanding(reader(), election, ballotIdOf(tracker), undefined, known),
-    result: async (uuid) => votesOf((await readResult(reader(), uuid)).result),
+    result: async (uuid) => {
+      const { readResult } = await results()
+      return votesOf((await readResult(reader(), uuid)).result)
+    },
     poll: async (id) => {
-      const { sum, paper, electorates, ...poll } = await readPoll(reader(), id)
+      const { sum, paper, electorates, ...poll } = await (await results()).readPoll(reader(), id)
       return {
         ...poll,
         electorates: electorates.map(({ name, read }) => ({ name, election: shownElection(read) })),
@@ -201,6 +203,10 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
 /** Loads the code for log-ins and exchanges, which most voters do not need. */
 function logIns(): Promise<typeof import('./enrolment/log-ins.ts')> {
   return loaded(import('./enrolment/log-ins.ts'))
+}
+
+function results(): Promise<typeof import('./questions/results.ts')> {
+  return loaded(import('./questions/results.ts'))
 }
 
 function digits(): Promise<typeof import('./voting/return-codes.ts')> {

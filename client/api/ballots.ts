@@ -190,7 +190,7 @@ export interface Standing extends ReadAt {
   readonly election: string
   readonly tracker: string
   readonly phase: Phase
-  /** The status of the election. May be missing in the phases `open` and `abandoned`; `election()` has it. */
+  /** The status of the election. May be missing if the phase has several meanings; `election()` has it. */
   readonly status?: ElectionStatus
   readonly isOnBoard: boolean
   /** Whether this ballot counts. At most one counts per credential, and none after a cancellation. */
@@ -214,7 +214,7 @@ export interface VoterStatus extends ReadAt {
   /** The id (UUID) of the election. */
   readonly election: string
   readonly phase: Phase
-  /** The status of the election. May be missing in the phases `open` and `abandoned`; `election()` has it. */
+  /** The status of the election. May be missing if the phase has several meanings; `election()` has it. */
   readonly status?: ElectionStatus
   /** Whether the credential is on the election's roll. False until the network has accepted a roll. */
   readonly isOnRoll: boolean

@@ -29,7 +29,9 @@ export interface Question {
 
 export type { ElectionStatus }
 
-/** The ledger's phases. `open`, `tallied` and `abandoned` each have several meanings, so show the `status`. */
+/**
+ * The ledger's phases. `open`, `tallied` and `abandoned` each have several meanings, so show the `status`.
+ */
 export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
 
 /** An entry in the certified list of all elections. */

@@ -1,8 +1,8 @@
 /**
  * Verifies the registrars' acts in a certified record without trusting the validators. Enough registrars have
- * signed each change of plans, the spares, each succession, the release, the paper totals and the declaration.
- * The draft allows them, and the number of eligible voters follows from them. Only the times, the order of
- * ballots and changes, and the holders of offices rest on the validators' word.
+ * signed each change of plans, the spares, each succession, the release, the paper totals and the
+ * declaration. The draft allows them, and the number of eligible voters follows from them. Only the times,
+ * the order of ballots and changes, and the holders of offices rest on the validators' word.
  */
 import { fromHex, toHex } from '../../core/base/index.ts'
 import type { RollEntry } from '../../core/election/index.ts'
@@ -46,7 +46,9 @@ export function wrongUrn(detail: string): PsephosError {
   return new PsephosError('urn-wrong', detail)
 }
 
-/** Fetches the transaction of a registrar's act, and verifies that one of the election's registrars signed it. */
+/**
+ * Fetches the transaction of a registrar's act, and verifies that one of the election's registrars signed it.
+ */
 export async function signedAct(reader: Reader, record: ElectionRecord, act: Act): Promise<Transaction> {
   const name = `${NAMES[act.kind] ?? 'request'} in block ${act.height}`
   // The transaction's id is its hash, so the transaction is the one from which the act was made.
@@ -100,7 +102,9 @@ export async function verifyChanges(
     throw wrongUrn('the record has paper totals, but the draft allows no paper ballots')
 }
 
-/** `then` is the record with the seats as they were, because a succession needs no signature of its own seat. */
+/**
+ * `then` is the record with the seats as they were, because a succession needs no signature of its own seat.
+ */
 async function verifyAgreement(
   reader: Reader,
   { record, then }: { readonly record: ElectionRecord; readonly then: ElectionRecord },

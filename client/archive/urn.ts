@@ -64,7 +64,8 @@ export async function readUrn(
   const spares = await sparesOf(reader, record, records.acts, source)
   const isFinal = hasFinalTally(record)
   const hasLeftOut = (record.paper?.leftOut ?? 0) > 0
-  // A cancellation or failure has interrupted the sorting, so the archive is incomplete. None of its ballots counts.
+  // A cancellation or failure has interrupted the sorting, so the archive is incomplete. None of its ballots
+  // counts.
   if (hasLeftOut && !isFinal) return undefined
   const struck = isFinal ? await verifiedStrikes(reader, record, records) : new Set<string>()
   const revoked = new Set(isFinal ? revokedCredentials(record) : [])

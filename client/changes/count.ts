@@ -1,4 +1,6 @@
-/** Writes why the count of a closed election waits, and the figures that registrars check before it begins. */
+/**
+ * Writes why the count of a closed election waits, and the figures that registrars check before it begins.
+ */
 import { awaitsCount, type ElectionRecord, type WithStatus } from '../../core/ledger/index.ts'
 import type { Reconciliation } from '../result/index.ts'
 import { type ChangeWords, changeTime } from './words.ts'
@@ -77,7 +79,9 @@ export function awaitedLines(
   return [t.awaited[awaits], end({ time: changeTime(deadline, words) })]
 }
 
-/** Says that the voting has ended and why the count waits, in any protocol version. Takes a record or summary. */
+/**
+ * Says that the voting has ended and why the count waits, in any protocol version. Takes a record or summary.
+ */
 export function waitLines(
   election: Pick<ElectionRecord, 'course' | 'ending'> & WithStatus,
   words: ChangeWords,

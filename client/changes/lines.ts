@@ -67,7 +67,9 @@ export function withdrawalLines(record: Changed, words: ChangeWords): readonly s
   ]
 }
 
-/** Says whether an election is cancelled, has failed, has another closing, or waits for its opening or count. */
+/**
+ * Says whether an election is cancelled, has failed, has another closing, or waits for its opening or count.
+ */
 export function courseLines(record: Changed & WithStatus, words: ChangeWords): readonly string[] {
   const t = words.changes
   const cancellation = cancellationOf(record)

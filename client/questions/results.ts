@@ -104,7 +104,10 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
 
 type Holder = Awaited<ReturnType<typeof latestCopy>>
 
-/** Follows an electorate to its copy. Before protocol version 5, a copy can ask other questions, and stands alone. */
+/**
+ * Follows an electorate to its copy. Before protocol version 5, a copy can ask other questions, and stands
+ * alone.
+ */
 async function holderOf(reader: Reader, read: CertifiedElection): Promise<Holder> {
   if (read.record.ending?.electorates === undefined) return { read, corrected: [] }
   return latestCopy((uuid) => readElection(reader, uuid), read)

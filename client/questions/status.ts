@@ -82,10 +82,12 @@ export async function readElectionStatus(
 ): Promise<ReturnType<typeof electionStatusAt>> {
   const shown = electionStatusAt(proved, known)
   if (shown.status !== undefined || !hasResult(proved)) return shown
-  return electionStatusAt(proved, await electionSince(reader, proved.election, proved.height))
+  return electionStatusAt(proved, await electionWithoutVotes(reader, proved.election))
 }
 
-/** Whether an election has ended, but can still be declared or get a copy. Never before protocol version 5. */
+/**
+ * Whether an election has ended, but can still be declared or get a copy. Never before protocol version 5.
+ */
 export function isUnsettled(record: ElectionRecord): boolean {
   return record.ending !== undefined && hasEnded(record) && statusOf(record) !== 'declared'
 }

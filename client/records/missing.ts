@@ -179,7 +179,9 @@ function strikes(record: ElectionRecord, acts: readonly Act[]): readonly string[
   return [...missingOf(false, record.paper?.lists), ...missingOf(true, record.tickets?.lists)]
 }
 
-/** Describes the signatures and retractions under requests, other than strikes, that are missing from `acts`. */
+/**
+ * Describes the signatures and retractions under requests, other than strikes, that are missing from `acts`.
+ */
 function requests(record: ElectionRecord, acts: readonly Act[]): readonly string[] {
   const agreements = agreementsIn(record, acts)
   const seats = acts.map((act) => (act.request === undefined ? -1 : seatOfAuthor(record, act)))

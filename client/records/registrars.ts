@@ -1,6 +1,7 @@
 /**
  * Reads what registrars have signed. Protocol version 5 has one transaction for all their acts, and earlier
- * versions have one for each. {@link signatureIn} gives them one form, so that no other file tells them apart.
+ * versions have one for each. {@link signatureIn} gives them one form, so that no other file tells them
+ * apart.
  */
 import { fromHex, toHex } from '../../core/base/index.ts'
 import {
@@ -33,7 +34,9 @@ export interface Signature {
 interface Terms {
   readonly reason: string
   readonly expiresAt: number
-  /** From protocol version 5 on: the request's id in hexadecimal, and the number of elections that it names. */
+  /**
+   * From protocol version 5 on: the request's id in hexadecimal, and the number of elections that it names.
+   */
   readonly id?: string
   readonly elections?: number
 }
@@ -75,7 +78,9 @@ export function seatOfAuthor(record: ElectionRecord, { by }: Act): number {
   return by?.office === 'registrar' ? everSeatOf(record, fromHex(by.publicKey)!) : -1
 }
 
-/** Returns a record with only its first successions, so that it shows who held the seats at an earlier time. */
+/**
+ * Returns a record with only its first successions, so that it shows who held the seats at an earlier time.
+ */
 export function withSuccessions(record: ElectionRecord, count: number): ElectionRecord {
   const { requests } = record
   return requests

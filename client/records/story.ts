@@ -1,9 +1,9 @@
 /**
  * Adds derived events to an election's acts: the key is made, the roll is accepted, a trustee is left out, or
  * the election is frozen, opened, closed, counted, declared or abandoned. These events are not signed, and
- * no transaction contains them. The certified record shows that they happened, and the rules in `core/ledger/`
- * determine when. An event happens either with the last act that it requires, or in the first block at or
- * after a certain time.
+ * no transaction contains them. The certified record shows that they happened, and the rules in
+ * `core/ledger/` determine when. An event happens either with the last act that it requires, or in the first
+ * block at or after a certain time.
  */
 import { assert, equalBytes, toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'

@@ -99,7 +99,9 @@ export interface PaperFigures {
   readonly isUnfinished?: true
   /** Set if `totals` may have replaced others: a registrar has stated totals again, or different ones. */
   readonly isRestated?: true
-  /** Set if the draft says that there are paper ballots. A verdict then needs totals, even if they are zero. */
+  /**
+   * Set if the draft says that there are paper ballots. A verdict then needs totals, even if they are zero.
+   */
   readonly isExpected?: true
   /** Set if the deadline began the count while the `undecided` strikes were missing. */
   readonly isCutOff?: true

@@ -23,7 +23,9 @@ export interface Reconciliation {
   readonly leastBallots?: number
   /** The voters who are struck off, including `waitingTickets`. */
   readonly struckOff: number
-  /** The struck-off voters whose tickets the trustees have yet to decrypt. Their ballots are still `counting`. */
+  /**
+   * The struck-off voters whose tickets the trustees have yet to decrypt. Their ballots are still `counting`.
+   */
   readonly waitingTickets: number
   /** The voters whose strike lacks signatures. */
   readonly halfSigned: number
@@ -41,7 +43,9 @@ export interface Reconciliation {
   readonly releasedAt?: number
 }
 
-/** Returns the reconciliation of an election in any status. Strikes that have lapsed by `now` are left out. */
+/**
+ * Returns the reconciliation of an election in any status. Strikes that have lapsed by `now` are left out.
+ */
 export function reconciliationOf(record: ElectionRecord, now: number): Reconciliation {
   const { ending, tickets } = record
   const { awaits, release, unfinishedStrikes: cutOffStrikes = 0 } = ending ?? {}

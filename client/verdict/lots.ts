@@ -22,7 +22,9 @@ export function openTieOf(
   return verdict.kind === 'budget' ? verdict.ties.at(-1) : verdict.tie
 }
 
-/** Lists the open ties by question. In a budget, a further tie can appear once a lot has decided the first. */
+/**
+ * Lists the open ties by question. In a budget, a further tie can appear once a lot has decided the first.
+ */
 export function openTies({ questions }: Decision): readonly OpenTie[] {
   return questions.flatMap((one, question) => {
     const tie = openTieOf(one.verdict)
@@ -33,7 +35,10 @@ export function openTies({ questions }: Decision): readonly OpenTie[] {
   })
 }
 
-/** Adds the lot for one tie to those drawn before, in the form that a declaration needs: one for each question. */
+/**
+ * Adds the lot for one tie to those drawn before, in the form that a declaration needs: one for each
+ * question.
+ */
 export function withLot(lots: readonly Lot[], { question, order }: Lot): readonly Lot[] {
   const before = lots.find((one) => one.question === question)?.order ?? []
   const joined = { question, order: [...before.filter((answer) => !order.includes(answer)), ...order] }

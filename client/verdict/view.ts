@@ -21,7 +21,9 @@ export function resultView(decision: Decision, words: VerdictWords): ResultView 
   }
 }
 
-/** Says that a result is provisional, or when it was declared. The registrars' remark has a line of its own. */
+/**
+ * Says that a result is provisional, or when it was declared. The registrars' remark has a line of its own.
+ */
 export function finalityLines(
   { finality }: Pick<Decision, 'finality'>,
   { verdict: t, format, name, timeZone }: VerdictWords,

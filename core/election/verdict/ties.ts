@@ -14,7 +14,9 @@ export interface SeatTie {
 
 /** A rule, and the lot that was drawn for the ties which it leaves open. */
 export interface WithLot extends TieRule {
-  /** Tied answers, in the order in which they win. It decides a tie only if it names all answers of that tie. */
+  /**
+   * Tied answers, in the order in which they win. It decides a tie only if it names all answers of that tie.
+   */
   readonly lot?: readonly number[] | undefined
 }
 

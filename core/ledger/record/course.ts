@@ -59,7 +59,9 @@ export function madeChanges({ changes }: WithChanges): readonly MadeChange[] {
   return changes?.made ?? NONE
 }
 
-/** Returns the change that cancelled the election or withdrew its draft. A count that is given up has failed. */
+/**
+ * Returns the change that cancelled the election or withdrew its draft. A count that is given up has failed.
+ */
 export function cancellationOf(election: Pick<ElectionRecord, 'changes' | 'ending'>): MadeChange | undefined {
   if (election.ending?.failedIn !== undefined) return undefined
   return madeChanges(election).findLast(({ request }) => request.change.kind === 'cancel')

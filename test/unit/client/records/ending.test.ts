@@ -37,7 +37,9 @@ async function struckOff(scene: Scene): Promise<readonly number[]> {
   return [0, 1, 2, 3, 4, 5, 6].filter((voter) => struck.has(toHex(credentialOf(voter))))
 }
 
-/** Voter 0 is struck off. The strike of voter 1 is retracted. Registrar 4 succeeds registrar 1, and declares. */
+/**
+ * Voter 0 is struck off. The strike of voter 1 is retracted. Registrar 4 succeeds registrar 1, and declares.
+ */
 function aDeclaredElection(): Scene {
   const scene = aVotedElection({ paper: true, release: true }, [2, 2], { kind: 'seats', seats: 1 })
   strike(scene, 1, [0, 1])

@@ -221,7 +221,10 @@ export class Minutes {
   /** Notes an act that enough registrars have signed. */
   make(act: Act): void {
     if (isChange(act)) this.#change(act)
-    if (act.kind === 'totals') this.totals = act.totals
+    if (act.kind === 'totals') {
+      this.totals = act.totals
+      this.#voidSignatures('totals')
+    }
     if (act.kind === 'release') this.isReleased = true
     if (act.kind === 'declare') this.declaration = act
   }

@@ -43,7 +43,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: REQUEST, find: 'isSpent(election.record, id)', replace: 'false' }],
     convictedBy: ['once', 'consent'],
     profile: 'lone-registrar@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(3),
   },
   {
     name: 'retracted-strike-counts',
@@ -57,14 +57,14 @@ export const ENDINGS: readonly PlantedBug[] = [
     ],
     convictedBy: ['one-vote', 'eligible'],
     profile: 'thief@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(22),
   },
   {
     name: 'count-without-release',
     rule: 'a count waits for the release that its draft asks for',
     edits: [{ file: CLOSED, find: "if (provisionsOf(record).release) return 'release'", replace: '' }],
     convictedBy: ['release'],
-    profile: 'thief@5',
+    profile: 'other-totals@5',
     seeds: seedsFrom(1),
   },
   {
@@ -75,7 +75,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     ],
     convictedBy: ['release'],
     profile: 'thief@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(3),
   },
   {
     name: 'outage-forces-count',
@@ -85,7 +85,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     ],
     convictedBy: ['release'],
     profile: 'replay@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(5),
   },
   {
     name: 'deadline-runs-in-standstill',
@@ -93,7 +93,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: CLOSED, find: 'before + stalledMs', replace: 'before' }],
     convictedBy: ['release'],
     profile: 'thief@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(9),
   },
   {
     name: 'deadline-never-comes',

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../core/base/index.ts'
 import { type ArchiveEntry, writeArchive } from '../../core/election/index.ts'
-import { archiveTimestamp, boardEntries, resultOf } from '../../core/ledger/index.ts'
+import { archiveTimestamp, boardEntries, resultOf, statusOf } from '../../core/ledger/index.ts'
 import { unpack } from '../support/election/archive-files.ts'
 import { isContinuationByTool, refusedByTool } from '../support/election/oracle.ts'
 import { aChangeableElection, aChangedElection, type Changeable } from '../support/ledger/changed-election.ts'
@@ -10,6 +10,7 @@ import { atSecond, replacing } from '../support/ledger/changes.ts'
 import { extend, recordOf } from '../support/ledger/ledger-builders.ts'
 import { aCountedElectionWithReturnCodes } from '../support/ledger/return-codes.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
+import { aClosedElection, declare, strikeLateAndRelease } from './ended-elections.ts'
 
 type Held = Pick<Changeable, 'chain' | 'uuid'>
 
@@ -64,13 +65,25 @@ describe('an election whose plans have changed, before the official tool @long',
     const { chain, uuid, vote, change, count } = election
     vote('Yes', 0, 1)
     extend(chain, [], atSecond(100))
-    assert.equal(recordOf(chain, uuid).course?.heldUntil, atSecond(110))
+    assert.equal(statusOf(recordOf(chain, uuid)), 'closed')
     const held = await accepted(election)
     change({ kind: 'move', from: atSecond(20), to: atSecond(112) })
     vote('No', 1, 2)
     count()
     assert.ok(isContinuationByTool(held, await accepted(election)))
     assert.deepEqual(countsOf(election), ['1', '2'])
+  })
+
+  it('is accepted while it is closed, after a late strike and the release, and once it is declared', async () => {
+    const election = aClosedElection()
+    const closed = await accepted(election)
+    assert.deepEqual([eventsIn(closed, 'Ballot'), eventsIn(closed, 'EncryptedTally')], [5, 0])
+    strikeLateAndRelease(election)
+    const released = await accepted(election)
+    assert.deepEqual([eventsIn(released, 'Ballot'), eventsIn(released, 'EncryptedTally')], [3, 1])
+    declare(election)
+    assert.ok(isContinuationByTool(released, await accepted(election)))
+    assert.deepEqual(countsOf(election), ['2', '1'])
   })
 
   for (const kind of ['plain', 'ranked'] as const)

@@ -7,8 +7,10 @@ import { anyBallotJson, proveFactors } from '../../core/election/index.ts'
 import { anyDecryptionJson } from '../../core/election/internal.ts'
 import type { ReturnKey } from '../../core/election/return-codes/index.ts'
 import {
+  type Act,
   type Block,
   decodeTransaction,
+  type Ending,
   electionCeremony,
   encodeElectionProof,
   encodeTransaction,
@@ -28,7 +30,15 @@ import { shareOf } from '../support/ledger/ceremony-builders.ts'
 import { aChangedElection } from '../support/ledger/changed-election.ts'
 import { aVote, credentialOf } from '../support/ledger/changes.ts'
 import { aRuledElection, DETAILED_TOTALS } from '../support/ledger/companions.ts'
-import { anyBeleniosOf, recordOf, secretOf, seededRandom, signed } from '../support/ledger/ledger-builders.ts'
+import {
+  anyBeleniosOf,
+  aRequestSignature,
+  keyOf,
+  recordOf,
+  secretOf,
+  seededRandom,
+  signed,
+} from '../support/ledger/ledger-builders.ts'
 import { answersOf } from '../support/ledger/mixing-builders.ts'
 import {
   anEmptyElection,
@@ -43,6 +53,7 @@ import { aCountedElectionWithReturnCodes, returnKeyBy } from '../support/ledger/
 import { aClosedCount, workInTurn } from '../support/ledger/review-builders.ts'
 import { importsOf } from '../support/source/architecture-rules.ts'
 import { sourceFiles } from '../support/source/source-files.ts'
+import { aDeclaredElection, anOlderElection, LOT, PAPER } from './ended-elections.ts'
 
 /** Answers to the two questions of the weighted election. */
 const BLANK = [
@@ -100,6 +111,19 @@ function withActs<Kind extends Transaction['kind']>(
       return { header: { ...block.header, transactionsRoot: transactionsRoot(transactions) }, transactions }
     })
   return { ...evidence, blocks: blocks.map((block) => encodeCertifiedBlock(aCertifiedBlock(chain, block))) }
+}
+
+type Signature = Extract<Transaction, { kind: 'request' }>
+
+/** Changes or drops the signatures under requests for these kinds of act. */
+function withRequests(
+  held: Held,
+  kinds: readonly Act['kind'][],
+  change: (signature: Signature) => readonly Transaction[] = () => [],
+): Evidence {
+  return withActs(held, 'request', (one) =>
+    kinds.includes(one.request.parts[0]!.act.kind) ? change(one) : [one],
+  )
 }
 
 /**
@@ -194,7 +218,7 @@ const OF_WEIGHTED: readonly Falsification[] = [
   ['a roll without signatures', (h) => withActs(h, 'rollSignature', () => []), /too few registrars signed/],
   [
     'a false signature of a registrar',
-    (h) => withActs(h, 'rollStrike', (act) => [{ ...act, signature: flipped(act.signature, 40) }]),
+    (h) => withRequests(h, ['strike'], (act) => [{ ...act, signature: flipped(act.signature, 40) }]),
     /transaction has a false signature/,
   ],
   ['another weight', (h) => withText(h, /,3"/, ',4"'), /another roll/],
@@ -212,8 +236,8 @@ const OF_WEIGHTED: readonly Falsification[] = [
     ({ evidence }) => ({ ...evidence, leftOut: [] }),
     /not the certified ones/,
   ],
-  ['a ballot left out without a strike', (h) => withActs(h, 'rollStrike', () => []), /not struck off/],
-  ['paper totals that no registrar stated', (h) => withActs(h, 'paperTotals', () => []), /did not agree/],
+  ['a ballot left out without a strike', (h) => withRequests(h, ['strike']), /not struck off/],
+  ['paper totals that no registrar stated', (h) => withRequests(h, ['totals']), /did not agree/],
   ['another tally', (h) => withText(h, /"total_weight":\d+/, '"total_weight":9'), /not that of the ballots/],
   ['a missing decryption', (h) => withoutEvent(h, 'PartialDecryption'), /other trustees must decrypt/],
   [
@@ -272,7 +296,11 @@ const OF_RANKED: readonly Falsification[] = [
 ]
 
 const OF_CHANGED: readonly Falsification[] = [
-  ['changes that no registrar signed', (h) => withActs(h, 'change', () => []), /did not sign the changes/],
+  [
+    'changes that no registrar signed',
+    (h) => withRequests(h, ['replace', 'add', 'remove']),
+    /did not sign the changes/,
+  ],
   [
     'a spare that voted before it was given out',
     (h) => {
@@ -288,6 +316,153 @@ const OF_CHANGED: readonly Falsification[] = [
     (h) => withRecord(h, { course: { eligible: { voters: 7, totalWeight: 7n } } }),
     /other eligible voters/,
   ],
+]
+
+const OF_VERSION_4: readonly Falsification[] = [
+  ['changes that no registrar signed', (h) => withActs(h, 'change', () => []), /did not sign the changes/],
+  ['a ballot left out without a strike', (h) => withActs(h, 'rollStrike', () => []), /not struck off/],
+  ['paper totals that no registrar stated', (h) => withActs(h, 'paperTotals', () => []), /did not agree/],
+  [
+    'a false signature of a registrar',
+    (h) => withActs(h, 'rollStrike', (act) => [{ ...act, signature: flipped(act.signature, 40) }]),
+    /transaction has a false signature/,
+  ],
+]
+
+const REGISTRARS = ['registrar 1', 'registrar 2', 'registrar 3', 'registrar 4']
+const signerOf = ({ registrar }: Signature): string =>
+  REGISTRARS.find((name) => toHex(keyOf(name)) === toHex(registrar))!
+
+/** Replaces the signature of registrar 1 under an act. */
+function withFirstSignature(
+  held: Held,
+  kind: Act['kind'],
+  change: (own: Signature) => readonly Transaction[],
+): Evidence {
+  return withRequests(held, [kind], (one) => (signerOf(one) === 'registrar 1' ? change(one) : [one]))
+}
+
+/** All signers of an act sign other figures. */
+function withOtherFigures(held: Held, kind: 'release' | 'declare'): Evidence {
+  return withRequests(held, [kind], (one) => {
+    const parts = one.request.parts.map(({ uuid, act }) => ({
+      uuid,
+      act: { ...act, figures: sha256('other') },
+    }))
+    return [aRequestSignature(held.chain, signerOf(one), { ...one.request, parts })]
+  })
+}
+
+/** Two registrars sign one more act, right after the last signature under another. */
+function withActAfter(held: Held, kind: Act['kind'], act: Act): Evidence {
+  return withFirstSignature(held, kind, (own) => {
+    const request = { ...own.request, parts: [{ uuid: held.uuid, act }] }
+    return [own, ...REGISTRARS.slice(0, 2).map((name) => aRequestSignature(held.chain, name, request))]
+  })
+}
+
+function withEnding(held: Held, change: (ending: Required<Ending>) => Ending): Evidence {
+  return withRecord(held, { ending: change(recordIn(held).ending as Required<Ending>) })
+}
+
+const forgeriesOf = (kind: 'release' | 'declare', noun: string): readonly Falsification[] => {
+  const tooFew = new RegExp(`too few registrars signed the ${noun}`)
+  const resigned = (h: Held, change: (own: Signature) => readonly Transaction[]) =>
+    withFirstSignature(h, kind, change)
+  return [
+    [`a ${noun} that one registrar signed`, (h) => resigned(h, () => []), tooFew],
+    [
+      `a ${noun} whose signatures are under two requests`,
+      (h) =>
+        resigned(h, ({ request }) => [
+          aRequestSignature(h.chain, 'registrar 1', { ...request, reason: 'So' }),
+        ]),
+      tooFew,
+    ],
+    [
+      `a ${noun} with a retracted signature`,
+      (h) =>
+        withRequests(h, [kind], (one) =>
+          signerOf(one) === 'registrar 1'
+            ? [one]
+            : [one, aRequestSignature(h.chain, signerOf(one), one.request, true)],
+        ),
+      tooFew,
+    ],
+    [
+      `a ${noun} with a false signature`,
+      (h) => resigned(h, (own) => [{ ...own, signature: flipped(own.signature, 40) }]),
+      /transaction has a false signature/,
+    ],
+    [
+      `a ${noun} that a stranger signed`,
+      (h) => resigned(h, ({ request }) => [aRequestSignature(h.chain, 'stranger', request)]),
+      /has no office/,
+    ],
+    [
+      `a ${noun} of other figures`,
+      (h) => withOtherFigures(h, kind),
+      new RegExp(`${noun} names other figures`),
+    ],
+  ]
+}
+
+const OF_DECLARED: readonly Falsification[] = [
+  ...forgeriesOf('declare', 'declaration'),
+  [
+    'a declaration that a registrar signed after it had left',
+    (h) =>
+      withFirstSignature(h, 'declare', ({ request }) => [aRequestSignature(h.chain, 'registrar 3', request)]),
+    /without its seat/,
+  ],
+  [
+    'another lot in the record',
+    (h) =>
+      withEnding(h, (one) => ({
+        ...one,
+        declaration: { ...one.declaration, lots: [{ ...LOT, order: [0, 1] }] },
+      })),
+    /another declaration/,
+  ],
+  [
+    'a record that hides the declaration',
+    (h) => withEnding(h, ({ declaration: _, ...rest }) => rest),
+    /another declaration/,
+  ],
+  [
+    'other paper totals after the declaration',
+    (h) => withActAfter(h, 'declare', { kind: 'totals', totals: { ballots: 0, counts: [[0n, 0n]] } }),
+    /changed after its declaration/,
+  ],
+  [
+    'a successor that no registrar wanted',
+    (h) => withRequests(h, ['succeed', 'declare']),
+    /did not sign a succession/,
+  ],
+]
+
+const OF_RELEASED: readonly Falsification[] = [
+  ...forgeriesOf('release', 'release'),
+  [
+    'a strike after the release',
+    (h) => {
+      const held: Transaction[] = []
+      return withRequests(h, ['strike', 'release'], (one) => {
+        if (one.request.parts[0]!.act.kind === 'release')
+          return signerOf(one) === 'registrar 1' ? [one, ...held] : [one]
+        if (signerOf(one) !== 'registrar 2') return [one]
+        held.push(one)
+        return []
+      })
+    },
+    /came after the release/,
+  ],
+  [
+    'a count without its release',
+    (h) => withEnding(h, ({ release: _, ...rest }) => rest),
+    /without a release/,
+  ],
+  ['another revision', (h) => withEnding(h, (one) => ({ ...one, revision: 7 })), /other strikes and changes/],
 ]
 
 /** The printer signs another key, and a quorum certifies it. */
@@ -360,7 +535,7 @@ describe('the plain verifier', () => {
     })
     assert.throws(() => verify(withRecord(held, { companion: '{"format":1}' })), /another companion/)
     const totals = { ...DETAILED_TOTALS, details: { ...DETAILED_TOTALS.details, weight: 5n } }
-    const safeguards = { ...recordIn(held).safeguards!, agreement: { totals, numbers: [1, 1, 0] } }
+    const safeguards = { ...recordIn(held).safeguards!, agreement: { totals, numbers: [] } }
     assert.throws(() => verify(withRecord(held, { safeguards })), /did not agree/)
   })
 
@@ -390,10 +565,43 @@ describe('the plain verifier', () => {
             [7, 0],
           ],
         },
+        declaration: undefined,
       })
     })
 
     itRefuses(OF_WEIGHTED, () => held)
+  })
+
+  describe('with a late strike, a release, a successor and a declaration', () => {
+    let held: Held
+    before(async () => {
+      const { chain, uuid } = aDeclaredElection()
+      held = await askPeer(chain, uuid)
+    })
+
+    it('reaches the result, the paper totals and the lot', () => {
+      const { result, paper, declaration } = verify(held.evidence)
+      assert.deepEqual([result, paper], [[[2, 1]], { ballots: PAPER.ballots, counts: [[0, 1]] }])
+      assert.deepEqual([declaration?.lots, declaration?.signers], [[LOT], [2, 0]])
+    })
+
+    itRefuses(OF_DECLARED, () => held)
+    itRefuses(OF_RELEASED, () => held)
+  })
+
+  describe('with an election of protocol version 4 @long', () => {
+    let held: Held
+    before(async () => {
+      const { chain, uuid } = anOlderElection()
+      held = await askPeer(chain, uuid)
+    })
+
+    it('reaches the result, and the paper totals that were agreed last', () => {
+      const { result, paper } = verify(held.evidence)
+      assert.deepEqual([result, paper], [[[2, 1]], { ballots: PAPER.ballots, counts: [[0, 1]] }])
+    })
+
+    itRefuses(OF_VERSION_4, () => held)
   })
 
   describe('with replaced, added and removed voters @long', () => {

@@ -9,6 +9,10 @@ import type { Act } from './transactions.ts'
 
 const WRONG_STEP = 'a transaction is signed for another step'
 
+/** Stands in a list of acts where a registrar retracts its signature under a roll, or hands over its seat. */
+export const ROLL_RETRACTION = -1
+export const SUCCESSION = -2
+
 export const ofKind = (acts: readonly Act[], kind: number): Act[] => acts.filter((act) => act.kind === kind)
 
 /**
@@ -24,8 +28,8 @@ export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]):
   const { registrars, registrarThreshold } = record.draft
   const [rollSteps, signatureSteps] = [registrars.map(() => 0), registrars.map(() => 0)]
   const rolls = new Map<number, { hash: Hex; missing: number; signers: Set<number> }>()
-  for (const { kind, author, step, rollHash, count } of acts) {
-    const registrar = registrars.indexOf(author)
+  const acceptedAt = acts.findLastIndex(({ kind }) => kind === 4)
+  for (const [i, { kind, seat: registrar, step, rollHash, count }] of acts.entries()) {
     const own = rolls.get(registrar)
     if (kind === 3 && own && own.hash === rollHash) {
       demand(step === rollSteps[registrar]! - 1, WRONG_STEP)
@@ -40,13 +44,17 @@ export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]):
       demand(roll, 'a registrar signed a roll that is not complete')
       for (const { signers } of rolls.values()) signers.delete(registrar)
       roll.signers.add(registrar)
+    } else if (kind === ROLL_RETRACTION || kind === SUCCESSION) {
+      demand(signatureSteps[registrar]!++ === step || kind === SUCCESSION, WRONG_STEP)
+      if (i > acceptedAt) continue
+      for (const { signers } of rolls.values()) signers.delete(registrar)
+      if (kind === SUCCESSION) rolls.delete(registrar)
     }
   }
   const signatures = ofKind(acts, 4)
   const spares = signatures.at(-1)?.spares ?? []
   const agrees = (signer: number): boolean =>
-    (signatures.findLast(({ author }) => author === registrars[signer])?.spares ?? []).join() ===
-    spares.join()
+    (signatures.findLast(({ seat }) => seat === signer)?.spares ?? []).join() === spares.join()
   demand(
     [...rolls.values()].some(
       ({ hash, signers }) =>
@@ -83,11 +91,10 @@ export function checkTrusteesActs(record: ElectionRecord, { owners }: Election, 
   }
 }
 
-/**
- * Returns the totals on paper that the registrars' statements agree on, which must be those of the record.
- */
-export function agreedTotals(record: ElectionRecord, acts: readonly Act[]): PaperTotals | undefined {
-  const isSame = (one?: PaperTotals, other?: PaperTotals) => JSON.stringify(one) === JSON.stringify(other)
+const isSame = (one?: PaperTotals, other?: PaperTotals) => JSON.stringify(one) === JSON.stringify(other)
+
+/** Returns the totals on paper that the registrars' statements of protocol version 4 agree on. */
+export function statedTotals(record: ElectionRecord, acts: readonly Act[]): PaperTotals | undefined {
   const last = new Map<Hex, Act>()
   let used = new Map<Hex, Act>()
   let agreed: PaperTotals | undefined
@@ -101,11 +108,15 @@ export function agreedTotals(record: ElectionRecord, acts: readonly Act[]): Pape
     agreed = act.totals
     used = new Map(last)
   }
+  return agreed
+}
+
+/** Checks that the record has the totals on paper that the registrars agreed on. */
+export function checkTotals(record: ElectionRecord, agreed: PaperTotals | undefined): void {
   const kept = record.safeguards[0]!.agreement[0]?.totals
   const details = record.annex?.[0]?.details.at(-1)?.[0]
   demand(
     isSame(agreed, kept && { ...kept, ...(details && { details }) }),
     'the registrars did not agree on the paper totals',
   )
-  return agreed
 }

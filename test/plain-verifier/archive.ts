@@ -8,6 +8,8 @@ export interface Archive {
   read<T>(name: Hex): T
   /** Returns the payloads of all events of this type. */
   payloads(type: string): readonly Hex[]
+  /** Returns the hash of the last event of a board that has this archive's Setup, and then these ballots. */
+  headAfter(ballots: readonly Hex[]): Hex
 }
 
 const ORDER =
@@ -54,5 +56,10 @@ export function openArchive(tar: Uint8Array, head: { hash: Hex; height: number }
       return JSON.parse(data.get(name)!)
     },
     payloads: (type) => events.filter((event) => event.type === type).map(({ payload }) => payload!),
+    headAfter: (ballots) =>
+      ballots.reduce(
+        (parent, payload, i) => hash(JSON.stringify({ parent, height: i + 1, type: 'Ballot', payload })),
+        events[1]!.parent!,
+      ),
   }
 }

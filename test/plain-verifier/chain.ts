@@ -102,7 +102,7 @@ export function provedElection(
 ): { record: ElectionRecord; ceremony: Ceremony } {
   const { head, proof } = ANSWER.decode(answer)
   const { stateRoot, version } = certifiedHeader(chain, head)
-  demand(version === 4, 'the head is not of protocol version 4')
+  demand(version === 4 || version === 5, 'the head is not of protocol version 4 or 5')
   const proofs = ELECTION_PROOF.decode(proof)
   const [proved, encodedCeremony] = [proofs.record[0], proofs.ceremony[0]]
   demand(proved && encodedCeremony, 'the answer has no election')
@@ -120,16 +120,22 @@ export function provedElection(
   return { record, ceremony }
 }
 
+/** A transaction, and the time of its block. */
+export type Certified = Readonly<{ encoded: Uint8Array; time: number }>
+
 /** Returns the transactions in chunks of answers to `blocks`. The blocks must ascend, and can have gaps. */
-export function certifiedTransactions(chain: Chain, chunks: readonly Uint8Array[]): readonly Uint8Array[] {
+export function certifiedTransactions(chain: Chain, chunks: readonly Uint8Array[]): readonly Certified[] {
   const blocks = chunks.map(CERTIFIED_BLOCK.decode).map(({ block, certificate }) => {
     const { header, transactions } = BLOCK.decode(block)
-    const { height, transactionsRoot } = certifiedHeader(chain, { header: hexToBytes(header), certificate })
+    const { height, time, transactionsRoot } = certifiedHeader(chain, {
+      header: hexToBytes(header),
+      certificate,
+    })
     demand(
       TRANSACTIONS.root(transactions) === transactionsRoot,
       'a block has other transactions than its header',
     )
-    return { height, transactions }
+    return { height, transactions: transactions.map((encoded) => ({ encoded, time })) }
   })
   demand(ascends(blocks.map(({ height }) => height)), 'the blocks do not ascend')
   return blocks.flatMap(({ transactions }) => transactions)

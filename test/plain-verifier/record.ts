@@ -25,6 +25,14 @@ export type RollEntry = Readonly<{ credential: Hex; weight: number }>
 
 export type ChangeRequest = Readonly<{ change: Hex; reason: string; expiresAt: number }>
 
+/** What registrars sign from protocol version 5 on. An act is its kind's byte and its body. */
+export type Request = Readonly<{ parts: List<{ uuid: string; act: Hex }>; reason: string; expiresAt: number }>
+/** When registrars made an act, and with the signatures of which seats. */
+export type Agreed = Readonly<{ time: number; signers: List<number> }>
+export type Lot = Readonly<{ question: number; order: List<number> }>
+export type Declaration = Agreed & Readonly<{ lots: List<Lot>; reason: string }>
+export type Succession = Agreed & Readonly<{ office: number; leaving: Hex; joining: Hex }>
+
 export type ReturnKey = Readonly<{ coefficients: List<Hex>; ephemeral: Hex; shares: List<Hex> }>
 
 export interface Draft {
@@ -45,6 +53,7 @@ export interface Draft {
   readonly mandatoryTrustees: List<Party>
   readonly trustees: List<Party>
   readonly trusteeThreshold: number
+  readonly closesAt: number
 }
 
 export interface ElectionRecord {
@@ -75,8 +84,16 @@ export interface ElectionRecord {
   readonly annex?: List<{ companion: List<{ text: string }>; details: List<List<PaperDetails>> }>
   readonly review?: List<{ accepted: List<{ outcome: List<{ pieces: List<Hex> }> }> }>
   readonly returnKey?: List<ReturnKey>
-  readonly course?: List<{ eligible: List<{ voters: number; totalWeight: number }> }>
-  readonly changes?: List<{ made: List<{ request: ChangeRequest; signers: List<number>; ballots: number }> }>
+  readonly course?: List<{ closesAt: List<number>; eligible: List<{ voters: number; totalWeight: number }> }>
+  readonly changes?: List<{ made: List<Agreed & { request: ChangeRequest; ballots: number }> }>
+  readonly ending?: List<{
+    revision: number
+    release: List<Agreed>
+    count: List<{ begunAt: number }>
+    totals: List<Agreed>
+    declaration: List<Declaration>
+  }>
+  readonly requests?: List<{ successions: List<Succession> }>
 }
 
 export interface Ceremony {
@@ -102,6 +119,12 @@ export const ROLL_ENTRY: Type<RollEntry> = container({ credential: b32, weight: 
 export const PAPER_TOTALS: Type<PaperTotals> = container({ ballots: u32, counts })
 const details = container({ weight: u64, invalid: list(u64, 64), numbers: list(hexList(245761), 64) })
 export const DETAILED_TOTALS: Type<PaperTotals> = container({ ballots: u32, counts, details })
+
+export const TOTALS_ACT: Type<Omit<PaperTotals, 'details'> & { details: List<PaperDetails> }> = container({
+  ballots: u32,
+  counts,
+  details: optional(details),
+})
 
 export const DRAFT: Type<Draft> = container({
   uuid: text(64),
@@ -259,13 +282,67 @@ export const RETURN_KEY: Type<ReturnKey> = container({
   shares: list(b32, 256),
 })
 
+const act = hexList(262144)
+const seats = list(u8, 32)
+const agreed = { time: u64, signers: seats }
+export const LOTS: Type<List<Lot>> = list(container({ question: u16, order: list(u16, 256) }), 64)
+export const WHOLE_REQUEST: Type<Request> = container({
+  parts: list(container({ uuid: text(64), act }), 512),
+  reason: text(300),
+  expiresAt: u64,
+})
+
+const ending = container({
+  electorates: optional(u16),
+  revision: u32,
+  awaits: optional(u8),
+  calmAt: optional(u64),
+  release: optional(container(agreed)),
+  count: optional(container({ begunAt: u64, failsAt: u64 })),
+  unfinishedStrikes: optional(u32),
+  totals: optional(container(agreed)),
+  declaration: optional(container({ ...agreed, lots: LOTS, reason: text(300) })),
+  failedIn: optional(u8),
+  cause: optional(text(8192)),
+  withdrawals: optional(list(container({ question: u16, answer: u16, candidate: optional(u16) }), 64)),
+})
+
+const waiting = container({
+  id: b32,
+  act,
+  reason: text(300),
+  expiresAt: u64,
+  elections: u16,
+  asker: b32,
+  signers: seats,
+  retracted: seats,
+})
+const requests = container({
+  waiting: list(waiting, 2 ** 20),
+  spent: list(container({ id: b32, expiresAt: u64 }), 2 ** 20),
+  strikes: list(container({ lapsesAt: u64, voters: u32 }), 98),
+  strikeSteps: byRegistrar,
+  successions: list(container({ office: u8, leaving: b32, joining: b32, name: text(192), ...agreed }), 64),
+})
+
 const withAnnex = { ...recordFields, annex: optional(annex) }
 const withCourse = { ...withAnnex, course: optional(course) }
 const withChanges = { ...withCourse, changes: optional(changes) }
 const withReview = { ...withChanges, review: optional(review) }
 const withReturnKey = { ...withReview, returnKey: optional(RETURN_KEY) }
+const withEnding = { ...withReturnKey, ending: optional(ending) }
+const withRequests = { ...withEnding, requests: optional(requests) }
 /** A record ends after its last field that is not empty. */
-const FORMS = [recordFields, withAnnex, withCourse, withChanges, withReview, withReturnKey]
+const FORMS = [
+  recordFields,
+  withAnnex,
+  withCourse,
+  withChanges,
+  withReview,
+  withReturnKey,
+  withEnding,
+  withRequests,
+]
 const formOf = (record: ElectionRecord) =>
   FORMS.findLast((form) => Object.keys(form).every((key) => key in record))!
 

@@ -5,7 +5,16 @@ import { point, Q } from './group.ts'
 import type { Ceremony, ElectionRecord } from './record.ts'
 import type { Act } from './transactions.ts'
 
-export function provisionsOf({ annex }: ElectionRecord): { oneBallot?: true; returnCodes?: true } {
+interface Provisions {
+  readonly oneBallot?: true
+  readonly returnCodes?: true
+  readonly paper?: boolean
+  readonly release?: true
+  readonly releaseMs?: number
+  readonly leastBallots?: number
+}
+
+export function provisionsOf({ annex }: ElectionRecord): Provisions {
   return JSON.parse(annex?.[0]?.companion[0]?.text ?? '{}').provisions ?? {}
 }
 
@@ -16,8 +25,8 @@ export function checkReturnKey(record: ElectionRecord, { members }: Ceremony, ac
   const sent = ofKind(acts, 34)
   demand((key !== undefined) === (returnCodes === true), 'return codes and their key do not come together')
   demandSame(
-    sent.map((act) => [act.author, act.returnKey]),
-    key ? [[record.draft.registrars[0], key]] : [],
+    sent.map((act) => [act.seat, act.returnKey]),
+    key ? [[0, key]] : [],
     'the printer did not sign the key of the return codes',
   )
   if (key === undefined) return

@@ -1,7 +1,7 @@
 /** Decodes the transactions of an election, and verifies their authors' signatures ("Transactions"). */
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { base64, demand, type Hex, hash, hexOf, textOf } from './basics.ts'
-import { isSigned } from './chain.ts'
+import { type Certified, isSigned } from './chain.ts'
 import {
   type ChangeRequest,
   DETAILED_TOTALS,
@@ -12,8 +12,10 @@ import {
   type PaperTotals,
   REQUEST,
   RETURN_KEY,
+  type Request,
   type ReturnKey,
   ROLL_ENTRY,
+  WHOLE_REQUEST,
 } from './record.ts'
 import { boolean, byteList, bytes, container, decimal, list, pair, type Type, text, uint } from './ssz.ts'
 
@@ -25,6 +27,10 @@ export interface Act {
   readonly kind: number
   readonly signature: Hex
   readonly author: Hex
+  /** The seat that the author has or once had among the election's registrars; -1 if it never had one. */
+  readonly seat: number
+  /** The time of its block. */
+  readonly time: number
   readonly step: number
   readonly uuid?: string
   readonly draft?: Draft
@@ -36,6 +42,7 @@ export interface Act {
   readonly credentials?: readonly Hex[]
   readonly spares?: readonly number[]
   readonly request?: ChangeRequest
+  readonly whole?: Request
   readonly isRetraction?: boolean
   readonly returnKey?: ReturnKey
   readonly number?: number
@@ -79,29 +86,43 @@ const BODIES: Readonly<Record<number, Type<Partial<Act> & { author: Hex }>>> = {
   28: container({ ...common, number: u32, totals: DETAILED_TOTALS }),
   29: container({ ...common, request: REQUEST, isRetraction: boolean }),
   34: container({ ...common, returnKey: RETURN_KEY }),
+  35: container({ author: b32, whole: WHOLE_REQUEST, isRetraction: boolean }),
 }
 const OLDER_KINDS: Readonly<Record<number, number>> = { 22: 3, 23: 4, 25: 18, 26: 6, 27: 1, 28: 17 }
 
-function authorsOf(kind: number, { administrator, draft }: ElectionRecord): readonly Hex[] {
-  if (kind === 1) return [administrator]
-  if ([3, 4, 16, 17, 29, 34].includes(kind)) return draft.registrars
-  return [...draft.mandatoryTrustees, ...draft.trustees].map(({ publicKey }) => publicKey)
+/** The number of the registrars' office in a succession. */
+export const REGISTRAR = 2
+
+function seatOf({ draft, requests }: ElectionRecord, key: Hex): number {
+  const successions = (requests?.[0]?.successions ?? []).filter(({ office }) => office === REGISTRAR)
+  const first = successions.reduceRight((holder, one) => (one.joining === holder ? one.leaving : holder), key)
+  return draft.registrars.indexOf(first)
+}
+
+function hasOffice({ kind, author, seat, whole }: Act, { administrator, draft }: ElectionRecord): boolean {
+  if (kind === 1) return author === administrator
+  // The signer of a request for several elections may have its seat in another one.
+  if ([3, 4, 16, 17, 29, 34, 35].includes(kind)) return seat >= 0 || (whole?.parts.length ?? 0) > 1
+  return [...draft.mandatoryTrustees, ...draft.trustees].some(({ publicKey }) => publicKey === author)
 }
 
 /** Returns the transactions of the election other than ballots, each signed by a party that can send it. */
 export function signedActs(
   networkId: Hex,
   record: ElectionRecord,
-  transactions: readonly Uint8Array[],
+  transactions: readonly Certified[],
 ): Act[] {
   const seen = new Set<Hex>()
-  return transactions.flatMap((encoded) => {
+  return transactions.flatMap(({ encoded, time }) => {
     const form = encoded[0]!
     const body = BODIES[form]?.decode(encoded.subarray(65))
-    if (body === undefined || (body.draft ?? body).uuid !== record.draft.uuid) return []
+    const named = body?.whole?.parts ?? [body?.draft ?? body]
+    if (body === undefined || named.every((one) => one?.uuid !== record.draft.uuid)) return []
     const act = {
       step: 0,
       ...body,
+      time,
+      seat: seatOf(record, body.author),
       kind: OLDER_KINDS[form] ?? form,
       signature: bytesToHex(encoded.subarray(1, 65)),
     }
@@ -109,10 +130,7 @@ export function signedActs(
       form === act.kind || form >= 27 || act.step > 0 || act.factorProof?.length || act.spares?.length,
       'a longer form has nothing more',
     )
-    demand(
-      authorsOf(act.kind, record).includes(act.author),
-      "a transaction's author has no office in the election",
-    )
+    demand(hasOffice(act, record), "a transaction's author has no office in the election")
     const content = bytesToHex(encoded.subarray(0, 1)) + bytesToHex(encoded.subarray(65))
     const message = hexOf('psephos/transaction/1') + networkId + content
     demand(isSigned(act.signature, message, act.author), 'a transaction has a false signature')

@@ -4,8 +4,8 @@
  * It was written from docs/protocol.md and the text of the Belenios specification 3.1, without the product's
  * source, and imports only `@noble/*`. It shows that the page is enough for another implementation. Change it
  * only after the page, and from the page. It is slow, and has no limits on the size of its input. Its lines
- * about the record's annex, changes of plans and return codes are less independent: their authors knew the
- * product's source.
+ * about the record's annex, changes of plans, return codes and protocol version 5 are less independent: their
+ * authors knew the product's source.
  *
  * It refuses elections that were drafted before protocol version 4, and those with tickets. It does not
  * check:
@@ -13,7 +13,9 @@
  *   certificates vouch for these, and for the changes of validators, however old the validators' keys are;
  * - that the head is recent, or that it got every block of the election. A missing block shows only if the
  *   record needs one of its transactions;
- * - that the administrator, registrars and trustees hold their offices in the network;
+ * - that the administrator, registrars and trustees hold their offices in the network. So it counts a waiting
+ *   signature of a removed key until its seat has a successor, and may then refuse a true record;
+ * - the other elections of a request that names several, and that a lot belongs to a tie;
  * - the encrypted shares and complaints of the ceremony, and that its transactions have the certified
  *   messages;
  * - the proofs of ballots that were left out, the record's counters, and its roots of ids, strikes and
@@ -23,18 +25,20 @@
  * - the encrypted shares and the envelopes of return codes, and that the questions can have return codes;
  * - exchanges of credentials, polls, receipts, the file of factor proofs, and counting methods for rankings.
  */
-import { agreedTotals, checkDraftAndRoll, checkTrusteesActs } from './acts.ts'
+import { checkDraftAndRoll, checkTotals, checkTrusteesActs } from './acts.ts'
 import { openArchive } from './archive.ts'
 import { type Ballot, checkBallot } from './ballots.ts'
 import { ascends, demand, type Hex, hash, ZEROS } from './basics.ts'
 import { certifiedTransactions, followChain, provedElection } from './chain.ts'
+import { checkEnding } from './ending.ts'
 import { type Counted, checkOutcome, type Inputs, type Result } from './outcome.ts'
-import type { PaperTotals } from './record.ts'
+import type { Declaration, PaperTotals } from './record.ts'
+import { followRequests } from './requests.ts'
 import { checkReturnKey, provisionsOf } from './return-key.ts'
 import { checkSetup } from './setup.ts'
 import { byteList, bytes, container, list, uint } from './ssz.ts'
 import { ballotJson, signedActs } from './transactions.ts'
-import { type Voters, votersAfter } from './voters.ts'
+import { decidedInVersion4, type Voters, votersAfter } from './voters.ts'
 
 /** The genesis file, which the reader trusts, and what any peer has answered ("Requests"). */
 export interface Evidence {
@@ -55,6 +59,8 @@ export interface Verdict {
   readonly networkId: Hex
   readonly result: Result
   readonly paper: PaperTotals | undefined
+  /** Undefined while the result is provisional, and before protocol version 5. */
+  readonly declaration: Declaration | undefined
 }
 
 const TALLIED = 4
@@ -62,10 +68,14 @@ const STRUCK_OFF = 'ff'.repeat(32)
 const LEFT_OUT = container({ position: uint(8), transaction: byteList(2 ** 18) })
 
 /**
- * Checks that the board has every certified ballot except those of struck-off voters, and returns those that
- * count.
+ * Checks that the board has every certified ballot except those of struck-off voters. Returns those that
+ * count, and the ids of all in their order.
  */
-function checkBoard(inputs: Inputs, { struck, validFrom }: Voters, chunks: readonly Uint8Array[]): Counted[] {
+function checkBoard(
+  inputs: Inputs,
+  { struck, validFrom }: Voters,
+  chunks: readonly Uint8Array[],
+): { counted: Counted[]; ids: Hex[] } {
   const { election, record, archive } = inputs
   const weights = new Map(election.roll.map(({ credential, weight }) => [credential, weight]))
   const board = archive.payloads('Ballot').map((id) => {
@@ -99,9 +109,10 @@ function checkBoard(inputs: Inputs, { struck, validFrom }: Voters, chunks: reado
     struck.has(credential) ? STRUCK_OFF : (counting.get(credential) ?? ZEROS),
   )
   demand(list(bytes(32), 2 ** 20).root(places) === record.countingRoot, 'the record counts other ballots')
-  return board
+  const counted = board
     .filter(({ id, credential }) => counting.get(credential) === id)
     .map(({ credential, ciphertexts }) => ({ weight: weights.get(credential)!, ciphertexts }))
+  return { counted, ids }
 }
 
 /**
@@ -116,14 +127,19 @@ export function verify(evidence: Evidence): Verdict {
   demand(record.phase === TALLIED, 'the election has no result')
   const archive = openArchive(evidence.archive, record.board[0])
 
-  const acts = signedActs(networkId, record, certifiedTransactions(chain, evidence.blocks))
+  const signed = signedActs(networkId, record, certifiedTransactions(chain, evidence.blocks))
+  const requested = followRequests(record, signed)
+  const { acts } = requested
+  const decided = record.ending?.[0] ? requested : decidedInVersion4(record, acts)
   const spares = checkDraftAndRoll(record, acts)
   checkReturnKey(record, ceremony, acts)
-  const paper = agreedTotals(record, acts)
+  checkTotals(record, decided.totals)
   const election = checkSetup({ networkId, record, ceremony }, archive)
   const inputs = { election, record, archive }
-  const voters = votersAfter(record, election.roll, spares, acts)
-  const result = checkOutcome(inputs, checkBoard(inputs, voters, evidence.leftOut))
+  const voters = votersAfter(record, election.roll, spares, decided)
+  const { counted, ids } = checkBoard(inputs, voters, evidence.leftOut)
+  const result = checkOutcome(inputs, counted)
   checkTrusteesActs(record, election, acts)
-  return { networkId, result, paper }
+  const declaration = checkEnding(record, requested, archive.headAfter(ids))
+  return { networkId, result, paper: decided.totals, declaration }
 }

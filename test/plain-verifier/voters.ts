@@ -1,7 +1,13 @@
 /** Who may vote after all strikes and changes ("Paper beside electronic ballots", "Changes of plans"). */
-import { ofKind } from './acts.ts'
+import { ofKind, statedTotals } from './acts.ts'
 import { demand, demandSame, type Hex } from './basics.ts'
-import { type ChangeRequest, type ElectionRecord, REQUEST, type RollEntry } from './record.ts'
+import {
+  type ChangeRequest,
+  type ElectionRecord,
+  type PaperTotals,
+  REQUEST,
+  type RollEntry,
+} from './record.ts'
 import type { Act } from './transactions.ts'
 
 export interface Voters {
@@ -9,6 +15,32 @@ export interface Voters {
   readonly struck: ReadonlySet<Hex>
   /** For each spare, the number of ballots before it was given out; infinite if it never was. */
   readonly validFrom: ReadonlyMap<Hex, number>
+}
+
+/** What enough registrars have signed. */
+export interface Decided {
+  readonly changes: readonly ChangeRequest[]
+  readonly totals: PaperTotals | undefined
+  /** Whether the voter who has had these credentials, in this order, is struck off. */
+  isOnPaper(credentials: readonly Hex[]): boolean
+}
+
+/** Reads the changes, strikes and totals of an election of protocol version 4. */
+export function decidedInVersion4(record: ElectionRecord, acts: readonly Act[]): Decided {
+  // Signatures under `close` and `move` can become void without a transaction, so the record may lack these.
+  const listed = new Set(record.changes?.[0]?.made.map(({ request }) => REQUEST.root(request)))
+  return {
+    changes: signedChanges(record, acts).filter(
+      (one) => !/^0[34]/.test(one.change) || listed.has(REQUEST.root(one)),
+    ),
+    totals: statedTotals(record, acts),
+    isOnPaper: (all) => {
+      const strikes = ofKind(acts, 16).filter(({ credentials }) =>
+        credentials!.some((one) => all.includes(one)),
+      )
+      return new Set(strikes.map(({ seat }) => seat)).size >= record.draft.registrarThreshold
+    },
+  }
 }
 
 /** Returns the requests with enough signatures, in the order of their last ones. */
@@ -27,7 +59,8 @@ function signedChanges({ draft }: ElectionRecord, acts: readonly Act[]): ChangeR
   return [...signed.values()]
 }
 
-function credentialsIn({ change }: ChangeRequest): { revoked?: Hex; spare?: Hex } {
+/** Returns the credential that a change revokes, and the spare that it gives out. */
+export function credentialsIn(change: Hex): { revoked?: Hex; spare?: Hex } {
   const [kind, first, second] = [change.slice(0, 2), change.slice(2, 66), change.slice(66)]
   if (kind === '05' || kind === '06') return { revoked: first, spare: second }
   if (kind === '07') return { spare: first }
@@ -39,23 +72,18 @@ export function votersAfter(
   record: ElectionRecord,
   roll: readonly RollEntry[],
   spares: readonly number[],
-  acts: readonly Act[],
+  decided: Decided,
 ): Voters {
   const made = record.changes?.[0]?.made ?? []
   const requests = made.map(({ request }) => request)
-  // Signatures under `close` and `move` can become void without a transaction, so the record may lack these.
-  const listed = new Set(requests.map(REQUEST.root))
-  const signed = signedChanges(record, acts).filter(
-    (one) => !/^0[34]/.test(one.change) || listed.has(REQUEST.root(one)),
-  )
-  demandSame(requests, signed, 'the registrars did not sign the changes')
+  demandSame(requests, decided.changes, 'the registrars did not sign the changes')
   const weights = new Map(roll.map(({ credential, weight }) => [credential, weight]))
   const validFrom = new Map(spares.map((place) => [roll[place]!.credential, Infinity]))
   /** For each valid credential, all credentials that its voter has had. */
   const valid = new Map([...weights.keys()].filter((one) => !validFrom.has(one)).map((one) => [one, [one]]))
   const struck = new Set<Hex>()
   for (const { request, ballots } of made) {
-    const { revoked, spare } = credentialsIn(request)
+    const { revoked, spare } = credentialsIn(request.change)
     const earlier = revoked === undefined ? [] : valid.get(revoked)
     demand(earlier, 'a change revokes a credential that is not valid')
     if (revoked !== undefined) {
@@ -71,12 +99,6 @@ export function votersAfter(
   const { voters, totalWeight } = record.course?.[0]?.eligible[0] ?? record.roll[0]!
   const weight = [...valid.keys()].reduce((sum, one) => sum + weights.get(one)!, 0)
   demandSame([voters, totalWeight], [valid.size, weight], 'the record has other eligible voters')
-  for (const [credential, all] of valid) {
-    const strikes = ofKind(acts, 16).filter(({ credentials }) =>
-      credentials!.some((one) => all.includes(one)),
-    )
-    if (new Set(strikes.map(({ author }) => author)).size >= record.draft.registrarThreshold)
-      struck.add(credential)
-  }
+  for (const [credential, all] of valid) if (decided.isOnPaper(all)) struck.add(credential)
   return { struck, validFrom }
 }

@@ -1,5 +1,5 @@
 /**
- * Builds the bytes that a peer sends about elections of protocol version 4, and a lying quorum's forgeries.
+ * Builds the bytes that a peer sends about an election for the plain verifier, and a lying quorum's forgeries.
  */
 import { concat, concatAll, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
@@ -7,8 +7,10 @@ import {
   type ElectionRecord,
   encodeElectionProof,
   encodeRecord,
+  type Genesis,
   genesisFile,
   proveElection,
+  releaseFigures,
 } from '../../../core/ledger/index.ts'
 import { recordRoot } from '../../../core/ledger/record/record.ts'
 import {
@@ -29,6 +31,7 @@ import {
   aDecryption,
   aDraft,
   aGenesis,
+  anAct,
   anOpenElection,
   aPaperCount,
   aPreparation,
@@ -58,9 +61,20 @@ export async function askPeer(chain: TestChain, uuid: string): Promise<Held> {
   const view = viewOf(chain)
   const peer = await aPeer(hub, 'peer', () => view)
   await transport.dial(peer.address)
+  const evidence = await evidenceOf(chain.genesis, uuid, (...asked) => transport.request(peer.name, ...asked))
+  await Promise.all([transport.stop(), peer.transport.stop()])
+  return { chain, uuid, evidence }
+}
+
+/** Collects a peer's answers about an election. */
+export async function evidenceOf(
+  genesis: Genesis,
+  uuid: string,
+  answer: (protocol: Protocol, request: Uint8Array) => AsyncIterable<Uint8Array>,
+): Promise<Evidence> {
   const ask = async (protocol: Protocol, request: Uint8Array) => {
     const chunks: Uint8Array[] = []
-    for await (const chunk of transport.request(peer.name, protocol, request)) chunks.push(chunk)
+    for await (const chunk of answer(protocol, request)) chunks.push(chunk)
     return chunks
   }
   const [election, ...pieces] = await ask('archive', utf8(uuid))
@@ -70,10 +84,8 @@ export async function askPeer(chain: TestChain, uuid: string): Promise<Held> {
     blocks.push(...(await ask('blocks', encodeBlocksRequest({ from, count: 1 }))))
   const light = await ask('light', encodeLightRequest({ from: 0, to: 0 }))
   const leftOut = await ask('left-out', encodeLeftOutRequest({ uuid, from: 0 }))
-  await Promise.all([transport.stop(), peer.transport.stop()])
-  const genesis = genesisFile(chain.genesis)
   const archive = concatAll(pieces)
-  return { chain, uuid, evidence: { genesis, uuid, light, election: election!, archive, blocks, leftOut } }
+  return { genesis: genesisFile(genesis), uuid, light, election: election!, archive, blocks, leftOut }
 }
 
 function replaceValidator(chain: TestChain): void {
@@ -105,6 +117,10 @@ export function aWeightedElection(
     aStrike(chain, uuid, 'registrar 3', onPaper),
   ])
   closeElection(chain, uuid)
+  // The strike of voter 0 lacks a signature, so the count waits.
+  const release = { kind: 'release', figures: releaseFigures(recordOf(chain, uuid)) } as const
+  for (const name of ['registrar 1', 'registrar 2']) extend(chain, [anAct(chain, uuid, name, release)])
+  extend(chain, [])
   const decryptions = ['trustee 3', 'validator 2', 'trustee 1'].map((name) => aDecryption(chain, uuid, name))
   const states = (name: string, number: number, counts: readonly bigint[]) =>
     aPaperCount(chain, uuid, name, { ballots: 1, counts: [counts, [7n, 0n]] }, number)

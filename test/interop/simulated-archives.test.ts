@@ -1,0 +1,33 @@
+/** Simulated elections whose plans change, before the official tool and the plain verifier. */
+import { strict as assert } from 'node:assert'
+import { planOf } from '../simulator/elections/plan.ts'
+import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
+import { judgeArchives } from './simulated-archives.ts'
+
+const PROFILE = 'thief@5'
+const MAX_SEED = 200
+
+describe('the archives of simulated elections @long', () => {
+  before(function () {
+    requireBeleniosTool(this)
+  })
+
+  for (const [role, feature] of [
+    ['copy', 'hasCopy'],
+    ['motion', 'isMeeting'],
+  ] as const)
+    it(`are accepted by both verifiers, up to a declared ${role}`, async () => {
+      for (let seed = 1; seed <= MAX_SEED; seed++) {
+        if (!planOf(seed, PROFILE)[feature]) continue
+        const judged = await judgeArchives({ seed, profile: PROFILE })
+        assert.deepEqual(
+          judged.flatMap(({ complaints }) => complaints),
+          [],
+          `seed ${seed}`,
+        )
+        if (judged.some(({ what, isVerifiedPlainly }) => what === `declared ${role}` && isVerifiedPlainly))
+          return
+      }
+      assert.fail(`no seed has a declared ${role}`)
+    })
+})

@@ -1,0 +1,215 @@
+/**
+ * What the transactions `request` of an election add up to ("Requests of registrars").
+ *
+ * The transactions alone do not always show whether an act was made: a request may lack signatures in another
+ * election, and a standstill voids some. Then the record decides, but its signers must have signed.
+ */
+import { hexToBytes } from '@noble/hashes/utils.js'
+import { ROLL_RETRACTION, SUCCESSION } from './acts.ts'
+import { demand, type Hex } from './basics.ts'
+import {
+  type Agreed,
+  type ChangeRequest,
+  type ElectionRecord,
+  type PaperTotals,
+  TOTALS_ACT,
+  WHOLE_REQUEST,
+} from './record.ts'
+import { bytes, container, list, type Type, uint } from './ssz.ts'
+import { type Act, REGISTRAR } from './transactions.ts'
+import { credentialsIn, type Decided } from './voters.ts'
+
+/** The first byte of each act. The changes of plans have the lower ones. */
+const [CLOSE, MOVE] = ['03', '04']
+const [ROLL, STRIKE, TOTALS, RELEASE, DECLARE, SUCCEED] = ['20', '21', '23', '24', '25', '26']
+
+const HOUR_MS = 3_600_000
+const LAPSE_MS = 96 * HOUR_MS
+const STRIKE_BODY = container({ voters: list(bytes(32), 128), step: uint(4) })
+const SUCCESSION_BODY = container({ office: uint(1), leaving: bytes(32), joining: bytes(32) })
+
+/** Decodes the body of an act. */
+export const bodyOf = <T>(type: Type<T>, act: Hex): T => type.decode(hexToBytes(act.slice(2)))
+
+/** A request with enough signatures. */
+export interface Made {
+  readonly act: Hex
+  readonly reason: string
+  /** The transaction with the last signature. */
+  readonly last: Act
+  /** The number of strikes and changes of plans before it. */
+  readonly revision: number
+}
+
+export interface Requested extends Decided {
+  /** The election's transactions, with marks for retracted rolls and for successions. */
+  readonly acts: readonly Act[]
+  readonly revision: number
+  readonly struck: number
+  readonly totalsAct: Hex | undefined
+  /** The release that the record names. Later strikes or changes have dropped any other. */
+  readonly release: Made | undefined
+  readonly declaration: Made | undefined
+}
+
+/** The state of all requests after some transactions. */
+class Progress implements Requested {
+  readonly acts: Act[] = []
+  readonly changes: ChangeRequest[] = []
+  totalsAct: Hex | undefined
+  release: Made | undefined
+  declaration: Made | undefined
+  successions = 0
+  readonly #record: ElectionRecord
+  readonly #holders: Hex[]
+  readonly #strikeSteps: number[]
+  readonly #waiting = new Map<Hex, { readonly act: Hex; readonly seats: Set<number>; isMade: boolean }>()
+  /** The first credential of the voter who has or had a spare, and the first credentials of removed voters. */
+  readonly #first = new Map<Hex, Hex>()
+  readonly #removed = new Set<Hex>()
+  /** The waiting and the made strikes, by first credential. */
+  readonly #strikes = new Map<Hex, { readonly seats: Set<number>; readonly lapsesAt: number }>()
+  readonly #struck = new Set<Hex>()
+
+  constructor(record: ElectionRecord) {
+    this.#record = record
+    this.#holders = [...record.draft.registrars]
+    this.#strikeSteps = this.#holders.map(() => 0)
+  }
+
+  get struck(): number {
+    return this.#struck.size
+  }
+
+  get revision(): number {
+    return this.changes.length + this.struck
+  }
+
+  get totals(): PaperTotals | undefined {
+    if (this.totalsAct === undefined) return undefined
+    const { details, ...totals } = bodyOf(container({ totals: TOTALS_ACT }), this.totalsAct).totals
+    return { ...totals, ...(details[0] && { details: details[0] }) }
+  }
+
+  isOnPaper([first]: readonly Hex[]): boolean {
+    return this.#struck.has(first!)
+  }
+
+  add(signed: Act): void {
+    const { kind, author, seat, whole, isRetraction, time } = signed
+    this.acts.push(signed)
+    demand(this.declaration === undefined || isRetraction, 'the election has changed after its declaration')
+    const isSeated = this.#holders[seat] === author
+    if (whole === undefined) {
+      demand(isSeated || ![3, 4, 16, 17, 29, 34].includes(kind), 'a registrar signed without its seat')
+      return
+    }
+    demand(isSeated || whole.parts.length > 1, 'a registrar signed without its seat')
+    demand(time < whole.expiresAt, 'a request was signed after it had expired')
+    const { act } = whole.parts.find(({ uuid }) => uuid === this.#record.draft.uuid)!
+    if (act.startsWith(ROLL)) this.acts.push({ ...signed, kind: ROLL_RETRACTION, step: bodyOf(uint(4), act) })
+    else if (act.startsWith(STRIKE)) this.#strike(signed, act)
+    else this.#sign(signed, act, isSeated)
+  }
+
+  #strike({ seat, isRetraction, time }: Act, act: Hex): void {
+    const { voters, step } = bodyOf(STRIKE_BODY, act)
+    demand(step === this.#strikeSteps[seat], 'a strike is signed for another step')
+    if (isRetraction) this.#strikeSteps[seat]!++
+    for (const voter of voters.map((one) => this.#first.get(one) ?? one)) {
+      if (this.#removed.has(voter)) continue
+      const before = this.#strikes.get(voter)
+      const fresh = { seats: new Set<number>(), lapsesAt: Math.ceil((time + LAPSE_MS) / HOUR_MS) * HOUR_MS }
+      const strike = before?.seats.size && time < before.lapsesAt ? before : fresh
+      this.#strikes.set(voter, strike)
+      if (isRetraction) strike.seats.delete(seat)
+      else strike.seats.add(seat)
+      if (strike.seats.size >= this.#record.draft.registrarThreshold) this.#struck.add(voter)
+    }
+  }
+
+  #sign(signed: Act, act: Hex, isSeated: boolean): void {
+    const { seat, whole, isRetraction } = signed
+    const id = WHOLE_REQUEST.root(whole!)
+    const request = this.#waiting.get(id) ?? { act, seats: new Set<number>(), isMade: false }
+    this.#waiting.set(id, request)
+    // A registrar supports one set of paper totals at a time.
+    if (act.startsWith(TOTALS) && !isRetraction)
+      for (const other of this.#waiting.values()) if (other.act.startsWith(TOTALS)) other.seats.delete(seat)
+    if (isSeated && isRetraction) request.seats.delete(seat)
+    else if (isSeated) request.seats.add(seat)
+    if (!isRetraction && !request.isMade) request.isMade = this.#make(signed, act, request.seats)
+  }
+
+  /** Makes an act if it is agreed with this signature, and returns whether it is. */
+  #make(last: Act, act: Hex, seats: ReadonlySet<number>): boolean {
+    const { draft, ending, changes, requests } = this.#record
+    const { parts, reason, expiresAt } = last.whole!
+    const kind = act.slice(0, 2)
+    const isListed = (listed: Agreed | undefined, needed = draft.registrarThreshold): boolean =>
+      listed?.time === last.time &&
+      new Set(listed.signers).size >= needed &&
+      listed.signers.every((seat) => seats.has(seat))
+    const isCertain = parts.length === 1 && seats.size >= draft.registrarThreshold
+    const made = { act, reason, last, revision: this.revision }
+    if (kind === SUCCEED) {
+      const { office, leaving, joining } = bodyOf(SUCCESSION_BODY, act)
+      const listed = requests?.[0]?.successions[this.successions]
+      const seat = office === REGISTRAR ? this.#holders.indexOf(leaving) : -1
+      // If all registrars must sign, all others are enough to replace one of them.
+      const others =
+        seat < 0 || listed?.signers.includes(seat) ? Infinity : Math.max(1, this.#holders.length - 1)
+      const isSame = listed?.office === office && listed.leaving === leaving && listed.joining === joining
+      if (!isSame || !isListed(listed, Math.min(draft.registrarThreshold, others))) return false
+      this.#succeed(last, seat, joining)
+    } else if (kind === TOTALS) {
+      if (!isCertain) return false
+      this.totalsAct = act
+      for (const other of this.#waiting.values()) if (other.act.startsWith(TOTALS)) other.seats.clear()
+    } else if (kind === RELEASE) {
+      if (!isListed(ending?.[0]?.release[0])) return false
+      this.release = made
+    } else if (kind === DECLARE) {
+      if (!isCertain && !isListed(ending?.[0]?.declaration[0])) return false
+      demand(
+        isListed(ending?.[0]?.declaration[0]),
+        'the record has another declaration than the registrars signed',
+      )
+      this.declaration = made
+    } else {
+      const request = { change: act, reason, expiresAt }
+      const listed = changes?.[0]?.made[this.changes.length]
+      const isNext = JSON.stringify(listed?.request) === JSON.stringify(request) && isListed(listed)
+      if (!isNext && (!isCertain || kind === CLOSE || kind === MOVE)) return false
+      this.#change(request)
+    }
+    return true
+  }
+
+  #change(request: ChangeRequest): void {
+    this.changes.push(request)
+    const { revoked, spare } = credentialsIn(request.change)
+    if (revoked === undefined) return
+    const first = this.#first.get(revoked) ?? revoked
+    if (spare === undefined) this.#removed.add(first)
+    else this.#first.set(spare, first)
+  }
+
+  /** Notes a succession. `seat` is -1 unless a registrar leaves, whose waiting signatures are then void. */
+  #succeed(last: Act, seat: number, joining: Hex): void {
+    this.successions++
+    if (seat < 0) return
+    this.#holders[seat] = joining
+    this.acts.push({ ...last, kind: SUCCESSION, seat })
+    for (const { seats } of [...this.#waiting.values(), ...this.#strikes.values()]) seats.delete(seat)
+  }
+}
+
+/** Follows the requests through an election's transactions, and checks the record's successions. */
+export function followRequests(record: ElectionRecord, acts: readonly Act[]): Requested {
+  const progress = new Progress(record)
+  for (const act of acts) progress.add(act)
+  const listed = record.requests?.[0]?.successions.length ?? 0
+  demand(progress.successions === listed, 'the registrars did not sign a succession')
+  return progress
+}

@@ -2,6 +2,7 @@
  * Registrars act at random on a real ledger. The test keeps its own book of what they have left undone,
  * and all desks must show exactly that.
  */
+
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import fc from 'fast-check'
@@ -11,24 +12,37 @@ import { paperStatus } from '../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../apps/desk/model/tasks/index.ts'
 import { Work } from '../../apps/desk/model/work.ts'
 import { DeskFolder } from '../../apps/desk/store/folder.ts'
+import { vacanciesOf } from '../../apps/office/ending/succession.ts'
 import { toHex } from '../../core/base/index.ts'
 import {
   type ChangeRequest,
   companionOf,
   electionCeremony,
   memberUuid,
+  NEWEST_VERSION,
   type PlanChange,
   seriesId,
 } from '../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { atADesk } from '../support/desk/desk.ts'
+import { paperTotals, replaceRegistrar } from '../support/desk/ending.ts'
 import { visibleHtml } from '../support/desk/page-rules.ts'
 import { aRequest, aSignature, placesOf, published, replacing } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import {
+  type Asked,
+  agreeOn,
+  askedBy,
+  declaring,
+  decryptBy,
+  RELEASE,
+  succeeding,
+} from '../support/ledger/endings.ts'
+import {
   aChain,
   aDraft,
-  aPaperCount,
+  aGenesis,
+  anOpenElection,
   aStrike,
   extend,
   keyOf,
@@ -39,7 +53,7 @@ import {
 const HOUR_MS = 3_600_000
 const REGISTRARS = ['registrar 1', 'registrar 2']
 const COPY = 'CorrectedCopy1'
-const ACTS = ['replace', 'extend', 'withdraw', 'strike', 'retract'] as const
+const ACTS = ['replace', 'extend', 'withdraw', 'strike', 'unstrike', 'retract'] as const
 
 /** For each kind of outstanding work: its tasks, and how a page words them. */
 const SHOWN = {
@@ -47,6 +61,9 @@ const SHOWN = {
   change: [/^requests$/, /href="(?:request|changes)\?/g],
   strike: [/^paper$/, /can still be counted twice/g],
   totals: [/^totals$/, /href="totals\?/g],
+  release: [/^release$/, /href="release\?/g],
+  declaration: [/^declare$/, /href="declare\?/g],
+  successor: [/^successor$/, /href="successor\?/g],
   letter: [/^spare-letter$/, /Hand out a spare letter/g],
   message: [/^tell-voters$/, /Tell the voters/g],
 } as const
@@ -73,7 +90,7 @@ function* play(
   const hour = (count: number): number => start + count * HOUR_MS
   const closing = { earliest: hour(2), latest: hour(20), reopenMs: 0, leastVoters: 3 }
   const terms = { registrars: REGISTRARS.map(keyOf), opensAt: hour(1), closesAt: hour(2) }
-  const draft = aDraftWith({ provisions: { closing, spares: 3, withdrawals: true } }, terms)
+  const draft = aDraftWith({ provisions: { closing, spares: 3, withdrawals: true, release: true } }, terms)
   const { uuid } = draft
   extend(chain, [], start)
   const signRoll = published(chain, draft)
@@ -98,6 +115,9 @@ function* play(
       if (strikers.has(by)) continue
       strikers.add(by)
       extend(chain, [aStrike(chain, uuid, `registrar ${by}`, [3])])
+    } else if (act === 'unstrike') {
+      if (strikers.size === 2 || !strikers.delete(by)) continue
+      extend(chain, [aStrike(chain, uuid, `registrar ${by}`, [3], true)])
     } else if (act === 'retract') {
       const own = [...asked].find(([, one]) => one.by === by)
       if (own === undefined) continue
@@ -119,18 +139,10 @@ function* play(
   }
 
   if (end === 'count') {
-    extend(chain, [], hour(2 + made.extend))
-    yield [uuid, strikers.size === 2 ? ['totals'] : []]
-    for (const [by, yes, number] of [
-      [1, 1n, 1],
-      [2, 0n, 1],
-      [2, 1n, 2],
-    ] as const) {
-      extend(chain, [
-        aPaperCount(chain, uuid, `registrar ${by}`, { ballots: 1, counts: [[yes, 1n - yes]] }, number),
-      ])
-      yield [uuid, number === 1 ? ['totals'] : []]
-    }
+    // The requests for changes expire meanwhile.
+    extend(chain, [], hour(2 + made.extend) + steps.length)
+    asked.clear()
+    yield* ending(chain, uuid, book(), strikers.size === 2)
     return
   }
   for (const by of [1, 2]) {
@@ -146,6 +158,41 @@ function* play(
   extend(chain, [signCopy(2)])
   yield [uuid, []]
   yield [copy.uuid, ['message']]
+}
+
+/** Takes a closed election to its declaration. `untilCount` is outstanding only until the count begins. */
+function* ending(
+  chain: TestChain,
+  uuid: string,
+  untilCount: readonly Owed[],
+  hasPaper: boolean,
+): Generator<[string, readonly Owed[]]> {
+  const totals: readonly Owed[] = hasPaper ? ['totals'] : []
+  const sign = (by: number, act: Asked, isRetraction = false): unknown =>
+    extend(chain, [askedBy(chain, `registrar ${by}`, uuid, act, isRetraction)])
+  for (const isRetraction of [false, true, false]) {
+    yield [uuid, [...untilCount, ...totals, 'release']]
+    sign(1, RELEASE, isRetraction)
+  }
+  yield [uuid, [...untilCount, ...totals, 'release']]
+  sign(2, RELEASE)
+  extend(chain, [])
+  yield [uuid, totals]
+  while (recordOf(chain, uuid).phase === 'sorting') extend(chain, [])
+  decryptBy(chain, uuid)
+  for (const [by, yes] of [
+    [1, 1],
+    [2, 0],
+    [2, 1],
+  ] as const) {
+    sign(by, { kind: 'totals', totals: paperTotals(yes, 1 - yes) })
+    const isAgreed = by === 2 && yes === 1
+    yield [uuid, isAgreed ? ['declaration'] : hasPaper ? ['totals'] : ['totals', 'declaration']]
+  }
+  for (const by of [2, 1]) {
+    sign(by, declaring())
+    yield [uuid, by === 2 ? ['declaration'] : []]
+  }
 }
 
 const kinds = Object.keys(SHOWN) as readonly Owed[]
@@ -180,8 +227,35 @@ describe('an outstanding signature, spare letter or message to voters', () => {
         }
       })
       await fc.assert(property, { numRuns: 25, seed: 1 })
-      assert.equal(seen.size, kinds.length)
+      assert.deepEqual(
+        kinds.filter((kind) => !seen.has(kind)),
+        ['successor'],
+      )
     }))
+
+  it('is a task of both remaining registrars until a vacant seat has its successor', () => {
+    const chain = aChain(aGenesis({ noticeBlocks: 2 }))
+    const uuid = anOpenElection(chain)
+    replaceRegistrar(chain, 'registrar 3', 'registrar 4')
+    for (const signer of [...REGISTRARS, undefined]) {
+      const record = recordOf(chain, uuid)
+      const election = singleMember({ record, ceremony: electionCeremony(chain.state, uuid)! })
+      const vacancies = vacanciesOf([record], { ...chain.state, version: NEWEST_VERSION })
+      const files = { hasDraft: false, isDraftComplete: false, isPrinted: false }
+      for (const registrar of REGISTRARS.map(keyOf)) {
+        const due = dueTasks({
+          ...election,
+          now: chain.state.head.time,
+          vacancies,
+          files,
+          registrar,
+          nameOf: toHex,
+        })
+        assert.equal(due[0]?.id === 'successor', signer !== undefined)
+      }
+      if (signer) agreeOn(chain, uuid, succeeding('registrar', 'registrar 3', 'registrar 4'), [signer])
+    }
+  })
 
   it('is a task of all three registrars until each ballot paper has two signatures', () =>
     inTemporaryDirectory(async (directory) => {

@@ -101,7 +101,7 @@ interface Prepared {
 /** Publishes an election, and makes the codes of its voters. */
 async function prepare(scene: Scene, name: string, begins: number, ends: number): Promise<Prepared> {
   const { clerk, directory } = scene
-  await publish(clerk, { name, begins, ends })
+  await publish(clerk, { name, begins, ends }, true)
   const rows = Array.from({ length: VOTERS }, (_, i) => `Voter ${i + 1};voter${i + 1}@town.example\n`)
   const list = join(directory, 'voters.csv')
   writeFileSync(list, `Name;E-mail\n${rows.join('')}`)

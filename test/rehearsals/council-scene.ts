@@ -12,7 +12,7 @@ import { someOffices } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { Screens, TELEPHONE } from './screens.ts'
-import { PAGE_MS, reloadUntil, untilFresh } from './steps.ts'
+import { PAGE_MS, reloadUntil, signTask, untilFresh } from './steps.ts'
 
 export const NAME = 'Millbrook council election'
 
@@ -20,6 +20,8 @@ export interface CouncilOptions {
   /** With one validator, it and the desks run in this process. */
   readonly validators: number
   readonly out?: string | undefined
+  /** Whether axe checks each new kind of page, even without pictures. */
+  readonly checksAccess?: boolean
 }
 
 export interface Scene {
@@ -35,7 +37,7 @@ export interface Scene {
 
 /** Calls `use` in a running town. Fails afterwards if a screen has broken a rule. */
 export function withScene(
-  { validators, out }: CouncilOptions,
+  { validators, out, checksAccess = false }: CouncilOptions,
   use: (scene: Scene) => Promise<void>,
 ): Promise<void> {
   return withDirectoryAndClock(async (directory, skipTo) => {
@@ -47,7 +49,7 @@ export function withScene(
     const desks = await twoDesks(town, validators === 1 ? undefined : deskProcess)
     const screens = new Screens(out)
     const clerkAt = async (url: string): Promise<Clerk> => {
-      const clerk = await aClerk(browser, url, true, (page) => screens.atDesk(page))
+      const clerk = await aClerk(browser, url, !checksAccess, (page) => screens.atDesk(page))
       clerk.page.setDefaultTimeout(PAGE_MS)
       await clerk.page.waitForURL(/\/elections$/)
       screens.follow(clerk.page)
@@ -128,6 +130,14 @@ export async function agreeOn({ pat, sam }: Scene, reason: string): Promise<void
   await sam.sees(reason)
   await sam.sign('Sign this change')
   await sam.sees('Changes after publication')
+}
+
+/** Both registrars find a task, and sign on its page. */
+export async function bothSign({ pat, sam }: Scene, task: Parameters<typeof signTask>[1]): Promise<void> {
+  for (const clerk of [pat, sam]) {
+    await findDue(clerk, task)
+    await signTask(clerk, task)
+  }
 }
 
 export async function recordOnce(

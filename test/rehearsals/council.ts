@@ -7,12 +7,21 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
-import { closingOf } from '../../core/ledger/index.ts'
-import { bringVoters, type Clerk, continueTo, dayIn, importList, typeTime } from '../browser/desk/clerk.ts'
-import { skipToOpening } from '../e2e/town.ts'
+import { awaitsCount, hasResult } from '../../core/ledger/index.ts'
+import {
+  answerOnPaper,
+  bringVoters,
+  type Clerk,
+  continueTo,
+  dayIn,
+  importList,
+  typeTime,
+} from '../browser/desk/clerk.ts'
+import { skipToClosing, skipToOpening } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import {
   agreeOn,
+  bothSign,
   type CouncilOptions,
   countsOf,
   doTask,
@@ -77,8 +86,8 @@ export function council(options: CouncilOptions): Promise<void> {
     await vote(scene, election, election.codes[2]!, [[VOSS], 'Yes'])
     await vote(scene, election, election.codes[3]!, [[VOSS, HADDAD], 'Yes'])
     say('a code is replaced, the voting is extended, and a voter on paper is struck off')
-    await scene.skipTo(closingOf((await scene.town.client.election(election.uuid)).record))
-    const notice = await sitting(scene, { signatures: 2, files: 0 }, () => afterTheVote(scene, election))
+    await skipToClosing(scene.town, election.uuid, scene.skipTo)
+    const notice = await sitting(scene, { signatures: 6, files: 0 }, () => afterTheVote(scene, election))
     assert.match(notice, /4 of 40/)
     const { passphrases, signatures, files } = countsOf(scene)
     assert.ok(passphrases <= 6 && files <= 3)
@@ -105,7 +114,7 @@ export function beforeTheVote(scene: Scene, chooseMore?: (clerk: Clerk) => Promi
     await writeBallot(pat)
     await importList(pat, list, VOTERS.length)
     await continueTo(pat, 'How people vote')
-    await pat.page.getByLabel('Voters can also vote on paper').check()
+    await answerOnPaper(pat, true)
     await pat.type('Where and until when', 'Town hall, until noon on the last day')
     await chooseMore?.(pat)
     await continueTo(pat, 'Review')
@@ -264,21 +273,27 @@ async function strikeOff({ pat, sam }: Scene, voter: string): Promise<void> {
 }
 
 /**
- * Adds the paper ballot, recounts, and returns the text for the notice board. Expects two more ballots for the
- * motion and the first candidate, one of which is also for the second candidate.
+ * Adds the paper ballot, releases the count, recounts and declares. Returns the text for the notice board. Expects
+ * two more ballots for the motion and the first candidate, one of which is also for the second candidate.
  */
 export async function afterTheVote(scene: Scene, { uuid }: Council): Promise<string> {
   const { pat, sam } = scene
-  const { result } = await recordOnce(scene, uuid, ({ phase }) => phase === 'tallied')
-  assert.deepEqual(result?.map(String), ['0,3,2,0', '0,3,0'], 'blank first; no revoked ballot counts')
+  await recordOnce(scene, uuid, awaitsCount)
   for (const clerk of [pat, sam]) {
     await findDue(clerk, 'Count the paper ballots')
     await countPaper(clerk, 1, { [VOSS]: 1, [HADDAD]: 0, [TANAKA]: 1, Yes: 0, No: 1 })
     if (clerk === pat) await findDue(pat, /Waiting for \W?Sam Reed/)
   }
-  await doTask(pat, 'See and announce the result')
+  await bothSign(scene, 'Release the count')
+  const { result } = await recordOnce(scene, uuid, hasResult)
+  assert.deepEqual(result?.map(String), ['0,3,2,0', '0,3,0'], 'blank first; no revoked ballot counts')
+  await doTask(pat, 'Check the provisional result')
   await pat.click(/^Recount all/)
   await pat.sees(/result of these ballots is right/)
+  await bothSign(scene, 'Declare the result')
+  await doTask(pat, 'Print the declaration')
+  await pat.click('I have printed it')
+  await doTask(pat, 'See and announce the result')
   await pat.look()
   const notice = await pat.page.getByLabel('Text for the notice board and newspapers').inputValue()
   assert.match(notice, new RegExp(`${VOSS}\\W* and \\W*${HADDAD}\\W* are elected`))

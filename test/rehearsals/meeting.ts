@@ -126,6 +126,13 @@ async function hold(scene: Scene): Promise<void> {
     say(`vote ${i + 1} is worded and signed`)
     times.push([await open(scene, uuid, item, codes), await count(scene, uuid, item)])
   }
+  for (const clerk of [chair, second]) {
+    await clerk.click('Declare all results')
+    await clerk.page.getByRole('heading', { level: 1, name: 'Declare all results' }).waitFor()
+    await look(scene, 'declaration', clerk.page)
+    await clerk.sign('Declare all results')
+  }
+  await second.sees('The result is declared')
   await hall.context().setOffline(true)
   await hall.clock.setFixedTime(Date.now() + 60_000)
   await hall.getByText('This screen may be out of date').waitFor()

@@ -85,9 +85,10 @@ function clockIn(minutes: number): FieldTime {
 export async function publish(
   clerk: Clerk,
   { name, begins, ends }: { readonly name: string; readonly begins: number; readonly ends: number },
+  hasPaper = false,
 ): Promise<void> {
   await beginDraft(clerk, name, clockIn(begins), clockIn(ends))
-  await finishDraft(clerk)
+  await finishDraft(clerk, hasPaper)
 }
 
 /** Goes from the tasks to the codes, makes them, and signs the roll. */
@@ -189,4 +190,14 @@ export async function countPaper(
   }
   await clerk.sign(`Sign the totals of ${ballots} paper ballot`)
   await clerk.sees(/^You have signed these totals|^The registrars agree/)
+}
+
+/** Goes from the tasks to a signing page whose button has the task's name, and signs. */
+export async function signTask(
+  clerk: Clerk,
+  task: 'Release the count' | 'Declare the result',
+): Promise<void> {
+  await clerk.click(task)
+  await clerk.page.getByRole('heading', { level: 1, name: task }).waitFor()
+  await clerk.sign(task)
 }

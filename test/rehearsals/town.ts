@@ -3,11 +3,13 @@
  * spreadsheet, letters, e-mails, votes in the voters' page, voters on paper, totals and the report. At the
  * end it prints the result, and how much there was to do until the letters were ready.
  */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
+import { awaitsCount, hasResult } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { aClerk, type Clerk, close, openDesk, settle } from '../browser/desk/clerk.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
@@ -26,6 +28,7 @@ import {
   saveHandover,
   say,
   setUpMail,
+  signTask,
   strikeFromFile,
   strikeTicked,
   toTasks,
@@ -91,7 +94,7 @@ async function hold(scene: Scene): Promise<void> {
   await settle(registrar, network, { registrar: network.registrarKeys[1] })
   say('both desks have their network and keys')
   const begun = { ...clerk.effort, at: Date.now() }
-  await publish(clerk, { name: NAME, begins: BEGINS, ends: ENDS })
+  await publish(clerk, { name: NAME, begins: BEGINS, ends: ENDS }, true)
   say('published')
   await bringList(clerk, list, voters)
   await makeCodes(clerk)
@@ -116,12 +119,19 @@ async function hold(scene: Scene): Promise<void> {
   await network.client.waitFor(uuid, ({ phase }) => phase === 'open', PATIENCE_MS)
   await vote(scene, uuid, codes)
   await strike(scene)
-  await network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', PATIENCE_MS)
-  say('the trustees have opened the sum')
+  await network.client.waitFor(uuid, awaitsCount, PATIENCE_MS)
   const yes = Math.floor(scene.paper / 2)
   for (const desk of [clerk, registrar]) {
     await toTasks(desk, NAME)
     await countPaper(desk, scene.paper, { Blank: 0, Yes: yes, No: scene.paper - yes })
+    await toTasks(desk, NAME)
+    await signTask(desk, 'Release the count')
+  }
+  await network.client.waitFor(uuid, hasResult, PATIENCE_MS)
+  say('the trustees have opened the sum')
+  for (const desk of [clerk, registrar]) {
+    await toTasks(desk, NAME)
+    await signTask(desk, 'Declare the result')
   }
   await announce(scene)
 }

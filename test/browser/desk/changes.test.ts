@@ -2,12 +2,14 @@
  * The scenario `council` with a node and two desks in this process. Its election also gets a new voter and a
  * standstill here, which costs less than a second election.
  */
+
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { closingOf, madeChanges } from '../../../core/ledger/index.ts'
+import { awaitsCount, closingOf, madeChanges } from '../../../core/ledger/index.ts'
 import { officialRefusals } from '../../e2e/official-tool.ts'
 import { psephosJson, requireBuild } from '../../e2e/processes.ts'
+import { skipToClosing } from '../../e2e/town.ts'
 import {
   afterTheVote,
   beforeTheVote,
@@ -47,7 +49,7 @@ describe('changes of plans by clicks', () => {
         await reopenAfterStandstill(scene, election)
         await addVoter(scene, election)
       })
-      await sitting(scene, { signatures: 4, files: 0 }, () => count(scene, election))
+      await sitting(scene, { signatures: 6, files: 0 }, () => count(scene, election))
     }))
 })
 
@@ -66,8 +68,10 @@ async function reopenAfterStandstill(scene: Scene, election: Council): Promise<v
   await town.kill(0)
   await skipTo(closing + HOUR_MS)
   await town.start(0)
-  await decideOnHold(scene, uuid, 'Reopen the voting')
-  await leaveAt(scene, await scanLetter(scene, election, late), 'The count waits until')
+  await recordOnce(scene, uuid, awaitsCount)
+  await doTask(pat, 'Decide whether to reopen')
+  await pat.click('Reopen the voting')
+  await leaveAt(scene, await scanLetter(scene, election, late), 'The count waits')
   await pat.page.getByRole('group', { name: 'New end of voting' }).getByLabel('Time').fill('20:00')
   await agreeOn(scene, 'The power failed')
   await recordOnce(scene, uuid, (record) => closingOf(record) === closing + 5 * HOUR_MS)
@@ -92,24 +96,15 @@ async function addVoter(scene: Scene, election: Council): Promise<void> {
 async function count(scene: Scene, election: Council): Promise<void> {
   const { town, skipTo } = scene
   const { uuid } = election
-  // The node takes this skip for another standstill.
-  await skipTo(closingOf((await town.client.election(uuid)).record))
-  await decideOnHold(scene, uuid, 'Count without reopening')
-  await agreeOn(scene, 'There was enough time')
+  await skipToClosing(town, uuid, skipTo)
   const notice = await afterTheVote(scene, election)
   assert.match(notice, /4 of 41/, 'the added voter is eligible, and the unused spares are not')
   const { record } = await town.client.election(uuid)
   assert.deepEqual(
     madeChanges(record).map(({ request, signers }) => `${request.change.kind} by ${signers.length}`),
-    ['replace by 2', 'move by 2', 'move by 2', 'add by 2', 'close by 2'],
+    ['replace by 2', 'move by 2', 'move by 2', 'add by 2'],
   )
   const file = join(town.directory, `${uuid}.bel`)
   await psephosJson(['export', uuid, '--out', file, '--home', town.homes[0]!])
   assert.deepEqual(officialRefusals(readFileSync(file), uuid), [])
-}
-
-async function decideOnHold(scene: Scene, uuid: string, decision: string): Promise<void> {
-  await recordOnce(scene, uuid, ({ course }) => course?.heldUntil !== undefined)
-  await doTask(scene.pat, 'Decide whether to reopen')
-  await scene.pat.click(decision)
 }

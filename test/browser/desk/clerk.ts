@@ -211,9 +211,17 @@ export async function beginDraft(
   await clerk.type(/^Question$/, 'Shall it be rebuilt?')
 }
 
+/** Says at the step "How people vote" whether there are paper ballots. */
+export async function answerOnPaper({ page, effort }: Clerk, hasPaper: boolean): Promise<void> {
+  effort.clicks++
+  await page.getByRole('radio', { name: hasPaper ? /^Yes$/ : /^No, paper ballots/ }).check()
+}
+
 /** Goes on from the step "Ballot" without a list of voters, and publishes the draft. Ends at its tasks. */
-export async function finishDraft(clerk: Clerk): Promise<void> {
-  await continueTo(clerk, 'Voters', 'How people vote', 'Review')
+export async function finishDraft(clerk: Clerk, hasPaper = false): Promise<void> {
+  await continueTo(clerk, 'Voters', 'How people vote')
+  await answerOnPaper(clerk, hasPaper)
+  await continueTo(clerk, 'Review')
   await clerk.sign('Publish this election')
   await atTasks(clerk)
 }

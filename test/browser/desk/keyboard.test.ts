@@ -49,7 +49,10 @@ describe('a clerk without a mouse', () => {
         }
         await enter('Continue', 'Ballot')
         await type('Question', 'Shall it be rebuilt?')
-        for (const step of ['Voters', 'How people vote', 'Review']) await enter('Continue', step)
+        for (const step of ['Voters', 'How people vote']) await enter('Continue', step)
+        await tabTo(page, 'No, paper ballots')
+        await page.keyboard.press('Space')
+        await enter('Continue', 'Review')
         await type('Passphrase of your key', PASSPHRASE)
         await enter('Publish this election', 'The bridge')
         await enter('Next: Import the list of voters', 'List of voters')

@@ -66,6 +66,16 @@ async function practise(url: string, isInHurry: boolean): Promise<void> {
     await clerk.click('See the result')
     await clerk.sees(/21 of 30/)
     await clerk.sees(NOTICE)
+    await clerk.click(/^(?:Record the lot|Declare the result)$/)
+    await clerk.page
+      .getByRole('heading', { level: 1, name: /^(?:Record the lot|Declare the result)$/ })
+      .waitFor()
+    // The neighbours vote at random, so candidates can be tied.
+    const places = await clerk.page.getByLabel(/^Place \d/).all()
+    for (const [i, place] of places.entries()) await place.selectOption({ index: i + 1 })
+    if (places.length > 0) await clerk.click('Continue')
+    await clerk.sign('Declare the result')
+    await clerk.sees('The result is declared')
     await clerk.click('Leave the practice')
     await clerk.sees('I have an invitation')
     assert.equal(await clerk.page.getByText(NOTICE).count(), 0)
@@ -81,7 +91,7 @@ describe('a newcomer at the desk', () => {
     requireBuild()
   })
 
-  it('votes in a practice election with nine clicks, closes it, and sees the result', () =>
+  it('votes in a practice election with nine clicks, closes it, and declares the result', () =>
     inTemporaryDirectory(async (directory) => {
       const { url, desk } = await openDesk(directory)
       await practise(url, false).finally(() => close(desk))

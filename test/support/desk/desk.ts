@@ -198,7 +198,9 @@ export function atADesk(
   return inTemporaryDirectory(async (directory) => {
     const version = protocolVersion === undefined ? {} : { protocolVersion }
     const parties = Array.from({ length: trustees }, (_, i) => aTrustee(`trustee ${i + 1}`))
-    const chain = aChain(aGenesis({ trustees: parties, validators, registrars, administrators, ...version }))
+    const chain = aChain(
+      aGenesis({ noticeBlocks: 2, trustees: parties, validators, registrars, administrators, ...version }),
+    )
     extend(chain, [])
     const submit: Lies['submit'] = (batch) => {
       sent?.(batch, chain)

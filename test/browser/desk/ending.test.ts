@@ -1,0 +1,149 @@
+/** Two registrars end an election by clicks, with a node and two desks in this process. */
+import assert from 'node:assert/strict'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { verifyDeclaration } from '../../../apps/office/report/declaration.ts'
+import { awaitsCount, hasResult } from '../../../core/ledger/index.ts'
+import { requireBuild } from '../../e2e/processes.ts'
+import { skipToClosing, skipToOpening } from '../../e2e/town.ts'
+import {
+  bothSign,
+  doTask,
+  findDue,
+  NAME,
+  recordOnce,
+  type Scene,
+  sitting,
+  withScene,
+} from '../../rehearsals/council-scene.ts'
+import {
+  compareAndSign,
+  countPaper,
+  printLetters,
+  saved,
+  saveHandover,
+  signTask,
+  strikeFromFile,
+  strikeTicked,
+} from '../../rehearsals/steps.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { requireChromium } from '../chromium.ts'
+import { faultsOf } from '../vote/screen.ts'
+import { answerOnPaper, bringVoters, continueTo, dayIn, importList, typeTime } from './clerk.ts'
+
+const CANDIDATES = ['Katherine Voss', 'Omar Haddad', 'Mei Tanaka'] as const
+const [VOSS, HADDAD, TANAKA] = CANDIDATES
+const VOTERS = ['Ada Birch', 'Ben Cole', 'Cy Dunn', 'Dev Ellis', 'Eva Frost']
+/** The electronic choices of the first voters. Ada also votes on paper, for Haddad. */
+const CHOICES = [VOSS, VOSS, VOSS, HADDAD]
+
+describe('the end of an election by clicks', () => {
+  before(function () {
+    requireChromium(this)
+    requireBuild()
+  })
+
+  it('has a late strike, paper totals, a release, a tie, its lot and a declaration', () =>
+    withScene({ validators: 1, out: process.env.PSEPHOS_PICTURES, checksAccess: true }, async (scene) => {
+      const { town, skipTo } = scene
+      const { uuid, codes } = await prepare(scene)
+      await skipToOpening(town, uuid, skipTo)
+      for (const [i, choice] of CHOICES.entries())
+        await town.client.vote(
+          uuid,
+          codes[i]!,
+          [[0, ...CANDIDATES.map((name) => Number(name === choice))]],
+          MAX_WAIT_MS,
+        )
+      await skipToClosing(town, uuid, skipTo)
+      await recordOnce(scene, uuid, awaitsCount)
+      await sitting(scene, { signatures: 8, files: 1 }, async () => {
+        await strikeLate(scene)
+        for (const clerk of [scene.pat, scene.sam]) {
+          await findDue(clerk, 'Count the paper ballots')
+          await countPaper(clerk, 1, { [VOSS]: 0, [HADDAD]: 1, [TANAKA]: 0 })
+        }
+        await bothSign(scene, 'Release the count')
+        const { result } = await recordOnce(scene, uuid, hasResult)
+        assert.deepEqual(result?.map(String), ['0,2,1,0'], 'the electronic ballot of Ada does not count')
+        await declareWithLot(scene)
+      })
+      await print(scene)
+    }))
+})
+
+async function prepare({ town, pat, sam }: Scene): Promise<{ uuid: string; codes: readonly string[] }> {
+  const list = join(town.directory, 'voters.csv')
+  writeFileSync(list, ['Name', ...VOTERS].join('\n'))
+  await pat.click('New election')
+  await pat.page.getByLabel('One of several answers').check()
+  await pat.click('Begin')
+  await pat.type('Name of the election', NAME)
+  await typeTime(pat, 'Voting begins', [dayIn(2), '09:00'])
+  await typeTime(pat, 'Voting ends', [dayIn(4), '13:00'])
+  await continueTo(pat, 'Ballot')
+  await pat.type(/^Question$/, 'Who should lead the council?')
+  for (const [i, name] of CANDIDATES.entries()) await pat.type(new RegExp(`^Answer ${i + 1}$`), name)
+  await continueTo(pat, 'Voters')
+  await importList(pat, list, VOTERS.length)
+  await continueTo(pat, 'How people vote')
+  await answerOnPaper(pat, true)
+  await continueTo(pat, 'Review')
+  await pat.sign('Publish this election')
+  await pat.sign(/publish the list$/)
+  const uuid = new URL(pat.page.url()).searchParams.get('election')!
+  const file = await saveHandover(pat)
+  await findDue(sam, 'Import the list of voters')
+  await bringVoters(sam, list, VOTERS.length)
+  await compareAndSign(sam, file)
+  await findDue(pat, 'Print the letters')
+  return { uuid, codes: await printLetters(pat) }
+}
+
+/** The polling station's list arrives after the closing. */
+async function strikeLate({ pat, sam }: Scene): Promise<void> {
+  await findDue(pat, 'Release the count')
+  await pat.click('Strike off voters who vote on paper')
+  await pat.type('Name of the voter', VOTERS[0]!)
+  for (const name of ['Find', VOTERS[0]!]) await pat.click(name)
+  await findDue(pat, '1 paper voter can still be counted twice')
+  await pat.sees('First finish striking off')
+  await pat.click('Next: Strike off voters')
+  await strikeTicked(pat, 1)
+  const file = await saveHandover(pat)
+  await doTask(sam, 'Next: Strike off voters')
+  await strikeFromFile(sam, file, 1)
+}
+
+async function declareWithLot({ pat, sam }: Scene): Promise<void> {
+  await doTask(pat, 'Next: Check the provisional result')
+  await pat.sees('This result is provisional')
+  await pat.click(/^Recount all/)
+  await pat.sees(/result of these ballots is right/)
+  await pat.click('Record the lot')
+  const place = pat.page.getByLabel('Place 1 by lot')
+  await place.waitFor()
+  assert.deepEqual(await place.locator('option').allInnerTexts(), ['Choose', VOSS, HADDAD])
+  assert.equal(await place.inputValue(), '')
+  await place.selectOption({ label: HADDAD })
+  await pat.click('Continue')
+  await pat.sign('Declare the result')
+  await pat.sees('Waiting for other registrars')
+  await pat.look()
+  await findDue(sam, 'Declare the result')
+  await signTask(sam, 'Declare the result')
+}
+
+async function print(scene: Scene): Promise<void> {
+  const { town, pat, screens } = scene
+  await doTask(pat, 'Next: Print the declaration')
+  const [sheet] = await Promise.all([pat.page.waitForEvent('popup'), pat.click('Open the declaration')])
+  await sheet.getByText(new RegExp(`${HADDAD}\\W* is elected`)).waitFor()
+  assert.match(await sheet.locator('.declared').innerText(), /Pat Lane.*Sam Reed/s)
+  screens.faults.push(...(await faultsOf(sheet)))
+  await sheet.close()
+  const file = readFileSync(await saved(pat, 'Save the file'), 'utf8')
+  assert.equal((await verifyDeclaration(file, town.trust)).difference, undefined)
+  await pat.click('I have printed it')
+  await findDue(pat, 'Next: See and announce the result')
+}

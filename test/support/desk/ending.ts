@@ -1,0 +1,79 @@
+/** Brings elections of protocol version 5 towards their end on a desk's network. */
+import { toHex } from '../../../core/base/index.ts'
+import type { Companion } from '../../../core/election/rules/index.ts'
+import type { AccompaniedDraft, ElectionDraft, PaperTotals } from '../../../core/ledger/index.ts'
+import { aVote, credentialOf, frozenWith } from '../ledger/changes.ts'
+import { aDraftWith } from '../ledger/companions.ts'
+import { aChange, aMotionFor, anApproval } from '../ledger/governance-builders.ts'
+import { extend, keyOf, type TestChain } from '../ledger/ledger-builders.ts'
+import type { Browser } from './desk.ts'
+import { visibleHtml } from './page-rules.ts'
+
+/** The answers "Yes" and "No" compete for one seat, so equal votes are a tie. */
+export const ONE_SEAT: Companion = { rules: { questions: [{ kind: 'seats', seats: 1 }] } }
+
+/** Returns the terms of an election that two registrars hold within the next seconds. */
+export function soon(chain: TestChain): Partial<ElectionDraft> {
+  extend(chain, [], Date.now())
+  const { time } = chain.state.head
+  return {
+    registrars: [keyOf('registrar 1'), keyOf('registrar 2')],
+    opensAt: time + 2000,
+    closesAt: time + 4000,
+  }
+}
+
+/** Opens these elections. In each, the first `yes` voters vote Yes, and the next `no` voters vote No. */
+export function voted(
+  chain: TestChain,
+  drafts: readonly AccompaniedDraft[],
+  yes: number,
+  no: number,
+): string[] {
+  const uuids = drafts.map((draft) => frozenWith(chain, draft))
+  extend(chain, [], drafts[0]!.opensAt)
+  for (const uuid of uuids)
+    extend(
+      chain,
+      Array.from({ length: yes + no }, (_, voter) => aVote(chain, uuid, voter, voter < yes ? 'Yes' : 'No')),
+    )
+  return uuids
+}
+
+/** Holds an election with one seat up to its closing, and returns its uuid. */
+export function aClosedVote(
+  chain: TestChain,
+  provisions: NonNullable<Companion['provisions']>,
+  [yes, no]: readonly [number, number],
+): string {
+  const draft = aDraftWith({ ...ONE_SEAT, provisions }, soon(chain))
+  voted(chain, [draft], yes, no)
+  extend(chain, [], draft.closesAt)
+  return draft.uuid
+}
+
+export function paperTotals(yes: number, no: number): PaperTotals {
+  const details = { weight: BigInt(yes + no), invalid: [0n], numbers: [[]] }
+  return { ballots: yes + no, counts: [[BigInt(yes), BigInt(no)]], details }
+}
+
+/** Returns the line of a test voter in another registrar's file of voters on paper. */
+export function paperLine(voter: number): string {
+  return `Voter ${voter},,${toHex(credentialOf(voter))},`
+}
+
+/** Lets the validators put one registrar in the place of another, and adds blocks until that is in force. */
+export function replaceRegistrar(chain: TestChain, leaving: string, joining: string): void {
+  const from = chain.state.head.height + chain.genesis.parameters.noticeBlocks + 3
+  const changes = [aChange('registrar', { leaving, joining })]
+  const motion = aMotionFor(chain, 'validator 1', { kind: 'offices', changes, from })
+  extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
+  while (chain.state.head.height < from) extend(chain, [])
+}
+
+/** Returns the pages to which the due tasks of an election lead, in order. */
+export async function duePages(browser: Browser, uuid: string): Promise<readonly string[]> {
+  const page = visibleHtml((await browser.open(`election?election=${uuid}`)).text)
+  const due = /id="due".*?<\/ul>/s.exec(page)?.[0] ?? ''
+  return [...due.matchAll(/href="([\w-]+)\?/g)].map(([, path]) => path!)
+}

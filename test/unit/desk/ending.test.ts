@@ -1,0 +1,436 @@
+/** The end of an election at the desk: the release, the lot, the declaration, and successors. */
+import { strict as assert } from 'node:assert'
+import { unzipSync } from 'fflate'
+import { verifyDeclaration } from '../../../apps/office/report/declaration.ts'
+import { toHex } from '../../../core/base/index.ts'
+import {
+  companionOf,
+  elections,
+  pollIdIn,
+  provisionsOf,
+  registrarsOf,
+  statusOf,
+  undecidedStrikes,
+} from '../../../core/ledger/index.ts'
+import {
+  atADesk,
+  type Browser,
+  type DeskScene,
+  PASSPHRASE as passphrase,
+  type Reply,
+} from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, dayIn, formFields } from '../../support/desk/desk-drafts.ts'
+import {
+  aClosedVote,
+  duePages,
+  paperLine,
+  paperTotals,
+  replaceRegistrar,
+  soon,
+  voted,
+} from '../../support/desk/ending.ts'
+import { SECOND, strike, takeOver } from '../../support/desk/registrar.ts'
+import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
+import { signingForm } from '../../support/desk/signing-form.ts'
+import { aVote, credentialOf, frozenWith } from '../../support/ledger/changes.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
+import {
+  agreeOn,
+  askedBy,
+  declaring,
+  decryptBy,
+  electorateDrafts,
+  meetingDraft,
+  RELEASE,
+  standingOf,
+  strikeOff,
+  succeeding,
+} from '../../support/ledger/endings.ts'
+import {
+  aRequestSignature,
+  aStrike,
+  extend,
+  keyOf,
+  recordOf,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+
+const PAPER = { paper: true, release: true, leastBallots: 3 } as const
+const DAY_MS = 86_400_000
+
+/** Signs the only waiting request of these elections as the second registrar. */
+function cosign(chain: TestChain, ...uuids: readonly string[]): void {
+  const waiting = uuids.map((uuid) => recordOf(chain, uuid).requests!.waiting[0]!)
+  const parts = uuids.map((uuid, i) => ({ uuid, act: waiting[i]!.act }))
+  const { reason, expiresAt } = waiting[0]!
+  extend(chain, [aRequestSignature(chain, 'registrar 2', { parts, reason, expiresAt })])
+  extend(chain, [])
+}
+
+/** Answers the form of a lot. */
+function draw(browser: Browser, { text }: Reply, answer: Record<string, string>): Promise<Reply> {
+  return browser.post('declare', { ...formFields(text), ...answer })
+}
+
+/** Returns an election with a provisional result and no paper ballots. */
+function aCountedVote({ chain }: DeskScene, votes: readonly [number, number]): string {
+  const uuid = aClosedVote(chain, {}, votes)
+  decryptBy(chain, uuid)
+  return uuid
+}
+
+describe('the question about paper in a draft', () => {
+  it('has no answer at first, and the published election follows the answer', () =>
+    atADesk(async ({ browser, chain }) => {
+      const election = await aDraftAtTheDesk(browser, { paper: '' })
+      const asking = await browser.open(`publish?election=${election}`)
+      assert.match(asking.text, /id="paper-mistake"/)
+      assert.doesNotMatch(asking.text, /name="paper" value="\w+" checked/)
+      await browser.send('draft', { ...formFields(asking.text), paper: 'yes', does: 'save' })
+      const review = await browser.open(`publish?election=${election}`)
+      assert.match(
+        review.text,
+        /Votes on paper<\/dt><dd>Yes.*Minimum of ballots<\/dt><dd>3.*within<\/dt><dd>3 days/s,
+      )
+      await browser.sign(review)
+      assert.deepEqual(provisionsOf(recordOf(chain, election)), { ...PAPER, releaseMs: 3 * DAY_MS })
+    }))
+
+  it('adds no terms that an older network would refuse @long', () =>
+    atADesk(
+      async ({ browser, chain }) => {
+        const election = await aDraftAtTheDesk(browser, { paper: 'yes' })
+        await browser.sign(await browser.open(`publish?election=${election}`))
+        assert.deepEqual(provisionsOf(recordOf(chain, election)), {})
+      },
+      { protocolVersion: 4 },
+    ))
+
+  it('leaves no way to strikes or totals after a "no" @long', () =>
+    atADesk(async ({ browser, chain }) => {
+      const election = aClosedVote(chain, { paper: false, release: true }, [2, 1])
+      assert.doesNotMatch(
+        (await browser.open(`election?election=${election}`)).text,
+        /href="(?:paper|totals)\?/,
+      )
+      for (const page of ['paper', 'strike', 'totals'])
+        assert.match((await browser.open(`${page}?election=${election}`)).text, /has no paper ballots/, page)
+    }))
+})
+
+describe('the release of a count', () => {
+  it('signs only the figures that it has shown, and waits for the second registrar', () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      const election = aClosedVote(chain, PAPER, [3, 1])
+      assert.deepEqual(await duePages(browser, election), ['totals', 'release'])
+      const stale = await browser.open(`release?election=${election}`)
+      assert.match(stale.text, /ballots that count<\/dt><dd>4.*Deadline/s)
+      const fresh = await assertStaleSignsNothing(scene, stale, () => strikeOff(chain, election, 0))
+      assert.match(fresh.text, /Nothing was signed.*ballots that count<\/dt><dd>3/s)
+      assert.match((await browser.sign(fresh)).text, /You have signed.*Take back my signature/s)
+      assert.equal(standingOf(chain, election), 'closed: release')
+      cosign(chain, election)
+      assert.equal(standingOf(chain, election), 'decrypting')
+    }))
+
+  it('can be retracted @long', () =>
+    atADesk(async ({ browser, chain }) => {
+      const election = aClosedVote(chain, PAPER, [3, 1])
+      const { text } = await browser.sign(await browser.open(`release?election=${election}`))
+      const retraction = /href="(request[^"]*does=retract)"/.exec(text)![1]!.replaceAll('&amp;', '&')
+      await browser.sign(await browser.open(retraction))
+      assert.deepEqual(recordOf(chain, election).requests!.waiting, [])
+    }))
+
+  it('is blocked by an unsent tick, and warns of a strike that lacks signatures @long', () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      const election = aClosedVote(chain, PAPER, [3, 1])
+      const stale = await browser.open(`release?election=${election}`)
+      const blocked = await assertStaleSignsNothing(scene, stale, () =>
+        takeOver(browser, election, paperLine(0)),
+      )
+      assert.match(blocked.text, /First finish striking off/)
+      assert.deepEqual(await duePages(browser, election), ['paper', 'totals'])
+      await strike(browser, election, { trust: 'yes' })
+      assert.deepEqual(problemCodes(await browser.open(`release?election=${election}`)), [
+        'strikes-unfinished',
+      ])
+    }))
+
+  it('is one signature for all electorates of a poll, as is the declaration @long', () =>
+    atADesk(async ({ browser: first, chain, restart }) => {
+      const terms = soon(chain)
+      const uuids = voted(chain, electorateDrafts(chain, { release: true }, [terms, terms]), 2, 1)
+      extend(chain, [], terms.closesAt)
+      await first.sign(await first.open(`release?election=${uuids[1]}`))
+      cosign(chain, ...uuids)
+      decryptBy(chain, uuids[0]!)
+      assert.deepEqual(await duePages(await restart(), uuids[0]!), ['result'])
+      decryptBy(chain, uuids[1]!)
+      const browser = await restart()
+      await browser.sign(await browser.open(`declare?election=${uuids[0]}`))
+      cosign(chain, ...uuids)
+      const { text } = await (await restart()).open(`declaration-file?election=${uuids[1]}`)
+      const { id, difference } = await verifyDeclaration(text, {
+        genesis: chain.genesis,
+        networkId: chain.networkId,
+      })
+      assert.deepEqual([id, difference], [pollIdIn(uuids[0]!), undefined])
+    }))
+})
+
+describe('a strike that lacks signatures', () => {
+  const halfStruck = async ({ browser, chain }: DeskScene): Promise<string> => {
+    const election = aClosedVote(chain, { ...PAPER, releaseMs: 7 * DAY_MS }, [3, 2])
+    await takeOver(browser, election, paperLine(0), paperLine(1))
+    await strike(browser, election, { trust: 'yes' })
+    return election
+  }
+  const voter = toHex(credentialOf(0))
+
+  it('can be taken back for one voter @long', () =>
+    atADesk(async (scene) => {
+      const election = await halfStruck(scene)
+      const { text } = await scene.browser.send('retract-strike', { election, voter, passphrase })
+      assert.match(text, /You have signed for 1 voter/)
+      extend(scene.chain, [aStrike(scene.chain, election, 'registrar 2', [0, 1])])
+      assert.equal(recordOf(scene.chain, election).voted, 4)
+    }))
+
+  it('is not taken back once another registrar has completed it @long', () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      const election = await halfStruck(scene)
+      const stale = await browser.post('retract-strike', { election, voter })
+      await assertStaleSignsNothing(scene, stale, () =>
+        extend(chain, [aStrike(chain, election, 'registrar 2', [0])]),
+      )
+      assert.match((await browser.open(`paper?election=${election}`)).text, /You have signed for 2 voters/)
+    }))
+
+  it('is a task again when its signature is gone, even behind the strikes of others @long', () =>
+    atADesk(async (scene) => {
+      const { chain, restart } = scene
+      const election = await halfStruck(scene)
+      // The ledger forgets a retracted signature as it forgets a lapsed one.
+      extend(chain, [aStrike(chain, election, 'registrar 1', [0, 1], true)])
+      assert.deepEqual(await duePages(await restart(), election), ['paper', 'totals'])
+      strikeOff(chain, election, 5, 6)
+      const browser = await restart()
+      assert.match((await browser.open(`release?election=${election}`)).text, /strikes have lapsed/)
+      await browser.send('paper', { election, does: 'again' })
+      await strike(browser, election, { trust: 'yes' })
+      assert.equal(undecidedStrikes(recordOf(chain, election)), 2)
+    }))
+})
+
+describe('an election with too few ballots', () => {
+  it('offers a reopening before any totals, and a copy once it has failed @long', () =>
+    atADesk(async ({ browser: first, chain, restart }) => {
+      const terms = soon(chain)
+      const closing = {
+        earliest: terms.closesAt!,
+        latest: terms.closesAt! + DAY_MS,
+        reopenMs: 0,
+        leastVoters: 3,
+      }
+      const draft = aDraftWith({ provisions: { ...PAPER, closing, releaseMs: 5000 } }, terms)
+      const [election = ''] = voted(chain, [draft], 1, 1)
+      extend(chain, [], draft.closesAt)
+      assert.deepEqual(await duePages(first, election), ['changes'])
+      const { text } = await first.open(`changes?election=${election}`)
+      assert.match(text, /too few ballots.*act=reopen.*act=cancel/s)
+      assert.equal(signingForm((await first.open(`release?election=${election}`)).text), undefined)
+
+      extend(chain, [], draft.closesAt + 6000)
+      const browser = await restart()
+      const failed = await browser.open(`election?election=${election}`)
+      assert.match(failed.text, /too few ballots were cast.*Hold the election again/s)
+      const copy = await browser.send('copy', formFields(failed.text))
+      const times = { 'opens-date': dayIn(3), 'closes-date': dayIn(5) }
+      await browser.send('draft', { ...formFields(copy.text), ...times, does: 'save' })
+      const id = formFields(copy.text).election!
+      await browser.send('draft', {
+        ...formFields((await browser.open(`draft?election=${id}&step=letters`)).text),
+        does: 'save',
+      })
+      await browser.sign(await browser.open(`publish?election=${id}`))
+      assert.deepEqual(
+        elections(chain.state).flatMap((one) => companionOf(one).corrects ?? []),
+        [election],
+      )
+    }))
+})
+
+describe('the declaration', () => {
+  it('records a lot, and comes before the announcement and the archive', () =>
+    atADesk(async (scene) => {
+      const { browser: first, chain, restart } = scene
+      const election = aCountedVote(scene, [1, 1])
+      assert.deepEqual(await duePages(first, election), ['result', 'declare'])
+      const asking = await first.open(`declare?election=${election}`)
+      assert.doesNotMatch(asking.text, /<option value="\d" selected/)
+      assert.match((await draw(first, asking, { 'place-1': '' })).text, /Choose a different name/)
+      const preview = await draw(first, asking, { 'place-1': '1' })
+      assert.match(preview.text, /Order by lot:.*No.*Yes/)
+      await first.sign(preview)
+      cosign(chain, election)
+      assert.deepEqual(recordOf(chain, election).ending?.declaration?.lots, [{ question: 0, order: [1, 0] }])
+      const browser = await restart()
+      assert.deepEqual(await duePages(browser, election), ['declaration'])
+      await browser.send('declaration', { election })
+      assert.deepEqual(await duePages(browser, election), ['result'])
+    }))
+
+  it('is in the archive, and can be verified there @long', () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      const election = aCountedVote(scene, [2, 1])
+      agreeOn(chain, election, declaring())
+      assert.match((await browser.send('result', { election })).text, /It is final/)
+      const files = unzipSync((await browser.open(`kept?election=${election}&file=all`)).bytes)
+      const text = Buffer.from(files['declaration.html']!).toString()
+      assert.equal(
+        (await verifyDeclaration(text, { genesis: chain.genesis, networkId: chain.networkId })).difference,
+        undefined,
+      )
+    }))
+
+  it('leaves a tie open only on request, and can have a remark @long', () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      const election = aCountedVote(scene, [1, 1])
+      const left = await draw(browser, await browser.open(`declare?election=${election}`), { does: 'leave' })
+      assert.deepEqual(problemCodes(left), ['declares-tie'])
+      await browser.sign(await draw(browser, left, { plan: '', remark: 'A <run-off> follows' }))
+      cosign(chain, election)
+      const { lots, reason } = recordOf(chain, election).ending!.declaration!
+      assert.deepEqual([lots, reason], [[], 'A <run-off> follows'])
+    }))
+
+  it('signs nothing if the paper totals change in a second window @long', () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      const election = aCountedVote(scene, [1, 1])
+      const stale = await draw(browser, await browser.open(`declare?election=${election}`), {
+        'place-1': '1',
+      })
+      const correct = (): void => agreeOn(chain, election, { kind: 'totals', totals: paperTotals(1, 0) })
+      const { text } = await assertStaleSignsNothing(scene, stale, correct)
+      assert.match(text, /Nothing was signed/)
+      assert.doesNotMatch(text, /Order by lot/)
+    }))
+
+  it('shows the second registrar the lot, and signs no other one @long', () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      const election = aCountedVote(scene, [1, 1])
+      const ask = (order: readonly number[], isRetraction = false): unknown =>
+        extend(chain, [
+          askedBy(chain, 'registrar 1', election, declaring({ question: 0, order }), isRetraction),
+        ])
+      ask([1, 0])
+      const stale = await browser.open(`declare?election=${election}`)
+      assert.match(stale.text, /Order by lot:.*No.*Yes/)
+      const fresh = await assertStaleSignsNothing(scene, stale, () => [ask([1, 0], true), ask([0, 1])])
+      await browser.sign(fresh)
+      assert.deepEqual(recordOf(chain, election).ending?.declaration?.lots, [{ question: 0, order: [0, 1] }])
+    }, SECOND))
+
+  it('waits for the paper totals, even if nobody is struck off @long', () =>
+    atADesk(async ({ browser, chain }) => {
+      const election = aClosedVote(chain, PAPER, [2, 1])
+      agreeOn(chain, election, RELEASE)
+      extend(chain, [])
+      decryptBy(chain, election)
+      assert.deepEqual(await duePages(browser, election), ['totals'])
+      assert.match(
+        (await browser.open(`declare?election=${election}`)).text,
+        /must first agree on the totals/,
+      )
+    }))
+
+  it('is one signature for all motions of a meeting, also after its end @long', () =>
+    atADesk(async ({ chain, restart }) => {
+      const terms = soon(chain)
+      const [roster, ...motions] = [0, 1, 2].map((number) =>
+        frozenWith(chain, meetingDraft(chain, number, {}, terms)),
+      )
+      for (const uuid of motions) {
+        agreeOn(chain, uuid, { kind: 'open' })
+        extend(chain, [])
+        extend(chain, [aVote(chain, uuid, 0)])
+      }
+      extend(chain, [], terms.closesAt)
+      for (const uuid of motions) decryptBy(chain, uuid)
+      const browser = await restart()
+      assert.deepEqual(await duePages(browser, roster!), ['declare'])
+      assert.match((await browser.open(`meeting?election=${roster}`)).text, /Declare all results/)
+      await browser.sign(await browser.open(`declare?election=${roster}`))
+      cosign(chain, ...motions)
+      assert.deepEqual(
+        motions.map((uuid) => statusOf(recordOf(chain, uuid))),
+        ['declared', 'declared'],
+      )
+      const { text } = await (await restart()).open(`declaration-file?election=${roster}`)
+      assert.equal(
+        (await verifyDeclaration(text, { genesis: chain.genesis, networkId: chain.networkId })).results
+          .length,
+        2,
+      )
+    }))
+})
+
+describe('a seat whose key the validators have replaced', () => {
+  const vacated = ({ chain }: DeskScene): string => {
+    const election = aClosedVote(chain, { release: true }, [2, 1])
+    replaceRegistrar(chain, 'registrar 2', 'registrar 3')
+    return election
+  }
+
+  it('is a task of the remaining registrar, who gives it to the successor', () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      const election = vacated(scene)
+      assert.deepEqual(await duePages(browser, election), ['successor', 'release'])
+      const preview = await browser.open(`successor?election=${election}`)
+      assert.match(preview.text, /Removed.*registrar 2.*Successor.*registrar 3.*last signature/s)
+      await browser.sign(preview)
+      assert.deepEqual(registrarsOf(recordOf(chain, election)), ['registrar 1', 'registrar 3'].map(keyOf))
+    }))
+
+  it('goes to nobody if the validators replace the successor in the meantime @long', () =>
+    atADesk(async (scene) => {
+      const stale = await scene.browser.open(`successor?election=${vacated(scene)}`)
+      await assertStaleSignsNothing(scene, stale, () =>
+        replaceRegistrar(scene.chain, 'registrar 3', 'registrar 4'),
+      )
+    }))
+
+  it('lets the successor sign at a desk of its own @long', () =>
+    atADesk(
+      async (scene) => {
+        const { browser, chain } = scene
+        const election = vacated(scene)
+        agreeOn(chain, election, succeeding('registrar', 'registrar 2', 'registrar 3'), ['registrar 1'])
+        extend(chain, [askedBy(chain, 'registrar 1', election, RELEASE)])
+        assert.deepEqual(await duePages(browser, election), ['release'])
+        await browser.sign(await browser.open(`release?election=${election}`))
+        assert.deepEqual(recordOf(chain, election).ending?.release?.signers.toSorted(), [0, 1])
+      },
+      { registrar: 'registrar 3' },
+    ))
+
+  it('tells the removed registrar so, and offers nothing to sign @long', () =>
+    atADesk(async (scene) => {
+      const election = vacated(scene)
+      assert.deepEqual(await duePages(scene.browser, election), [])
+      for (const page of ['election', 'release']) {
+        const { text } = await scene.browser.open(`${page}?election=${election}`)
+        assert.match(text, /have removed your key/)
+        assert.equal(signingForm(text), undefined)
+      }
+    }, SECOND))
+})

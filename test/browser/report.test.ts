@@ -4,8 +4,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Browser } from 'playwright-core'
+import { LANGUAGES } from '../../apps/locales/index.ts'
 import { HERE, psephosJson, requireBuild, startNode } from '../e2e/processes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { withChainCommands } from '../support/client/chain-commands.ts'
+import { aDeclaredMayor } from '../support/client/declared.ts'
 import { htmlFaults } from '../support/desk/html.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 
@@ -57,6 +60,38 @@ describe('the report of the demo in a browser', () => {
     }))
 })
 
+describe('a declaration in a browser', () => {
+  before(function () {
+    requireChromium(this)
+  })
+
+  it('prints on one sheet in every language, also with twelve candidates', async () => {
+    const { chain, uuid } = aDeclaredMayor()
+    const browser = await startChromium()
+    try {
+      const page = await browser.newPage()
+      await withChainCommands(chain, async ({ run, path }) => {
+        for (const language of Object.keys(LANGUAGES)) {
+          const file = path(`${language}.html`)
+          await run('records', uuid, '--declaration', file, '--language', language)
+          await page.goto(pathToFileURL(file).href)
+          const border = await page
+            .locator('.declared')
+            .evaluate((box) => getComputedStyle(box).borderTopStyle)
+          assert.equal(border, 'solid', 'the policy lets its own style pass')
+          await page.locator('.votes tbody').evaluate((rows) => {
+            while (rows.children.length < 12) rows.append(rows.children[0]!.cloneNode(true))
+          })
+          const pdf = (await page.pdf({ format: 'A4' })).toString('latin1')
+          assert.equal(pdf.match(/\/Type\s*\/Page\b/g)?.length, 1, language)
+        }
+      })
+    } finally {
+      await browser.close()
+    }
+  })
+})
+
 /** Opens the file as somebody would who sees everything that it does. */
 async function readIn(browser: Browser, file: string, demo: Demo): Promise<void> {
   const page = await browser.newPage()
@@ -81,7 +116,7 @@ async function readIn(browser: Browser, file: string, demo: Demo): Promise<void>
   assert.deepEqual(counts, [...votes.sort((one, other) => other - one), blank])
   const turnout = await numbersOf('section:nth-of-type(2) td')
   assert.deepEqual(turnout, [demo.voters, demo.voters, demo.ballots, demo.ballots - demo.voters])
-  assert.match(await page.locator('.verdict').innerText(), /count of paper ballots\. All 18 checks passed\.$/)
+  assert.match(await page.locator('.verdict').innerText(), /not declared it yet\. All 18 checks passed\.$/)
   assert.equal(await page.locator('.checks tbody tr').count(), 18)
 
   const border = await page.locator('.verdict').evaluate((box) => getComputedStyle(box).borderTopStyle)

@@ -17,6 +17,9 @@ export function assertFields(args: readonly string[], printed: unknown): void {
   if (command === undefined) return
   // This option came later. If its draft has return codes, the command writes no `letters`.
   if (command === 'credentials generate' && words.includes('--draft')) return
+  // Declarations came later.
+  if (command === 'verify' && 'declaration' in (printed as object)) return
+  if (command === 'records' && words.includes('--declaration')) return
   // Series came later. `verify` prints the fields of an election for each of their members.
   const { members } = printed as { readonly members?: readonly unknown[] }
   const answers = command === 'verify' && members !== undefined ? members : [printed]

@@ -5,6 +5,13 @@ import { companionOf, memberUuid } from '../../../core/ledger/index.ts'
 import { requireBuild } from '../../e2e/processes.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import {
+  aClosedMayor,
+  aFailedCount,
+  countMayor,
+  declareAll,
+  declareMayor,
+} from '../../support/client/declared.ts'
+import {
   ADA,
   aMeetingWithCodes,
   aVoterOn,
@@ -19,7 +26,13 @@ import {
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
-import { aChain, extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import {
+  aChain,
+  aChainOfVersion,
+  extend,
+  recordOf,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { assertEveryLanguage } from '../vote/screen.ts'
 import { aBrowser } from '../vote/stage.ts'
@@ -56,28 +69,63 @@ describe("the observers' page when plans change", () => {
     }
   }
 
-  it('shows a hold, its standstill, the reopening, and who signed each change', async () => {
-    const chain = aChain()
-    const uuid = openWithCodes(chain, { provisions: { spares: 1, closing: RANGE } }, { name: 'Pool' })
-    replaceCode(chain, uuid, ADA)
-    extend(chain, [], atSecond(100))
+  for (const [version, heading] of [
+    [4, 'Count on hold'],
+    [5, 'Closed, not counted yet'],
+  ] as const)
+    it(`shows a wait of version ${version}, its standstill, the reopening, and who signed each change`, async () => {
+      const chain = aChainOfVersion(version)
+      const uuid = openWithCodes(chain, { provisions: { spares: 1, closing: RANGE } }, { name: 'Pool' })
+      replaceCode(chain, uuid, ADA)
+      extend(chain, [], atSecond(100))
+      await visiting(chain, async (page) => {
+        await sees(page, heading)
+        await follow(page, 'Pool')
+        const held = await sees(page, 'The count waits', 'stood still from', 'one spare code')
+        assert.match(held, /Voters on the list\s+3.*Replacement.*decided so”\s+Signed by [^\n]+ and /s)
+        assert.doesNotMatch(held, /Voting is open/)
+        assert.equal(await page.locator('main .button').count(), 0)
+        await assertEveryLanguage(page, 'held')
+        change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
+        await follow(page, 'All elections')
+        await follow(page, 'Pool')
+        assert.match(
+          await sees(page, 'Voting is open'),
+          /moved the closing from [^\n]+ to ([^\n]+)\.\n.*Voting ends\s+\1/s,
+        )
+      })
+    })
+
+  it('shows the wait for the release, a provisional tie, and the declared result with its lot', async () => {
+    const { chain, uuid } = aClosedMayor()
     await visiting(chain, async (page) => {
-      await sees(page, 'Count on hold')
-      await follow(page, 'Pool')
-      const held = await sees(page, 'The count waits', 'stood still from', 'one spare code')
-      assert.match(held, /Voters on the list\s+3.*Replacement.*decided so”\s+Signed by [^\n]+ and /s)
-      assert.doesNotMatch(held, /Voting is open/)
-      assert.equal(await page.locator('main .button').count(), 0)
-      await assertEveryLanguage(page, 'held')
-      change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
-      await follow(page, 'All elections')
-      await follow(page, 'Pool')
-      assert.match(
-        await sees(page, 'Voting is open'),
-        /moved the closing from [^\n]+ to ([^\n]+)\.\n.*Voting ends\s+\1/s,
+      const again = async (listed: string): Promise<void> => {
+        await follow(page, 'All elections')
+        await sees(page, listed)
+        await follow(page, 'Mayor')
+      }
+      await follow(page, 'Mayor')
+      await sees(page, 'waits until the registrars release it', 'The deadline for this wait')
+      countMayor(chain, uuid)
+      await again('Provisional result')
+      assert.doesNotMatch(
+        await sees(page, 'This result is provisional', 'are tied'),
+        /is elected|can still add/,
       )
+      declareMayor(chain, uuid)
+      await again('Result declared')
+      const declared = await sees(page, 'The lot decides for', 'It is final', 'One <b>voter</b> was missed')
+      assert.match(declared, /Decisions of the registrars.*Release of the count.*Declaration of the result/s)
+      await assertEveryLanguage(page, 'declared')
     })
   })
+
+  it('shows why a count has failed', () =>
+    visiting(aFailedCount().chain, async (page) => {
+      await sees(page, 'Count failed')
+      await follow(page, 'The bridge')
+      assert.doesNotMatch(await sees(page, 'too few ballots were cast'), /abandoned/)
+    }))
 
   it('lists ballot papers as one entry, and links a cancelled paper and its copy', async () => {
     const chain = aChain()
@@ -137,6 +185,9 @@ describe("the observers' page when plans change", () => {
       await page.locator('.hall .decision').waitFor()
       assert.match(await page.locator('header').innerText(), /Rowers/)
       assert.equal(await page.locator('h1').innerText(), 'Shall it be built?')
+      await sees(page, 'This result is provisional')
+      declareAll(chain, [election])
+      await sees(page, 'It is final')
     })
   })
 })

@@ -4,6 +4,7 @@ import type { Browser, Page } from 'playwright-core'
 import { IDLE_MS } from '../../../apps/pages/vote/series/guide.ts'
 import { requireBuild } from '../../e2e/processes.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
+import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
 import {
   ADA,
   aMeetingWithCodes,
@@ -22,7 +23,7 @@ import {
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { RULED_QUESTIONS } from '../../support/ledger/companions.ts'
-import { aChain, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { aChain, aChainOfVersion, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { servePages } from '../results/chain-site.ts'
 import { assertVotersScreen, atHeading } from './screen.ts'
@@ -63,8 +64,10 @@ describe("the voters' page when plans change", () => {
   after(() => browser?.close())
 
   type Open = (link?: string) => Promise<void>
-  async function visiting(visit: (chain: TestChain, page: Page, open: Open) => Promise<void>): Promise<void> {
-    const chain = aChain()
+  async function visiting(
+    visit: (chain: TestChain, page: Page, open: Open) => Promise<void>,
+    chain = aChain(),
+  ): Promise<void> {
     const peers = await Promise.all(
       [1, 2].map(() => aWebPeer(chain.networkId, () => viewOf(chain), including(chain))),
     )
@@ -142,39 +145,64 @@ describe("the voters' page when plans change", () => {
         }
       }))
 
-  it('explains one ballot only, a spare, a replaced code, a hold and a moved closing', () =>
+  for (const version of [4, 5])
+    it(`explains one ballot only, a spare, a replaced code, a wait and a moved closing in version ${version}`, () =>
+      visiting(async (chain, page, open) => {
+        const uuid = openWithCodes(chain, { provisions: { oneBallot: true, spares: 1, closing: RANGE } })
+        await open(`${uuid}/${SPARE}`)
+        await start(page)
+        await sees(page, 'spare code that is not valid yet')
+        await open(`${uuid}/${ADA}`)
+        await start(page)
+        await chooseYes(page)
+        await sees(page, 'You can cast only one ballot')
+        await press(page, 'Cast my ballot')
+        await atHeading(page, 'You have voted')
+        assert.doesNotMatch(await textOf(page), /again|change/i)
+        await open()
+        await start(page, ADA)
+        await atHeading(page, 'You have already voted')
+        assert.equal(await page.locator('main button').count(), 0)
+        replaceCode(chain, uuid, ADA)
+        await open(`${uuid}/${ADA}`)
+        await press(page, 'Show my receipt')
+        await sees(page, 'Its voting code is no longer valid')
+        await open(`${uuid}/${SPARE}`)
+        await start(page)
+        await chooseYes(page)
+        extend(chain, [], atSecond(100))
+        await press(page, 'Cast my ballot')
+        await sees(page, 'Your ballot was not cast', 'The count waits', 'can reopen the vote')
+        await assertVotersScreen(page, 'held')
+        change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
+        await press(page, 'Go to the first page')
+        await page.getByText(RULES).click()
+        await sees(page, 'was moved from', REASON, 'earlier than planned', 'You can vote until')
+      }, aChainOfVersion(version)))
+
+  it('says why the count waits, and whether the result is provisional or declared', () =>
     visiting(async (chain, page, open) => {
-      const uuid = openWithCodes(chain, { provisions: { oneBallot: true, spares: 1, closing: RANGE } })
-      await open(`${uuid}/${SPARE}`)
-      await start(page)
-      await sees(page, 'spare code that is not valid yet')
-      await open(`${uuid}/${ADA}`)
-      await start(page)
-      await chooseYes(page)
-      await sees(page, 'You can cast only one ballot')
-      await press(page, 'Cast my ballot')
-      await atHeading(page, 'You have voted')
-      assert.doesNotMatch(await textOf(page), /again|change/i)
-      await open()
-      await start(page, ADA)
-      await atHeading(page, 'You have already voted')
-      assert.equal(await page.locator('main button').count(), 0)
-      replaceCode(chain, uuid, ADA)
-      await open(`${uuid}/${ADA}`)
-      await press(page, 'Show my receipt')
-      await sees(page, 'Its voting code is no longer valid')
-      await open(`${uuid}/${SPARE}`)
-      await start(page)
-      await chooseYes(page)
-      extend(chain, [], atSecond(100))
-      await press(page, 'Cast my ballot')
-      await sees(page, 'Your ballot was not cast', 'The count waits')
-      await assertVotersScreen(page, 'held')
-      change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
-      await press(page, 'Go to the first page')
-      await page.getByText(RULES).click()
-      await sees(page, 'was moved from', REASON, 'earlier than planned', 'You can vote until')
+      const { uuid } = aClosedMayor(chain)
+      await open(uuid)
+      await sees(page, 'waits until the registrars release it', 'The deadline for this wait')
+      assert.doesNotMatch(await textOf(page), /reopen/)
+      await assertVotersScreen(page, 'closed')
+      countMayor(chain, uuid)
+      await open(uuid)
+      await sees(page, 'Provisional result')
+      declareMayor(chain, uuid)
+      await open(uuid)
+      await sees(page, 'Result declared', 'See the result')
     }))
+
+  it('says why a count has failed', () => {
+    const { chain, uuid } = aFailedCount()
+    return visiting(async (_, page, open) => {
+      await open(uuid)
+      await sees(page, 'too few ballots were cast', 'Keep your letter')
+      await assertVotersScreen(page, 'failed')
+    }, chain)
+  })
 
   it('marks withdrawn candidates, and says what becomes of their votes', () =>
     visiting(async (chain, page, open) => {
@@ -250,6 +278,7 @@ describe("the voters' page when plans change", () => {
       meeting.count(election)
       assert.match(await page.locator('.verdict').innerText(), /Yes: 2\s+No: 1/)
       assert.match(await page.locator('header').innerText(), /Rowers/)
+      await sees(page, 'Provisional result')
       await assertVotersScreen(page, 'verdict')
       const second = meeting.word(2)
       change(chain, second, { kind: 'open' })

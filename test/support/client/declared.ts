@@ -6,6 +6,7 @@ import {
   aChain,
   aDecryption,
   anAct,
+  anOpenElection,
   aPaperCount,
   aRequestFor,
   aRequestSignature,
@@ -13,6 +14,7 @@ import {
   closeElection,
   extend,
   recordOf,
+  runUntil,
   type TestChain,
 } from '../ledger/ledger-builders.ts'
 
@@ -83,5 +85,17 @@ export function aDeclaredMayor(): { readonly chain: TestChain; readonly uuid: st
   const { chain, uuid } = aClosedMayor()
   countMayor(chain, uuid)
   declareMayor(chain, uuid)
+  return { chain, uuid }
+}
+
+/** Holds an election whose one ballot is too few for a count. */
+export function aFailedCount(): { readonly chain: TestChain; readonly uuid: string } {
+  const chain = aChain()
+  const uuid = anOpenElection(chain, {
+    draft: aDraftWith({ provisions: { leastBallots: 2, releaseMs: 60_000 } }),
+  })
+  extend(chain, [aVote(chain, uuid, 0)])
+  closeElection(chain, uuid)
+  runUntil(chain, recordOf(chain, uuid).course!.heldUntil!)
   return { chain, uuid }
 }

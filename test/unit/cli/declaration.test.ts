@@ -13,7 +13,15 @@ import {
   declareMayor,
   decrypt,
 } from '../../support/client/declared.ts'
-import { ADA, aMeetingWithCodes, aVoterOn, BEN, COPY, CY, change } from '../../support/client/voters-with-codes.ts'
+import {
+  ADA,
+  aMeetingWithCodes,
+  aVoterOn,
+  BEN,
+  COPY,
+  CY,
+  change,
+} from '../../support/client/voters-with-codes.ts'
 import { htmlFaults } from '../../support/desk/html.ts'
 import { atSecond, aVote, frozenWith } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
@@ -253,7 +261,7 @@ describe('the declaration of a result', () => {
     const voter = await aVoterOn(chain)
     for (const election of motions) {
       change(chain, election, { kind: 'open' })
-      for (const credential of [ADA, BEN, CY]) await voter.vote({ election, credential, choices: [[0]] })
+      for (const credential of [ADA, BEN, CY]) await voter.cast({ election, credential, answers: [[1, 0]] })
       count(election)
     }
     await voter.close()

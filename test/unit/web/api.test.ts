@@ -19,6 +19,7 @@ import type { Answerer } from '../../../network/index.ts'
 import { type Api, createApi } from '../../../node/web/api/addresses.ts'
 import { ApiError, openReading } from '../../../node/web/api/reading.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
 import {
   ADA,
   aMeetingWithCodes,
@@ -302,31 +303,59 @@ describe('the addresses for software when plans change', () => {
     jsonOf((await anApi(chain)).api, `${address}.json`)
   const second = (number: number): string => isoTime(atSecond(number))
 
-  it('state a hold, the real closing, the people who may vote, and each change', async () => {
-    const chain = aChain()
-    const uuid = openWithCodes(chain, { provisions: { spares: 1, closing: RANGE } })
-    replaceCode(chain, uuid, ADA)
-    extend(chain, [], atSecond(100))
-    const [held] = (await ask(chain, 'elections')).elections
-    assert.deepEqual(
-      [held.phase, held.status, held.heldUntil, held.voters],
-      ['open', 'on-hold', second(110), 3],
-    )
-    change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
-    const moved = await ask(chain, `elections/${uuid}`)
-    assert.deepEqual(
-      [moved.closesAt, moved.draftedClosesAt, moved.heldUntil],
-      [second(200), second(20), undefined],
-    )
-    assert.equal(moved.standstills[0].to, second(100))
-    assert.deepEqual(moved.changes[1], {
-      kind: 'move',
-      from: second(20),
-      to: second(200),
-      time: moved.time,
-      reason: 'The board has decided so',
-      registrars: ['registrar 1', 'registrar 2'].map((name) => toHex(keyOf(name))),
+  for (const [version, status, until, awaits] of [
+    [4, 'on-hold', 110, undefined],
+    [5, 'closed', 100 + 86_400, 'standstill'],
+  ] as const)
+    it(`state the status ${status}, the real closing, the people who may vote, and each change`, async () => {
+      const chain = aChain(aGenesis({ protocolVersion: version }))
+      const uuid = openWithCodes(chain, { provisions: { spares: 1, closing: RANGE } })
+      replaceCode(chain, uuid, ADA)
+      extend(chain, [], atSecond(100))
+      const [held] = (await ask(chain, 'elections')).elections
+      assert.deepEqual(
+        [held.phase, held.status, held.heldUntil, held.awaits, held.voters],
+        ['open', status, second(until), awaits, 3],
+      )
+      change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
+      const moved = await ask(chain, `elections/${uuid}`)
+      assert.deepEqual(
+        [moved.closesAt, moved.draftedClosesAt, moved.heldUntil],
+        [second(200), second(20), undefined],
+      )
+      assert.equal(moved.standstills[0].to, second(100))
+      assert.deepEqual(moved.changes[1], {
+        kind: 'move',
+        from: second(20),
+        to: second(200),
+        time: moved.time,
+        reason: 'The board has decided so',
+        registrars: ['registrar 1', 'registrar 2'].map((name) => toHex(keyOf(name))),
+      })
     })
+
+  it('state the release, and a result as provisional until it is declared with its lot @long', async () => {
+    const { chain, uuid } = aClosedMayor()
+    assert.equal((await ask(chain, `elections/${uuid}`)).awaits, 'release')
+    countMayor(chain, uuid)
+    const registrars = ['registrar 1', 'registrar 2'].map((name) => toHex(keyOf(name)))
+    const first = await ask(chain, `elections/${uuid}/result`)
+    assert.deepEqual(
+      [first.status, first.decision.finality, first.release.registrars, first.awaits, first.declaration],
+      ['tallied', 'provisional', registrars, undefined, undefined],
+    )
+    declareMayor(chain, uuid)
+    const { phase, status, declaration, time } = await ask(chain, `elections/${uuid}/result`)
+    assert.deepEqual([phase, status], ['tallied', 'declared'])
+    const lots = [{ question: 0, order: [1, 0] }]
+    assert.deepEqual(declaration, { time, registrars, lots, remark: 'One <b>voter</b> was missed' })
+    assert.equal((await ask(chain, 'elections')).elections[0].declaredAt, time)
+  })
+
+  it('state why a count has failed', async () => {
+    const { chain, uuid } = aFailedCount()
+    const { phase, status, cause } = await ask(chain, `elections/${uuid}`)
+    assert.deepEqual([phase, status, cause], ['abandoned', 'failed', 'tooFewBallots'])
   })
 
   it("mark a cancelled election, its copy, and a meeting's roster", async () => {

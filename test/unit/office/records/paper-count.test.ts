@@ -181,7 +181,9 @@ async function send(browser: Browser, fields: Readonly<Record<string, string>>):
   return (await browser.send('totals', { election, seen, ...fields })).text
 }
 
-describe('a registrar whose paper totals were overruled', () => {
+const VERSION_4 = { protocolVersion: 4 }
+
+describe('a registrar whose paper totals were overruled in protocol version 4', () => {
   it('reads at the desk that other totals count, and signs again after both people have typed again @long', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
@@ -195,7 +197,7 @@ describe('a registrar whose paper totals were overruled', () => {
       await send(browser, typed)
       assert.match(await send(browser, { does: 'sign', passphrase: PASSPHRASE }), /The registrars agree on/)
       assert.deepEqual(agreedTotals(recordOf(chain, election)), YES)
-    }))
+    }, VERSION_4))
 
   it('states them again with the same command', () =>
     atADesk(async (scene) => {
@@ -208,7 +210,54 @@ describe('a registrar whose paper totals were overruled', () => {
       const run = await runCommand(['election', 'paper', election, count, '--key', key, '--json', ...network])
       assert.equal(JSON.parse(run.stdout).fate, 'agreed')
       assert.deepEqual(agreedTotals(recordOf(chain, election)), YES)
-    }))
+    }, VERSION_4))
+})
+
+describe('a registrar who states paper totals by a request', () => {
+  const { now } = Date
+  afterEach(() => {
+    Date.now = now
+  })
+
+  it('joins, challenges and returns to the agreed totals, and signs again once its request has expired @long', () => {
+    const chain = aChain()
+    const uuid = anOpenElection(chain, { voters: 4 })
+    closeElection(chain, uuid)
+    for (const name of ['validator 1', 'validator 2']) extend(chain, [aDecryption(chain, uuid, name)])
+    Date.now = () => chain.state.head.time
+    return withChainCommands(chain, async ({ run, write, key }) => {
+      const keys = [await key('registrar 1'), await key('registrar 2'), await key('registrar 3')]
+      const state = async (registrar: number, yes: number): Promise<readonly [string, number, string]> => {
+        const count = write('count.json', `{"ballots": 3, "result": [[${yes}, ${3 - yes}]]}`)
+        const before = chain.blocks.length
+        const said = await run(
+          'election',
+          'paper',
+          uuid,
+          count,
+          '--key',
+          keys[registrar - 1]!,
+          '--yes',
+          '--json',
+        )
+        assert.equal(said.exitCode, 0, said.stdout)
+        const { fate, paper } = JSON.parse(said.stdout)
+        return [
+          fate,
+          chain.blocks.length - before,
+          paper.stated.map((one: { fate: string }) => one.fate).join(),
+        ]
+      }
+      assert.deepEqual(await state(1, 2), ['waiting', 1, 'waiting'])
+      assert.deepEqual(await state(1, 2), ['waiting', 0, 'waiting'])
+      extend(chain, [], chain.state.head.time + 5 * 86_400_000)
+      assert.deepEqual(await state(1, 2), ['waiting', 1, 'waiting'])
+      assert.deepEqual(await state(2, 2), ['agreed', 1, 'agreed,agreed'])
+      assert.deepEqual(await state(3, 2), ['agreed', 0, 'agreed,agreed'])
+      assert.deepEqual(await state(1, 1), ['challenging', 1, 'challenging,agreed'])
+      assert.deepEqual(await state(1, 2), ['agreed', 1, 'agreed,agreed'])
+    })
+  })
 })
 
 describe('paper totals that only one registrar has stated', () => {
@@ -251,8 +300,8 @@ describe('paper totals that only one registrar has stated', () => {
 const registrars = [keyOf('registrar 1'), keyOf('registrar 2')]
 
 describe('the limit on paper totals: a registrar that states paper totals without end', () => {
-  it('is stopped after 64 statements, which every report must read', () => {
-    const chain = aChain()
+  it('is stopped after 64 statements, which every report must read, in protocol version 4', () => {
+    const chain = aChain(aGenesis(VERSION_4))
     const questions = [{ question: 'Build it?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }]
     anOpenElection(chain, { draft: { registrars, questions }, voters: 4 })
     closeElection(chain, election)

@@ -6,6 +6,7 @@ import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { checkTransaction } from '../../../../core/ledger/index.ts'
 import {
   aChain,
+  aChainOfVersion,
   anOpenElection,
   aPaperCount,
   aStrike,
@@ -20,8 +21,7 @@ const QUESTIONS = [
   { question: 'Which come first?', answers: ['Pool', 'Trees', 'Bridge'], blank: false, min: 1, max: 2 },
 ]
 
-function aClosedChain(): readonly [TestChain, string] {
-  const chain = aChain()
+function aClosedChain(chain = aChain()): readonly [TestChain, string] {
   const uuid = anOpenElection(chain, { draft: { questions: QUESTIONS }, voters: 9 })
   extend(
     chain,
@@ -77,16 +77,21 @@ describe('totals of paper ballots', () => {
     )
   })
 
-  it('wait for as many registrars as must state the same ones', () => {
-    const [own, election] = aClosedChain()
-    const state = (name: string, yes: number): readonly [silent: number, needed: number, agreed: boolean] => {
-      const all = totals(4, [0, yes, 4 - yes], [4, 0, 0])
-      extend(own, [aPaperCount(own, election, name, all)])
-      const { silent, needed, agreed } = paperStanding(recordOf(own, election), own.state.head.time)
-      return [silent.length, needed, agreed !== undefined]
-    }
-    assert.deepEqual(state('registrar 1', 3), [2, 1, false])
-    assert.deepEqual(state('registrar 2', 2), [1, 1, false])
-    assert.deepEqual(state('registrar 3', 3), [0, 0, true])
-  })
+  for (const version of [4, 5])
+    it(`wait for as many registrars as must state the same ones, in protocol version ${version}`, () => {
+      const [own, election] = aClosedChain(aChainOfVersion(version))
+      const state = (
+        name: string,
+        yes: number,
+      ): readonly [silent: number, needed: number, agreed: boolean] => {
+        const all = totals(4, [0, yes, 4 - yes], [4, 0, 0])
+        extend(own, [aPaperCount(own, election, name, all)])
+        const { silent, needed, agreed } = paperStanding(recordOf(own, election), own.state.head.time)
+        return [silent.length, needed, agreed !== undefined]
+      }
+      assert.deepEqual(state('registrar 1', 3), [2, 1, false])
+      assert.deepEqual(state('registrar 2', 2), [1, 1, false])
+      // From version 5 on, an agreement voids the other totals.
+      assert.deepEqual(state('registrar 3', 3), [version === 4 ? 0 : 1, 0, true])
+    })
 })

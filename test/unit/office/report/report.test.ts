@@ -115,7 +115,7 @@ describe('the report of an election', () => {
   it('is in German if that is asked for, except for the details of a fault', async () => {
     const page = reportPage(content, await loadWords('de'))
     assert.match(page, /<html lang="de" dir="ltr">/)
-    assert.match(page, /die elektronische Auszählung steht fest\..*Alle 18 Prüfungen sind/)
+    assert.match(page, /Dieses Ergebnis ist vorläufig.*Alle 18 Prüfungen sind/)
     assert.match(page, /content: "Seite " counter\(page\) " von " counter\(pages\)/)
     assert.match(page, /<td>hat entschlüsselt<\/td>/)
     const text = page.replace(
@@ -156,7 +156,8 @@ describe('the report of an election', () => {
     const paper = { strikesRoot: new Uint8Array(32), lists: [], ...numbers, totals: stated }
     const roll = { ...read.record.roll!, voters: 20_000, totalWeight: 20_000n }
     const safeguards = { ...read.record.safeguards!, agreement: { totals, numbers: [1, 1, 0] } }
-    const record = { ...read.record, roll, paper, safeguards }
+    const ending = { ...read.record.ending!, unfinishedStrikes: 3 }
+    const record = { ...read.record, roll, paper, safeguards, ending }
     const records = { ...chain.records, read: { ...read, record } }
     const page = reportPage({ chain: { ...chain, records }, board })
     assert.match(page, /Electronic<\/th>.*On paper<\/th>.*Sum<\/th>/s)

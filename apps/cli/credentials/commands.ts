@@ -12,6 +12,11 @@ import type { Command } from '../command.ts'
 const LINKS =
   "the address of your voters' page: adds a column with each voter's link to it, for your own letters"
 
+export const OTHER_REGISTERS = [
+  '--other-registers <file...>',
+  'for the copy of a ballot paper: the registers of the other papers, unless their folders are beside the old one',
+] as const
+
 export function defineCredentials(program: Command): void {
   const credentials = program
     .command('credentials')
@@ -70,8 +75,11 @@ The command sends nothing, so it can run on a machine without a network.`)
     .listOfPeople()
     .requiredOption('--election <uuid>', 'the corrected copy')
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
+    .option(...OTHER_REGISTERS)
     .yes('do it without asking whether the list was understood')
     .explain(`
+Replaced and removed codes stay invalid, also those that were revoked on the other ballot papers of a series.
+
 If the cancelled election or its copy has return codes, all voters get new codes and need new letters. A page
 that has seen a voter's check numbers could otherwise show them again for another choice.`)
     .examples(

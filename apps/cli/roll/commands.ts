@@ -1,6 +1,6 @@
 /** Defines the commands of `psephos roll`. */
 import type { Command } from '../command.ts'
-import { votersPage } from '../credentials/commands.ts'
+import { OTHER_REGISTERS, votersPage } from '../credentials/commands.ts'
 
 const WITHOUT_ABANDONED = [
   '--without-abandoned',
@@ -76,6 +76,7 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
     .option(...VOTERS)
     .option(...REGISTER)
     .option(...OLD_REGISTER)
+    .option(...OTHER_REGISTERS)
     .choice(...MISSING)
     .listOfPeople()
     .option('--election <uuid>', 'the election on the chain to compare the roll with, and its exchanges')
@@ -184,6 +185,7 @@ function signing(command: Command): Command {
     .option(...VOTERS)
     .option(...REGISTER)
     .option(...OLD_REGISTER)
+    .option(...OTHER_REGISTERS)
     .choice(...MISSING)
     .yes('sign without asking')
     .listOfPeople()

@@ -72,7 +72,7 @@ export async function oldFilesOf(
   { network }: Pick<Desk, 'network'>,
   election: Published,
   copy: Parameters<typeof keepsCodes>[1] | undefined = ownRecord(election),
-): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes'> | undefined> {
+): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes' | 'registerOf'> | undefined> {
   const corrects = copy && companionOf(copy).corrects
   if (corrects === undefined) return undefined
   const { value } = await network!.election(corrects)
@@ -81,7 +81,7 @@ export async function oldFilesOf(
   if (oldRegister === undefined) return undefined
   const oldCodes = join(oldRegister, '..')
   const hasCodes = keepsCodes(value.record, copy!) && (await exists(join(oldCodes, 'credentials.csv')))
-  return { oldRegister, ...(hasCodes && { oldCodes }) }
+  return { oldRegister, registerOf: (paper) => registerFor(election, paper), ...(hasCodes && { oldCodes }) }
 }
 
 /** Whether a copy can keep its original's letters. This desk cannot see whether another one still has the codes. */

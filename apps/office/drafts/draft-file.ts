@@ -5,7 +5,7 @@
  */
 
 import * as z from 'zod'
-import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { ok, type Refusal, type Result, refuse, toHex } from '../../../core/base/index.ts'
 import type { Provisions, Series } from '../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
@@ -88,6 +88,8 @@ export interface DraftSurroundings {
   readonly series?: Series
   /** Provisions that are added to those of the file. */
   readonly provisions?: Provisions
+  /** The keys of removed registrars whose vacant seats a corrected copy keeps. */
+  readonly vacantSeats?: readonly Uint8Array[]
   /** The logo, pictures and documents that the file names. */
   readonly files?: DraftFiles
 }
@@ -103,6 +105,7 @@ export function readDraft(
     series,
     provisions: added,
     files: loaded,
+    vacantSeats = [],
   }: DraftSurroundings,
 ): Result<AccompaniedDraft, DraftRefusal> {
   const parsed = FILE.safeParse(json)
@@ -122,7 +125,8 @@ export function readDraft(
     )
   if (genesis.registrars.every(isVacancy))
     return refuse('draft-invalid', 'the network has no registrar yet; its validators must admit one first')
-  const registrars = registrarsOf(file, genesis.registrars)
+  const vacant = vacantSeats.map((publicKey) => ({ name: toHex(publicKey), publicKey }))
+  const registrars = registrarsOf(file, [...genesis.registrars, ...vacant])
   if (!registrars.ok) return registrars
   const trustees = readTrustees(file, genesis)
   if (!trustees.ok) return trustees

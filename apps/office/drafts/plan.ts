@@ -1,15 +1,17 @@
 /** Turns a draft file into the elections to publish. Commands and the desk show and sign the same plan. */
 
+import * as z from 'zod'
 import { type Custody, custodyOf } from '../../../client/index.ts'
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { isUuid } from '../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../core/election/internal.ts'
 import {
   type AccompaniedDraft,
   applies,
-  companionOf,
   type ElectionDraft,
   type ElectionRecord,
   provisionsOf,
+  registrarsOf,
 } from '../../../core/ledger/index.ts'
 import { isMidnight, machineTimeZone } from '../local-time.ts'
 import type { Plan } from '../plan.ts'
@@ -64,24 +66,37 @@ type Planned<T = Elections> = Result<T, Refusal & Pick<PlanRefusal, 'obstacle'>>
 /** Stands in for the uuid of an election with exchanges, until that is derived from its contents. */
 const UNNAMED = '11111111111111'
 
+const CORRECTS = z.looseObject({ corrects: z.string().refine(isUuid) })
+
 /** Checks a draft file and computes all uuids. Sends nothing. */
 export async function planPublication(
   json: unknown,
   context: PlanContext,
 ): Promise<Planned<PublicationPlan>> {
-  const read = await readElections(json, context)
+  const { corrects } = CORRECTS.safeParse(json).data ?? {}
+  const original = corrects === undefined ? undefined : await context.findRecord(corrects)
+  const read = await readElections(json, { ...context, vacantSeats: vacantSeatsOf(original, context) })
   if (!read.ok) return read
   const plan = publicationOf(read.value, context)
   const draft = plan.content.drafts[0]!
-  const { corrects } = companionOf({ ...draft, draft })
   if (corrects === undefined) return ok(plan)
-  const original = await context.findRecord(corrects)
   if (original === undefined)
     return refuse('unknown-election', `"corrects": there is no election ${corrects}`)
   const fault = correctionFault(original, draft, context.administrator)
   return fault
     ? refuse('draft-invalid', `"corrects": election ${corrects} ${fault}`)
     : ok({ ...plan, original })
+}
+
+/** Returns the removed registrars of a copy's original. Before protocol version 5, no draft can name one. */
+function vacantSeatsOf(
+  original: ElectionRecord | undefined,
+  { genesis, version }: PlanContext,
+): readonly Uint8Array[] {
+  if (original === undefined || !applies('successors', version)) return []
+  return registrarsOf(original).filter(
+    (key) => !genesis.registrars.some(({ publicKey }) => equalBytes(publicKey, key)),
+  )
 }
 
 /** Returns the plan that publishes checked drafts. */

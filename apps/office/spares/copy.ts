@@ -24,20 +24,25 @@ import type { Voter } from '../voters/voter-list.ts'
 import { loadVoterRegister, type VoterRegister } from '../voters/voter-register.ts'
 import type { VotersFile } from '../voters/voters-in.ts'
 import { lookalikesIn, singleRegister } from './added.ts'
+import { type OtherRegisters, withLaterRevocations } from './later-changes.ts'
 import { fittingSpares, newSpares } from './lines.ts'
 
 /** The registrar's files of the election that a copy corrects. */
-export interface OldFiles {
+export interface OldFiles extends OtherRegisters {
   readonly oldRegister: string
 }
 
-/** Loads the register of the election that `copy` corrects. */
-export function originalRegister(
+/** Loads the register of the election that `copy` corrects, with the later revocations of its series. */
+export async function originalRegister(
   client: Client,
   copy: ElectionRecord,
   files: OldFiles,
 ): Promise<VoterRegister> {
-  return ownRegister(client, copy, files)
+  const former = await ownRegister(client, copy, files)
+  const record = await withLaterRevocations(client, former, files)
+  return record === former.elections[0]!.record
+    ? former
+    : loadVoterRegister(singleRegister(record, files.oldRegister))
 }
 
 /** Loads the register of the election that `copy` corrects, as it was when that election ended. */

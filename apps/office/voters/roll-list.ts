@@ -167,7 +167,7 @@ async function expectedVoters(
   if (place === undefined || listed === undefined)
     throw usageError('--old-register needs the election and your list of voters (--voters)')
   const { client, record } = place
-  const book = await originalRegister(client, record, { oldRegister })
+  const book = await originalRegister(client, record, { ...options, oldRegister })
   const { draft, roll } = book.elections[0]!.record
   if (roll === undefined)
     throw usageError(

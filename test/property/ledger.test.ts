@@ -133,8 +133,9 @@ function assertCounted(chain: TestChain, last: ReadonlyMap<number, string>): voi
 function strikeOff(
   strikers: Map<number, Set<string>>,
   last: Map<number, string>,
-  { registrar, credentials }: TransactionOf<'rollStrike'>,
+  { registrar, request }: TransactionOf<'request'>,
 ): void {
+  const credentials = request.parts.flatMap(({ act }) => (act.kind === 'strike' ? act.voters : []))
   for (const voter of VOTER_NUMBERS) {
     const { credential } = aRoll(VOTERS)[voter]!
     if (!credentials.some((named) => equalBytes(named, credential))) continue
@@ -149,7 +150,7 @@ const STILL = { parts: [], ballots: [], trustees: [], strikes: [] as Strikes, wa
 const WHOLE = [
   { ...STILL, ballots: [0, 1, 5], wait: 1 },
   { ...STILL, ballots: [2, 8], strikes: [[1, [0, 3]]] as Strikes, wait: 900 },
-  { ...STILL, strikes: [[3, [0]]] as Strikes, wait: 900 },
+  { ...STILL, strikes: [[3, [0, 3]]] as Strikes, wait: 900 },
   STILL,
   STILL,
   STILL,
@@ -170,7 +171,7 @@ describe('any history of an election', () => {
         const strikers = new Map<number, Set<string>>()
         for (const step of steps) {
           for (const transaction of next(chain, candidatesOf(chain, parts, step), step.wait)) {
-            if (transaction.kind === 'rollStrike') strikeOff(strikers, last, transaction)
+            if (transaction.kind === 'request') strikeOff(strikers, last, transaction)
             if (transaction.kind !== 'ballot') continue
             const id = toHex(ballotId(transaction.ballot))
             last.set(byId.get(id)!.voter, id)

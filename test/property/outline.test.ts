@@ -139,6 +139,12 @@ describe('an outline', () => {
       }
   })
 
+  it('has the reason of an abandoned election, although the state has only its cause', () => {
+    const state = STATES[3]!
+    const proof = proveOutline(state, 'Second1Bridge2', ['reason'])!
+    assert.match(unwrap(verifyOutline(stateRoot(state), proof, ['reason'])).reason ?? '', /^not ready/)
+  })
+
   it("makes the record's root out of its fields' roots", () => {
     for (const state of STATES) {
       const { roots, draftRoots } = proveOutline(state, uuid, ['uuid'])!
@@ -183,6 +189,6 @@ describe('an outline', () => {
       'countingRoot',
     ])!
     const { length } = encodeSummaryProof({ outline: proof })
-    assert.ok(length < 2200, `${length} bytes`)
+    assert.ok(length < 2300, `${length} bytes`)
   })
 })

@@ -139,8 +139,9 @@ export function verifyOutline<F extends OutlineField>(
     return refuse('bad-proof', 'the state root does not commit to this outline')
   const record = decoded(OF_RECORD, ofRecord, roots, values.slice(0, ofRecord.length))
   if (!record.ok) return record
+  const asked = Object.entries(withReason(record.value)).filter(([name]) => fields.includes(name as F))
   const draft = decoded(OF_DRAFT, ofDraft, draftRoots, values.slice(ofRecord.length))
-  return draft.ok ? ok({ ...withReason(record.value), ...draft.value } as Outline<F>) : draft
+  return draft.ok ? ok({ ...Object.fromEntries(asked), ...draft.value } as Outline<F>) : draft
 }
 
 /**
@@ -153,12 +154,14 @@ function isRecord(roots: readonly Uint8Array[]): boolean {
   return isFull && (length === LEAST_FIELDS || !isZero(roots[length - 1]!))
 }
 
+/** Returns the fields that an outline carries. From protocol version 5 on, `reason` follows from `ending`. */
 function chosen<T>(
   codecs: FieldCodecs<T>,
   fields: readonly string[],
   length = codecs.size,
 ): readonly (keyof T & string)[] {
-  return [...codecs.keys()].slice(0, length).filter((name) => fields.includes(name))
+  const needed = fields.includes('reason') ? [...fields, 'ending'] : fields
+  return [...codecs.keys()].slice(0, length).filter((name) => needed.includes(name))
 }
 
 function decoded<T>(

@@ -293,11 +293,11 @@ describe('a ceremony with too few who remain', () => {
     }))
     // So many trustees need 13 minutes for each step.
     const opensAt = GENESIS_TIME + 3_200_000
-    const stage = aStage(1, 1, {
-      changes: { trustees, trusteeThreshold: 64, opensAt, closesAt: opensAt + 1 },
-    })
-    passDeadline(stage)
-    const { phase, reason } = stageRecord(stage)
+    const changes = { trustees, trusteeThreshold: 64, opensAt, closesAt: opensAt + 1 }
+    const [older, stage] = [aStage(1, 1, { changes, chain: aChainOfVersion(4) }), aStage(1, 1, { changes })]
+    for (const one of [older, stage]) passDeadline(one)
+    assert.equal(stageRecord(stage).ending?.cause?.values[3]?.length, 8)
+    const { phase, reason } = stageRecord(older)
     assert.equal(phase, 'abandoned')
     const bytes = utf8(reason!).length
     assert.ok(bytes <= MAX_REASON_BYTES && bytes > MAX_REASON_BYTES - 8, `${bytes} bytes`)

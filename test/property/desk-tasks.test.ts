@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { Keyring } from '../../apps/desk/model/keyring.ts'
 import { paperMembers, recordsOf, singleMember } from '../../apps/desk/model/members.ts'
+import { namedIn } from '../../apps/desk/model/paper/copies.ts'
 import { paperStatus } from '../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../apps/desk/model/tasks/index.ts'
 import { Work } from '../../apps/desk/model/work.ts'
@@ -130,7 +131,7 @@ function* play(
         extend: { kind: 'move', from: hour(2 + made.extend), to: hour(3 + made.extend) },
         withdraw: { kind: 'withdraw', question: 0, answer: 0 },
       }
-      const request = asked.get(act)?.request ?? aRequest(changes[act], { expiresAt: hour(2) + i })
+      const request = asked.get(act)?.request ?? aRequest(changes[act], { expiresAt: hour(30) + i })
       extend(chain, [aSignature(chain, uuid, by, request)])
       if (asked.delete(act)) made[act]++
       else asked.set(act, { by, request })
@@ -139,9 +140,7 @@ function* play(
   }
 
   if (end === 'count') {
-    // The requests for changes expire meanwhile.
-    extend(chain, [], hour(2 + made.extend) + steps.length)
-    asked.clear()
+    extend(chain, [], hour(2 + made.extend))
     yield* ending(chain, uuid, book(), strikers.size === 2)
     return
   }
@@ -326,7 +325,11 @@ describe('an outstanding signature, spare letter or message to voters', () => {
             let letters: readonly Owed[] = []
             for (const [uuid, own] of play(first.chain, { ...script!, end }, Date.now())) {
               if (own.includes('letter')) letters = own.filter((kind) => kind === 'letter')
-              const owed = uuid === COPY ? [...own, ...letters] : own
+              // It also needs the strikes of its original, once it has its roll.
+              const record = recordOf(first.chain, uuid)
+              const { corrects } = companionOf(record)
+              const lacksStrikes = corrects && record.roll && namedIn(recordOf(first.chain, corrects)) > 0
+              const owed = [...own, ...(corrects ? letters : []), ...(lacksStrikes ? ['strike'] : [])]
               Object.assign(second.chain, first.chain)
               for (const desk of [first, second]) {
                 const browser = await desk.restart()

@@ -3,11 +3,13 @@
  * begins to strike off voters, with e-mails under way and the list of a second election unsigned. The clerk's
  * desk and its pages stay open all the time.
  */
+
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
+import { namedIn } from '../../apps/desk/model/paper/copies.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { aClerk, type Clerk, close, openDesk, settle } from '../browser/desk/clerk.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
@@ -206,6 +208,6 @@ async function afterReturn({ clerk, network }: Scene, open: Page, uuid: string):
   await clerk.click(/^(?:Next: )?Strike off voters who vote on paper/)
   await strikeTicked(clerk, 2)
   const { record } = await network.client.election(uuid)
-  assert.equal(record.paper?.named, 2)
+  assert.equal(namedIn(record), 2)
   say('the voters on paper are struck off, once')
 }

@@ -20,6 +20,7 @@ import { checkWithoutLetters } from '../../office/drafts/provisions.ts'
 import { faultOfQuestions, repeatedIn, trusteesFault } from '../../office/drafts/return-codes.ts'
 import type { Problem } from '../../office/problem.ts'
 import { nameKey } from '../../office/voters/names.ts'
+import { LEAST_BALLOTS } from '../limits.ts'
 import {
   accessOf,
   answersOf,
@@ -66,6 +67,11 @@ export function lacksEligible(draft: DraftContent): boolean {
   if (draft.paperHeads !== undefined) return false
   const { rules } = finishedQuestions(draft)
   return accessOf(draft) !== 'letters' && rules !== undefined && rules.eligible === undefined
+}
+
+/** Returns the minimum of ballots with which a draft is published. A copy has only that of its original. */
+export function leastBallotsOf({ leastBallots, corrects }: DraftContent): unknown {
+  return leastBallots ?? (corrects === undefined ? LEAST_BALLOTS : undefined)
 }
 
 /** Checks the name of an organiser or a document. */

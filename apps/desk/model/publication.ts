@@ -5,21 +5,20 @@
 
 import { asResult } from '../../../client/index.ts'
 import { present, toHex, utf8 } from '../../../core/base/index.ts'
-import { applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { type PublicationPlan, planPublication } from '../../office/drafts/plan.ts'
 import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
 import { isFailure } from '../../office/error.ts'
 import type { Session } from '../../office/offices.ts'
 import type { Approved } from '../../office/plan.ts'
 import { readStructured } from '../../office/reading/structured.ts'
-import { LEAST_BALLOTS, RELEASE_WITHIN } from '../limits.ts'
+import { RELEASE_WITHIN } from '../limits.ts'
 import { accessOf, type DraftContent, paperAnswer, papersFile } from '../store/draft.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import type { Desk } from './desk.ts'
-import { lacksEligible } from './draft.ts'
+import { lacksEligible, leastBallotsOf } from './draft.ts'
 import { keepGroups } from './groups.ts'
 import type { DeskElection } from './situation.ts'
-import { planContext } from './surroundings.ts'
+import { planContext, takesEndings } from './surroundings.ts'
 import { viewList } from './voters/list.ts'
 
 /**
@@ -49,8 +48,7 @@ export async function planDraft(
     draft = { ...draft, eligible: { people: listed.length, weight } }
   }
   const context = { ...(await planContext(desk, draft, folder.path)), listed }
-  if (applies('endings', context.version ?? NEWEST_VERSION) && !journal.isPublishing)
-    draft = withEnding(draft)
+  if (!journal.isPublishing && (await takesEndings(desk))) draft = withEnding(draft)
   const file = draft.paperHeads
     ? papersFile(draft)
     : { ...draft, ...(draft.electorates && { uuid: undefined }) }
@@ -59,13 +57,13 @@ export async function planDraft(
   return { draft, plan: json.ok ? await planPublication(json.value, context) : json }
 }
 
-/** Adds the desk's terms for the count, unless the draft has its own. A copy keeps its original's minimum. */
+/** Adds the desk's terms for the count, unless the draft has its own. */
 function withEnding(draft: DraftContent): DraftContent {
   const paper = paperAnswer(draft)
   const usual = {
     paper,
     releaseWithin: paper ? RELEASE_WITHIN : undefined,
-    leastBallots: draft.corrects === undefined ? LEAST_BALLOTS : undefined,
+    leastBallots: leastBallotsOf(draft),
   }
   return { ...present(usual), ...draft }
 }

@@ -23,6 +23,11 @@ export async function takesRules(desk: Desk): Promise<boolean> {
   return applies('longerForms', await protocolVersion(desk))
 }
 
+/** Whether the network keeps a draft's terms for the count, such as its minimum of ballots. */
+export async function takesEndings(desk: Desk): Promise<boolean> {
+  return applies('endings', await protocolVersion(desk))
+}
+
 /** Assumes the newest version while the network is silent, so that no draft loses its rules then. */
 async function protocolVersion({ network }: Desk): Promise<number> {
   const governance = (await network?.governance())?.value

@@ -50,7 +50,7 @@ export function withEnrolmentClerk(
 ): Promise<void> {
   const run = async (scene: DeskScene): Promise<void> => {
     const { browser, chain, folder } = scene
-    const election = await aDraftAtTheDesk(browser, { access })
+    const election = await aDraftAtTheDesk(browser, { access, leastBallots: '2' })
     await bringList(browser, election, list)
     await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
     const record = (id: string) => recordOf(chain, id)

@@ -1,7 +1,9 @@
 /** Builds closed elections whose paper ballots wait to be counted. */
+
 import type { NumbersQuestion } from '../../../core/election/index.ts'
 import type { PaperTotals } from '../../../core/ledger/index.ts'
 import * as b from '../ledger/ledger-builders.ts'
+import { soon } from './ending.ts'
 
 export const MAYOR: NumbersQuestion = {
   type: 'NonHomomorphic',
@@ -33,7 +35,12 @@ export const MAYOR_CSV = 'Ben,Ada,<Cy>\n1,2,\n0,0,0\n1,1,3\n1,2,\n'
 /** Closes an election in which both registrars have struck off five of six voters. */
 export function aPaperElection(chain: b.TestChain, options: b.ElectionOptions = {}): string {
   const names = ['registrar 1', 'registrar 2']
-  const draft = { questions: [MAYOR], ...options.draft, registrars: names.map((name) => b.keyOf(name)) }
+  const draft = {
+    questions: [MAYOR],
+    ...soon(chain),
+    ...options.draft,
+    registrars: names.map((name) => b.keyOf(name)),
+  }
   const uuid = b.anOpenElection(chain, { voters: 6, ...options, draft })
   for (const name of names) b.extend(chain, [b.aStrike(chain, uuid, name, [1, 2, 3, 4, 5])])
   b.closeElection(chain, uuid)

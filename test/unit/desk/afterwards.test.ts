@@ -1,4 +1,5 @@
 /** The clerk's desk after the vote: totals of paper ballots, result, what is kept, and what is destroyed. */
+
 import { strict as assert } from 'node:assert'
 import { randomUUID } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
@@ -17,8 +18,9 @@ import { resultRows } from '../../../client/verdict/result-rows.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { auditArchive } from '../../../core/election/audit/index.ts'
 import { compareCredentials, publicCredentialsJson, sourceOf } from '../../../core/election/index.ts'
-import { agreedTotals } from '../../../core/ledger/index.ts'
+import { agreedTotals, type ElectionDraft } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, type DeskScene } from '../../support/desk/desk.ts'
+import { soon } from '../../support/desk/ending.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import {
   aBallot,
@@ -77,9 +79,13 @@ const CLOSING = { registrars: [keyOf('registrar 1'), keyOf('registrar 2')], ques
  * An election that has closed, with an electronic ballot and two voters on paper; and the files of a
  * registrar's desk.
  */
-async function aClosedElection({ chain, folder }: DeskScene, struck: readonly number[]): Promise<string> {
+async function aClosedElection(
+  { chain, folder }: DeskScene,
+  struck: readonly number[],
+  times: Partial<ElectionDraft> = {},
+): Promise<string> {
   const election = anOpenElection(chain, {
-    draft: { ...CLOSING, mandatoryTrustees: [aTrustee('trustee 1')] },
+    draft: { ...CLOSING, ...times, mandatoryTrustees: [aTrustee('trustee 1')] },
     voters: 4,
   })
   extend(chain, [cast(aBallot(beleniosOf(chain, election), 0))])
@@ -119,7 +125,7 @@ describe('the paper ballots at the desk', () => {
   it('are counted by two people, and signed by as many registrars as must agree', () =>
     atADesk(async (scene) => {
       const { chain } = scene
-      const election = await aClosedElection(scene, [1, 2])
+      const election = await aClosedElection(scene, [1, 2], soon(chain))
       const early = await scene.browser.open(`totals?election=${election}`)
       assert.match(early.text, /Voting must end first/)
       close(scene, election)

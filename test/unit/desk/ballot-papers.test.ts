@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { utf8 } from '../../../core/base/index.ts'
-import { memberUuid } from '../../../core/ledger/index.ts'
+import { memberUuid, undecidedStrikes } from '../../../core/ledger/index.ts'
 import {
   countPapers,
   generated,
@@ -148,10 +148,7 @@ describe('several ballot papers at the desk', () => {
         ...formFields((await browser.open(`strike?election=${election}`)).text),
         passphrase,
       })
-      assert.deepEqual(
-        records().map(({ paper }) => paper?.named ?? 0),
-        [1, 0, 1],
-      )
+      assert.deepEqual(records().map(undecidedStrikes), [1, 0, 1])
       const list = await scene.save('paper.csv', 'Name\nCy\n')
       succeeded(await scene.as('registrar 2', 'roll', 'strike', election, list, '--register', file, '--yes'))
       countPapers(scene)

@@ -1,4 +1,5 @@
 /** Changes of plans at the desk: the options of a draft, requests, and corrected copies. */
+
 import { strict as assert } from 'node:assert'
 import { scopeOf } from '../../../apps/office/changes/scope.ts'
 import { requestId } from '../../../apps/office/changes/standing.ts'
@@ -7,18 +8,30 @@ import {
   type ChangeRequest,
   closingOf,
   companionOf,
+  elections,
   MAX_CHANGE_REASON_BYTES,
   openRequests,
   provisionsOf,
+  statusOf,
+  waitingRequestsOf,
+  wholeRequest,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
 import { WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
+import {
+  atADesk,
+  type Browser,
+  type DeskScene,
+  PASSPHRASE,
+  type Reply,
+  type SceneOptions,
+} from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, wrongFields } from '../../support/desk/draft-editor.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
-import { extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { askedBy, CANCEL } from '../../support/ledger/endings.ts'
+import { aRequestSignature, extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 
 type Fields = Readonly<Record<string, string>>
 const LATER = { 'has-latest': 'yes', reopenWithin: '2h', zone: 'UTC' }
@@ -31,13 +44,14 @@ const publish = (browser: Browser, election: string): Promise<Reply> =>
 function withPublished(
   fields: Fields,
   use: (scene: DeskScene, ...uuids: string[]) => Promise<void>,
+  options: SceneOptions = {},
 ): Promise<void> {
   return atADesk(async (scene) => {
     extend(scene.chain, [], Date.now())
     const uuid = await aDraftAtTheDesk(scene.browser, fields)
     const groups = (await publish(scene.browser, uuid)).text.match(/(?<="election\?election=)\w{30}/g)
     await use(scene, ...(groups ?? [uuid]))
-  })
+  }, options)
 }
 
 function confirm(browser: Browser, { page, text }: Reply, more: Fields = {}): Promise<Reply> {
@@ -57,7 +71,8 @@ const waiting = (chain: TestChain, uuid: string): readonly ChangeRequest[] =>
   openRequests(recordOf(chain, uuid), Date.now()).map(({ request }) => request)
 
 function cosign(chain: TestChain, uuid: string): void {
-  extend(chain, [aSignature(chain, uuid, 2, waiting(chain, uuid)[0]!)])
+  const { id } = waitingRequestsOf(recordOf(chain, uuid), Date.now())[0]!
+  extend(chain, [aRequestSignature(chain, 'registrar 2', wholeRequest(elections(chain.state), id)!)])
 }
 
 describe('changes of plans at the desk', () => {
@@ -97,7 +112,7 @@ describe('changes of plans at the desk', () => {
   it('are off unless chosen, but a draft can be withdrawn and corrected as a copy', () =>
     withPublished({}, async (scene, election) => {
       const { browser, chain } = scene
-      assert.deepEqual(provisionsOf(recordOf(chain, election)), {})
+      assert.deepEqual(provisionsOf(recordOf(chain, election)), { paper: false, leastBallots: 3 })
       const { text } = await browser.open(`changes?election=${election}`)
       assert.deepEqual(text.match(/(?<=act=)\w+/g), ['correct', 'draft'])
       const withdrawn = await ask(browser, { election, act: 'correct' })
@@ -194,29 +209,45 @@ describe('changes of plans at the desk', () => {
       },
     ))
 
-  it('show the request of another registrar, and sign it only for the groups that were shown @long', () =>
-    withPublished({ lists: 'several', groups: 'A\nB' }, async ({ chain, restart }, election, other) => {
-      const request = aRequest({ kind: 'cancel' }, { expiresAt: Date.now() + 3_600_000 })
-      extend(chain, [aSignature(chain, other, 2, request)])
-      const browser = await restart()
-      for (const page of ['elections', `election?election=${other}`])
-        assert.match(
-          (await browser.open(page)).text,
-          /not yet in force: (?:<[^>]*>)*Cancellation of the election/,
+  it('show the request of another registrar, and sign it in version 4 only for the groups that were shown @long', () =>
+    withPublished(
+      { lists: 'several', groups: 'A\nB' },
+      async ({ chain, restart }, election, other) => {
+        const request = aRequest({ kind: 'cancel' }, { expiresAt: Date.now() + 3_600_000 })
+        extend(chain, [aSignature(chain, other, 2, request)])
+        const browser = await restart()
+        for (const page of ['elections', `election?election=${other}`])
+          assert.match(
+            (await browser.open(page)).text,
+            /not yet in force: (?:<[^>]*>)*Cancellation of the election/,
+          )
+        const preview = await browser.open(
+          `request?election=${election}&request=${requestId(request)}&does=sign`,
         )
-      const preview = await browser.open(
-        `request?election=${election}&request=${requestId(request)}&does=sign`,
+        assert.match(preview.text, /does not apply to all parts/)
+        const again = await assertStaleSignsNothing({ browser, chain }, preview, () =>
+          extend(chain, [aSignature(chain, election, 2, request)]),
+        )
+        assert.match(again.text, /Nothing was signed/)
+        assert.match(
+          (await confirm(browser, again)).text,
+          /The registrars cancelled.*registrar 2, registrar 1/s,
+        )
+        assert.equal(recordOf(chain, other).phase, 'abandoned')
+      },
+      { protocolVersion: 4 },
+    ))
+
+  it('sign the request of another registrar for all groups in one step @long', () =>
+    withPublished({ lists: 'several', groups: 'A\nB' }, async ({ chain, restart }, ...uuids) => {
+      extend(chain, [askedBy(chain, 'registrar 2', uuids, CANCEL)])
+      const browser = await restart()
+      const id = requestId(waiting(chain, uuids[0]!)[0]!)
+      await browser.sign(await browser.open(`request?election=${uuids[1]}&request=${id}&does=sign`))
+      assert.deepEqual(
+        uuids.map((uuid) => statusOf(recordOf(chain, uuid))),
+        ['cancelled', 'cancelled'],
       )
-      assert.match(preview.text, /does not apply to all parts/)
-      const again = await assertStaleSignsNothing({ browser, chain }, preview, () =>
-        extend(chain, [aSignature(chain, election, 2, request)]),
-      )
-      assert.match(again.text, /Nothing was signed/)
-      assert.match(
-        (await confirm(browser, again)).text,
-        /The registrars cancelled.*registrar 2, registrar 1/s,
-      )
-      assert.equal(recordOf(chain, other).phase, 'abandoned')
     }))
 
   it('move all ballot papers together, but cancel and copy a single one @long', () =>

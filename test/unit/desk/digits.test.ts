@@ -88,9 +88,9 @@ describe('a draft with return codes', () => {
 
   it('needs letters, and spare codes or paper', () => {
     assert.deepEqual(wrongIn({}), [])
-    assert.deepEqual(wrongIn({ spares: undefined }), ['votingOnPaper'])
-    assert.deepEqual(wrongIn({ spares: undefined, votingOnPaper: true }), [])
-    assert.deepEqual(wrongIn({ spares: undefined, votingOnPaper: true, exchange: false }), ['access'])
+    assert.deepEqual(wrongIn({ spares: undefined }), ['paper'])
+    assert.deepEqual(wrongIn({ spares: undefined, paper: true }), [])
+    assert.deepEqual(wrongIn({ spares: undefined, paper: true, exchange: false }), ['access'])
     assert.deepEqual(wrongIn({ spares: undefined, returnCodes: undefined }), [])
   })
 
@@ -116,7 +116,7 @@ describe('a draft with return codes', () => {
         /The price is.*optional, and no cryptographer outside.*who prints.*do not compare.*under pressure/,
       )
       await browser.send('language', { language: 'de', place: 'network' })
-      const ticked = { returnCodes: 'yes', votingOnPaper: 'yes', does: 'check' }
+      const ticked = { returnCodes: 'yes', paper: 'yes', does: 'check' }
       const { text } = await browser.send('draft', { ...fields, ...WRITTEN, ...ticked })
       assert.match(text, /href="#returnCodes">[^<]*Treuhänder.*id="returnCodes"><span class="mistake"/s)
       assert.match((await browser.open(`publish?election=${fields.election}`)).page, /^draft/)
@@ -147,6 +147,8 @@ describe('return codes at the desk', () => {
           spares: 2,
           oneBallot: true,
           returnCodes: true,
+          paper: false,
+          leastBallots: 3,
         })
 
         await bring(browser, election)

@@ -46,7 +46,7 @@ describe('the steps of a draft', () => {
         const list = await browser.send('voters', { election, does: 'bring', pasted })
         const back = await browser.send('voters', { ...formFields(list.text), election, does: 'take' })
         assert.match(back.page, /step=voters$/)
-        const paper = { votingOnPaper: 'yes', paperPlace: 'Town hall, until 17:30' }
+        const paper = { paper: 'yes', paperPlace: 'Town hall, until 17:30' }
         assert.match(
           (await press(browser, await press(browser, back, 'check'), 'check', paper)).page,
           /^publish/,

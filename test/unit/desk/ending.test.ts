@@ -52,6 +52,7 @@ import {
   extend,
   keyOf,
   recordOf,
+  runUntil,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 
@@ -244,7 +245,7 @@ describe('an election with too few ballots', () => {
       assert.match(text, /too few ballots.*act=reopen.*act=cancel/s)
       assert.equal(signingForm((await first.open(`release?election=${election}`)).text), undefined)
 
-      extend(chain, [], draft.closesAt + 6000)
+      runUntil(chain, draft.closesAt + 6000)
       const browser = await restart()
       const failed = await browser.open(`election?election=${election}`)
       assert.match(failed.text, /too few ballots were cast.*Hold the election again/s)

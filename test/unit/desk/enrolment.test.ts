@@ -122,7 +122,7 @@ describe('an election whose voters log in, at the desk', () => {
 
   it('shows who has enrolled and who is missing, and signs the list only with files from after the end @long', () =>
     atADesk(async ({ browser, chain }) => {
-      const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
+      const election = await aDraftAtTheDesk(browser, { access: 'log-in', leastBallots: '2' })
       const place = { network: toHex(chain.networkId), election }
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
       await bringVoters(browser, election)
@@ -169,7 +169,7 @@ describe('an election whose voters log in, at the desk', () => {
 
   it('goes on with the exchange in reserve if the first one was abandoned @long', () =>
     atADesk(async ({ browser, chain }) => {
-      const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
+      const election = await aDraftAtTheDesk(browser, { access: 'hidden', leastBallots: '2' })
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
       await bringVoters(browser, election)
       const drafts = elections(chain.state).map(({ draft }) => draft)
@@ -198,7 +198,7 @@ describe('an election whose voters log in, at the desk', () => {
 
   it('refuses the file of another election, and one that was altered @long', () =>
     atADesk(async ({ browser, chain }) => {
-      const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
+      const election = await aDraftAtTheDesk(browser, { access: 'log-in', leastBallots: '2' })
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
       await bringVoters(browser, election)
       const place = { network: toHex(chain.networkId), election }

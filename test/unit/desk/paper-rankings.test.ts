@@ -1,4 +1,5 @@
 /** Rankings, invalid ballots and weights on the desk's page of paper totals. */
+
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -6,6 +7,7 @@ import { lineDifferences, linesIn, pilesIn, storedLines } from '../../../apps/de
 import { type Cells, differencesTable } from '../../../apps/desk/pages/results/totals-tables.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../../apps/office/limits.ts'
+import { statedTotals } from '../../../apps/office/records/paper-standing.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
@@ -173,7 +175,7 @@ describe('paper totals of a weighted election with rules', () => {
       await send(browser, { ...typed, 'invalid-1': '6' })
       await send(browser, { ...typed, 'invalid-1': '6' })
       await send(browser, SIGN)
-      const { details } = recordOf(chain, election).paper!.totals[0]!.totals
+      const { details } = statedTotals(recordOf(chain, election), Date.now())[0]!.totals
       assert.deepEqual(details, { weight: 10n, invalid: [6n], numbers: [[]] })
     }))
 })

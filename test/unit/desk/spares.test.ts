@@ -1,7 +1,9 @@
 /** Spare codes at the desk. The other registrar works with commands. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { namedIn } from '../../../apps/desk/model/paper/copies.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
@@ -164,7 +166,7 @@ describe('spare codes at the desk', () => {
         ...formFields((await browser.open(`strike?election=${election}`)).text),
         passphrase,
       })
-      assert.equal(scene.record().paper?.named, 1)
+      assert.equal(namedIn(scene.record()), 1)
       const copy = await scene.correct()
       succeeded(
         await scene.as(

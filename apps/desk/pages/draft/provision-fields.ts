@@ -8,6 +8,7 @@ import { isYes, LEAST_VOTERS } from '../../../office/drafts/provisions.ts'
 import { isVacancy } from '../../../office/founding/vacancy.ts'
 import type { Html } from '../../../office/html.ts'
 import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
+import { leastBallotsOf } from '../../model/draft.ts'
 import { suggestedFor } from '../../model/draft-editing.ts'
 import { surroundingsOf } from '../../model/surroundings.ts'
 import { type DraftContent, paperAnswer, storedNumber, textIn } from '../../store/draft.ts'
@@ -35,6 +36,8 @@ const REOPEN_HOURS = [1, 2, 6, 12, 24, 72, MAX_REOPEN_MS / HOUR_MS]
 export interface ProvisionsView extends QuestionsView {
   /** The number of voters on the imported list, if there is one. */
   readonly voters?: number | undefined
+  /** Whether the network keeps a minimum of ballots. */
+  readonly hasEndings?: boolean
   /** The registrars who could make the codes and print the letters. */
   readonly printers: Pick<Select, 'chosen' | 'options'>
 }
@@ -64,6 +67,7 @@ export function provisionFields(texts: Texts, view: ProvisionsView): Content {
     option('earliest', draft.earliestClosing, [time('earliest'), count('leastVoters', LEAST_VOTERS)]),
     option('withdrawals', draft.withdrawals),
     option('oneBallot', draft.oneBallot, remark(t.oneBallotHint)),
+    view.hasEndings === true && leastBallotsField(texts, view),
     printer,
   ]
   const hasRare = [draft.reopenWithin, draft.earliestClosing, draft.withdrawals, draft.oneBallot].some(
@@ -97,6 +101,11 @@ function paperField(texts: Texts, { draft, errors }: ProvisionsView): Html {
 export function paperPlaceField({ draft: t }: Texts, value: string): Html {
   const more = { maxlength: CONTACT_LENGTH_MAX }
   return field({ name: 'paperPlace', label: t.paperPlace, hint: t.paperHint, value, more })
+}
+
+function leastBallotsField(texts: Texts, { draft, errors }: ProvisionsView): Html {
+  const words = { label: texts.publish.leastBallots, hint: texts.provisions.leastVoters.hint }
+  return field({ name: 'leastBallots', ...words, value: textIn(leastBallotsOf(draft)), ...COUNT }, errors)
 }
 
 function reopenField(texts: Texts, { reopenWithin }: DraftContent): Html {
@@ -134,6 +143,7 @@ export function provisionsFrom(form: Form, draft: DraftContent, voters?: number)
   const ifTicked = <T>(name: string, value: T): T | undefined =>
     form.text(name) === 'yes' ? value : undefined
   const { latestClosing, earliestClosing, spares } = suggestedFor(draft, voters)
+  const least = form.text('leastBallots')
   const paper = form.text('paper') === '' ? paperAnswer(draft) : form.text('paper') === 'yes'
   return {
     latestClosing: ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing),
@@ -144,6 +154,7 @@ export function provisionsFrom(form: Form, draft: DraftContent, voters?: number)
     withdrawals: ifTicked('has-withdrawals', true),
     oneBallot: ifTicked('has-oneBallot', true),
     returnCodes: ifTicked('returnCodes', true),
+    ...(least !== '' && least !== textIn(leastBallotsOf(draft)) && { leastBallots: storedNumber(least) }),
     paper,
     votingOnPaper: undefined,
     paperPlace: paper ? form.text('paperPlace') || undefined : undefined,

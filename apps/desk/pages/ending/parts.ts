@@ -8,7 +8,7 @@ import { signaturesUnder } from '../../../office/requests/signatures.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { changeWords } from '../changes/parts.ts'
 import { requestHtml } from '../changes/request.ts'
-import { type Content, lead } from '../frame/components.ts'
+import { type Content, heading } from '../frame/components.ts'
 import type { Signing } from '../frame/signing.ts'
 import { linkTo, type PageRequest } from '../page.ts'
 
@@ -42,7 +42,7 @@ export async function signedHtml(
 ): Promise<Content> {
   const words = await changeWords(request.texts, signed[0]![0]!.record)
   return [
-    lead(request.texts.meeting.waits),
+    heading(request.texts.meeting.waits),
     signed.map((parts) => requestHtml(request, election, words, parts)),
   ]
 }

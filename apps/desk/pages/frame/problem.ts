@@ -25,6 +25,7 @@ export function problemText(texts: Texts, error: unknown): string {
     'plan-changed': texts.signing.changed,
     'passphrase-missing': texts.signing.locked,
     'wrong-phase': texts.errors.refused,
+    'totals-invalid': texts.errors.refused,
     'credentials-invalid': texts.errors['roll-invalid'],
     'roll-differs': texts.errors['people-differ'],
   }

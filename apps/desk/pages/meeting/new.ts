@@ -117,7 +117,7 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
     timeZone: machineTimeZone(),
   }
   const ofDraft = Object.entries(
-    fieldErrors(texts, draftProblems({ ...NO_DRAFT, uuid: '', ...basics }, now), basics),
+    fieldErrors(texts, draftProblems({ ...NO_DRAFT, uuid: '', paper: false, ...basics }, now), basics),
   )
   const errors = Object.fromEntries(ofDraft.filter(([name]) => form.names.includes(name)))
   const look = await organiserFile(request.folder).read()

@@ -1,7 +1,7 @@
 /** What the desk keeps track of when elections are corrected, or ballot papers and registrars get out of step. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { answered } from '../../../../apps/desk/model/paper/copies.ts'
+import { answered, namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
 import { isoTime } from '../../../../core/base/index.ts'
@@ -119,7 +119,7 @@ async function answer(scene: PapersScene, election: string, copy: string, does: 
   assert.match((await browser.open(`paper?election=${election}`)).text, /1 paper voter can.*value="carry"/s)
   await browser.send('paper', { election, does })
   assert.doesNotMatch(await strike(browser, election), /value="carry"/)
-  return recordOf(chain, copy).paper?.named ?? 0
+  return namedIn(recordOf(chain, copy))
 }
 
 describe('a paper voter from before a correction', () => {
@@ -144,7 +144,7 @@ describe('a paper voter from before a correction', () => {
     withOpenPapers(async (scene) => {
       const copy = await correctPaper(scene)
       await strikeCy(scene, scene.id)
-      assert.equal(scene.records()[2]!.paper?.named, 1)
+      assert.equal(namedIn(scene.records()[2]!), 1)
       assert.equal(await answer(scene, scene.id, copy, 'carry'), 1)
     }))
 
@@ -176,9 +176,9 @@ describe('a paper voter from before a correction', () => {
       assert.equal(recordOf(chain, copy).paper, undefined)
       assert.deepEqual(scene.records()[2]!.paper?.lists.slice(0, 2), [1, 1])
       await run('plain.csv', 'Name\nCy\nBen\n')
-      assert.equal(recordOf(chain, copy).paper?.named, 1)
+      assert.equal(namedIn(recordOf(chain, copy)), 1)
       await strikeElsewhere(scene, copy, 'Cy')
-      assert.equal(recordOf(chain, copy).paper?.named, 2)
+      assert.equal(namedIn(recordOf(chain, copy)), 2)
     }))
 
   it('who must vote again is struck off the copy by a later file, but not by an earlier one @long', () =>
@@ -192,7 +192,7 @@ describe('a paper voter from before a correction', () => {
       const namedAfter = async (text: string): Promise<number | undefined> => {
         await browser.send('paper', { election, does: 'take-over', file: Buffer.from(text) })
         await strike(browser, election)
-        return recordOf(chain, copy).paper?.named
+        return namedIn(recordOf(chain, copy))
       }
       assert.equal(await namedAfter(earlier), undefined)
       const ofOlderDesk = earlier.replace(/,\w*$/gm, '')
@@ -222,7 +222,7 @@ describe('a paper voter from before a correction', () => {
       }
       await strike(browser, election)
       assert.deepEqual(
-        copies.map((copy) => recordOf(chain, copy).paper?.named),
+        copies.map((copy) => namedIn(recordOf(chain, copy))),
         [1, undefined],
       )
     }))
@@ -234,11 +234,11 @@ describe('a paper voter from before a correction', () => {
       const copy = await correctPaper(scene)
       await answer(scene, election, copy, 'no-carry')
       assert.match(await strike(await tickCy(scene, election, 'Zed'), election), /signed for 2 voters/)
-      assert.equal(recordOf(chain, copy).paper?.named, undefined)
+      assert.equal(namedIn(recordOf(chain, copy)), 0)
       await bring(scene, election, 'Ben', 'Zed', 'Yul')
       await tickCy(scene, election, 'Zed')
       await strike(await tickCy(scene, election, 'Yul', 'Ada'), election)
-      assert.equal(recordOf(chain, copy).paper?.named, 1)
+      assert.equal(namedIn(recordOf(chain, copy)), 1)
     }))
 
   it('who must vote again stays on the copy of a ballot paper if a longer list comes @long', () =>
@@ -249,7 +249,7 @@ describe('a paper voter from before a correction', () => {
       await answer(scene, election, copy, 'no-carry')
       assert.match(await bring(scene, election, 'Cy', 'Ben'), /Ben.*Must vote again.*Cy/s)
       await strike(await scene.restart(), election)
-      assert.equal(recordOf(chain, copy).paper?.named, 1)
+      assert.equal(namedIn(recordOf(chain, copy)), 1)
     }))
 
   it('who must vote again stays on the copy of an election if a longer list comes @long', () =>
@@ -262,9 +262,9 @@ describe('a paper voter from before a correction', () => {
       await answer(scene, copy, copy, 'no-carry')
       await bring(scene, copy, 'Cy', 'Ben')
       await strike(await scene.restart(), copy)
-      assert.equal(recordOf(scene.chain, copy).paper?.named, 1)
+      assert.equal(namedIn(recordOf(scene.chain, copy)), 1)
       await strike(await tickCy(scene, copy), copy)
-      assert.equal(recordOf(scene.chain, copy).paper?.named, 2)
+      assert.equal(namedIn(recordOf(scene.chain, copy)), 2)
     }))
 
   for (const isRenamed of [false, true])
@@ -316,7 +316,7 @@ describe('a paper voter from before a correction', () => {
       assert.match(await strike(browser, election), /You have signed for 1 voter/)
       assert.equal(recordOf(chain, copy).paper, undefined)
       await strikeCy(scene, election)
-      assert.equal(recordOf(chain, copy).paper?.named, 1)
+      assert.equal(namedIn(recordOf(chain, copy)), 1)
     }))
 })
 

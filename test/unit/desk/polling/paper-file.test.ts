@@ -2,6 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
+import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { isAmong } from '../../../../apps/desk/model/paper/late.ts'
 import {
   sourcesIn,
@@ -130,7 +131,7 @@ describe('paper voters of several ballot papers @long', () => {
         openPapers(scene)
         await change(scene, 'remove', scene.id, 'Ben', '--register', zip)
         const file = await strike(scene, 'Name\nBen\nCy\n')
-        assert.equal(scene.records()[0]!.paper?.named, 1)
+        assert.equal(namedIn(scene.records()[0]!), 1)
         assert.match(file, /Cy/)
         assert.doesNotMatch(file, /Ben/)
       },

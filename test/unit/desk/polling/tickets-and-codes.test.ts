@@ -4,6 +4,7 @@ import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { checkLines } from '../../../../apps/desk/model/paper/checked.ts'
+import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { ticked } from '../../../../apps/desk/model/paper/ticks.ts'
 import { hasNamelessCodes } from '../../../../apps/desk/pages/polling/paper-codes.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
@@ -255,7 +256,7 @@ describe('a telephone code for a credential that is also a ticket', () => {
       assert.match(named.text, /ticked off by code/)
       await strike(browser, election)
       const record = recordOf(chain, election)
-      assert.deepEqual([record.paper?.named, record.tickets], [2, undefined])
+      assert.deepEqual([namedIn(record), record.tickets], [2, undefined])
       assert.ok(!(await isTaken(BEN)))
       assert.ok(await isTaken(credentialNumber(2)))
     })

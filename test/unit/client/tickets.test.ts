@@ -112,6 +112,22 @@ describe('voters on paper without their credentials', () => {
     ])
   })
 
+  it('include no voter whose ticket was retracted before a second registrar named it @long', async () => {
+    const own = anExchangedElection({ voters: 4 })
+    openElection(own)
+    extend(own, [cast(aBallot(beleniosOf(own, ELECTION), credentialNumber(1)))])
+    extend(own, [aTicketStrike(own, 'registrar 1', [0, 1])])
+    extend(own, [aTicketStrike(own, 'registrar 1', [0], true)])
+    extend(own, [aTicketStrike(own, 'registrar 2', [0, 1])])
+    extend(own, [aTicketStrike(own, 'registrar 2', [0], true)])
+    closeElection(own, ELECTION)
+    openTickets(own)
+    const client = await aClient(own)
+    const { acts } = await client.records(ELECTION)
+    assert.equal(acts.filter(({ kind, tickets }) => kind === 'strikeRetraction' && tickets === 1).length, 2)
+    assert.deepEqual(await client.urn(await client.export(ELECTION)), { ballots: 1, leftOut: 1, struck: 1 })
+  })
+
   it('are among those who are struck off', async () => {
     const struck = await (await aClient(chain)).struckOff(ELECTION)
     assert.deepEqual([...struck].sort(), [1, 2].map((voter) => toHex(credentialOf(voter))).sort())

@@ -23,7 +23,10 @@ import {
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import {
   aChain,
+  aChainOfVersion,
   aDecryption,
+  anAct,
+  aPaperCount,
   aStrike,
   extend,
   keyOf,
@@ -119,6 +122,48 @@ describe('the records of an election whose plans changed', () => {
     assert.equal(await story(early), 'change change changed')
     assert.equal(await story(open), 'opened change change changed change change changed')
     assert.match(await story(held), /held change change changed$/)
+  })
+
+  it('have the strikes, changes, hold and paper totals of version 4, and miss none', async () => {
+    const chain = aChainOfVersion(4)
+    const uuid = frozenWith(chain, aDraftWith({ provisions: PROVISIONS }), [5, 6])
+    const scene = { chain, uuid }
+    extend(chain, [], atSecond(10))
+    for (const voter of [0, 1]) extend(chain, [aVote(chain, uuid, voter)])
+    extend(chain, [aStrike(chain, uuid, 'registrar 1', [0, 1]), aStrike(chain, uuid, 'registrar 2', [1])])
+    make(scene, replacing(0, 5))
+    extend(chain, [], atSecond(200))
+    assert.equal(await story(scene), 'opened rollStrike rollStrike change change changed held')
+    tallied(scene, 211)
+    extend(chain, [aPaperCount(chain, uuid, 'registrar 1', { ballots: 1, counts: [[1n, 0n]] })])
+    assert.match(await story(scene), /changed closed .* tallied paperTotals$/)
+    const client = await aClient(scene)
+    const { read, acts } = await client.records(uuid)
+    for (const hidden of ['rollStrike', 'change', 'paperTotals'])
+      assert.notDeepEqual(
+        missingActs(
+          read,
+          acts.filter(({ kind }) => kind !== hidden),
+        ),
+        [],
+        hidden,
+      )
+    const urn = await client.urn(await client.export(uuid))
+    assert.deepEqual(urn, { ballots: 2, leftOut: 2, revoked: 1, struck: 1 })
+  })
+
+  it('have the retraction of a signature under the roll @long', async () => {
+    const [chain, draft] = [aChain(), aDraftWith({ provisions: PROVISIONS })]
+    const { uuid } = draft
+    const signature = published(chain, draft)
+    extend(chain, [signature(1)])
+    extend(chain, [anAct(chain, uuid, 'registrar 1', { kind: 'roll', step: 1 }, true)])
+    extend(chain, [signature(2), signature(3)])
+    extend(chain, [], atSecond(10))
+    const client = await aClient({ chain, uuid })
+    const text = (await client.records(uuid)).acts.map((act) => act.text).join('\n')
+    assert.match(text, /retracted its signature under a request: Acceptance of the list of voters/)
+    assert.equal(await client.urn(await client.export(uuid)), undefined)
   })
 
   it('end with the withdrawal of a draft', async () => {

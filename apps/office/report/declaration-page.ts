@@ -175,8 +175,8 @@ ${pair(t.verify, code('psephos verify FILE.html --genesis genesis.json'))}</tbod
 }
 
 const STYLE = `
-@page { margin: 14mm 18mm }
-${BASE_STYLE}html { font-size: 10pt; line-height: 1.3 }
+@page { margin: 12mm 16mm }
+${BASE_STYLE}html { font-size: 9.5pt; line-height: 1.25 }
 main { max-width: 46rem; margin: 0 auto; padding: 0 1.25rem }
 article { padding: 2rem 0 }
 article + article { border-top: 1pt dashed; break-before: page }
@@ -187,6 +187,7 @@ p { margin: .25em 0 }
 .kind { letter-spacing: .04em; text-transform: uppercase; font-weight: bold }
 .headline { font-size: 12pt; font-weight: bold }
 .note, footer { font-size: 8pt }
+.note p { display: inline; margin-inline-end: .4em }
 table { width: 100%; border-collapse: collapse; margin: .3em 0 }
 caption { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%) }
 th, td { text-align: start; vertical-align: top; font-weight: normal; padding: .12em 0 }
@@ -202,7 +203,7 @@ dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 20e
 dl div { display: flex; justify-content: space-between; gap: 1em; padding: .12em 0; border-bottom: .5pt solid #999 }
 dd { margin: 0 }
 .declared { border: 1.5pt solid; padding: .4em .8em; margin: 1em 0 .6em }
-footer th { width: 30%; padding-inline-end: 1em }
+footer th { width: 40%; padding-inline-end: 1em }
 code { font: 7.5pt/1.4 "Liberation Mono", Consolas, monospace; direction: ltr; unicode-bidi: isolate }
 @media print { main, article { max-width: none; padding: 0 } article + article { border: 0 } }
 `

@@ -76,14 +76,32 @@ export function requestToSign(
       return isSpent(record, id) || waitingRequest(record, id)?.retracted.includes(seatOf(record, registrar))
     })
   const lead = records.find(({ draft }) => draft.uuid === parts[0]?.uuid)
-  for (const { id, act, reason, expiresAt } of lead?.requests?.waiting ?? []) {
+  const alike = (lead?.requests?.waiting ?? []).flatMap(({ id, act, reason, expiresAt }) => {
     const request = { parts, reason, expiresAt }
     const isAlike = time < expiresAt && reason === wanted.reason && isSameAct(act, parts[0]!.act)
-    if (isAlike && equalBytes(requestId(request), id) && !isUsedUp(request)) return request
-  }
+    return isAlike && equalBytes(requestId(request), id) && !isUsedUp(request)
+      ? [{ request, rank: rankOf(records, id, registrar) }]
+      : []
+  })
+  const [best] = alike.sort((one, other) => other.rank - one.rank)
+  if (best !== undefined) return best.request
   let request = { ...wanted, parts }
   while (isUsedUp(request)) request = { ...request, expiresAt: request.expiresAt - 1 }
   return request
+}
+
+/**
+ * Ranks equal requests, of which several can wait after a retraction. Those that the registrar can join come
+ * first, by their signatures. Then comes one that it has signed, and last one without any signature.
+ */
+function rankOf(records: readonly ElectionRecord[], id: Uint8Array, registrar: Uint8Array): number {
+  const signatures = records.flatMap((record) => {
+    const waiting = waitingRequest(record, id)
+    return (waiting ? supportersOf(waiting) : []).map((seat) => ({
+      isOwn: seat === seatOf(record, registrar),
+    }))
+  })
+  return signatures.some(({ isOwn }) => isOwn) ? 1 : 2 * signatures.length
 }
 
 /** Takes these seats' signatures out of all waiting requests, because their keys have left. */

@@ -1,0 +1,123 @@
+/**
+ * Keeps an account of what people have done, by persons and signatures. It is told which transactions the
+ * ledger has taken, but never what the ledger made of them, and it uses no code of the product.
+ */
+import type { Request } from '../../../core/ledger/index.ts'
+import { BALLOTS, type BallotName, CLOSING_HOUR, CODES, FIRST_BALLOTS, LATER_HOUR } from './poll.ts'
+
+export type Subject =
+  | 'cancellation'
+  | 'later closing'
+  | 'new code'
+  | 'strike'
+  | 'strike by the spare code'
+  | 'totals'
+  | 'totals of Hill'
+  | 'release'
+  | 'declaration'
+  | 'succession'
+
+/** The subjects that make no sense once the count has begun. */
+export const BEFORE_COUNT: readonly Subject[] = [
+  'cancellation',
+  'later closing',
+  'new code',
+  'strike',
+  'strike by the spare code',
+  'release',
+]
+
+export interface Signature {
+  /** The registrars 1 to 3 are in the draft. Number 4 joins for the first that leaves, and 5 for the second. */
+  readonly signer: number
+  readonly subject: Subject
+  /** Signatures with the same id add up. */
+  readonly id: string
+  readonly request: Request
+  /** The facts that hold once two registrars have signed, such as `cancellation in Hill`. */
+  readonly effects: readonly string[]
+  readonly isRetraction: boolean
+}
+
+export interface Model {
+  /** The ballots that were accepted. */
+  readonly cast: readonly BallotName[]
+  /** The ballots that must count, at most one for each person. */
+  readonly counting: readonly BallotName[]
+  /** The signatures that are neither retracted nor used. */
+  readonly standing: readonly Signature[]
+  /** The effects on which two registrars have agreed. */
+  readonly agreed: readonly string[]
+  /** Whether the pool has accepted enough signatures to cancel both electorates. */
+  readonly isCancelled: boolean
+  /** The registrars that the validators have removed, in order. */
+  readonly removed: readonly number[]
+  /** The hours for which the network has run since the last closing. */
+  readonly waited: number
+}
+
+export const FIRST_MODEL: Model = {
+  cast: FIRST_BALLOTS,
+  counting: FIRST_BALLOTS,
+  standing: [],
+  agreed: [],
+  isCancelled: false,
+  removed: [],
+  waited: 0,
+}
+
+export const SEATS: readonly number[] = [1, 2, 3]
+export const FIRST_NEWCOMER = 4
+
+/** Returns the registrars whose signatures count. */
+export function officersOf({ removed, agreed }: Model): readonly number[] {
+  const successors = agreed.includes('succession in Harbour') ? [FIRST_NEWCOMER] : []
+  return [...SEATS.filter((seat) => !removed.includes(seat)), ...successors]
+}
+
+export function lastClosingOf({ agreed }: Model): number {
+  return agreed.includes('later closing in Harbour') ? LATER_HOUR : CLOSING_HOUR
+}
+
+export function withBallot(model: Model, name: BallotName): Model {
+  const { person, code } = BALLOTS[name]
+  const annsCode = model.agreed.includes('new code in Harbour') ? CODES.spare : CODES.ann
+  const isValid = person !== 'Ann' || (code === annsCode && !model.agreed.includes('strike in Harbour'))
+  const counting = isValid ? [...without(person, model.counting), name] : model.counting
+  return { ...model, cast: [...model.cast, name], counting }
+}
+
+function without(person: string, ballots: readonly BallotName[]): readonly BallotName[] {
+  return ballots.filter((name) => BALLOTS[name].person !== person)
+}
+
+export function withSignature(model: Model, signature: Signature): Model {
+  const { id, signer, effects } = signature
+  const others = model.standing.filter((one) => one.id !== id || one.signer !== signer)
+  if (signature.isRetraction) return { ...model, standing: others }
+  const standing = [...others, signature]
+  const officers = officersOf(model)
+  if (standing.filter((one) => one.id === id && officers.includes(one.signer)).length < 2)
+    return { ...model, standing }
+  // A release is for the ballots and plans that its signers have seen.
+  const dropsRelease = BEFORE_COUNT.includes(signature.subject)
+  const isReplaced = (fact: string): boolean =>
+    effects.includes(fact) ||
+    (dropsRelease && fact.startsWith('release') && effects.some((one) => placeOf(one) === placeOf(fact)))
+  const voidsBallot = effects.includes('strike in Harbour') || effects.includes('new code in Harbour')
+  return {
+    ...model,
+    standing: standing.filter((one) => one.id !== id),
+    agreed: [...model.agreed.filter((fact) => !isReplaced(fact)), ...effects].sort(),
+    counting: voidsBallot ? without('Ann', model.counting) : model.counting,
+  }
+}
+
+const placeOf = (fact: string): string | undefined => fact.split(' ').at(-1)
+
+/** Notes whether these signatures in the pool would cancel the poll, whatever the blocks then do with them. */
+export function withPool(model: Model, signatures: readonly Signature[]): Model {
+  const { agreed } = signatures.reduce(withSignature, model)
+  const isCancelled = agreed.includes('cancellation in Harbour') && agreed.includes('cancellation in Hill')
+  return isCancelled ? { ...model, isCancelled } : model
+}

@@ -1,10 +1,11 @@
 /**
- * Tries all orders of acts on the real ledger, for a poll of two electorates with three registrars, of whom two
- * must sign (orders/poll.ts). Equal states are merged (orders/key.ts).
+ * Tries all orders of acts on the real ledger, for a poll of two electorates with three registrars, of whom
+ * two must sign (orders/poll.ts). Equal states are merged (orders/key.ts).
  *
  * Each of these is one act: a ballot; any registrar's signature; its retraction; a standstill over the next
  * closing or deadline; time that passes until then while the network runs; the validators' replacement of a
- * registrar. Removed keys and newcomers without a seat try to sign, too. The trustee decrypts as soon as it may.
+ * registrar. Removed keys and newcomers without a seat try to sign, too. The trustee decrypts as soon as it
+ * may.
  *
  * After every step, orders/checkers.ts demands that no person counts twice, no part of a cancelled poll is
  * decrypted, a declared result stays, a removed key signs nothing, and exactly the acts of two registrars are
@@ -17,6 +18,7 @@
  * - More than two acts that wait during a standstill. Otherwise each transaction has a block of its own.
  * - Signatures that reach the pool in the last heartbeat before a count begins, and a standstill that begins
  *   in the last heartbeat before the deadline of a closed poll. The count then begins without them.
+ * - A voter on paper whom no registrar strikes off, or whose half-signed strike a release overrules.
  * - Copies, tickets, late trustees, a second succession, and requests that expire before the count.
  */
 import { strict as assert } from 'node:assert'

@@ -27,7 +27,9 @@ export interface Findings {
 
 /** Maximum number of acts that wait in the pool during one standstill: enough to make any request. */
 const MAX_WAITING = 2
-/** Maximum number of steps from any state to an end. The longest way has three deadlines and six signatures. */
+/**
+ * Maximum number of steps from any state to an end. The longest way has three deadlines and six signatures.
+ */
 const MAX_STEPS_TO_END = 16
 
 type Move = readonly [name: string, world: network.World | undefined]
@@ -77,8 +79,9 @@ function sequelOf(world: network.World): Move {
 }
 
 /**
- * Returns the next step on one way to an end; undefined at an end. The clock alone must bring about the count.
- * Then two registrars in office must be able to declare the result. Without them, the clock must fix it.
+ * Returns the next step on one way to an end; undefined at an end. The clock alone must bring about the
+ * count. Then two registrars in office must be able to declare the result. Without them, the clock must fix
+ * it.
  */
 function stepToEnd({ world, view }: Reached): Move | undefined {
   if (view.parts.every(({ status }) => ENDS.includes(status))) return undefined
@@ -98,7 +101,9 @@ function stepToEnd({ world, view }: Reached): Move | undefined {
   return first[1] === undefined ? signs(world, subject, officers[1]!) : first
 }
 
-/** Explores all orders of up to `depth` acts. Without `merges`, it treats all states and seats as different. */
+/**
+ * Explores all orders of up to `depth` acts. Without `merges`, it treats all states and seats as different.
+ */
 export function explore(version: number, alphabet: Alphabet, depth: number, merges = true): Findings {
   const states = new Set<string>()
   const statuses = new Set<string>()

@@ -28,7 +28,9 @@ export const BEFORE_COUNT: readonly Subject[] = [
 ]
 
 export interface Signature {
-  /** The registrars 1 to 3 are in the draft. Number 4 joins for the first that leaves, and 5 for the second. */
+  /**
+   * The registrars 1 to 3 are in the draft. Number 4 joins for the first that leaves, and 5 for the second.
+   */
   readonly signer: number
   readonly subject: Subject
   /** Signatures with the same id add up. */
@@ -115,7 +117,9 @@ export function withSignature(model: Model, signature: Signature): Model {
 
 const placeOf = (fact: string): string | undefined => fact.split(' ').at(-1)
 
-/** Notes whether these signatures in the pool would cancel the poll, whatever the blocks then do with them. */
+/**
+ * Notes whether these signatures in the pool would cancel the poll, whatever the blocks then do with them.
+ */
 export function withPool(model: Model, signatures: readonly Signature[]): Model {
   const { agreed } = signatures.reduce(withSignature, model)
   const isCancelled = agreed.includes('cancellation in Harbour') && agreed.includes('cancellation in Hill')

@@ -1,4 +1,6 @@
-/** Runs the real ledger: a pool that checks transactions, blocks, the clock, the trustee and the validators. */
+/**
+ * Runs the real ledger: a pool that checks transactions, blocks, the clock, the trustee and the validators.
+ */
 import { strict as assert } from 'node:assert'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { buildBlock, type State, type Transaction, transactionId } from '../../../core/ledger/index.ts'

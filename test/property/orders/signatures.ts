@@ -76,7 +76,9 @@ function termsAt({ state: { head } }: World): Omit<Request, 'parts'> {
   return { reason: 'The board has decided so', expiresAt: head.time - (head.time % DAY_MS) + 3 * DAY_MS }
 }
 
-/** Signs a subject as the office does: for the present figures, and under a request that waits, if any does. */
+/**
+ * Signs a subject as the office does: for the present figures, and under a request that waits, if any does.
+ */
 export function signing(world: World, subject: Subject, signer: number): readonly Sent[] {
   const parts = ELECTORATES.flatMap((electorate) => {
     const act = actOf(world, subject, signer, electorate)

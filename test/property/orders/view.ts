@@ -44,7 +44,7 @@ function partView(record: ElectionRecord, electorate: Electorate): PartView {
     isDecrypted: phase === 'decrypting' || record.decryptions.length > 0,
     result: result?.join(),
     paperVotes: safeguards?.agreement?.totals.counts.join(),
-    facts: Object.keys(made).flatMap((name) => (made[name] ? [`${name} in ${electorate}`] : [])),
+    facts: Object.entries(made).flatMap(([name, sign]) => (sign ? [`${name} in ${electorate}`] : [])),
   }
 }
 

@@ -78,14 +78,17 @@ function listText(record: ElectionRecord, genesis: CertifiedGenesis): string {
   return `Election ${electionName(record)}\n${indent(lines.join('\n'))}`
 }
 
-/** Reads the elections in which a request is looked for. One of protocol version 5 is signed only as a whole. */
+/** Reads the elections that have a request, and those that must follow it. `id` names at least one of them. */
 async function placesOf({ client }: Session, id: string, named: string): Promise<Family> {
   const all = await electionsOf(client, id)
-  const found = requestsCalled(named, all)
-  if (found.every(({ whole }) => whole === undefined)) return { all, isPoll: false }
+  const { whole, request } = requestsCalled(named, all)[0]!
+  const { kind } = request.change
+  if (whole === undefined && kind !== 'withdraw') return { all, isPoll: false }
   const family = await readFamily(client, id)
-  const parts = requestsCalled(named, family.all).map(({ record }) => record)
-  return family.isPoll && found[0]!.request.change.kind === 'declare' ? family : { all: parts, isPoll: false }
+  // A poll's verdict needs the same candidates and lots in all its electorates.
+  if (family.isPoll && (kind === 'withdraw' || kind === 'declare')) return family
+  if (whole === undefined) return { all, isPoll: false }
+  return { all: [...new Set(requestsCalled(named, family.all).map(({ record }) => record))], isPoll: false }
 }
 
 export function runSign(id: string, named: string, options: OfficeOptions, context: Context): Promise<void> {

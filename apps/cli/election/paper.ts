@@ -25,6 +25,7 @@ import {
 import { readPaperCount, totalsFrom } from '../../office/records/paper-files.ts'
 import { fateOf } from '../../office/records/paper-standing.ts'
 import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
+import { timeAfter } from '../../office/requests/send.ts'
 import { oneLine } from '../../office/text.ts'
 import { requireApproval } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
@@ -43,7 +44,7 @@ export async function runPaper(
     const { client, genesis, key } = session
     let { record, time } = await client.election(uuid)
     const { totals, account } = await totalsFrom(file, count, record, context)
-    const plan = planTotals(record, key.publicKey, totals, Math.max(time, Date.now()))
+    const plan = planTotals(record, key.publicKey, totals, timeAfter(time))
     if (sheetOf(record).hasDetails && totals.details === undefined) context.warn(WITHOUT_RANKINGS)
     if (!plan.isStated) {
       const lines = [...account, ...planLines(session, record, plan)]

@@ -4,41 +4,13 @@
  */
 
 import { groupBy, toHex } from '../../../core/base/index.ts'
-import {
-  awaitsCount,
-  type ElectionRecord,
-  faultOfChange,
-  isBeforeClosing,
-  isMotion,
-  isPlanChange,
-  isSameAct,
-  isVoid,
-  isVoterChange,
-  type MadeChange,
-  madeChanges,
-  membershipOf,
-  type PlanChange,
-  provisionsOf,
-  requestId,
-  statusOf,
-  type WholeAct,
-} from '../../../core/ledger/index.ts'
+import { awaitsCount, type ElectionRecord, faultOfChange, isBeforeClosing, isMotion, isPlanChange, isSameAct, isVoid, isVoterChange, type MadeChange, madeChanges, membershipOf, type PlanChange, provisionsOf, requestId, statusOf, type WholeAct, pollIdIn } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../error.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
 import type { Problem } from '../problem.ts'
 import { signRequests } from '../requests/send.ts'
-import {
-  checkedReason,
-  electionName,
-  isJoint,
-  type ProposedChange,
-  planRequests,
-  refused,
-  registrarIndex,
-  requireWithdrawable,
-  type Signer,
-} from './requests.ts'
+import { checkedReason, electionName, isJoint, type ProposedChange, planRequests, refused, registrarIndex, requireWithdrawable, type Signer, requirePossible } from './requests.ts'
 import { type Intent, wishesOf } from './scope.ts'
 import {
   type AnyRequested,
@@ -163,7 +135,7 @@ export function requestsCalled(id: string, records: Records, now: number = Date.
     'unknown-request',
     isOver
       ? `request ${id} has been made or retracted; psephos election show says how the election stands`
-      : `no waiting request has the id ${id}; psephos change list shows the whole ids`,
+      : `no request has the id ${id}, or it was retracted or has expired; psephos change list shows the whole ids`,
   )
 }
 
@@ -194,6 +166,11 @@ export function planCosigning(records: Records, id: string, signer: Signer): Cha
         'which checks that its codes are still valid',
     )
   const own = signable(found, signer)
+  // Before protocol version 5, the first signer may have asked in only some electorates of a poll.
+  for (const record of change.kind === 'withdraw' ? records : []) {
+    const isOfPoll = pollIdIn(record.draft.uuid) !== undefined && !isVoid(record)
+    if (isOfPoll && !fulfilmentOf({ record, change })) requirePossible({ record, change }, Date.now())
+  }
   const leftOut = records
     .filter((record) => !isVoid(record) && !own.some((one) => one.record === record))
     .filter((record) => !madeChanges(record).some(({ request }) => isSameAct(request.change, change)))

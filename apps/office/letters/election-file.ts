@@ -24,6 +24,7 @@ const ELECTION = z.looseObject({
   paperPlace: z.string().optional(),
   questions: z.array(z.looseObject({})).optional().catch(undefined),
   provisions: z.looseObject({}).optional(),
+  paper: z.unknown().optional(),
   sheets: SHEETS.optional(),
   roll: z.looseObject({ hash: z.string() }).optional(),
 })
@@ -85,7 +86,7 @@ export async function loadElection(path: string): Promise<
     hasReturnCodes: isYes(
       file.series ? file.returnCodes : (file.provisions?.returnCodes ?? file.returnCodes),
     ),
-    paperPlace: paperPlaceOf(file),
+    paperPlace: paperPlaceOf({ ...file, paper: file.provisions?.paper ?? file.paper }),
     sheets: file.sheets,
     spares: wholeIn(file.provisions?.spares ?? file.spares ?? 0) ?? 0,
     isExchange: exchangeIn((file.questions ?? []) as unknown as readonly AnyQuestion[]) !== undefined,

@@ -16,7 +16,7 @@ import { type AnyRequested, idOf, waitingActs } from '../changes/standing.ts'
 import { OfficeError } from '../error.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
-import { signRequests } from '../requests/send.ts'
+import { signRequests, timeAfter } from '../requests/send.ts'
 import { type Signatures, signaturesOf } from '../requests/signatures.ts'
 import { sendAndWait } from '../transact.ts'
 import {
@@ -84,7 +84,7 @@ function nextSignature(
   publicKey: Uint8Array,
   totals: PaperTotals,
   time: number,
-): { readonly asked: AnyRequested; readonly isRetraction: boolean } | undefined {
+): { readonly asked: AnyRequested; readonly isRetraction: boolean } | { readonly fault: string } | undefined {
   const seat = seatOf(record, publicKey)
   const own = waitingActs([record], time).find(
     ({ request, signers }) => request.change.kind === 'totals' && signers.includes(seat),
@@ -93,7 +93,7 @@ function nextSignature(
     return own && { asked: own, isRetraction: true }
   const change = { kind: 'totals', totals } as const
   const fault = faultOfAct(record, change, time)
-  if (fault !== undefined) throw new OfficeError('totals-invalid', fault)
+  if (fault !== undefined) return { fault }
   const asked = planRequests([{ record, change }], undefined, { publicKey }, time)[0]!
   return own && idOf(own) === idOf(asked) ? undefined : { asked, isRetraction: false }
 }
@@ -102,8 +102,8 @@ function nextSignature(
 export async function signTotals(plan: Approved<TotalsPlan>, session: Session): Promise<ElectionRecord> {
   const { record, time } = await session.client.election(plan.elections[0]!)
   if (!applies('requests', record)) return signStatement(plan, session)
-  // A network that rests has no recent block.
-  const next = nextSignature(record, session.key.publicKey, plan.content.totals, Math.max(time, Date.now()))
+  const next = nextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time))
+  if (next !== undefined && 'fault' in next) throw new OfficeError('totals-invalid', next.fault)
   return next ? (await signRequests(session, [next.asked], next.isRetraction))[0]!.record : record
 }
 

@@ -43,7 +43,15 @@ import { send } from '../transact.ts'
 
 type Author = Pick<Session, 'trust' | 'key'>
 
-export function signedRequest({ trust, key }: Author, request: Request, isRetraction: boolean): Transaction {
+/** How far this machine's clock may be ahead of the last block. A request of three days then still fits. */
+const CLOCK_AHEAD_MS = 12 * 3_600_000
+
+/** Returns the present time, given that of the last block. A network that rests has no recent block. */
+export function timeAfter(blockTime: number): number {
+  return Math.min(Math.max(blockTime, Date.now()), blockTime + CLOCK_AHEAD_MS)
+}
+
+function signedRequest({ trust, key }: Author, request: Request, isRetraction: boolean): Transaction {
   const body = { kind: 'request', registrar: key.publicKey, request, isRetraction } as const
   return signTransaction(trust.networkId, body, key.privateKey)
 }
@@ -147,7 +155,7 @@ async function settled<A extends AnyRequested['request']['change']>(
   const isOvertaken = (record: ElectionRecord): boolean => {
     if (signing.whole !== undefined)
       return (
-        !isRetraction && obstacleTo(record, act, Math.max(session.genesis.time, Date.now())) !== undefined
+        !isRetraction && obstacleTo(record, act, timeAfter(session.genesis.time)) !== undefined
       )
     const since = madeChanges(record).slice(madeChanges(before).length)
     const isMade = isPlanChange(act) && since.some((one) => isSameAct(one.request.change, act))

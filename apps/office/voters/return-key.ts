@@ -6,16 +6,7 @@
 import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { isKeyOf } from '../../../core/election/return-codes/index.ts'
-import {
-  type ElectionRecord,
-  isDraft,
-  isVoid,
-  lacksReturnKey,
-  printerOf,
-  provisionsOf,
-  returnKeyBody,
-  signTransaction,
-} from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isDraft, isVoid, lacksReturnKey, printerOf, provisionsOf, returnKeyBody, signTransaction, presentDraft } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { returnCodesFault } from '../drafts/return-codes.ts'
 import { OfficeError } from '../error.ts'
@@ -42,8 +33,8 @@ export interface ReturnKeyPlan extends Plan<readonly (KeyStanding['state'] | 'du
   readonly secrets: readonly { readonly read: CertifiedElection; readonly secret: bigint }[]
 }
 
-export function isPrinter({ draft }: ElectionRecord, registrar: Uint8Array): boolean {
-  return equalBytes(printerOf(draft), registrar)
+export function isPrinter(record: ElectionRecord, registrar: Uint8Array): boolean {
+  return equalBytes(printerOf(presentDraft(record)), registrar)
 }
 
 /** Whether an election cannot open until its printer sends the return key. */

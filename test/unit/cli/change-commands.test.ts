@@ -10,7 +10,7 @@ import {
   pollDrafts,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
-import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
+import { idIn, inTown, says } from '../../support/office/town.ts'
 import {
   agreed,
   aRequest,
@@ -23,7 +23,6 @@ import {
 } from '../../support/ledger/changes.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import {
-  aChain,
   aChainOfVersion,
   aDraft,
   extend,
@@ -34,32 +33,6 @@ import {
 import { COMMUNES } from '../../support/ledger/polls.ts'
 import { aPerson, type CommandRun } from './command-line.ts'
 
-interface Town extends ChainCommands {
-  readonly chain: TestChain
-  /** Runs `psephos change` as a registrar, without being asked. */
-  readonly change: (registrar: 1 | 2, ...args: readonly string[]) => Promise<CommandRun>
-  /** Runs `psephos election` as the administrator, without being asked. */
-  readonly administer: (...args: readonly string[]) => Promise<CommandRun>
-}
-
-/** Runs commands whose clock shows the time of the chain. */
-function inTown(use: (town: Town) => Promise<void>, chain: TestChain = aChain()): Promise<void> {
-  const { now } = Date
-  Date.now = () => chain.state.head.time
-  return withChainCommands(chain, async (commands) => {
-    const { run, key } = commands
-    const keys = [await key('administrator 1'), await key('registrar 1'), await key('registrar 2')] as const
-    await use({
-      ...commands,
-      chain,
-      change: (registrar, ...args) => run('change', ...args, '--yes', '--key', keys[registrar]),
-      administer: (...args) => run('election', ...args, '--yes', '--key', keys[0]),
-    })
-  }).finally(() => {
-    Date.now = now
-  })
-}
-
 const PROVISIONS = { closing: RANGE, spares: 1, withdrawals: true } as const
 const WHY = ['--reason', 'A mishap']
 const LATER = ['--to', isoTime(atSecond(240))]
@@ -69,15 +42,6 @@ function anOpenOne(chain: TestChain, more: Partial<ElectionDraft> = {}): string 
   extend(chain, [], atSecond(10))
   return uuid
 }
-
-async function says(running: Promise<CommandRun>, text: RegExp, exitCode = 0): Promise<string> {
-  const run = await running
-  assert.match(run.stdout + run.stderr, text)
-  assert.equal(run.exitCode, exitCode, run.stderr)
-  return run.stdout
-}
-
-const idIn = (text: string): string => /\b[0-9a-f]{40}\b/.exec(text)![0]
 
 describe('psephos change', () => {
   it('cancels only with the second signature, and says so', () =>
@@ -117,7 +81,7 @@ describe('psephos change', () => {
       const first = idIn(await says(change(1, 'closing', uuid, ...LATER, ...WHY), /NOT MADE/))
       await says(change(2, 'retract', uuid, first), /no signature of yours/, 1)
       await says(change(1, 'retract', uuid, first), /no longer counts/)
-      await says(change(2, 'sign', uuid, first), /has changed nothing/, 1)
+      await says(change(2, 'sign', uuid, first), /was retracted or has expired/, 1)
       await change(1, 'closing', uuid, ...LATER, ...WHY)
       const second = idIn(await says(run('change', 'list', uuid), /Closing on .* instead of/))
       await says(change(2, 'sign', uuid, second.slice(0, 8)), /unknown-request/, 1)
@@ -142,7 +106,7 @@ describe('psephos change', () => {
       assert.ok(closingOf(recordOf(chain, uuid)) < atSecond(17))
     }))
 
-  it('shows a hold, and reopens the voting @long', () =>
+  it('shows a hold of protocol version 4, and reopens the voting @long', () =>
     inTown(async ({ chain, change, run }) => {
       const uuid = anOpenOne(chain)
       extend(chain, [], atSecond(100))
@@ -152,6 +116,21 @@ describe('psephos change', () => {
       await change(1, 'closing', uuid, ...LATER, ...WHY)
       await says(change(2, 'closing', uuid, ...LATER, ...WHY), /reopens the voting.*is made/s)
       extend(chain, [aVote(chain, uuid, 0)])
+    }, aChainOfVersion(4)))
+
+  it('reopens a closed election, or releases its count by closing it now @long', () =>
+    inTown(async ({ chain, change, run }) => {
+      const uuid = anOpenOne(chain)
+      extend(chain, [], atSecond(100))
+      await says(run('election', 'result', uuid), /stood still.*psephos election release/, 1)
+      await change(1, 'closing', uuid, ...LATER, ...WHY)
+      await says(change(2, 'closing', uuid, ...LATER, ...WHY), /reopens the voting.*is made/s)
+      extend(chain, [aVote(chain, uuid, 0)])
+      extend(chain, [], atSecond(240))
+      await says(change(1, 'closing', uuid, '--now'), /Release of the count.*NOT MADE/s)
+      await says(change(2, 'closing', uuid, '--now'), /is made/)
+      extend(chain, [])
+      assert.equal(recordOf(chain, uuid).phase, 'decrypting')
     }))
 
   it('withdraws only a candidate whose name is clear @long', () =>
@@ -178,7 +157,7 @@ describe('psephos change', () => {
       await says(change(2, 'sign', uuid, id), /psephos change replace/, 2)
     }))
 
-  it('changes a poll, and names the electorate that has other registrars @long', () =>
+  it('changes a poll of protocol version 4, and names the electorate that has other registrars @long', () =>
     inTown(async ({ chain, change, run, administer, path }) => {
       const other = aDraft({ registrars: [keyOf('registrar 3')], registrarThreshold: 1 })
       const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), COMMUNES, [
@@ -194,6 +173,20 @@ describe('psephos change', () => {
       await says(run('election', 'copy', drafts[0]!.uuid, '--out', path('a.json')), /copy the poll/, 2)
       await says(run('election', 'copy', id, '--out', path('a.json')), /old codes .* not valid/)
       await says(administer('draft', path('a.json')), /has ended.*another name or other times/, 1)
+    }, aChainOfVersion(4)))
+
+  it('changes a poll in one step, once the registrars of each electorate have signed @long', () =>
+    inTown(async ({ chain, change }) => {
+      const other = aDraft({ registrars: [keyOf('registrar 3')], registrarThreshold: 1 })
+      const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), COMMUNES, [aDraft(), aDraft(), other])
+      for (const draft of drafts) extend(chain, [draftBy(chain, draft)])
+      const phases = (): string => drafts.map(({ uuid }) => recordOf(chain, uuid).phase).join()
+      const request = idIn(await says(change(1, 'cancel', id, ...WHY), /Marathon.*own registrars must sign/s))
+      await says(change(2, 'cancel', id), /waits for the registrars of its other elections/)
+      assert.equal(phases(), 'draft,draft,draft')
+      // The last registrar names only its own electorate, and is shown all of them.
+      await says(change(3, 'sign', drafts[2]!.uuid, request), /Athens.*Piraeus.*Marathon.*is made/s)
+      assert.equal(phases(), 'abandoned,abandoned,abandoned')
     }))
 
   it('changes all ballot papers of a series @long', () =>

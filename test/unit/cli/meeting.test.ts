@@ -5,7 +5,7 @@ import { accompanied } from '../../../apps/office/drafts/translations.ts'
 import { MOTION_CREDENTIALS_MAX, MOTION_REQUEST_MS } from '../../../apps/office/meeting/limits.ts'
 import { requireRoom } from '../../../apps/office/meeting/rolls.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import { companionOf, memberUuid, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { companionOf, memberUuid, NEWEST_VERSION, openRequests, provisionsOf, statusOf } from '../../../core/ledger/index.ts'
 import {
   aChain,
   aGenesis,
@@ -94,7 +94,7 @@ describe('psephos meeting', () => {
       await act(2, 'sign', 1)
       await act(1, 'open', 1)
       replaceCode()
-      const request = requestId(record(1).changes!.pending[0]!.request)
+      const request = requestId(openRequests(record(1), 0)[0]!.request)
       const { stderr } = await run('change', 'sign', record(1).draft.uuid, request, '--key', second, '--yes')
       assert.equal(record(1).phase, 'frozen')
       assert.match(stderr, /psephos meeting open/)
@@ -164,6 +164,41 @@ describe('psephos meeting', () => {
         ['cancelled', 'cancelled', 'unsigned'],
       )
       assert.match((await run('meeting', 'show', 'nonsense')).stderr, /not the id of a meeting/)
+    }),
+  )
+
+  it(
+    'gives a motion its own earliest closing, and signs none that could not be closed in time @long',
+    meeting(async ({ id, word, act, record }, chain) => {
+      extend(chain, [], chain.state.head.time + 10_000)
+      const { time } = chain.state.head
+      await word('Raise the dues?')
+      const { closing, paper, leastBallots } = provisionsOf(record(1))
+      assert.deepEqual([closing?.earliest, paper, leastBallots], [time, false, 3])
+      const { provisions, ...others } = companionOf(record(1))
+      const late = { ...provisions, closing: { ...closing!, earliest: time + 600_000 } }
+      const draft = { ...record(1).draft, uuid: memberUuid(id, 2), name: '2. Raise the dues?', description: '' }
+      const slow = unwrap(accompanied(draft, { ...others, provisions: late }, NEWEST_VERSION))
+      extend(chain, [aPreparation(chain.networkId, slow, aRoll(4)).draft])
+      assert.match((await act(2, 'sign', 2)).stderr, /motion 2 has other provisions than the meeting;/)
+    }),
+  )
+
+  it(
+    'declares the results of all counted motions at once @long',
+    meeting(async ({ id, run, path, word, act, vote, count, record }) => {
+      for (const motion of [1, 2]) {
+        await word(`Motion ${motion}?`)
+        await act(2, 'sign', motion)
+        for (const registrar of [1, 2] as const) await act(registrar, 'open', motion)
+        for (const member of [0, 1, 2]) vote(motion, member)
+        await act(1, 'close', motion)
+        await act(2, 'close', motion, '--timeout', '1')
+        count(motion)
+      }
+      await word('Still open?')
+      for (const registrar of [1, 2]) await run('meeting', 'declare', id, '--yes', '--key', path(`registrar ${registrar}.key`))
+      assert.deepEqual([1, 2, 3].map((motion) => statusOf(record(motion))), ['declared', 'declared', 'draft'])
     }),
   )
 

@@ -5,13 +5,13 @@ import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { ADA, COPY, openWithCodes, withCodes } from '../../support/client/voters-with-codes.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
-import { aChain, aDraft, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { aChainOfVersion, aDraft, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const provisions = { closing: RANGE, oneBallot: true } as const
 
-describe('commands during a hold', () => {
+describe('commands during a hold of protocol version 4', () => {
   it('show it for each ballot paper, and put the status beside the phase in JSON', async () => {
-    const chain = aChain()
+    const chain = aChainOfVersion(4)
     const series: Series = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: ['Mayor', 'Council'] }
     const id = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series)
     for (const [number, name] of series.papers.entries())
@@ -34,12 +34,12 @@ describe('commands during a hold', () => {
   })
 
   it('do not tell a voter how to vote', async () => {
-    const chain = aChain()
+    const chain = aChainOfVersion(4)
     const uuid = openWithCodes(chain, { provisions })
     extend(chain, [], atSecond(100))
     await withChainCommands(chain, async ({ run, write }) => {
       const { stderr } = await run('vote', uuid, '--credential', write('code', ADA), '--answers', '[[1,0]]')
-      assert.match(stderr, /on hold/)
+      assert.match(stderr, /count has not begun/)
       assert.doesNotMatch(stderr, /You can cast/)
     })
   })

@@ -6,7 +6,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readList } from '../../../apps/office/reading/read.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
-import { checkTransaction, genesisFile, verifyTransaction } from '../../../core/ledger/index.ts'
+import { checkTransaction, genesisFile, undecidedStrikes, verifyTransaction } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
@@ -152,7 +152,7 @@ describe('psephos roll strike', () => {
       await run(list('Ada\n'), 1)
       assert.match((await run(list('Ada\n'), 1)).stdout, /You had already struck off all of them/)
       assert.equal((await run(list(`Ada\n${BEN}\n`), 1)).exitCode, 0)
-      assert.equal(recordOf(chain, VOTERS_UUID).paper?.named, 2)
+      assert.equal(undecidedStrikes(recordOf(chain, VOTERS_UUID)), 2)
     }))
 
   it('asks first, since nobody can take it back', () =>
@@ -276,7 +276,7 @@ describe('psephos election paper', () => {
       const strike = ['roll', 'strike', VOTERS_UUID, file('paper.csv', `${BEN}\n`), '--yes']
       for (const registrar of [1, 2]) await run(strike, registrar)
       const count = file('count.json', '{"ballots": 1, "result": [[0, 1]]}')
-      assert.match((await run(['election', 'paper', VOTERS_UUID, count], 1)).stderr, /wrong-phase/)
+      assert.match((await run(['election', 'paper', VOTERS_UUID, count], 1)).stderr, /the voting is running/)
       closeElection(chain, VOTERS_UUID)
       const alone = await run(['election', 'paper', VOTERS_UUID, count], 1)
       assert.match(alone.stdout, /1 registrars have stated totals.*once 2 registrars state the same/)

@@ -1,13 +1,14 @@
 /** Spare codes, by the commands of two registrars who each have their own files. */
 import { strict as assert } from 'node:assert'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { newSpares } from '../../../apps/office/spares/lines.ts'
+import { isoTime } from '../../../core/base/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { eligibleOf, memberUuid } from '../../../core/ledger/index.ts'
-import { generated, openPapers, succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
+import { generated, openPapers, succeeded, withPapers, voteOn } from '../../support/desk/ballot-papers.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
-import { QUESTIONS, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { QUESTIONS, recordOf, extend, aPreparation, aRoll } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 const told = ({ stdout, stderr }: CommandRun): string => stdout + stderr
@@ -229,7 +230,7 @@ describe('spare codes by commands', () => {
       { spares: 3 },
     ))
 
-  it('warn that a change misses a cancelled ballot paper, and reach its copy when repeated @long', () =>
+  it('reach the copy of a cancelled ballot paper by its codes, or else when they are repeated @long', () =>
     withPapers(
       async (scene) => {
         const { id, as, save, chain } = scene
@@ -256,12 +257,20 @@ describe('spare codes by commands', () => {
         const drafted = succeeded(await as('administrator 1', 'election', 'draft', draft, '--json'))
         const copy: string = JSON.parse(drafted).election
         const from = [join(out, south), '--election', copy, ...list, '--out', copied]
+        const alone = join(out, '../alone/south')
+        cpSync(join(out, south), alone, { recursive: true })
+        assert.match((await as('', 'credentials', 'copy', ...from.with(0, alone))).stderr, /--other-registers/)
         succeeded(await as('', 'credentials', 'copy', ...from))
+        const copiedCodes = codesIn(join(copied, 'credentials.csv'))
+        assert.ok(copiedCodes.includes(codesIn(join(out, 'spare-codes.csv'))[0]!))
+        assert.ok(!copiedCodes.includes(codesIn(join(out, 'credentials.csv'))[3]!))
+        const late = replace.with(3, 'Dora')
+        await both(...late)
         const [roll, register] = [join(copied, 'roll.json'), join(copied, 'register.csv')]
         succeeded(await as('registrar 1', 'roll', 'publish', copy, roll))
         const old = ['--register', register, '--old-register', join(out, south, 'register.csv')]
         succeeded(await as('registrar 2', 'roll', 'sign', copy, roll, ...list, ...old))
-        assert.match(await both(...replace, '--register', register), /letter 1 to .*\n$/)
+        assert.match(await both(...late, '--register', register), /letter 2 to Dora.*\n$/)
         assert.equal(recordOf(chain, copy).changes?.made.length, 1)
 
         for (const uuid of [memberUuid(id, 0), copy]) await both('change', 'cancel', uuid, '--reason', 'Typo')
@@ -270,4 +279,55 @@ describe('spare codes by commands', () => {
       },
       { spares: 3 },
     ))
+
+  for (const [version, counted] of [[5, [0, 0]], [4, [1, 0]]] as const)
+    it(`revoke a stolen code while only one ballot paper still votes, in protocol version ${version} @long`, () =>
+      withPapers(
+        async (scene) => {
+          const { id, as, chain, records } = scene
+          const codes = await generated(scene)
+          const zip = join(codes, 'registers.zip')
+          succeeded(await as('registrar 1', 'roll', 'publish', id, zip))
+          succeeded(await as('registrar 2', 'roll', 'sign', id, zip, '--voters', join(codes, '../voters.csv')))
+          openPapers(scene)
+          const both = async (...args: readonly string[]): Promise<string> => {
+            succeeded(await as('registrar 1', 'change', ...args, '--reason', 'Decided', '--yes'))
+            return told(await as('registrar 2', 'change', ...args, '--reason', 'Decided', '--yes'))
+          }
+          const { uuid: south, closesAt } = records()[2]!.draft
+          await both('closing', south, '--to', isoTime(closesAt + 3_600_000))
+          await voteOn(scene, codes, 3, 0)
+          extend(chain, [], closesAt)
+          await voteOn(scene, codes, 3, 2)
+          const said = await both('replace', id, 'Cy', '--register', zip)
+          assert.match(said, /Give spare letter 1 to Cy/)
+          assert.equal(/"Mayor" has ended, so this change misses it/.test(said), version === 4)
+          assert.deepEqual([records()[0]!.voted, records()[2]!.voted], counted)
+        },
+        { spares: 2, oneBallot: true, latestClosing: '+2h' },
+        { protocolVersion: version },
+      ))
+
+  it('carry the strikes of a cancelled election into its copy @long', () =>
+    withSpares(async (scene) => {
+      const { uuid, as, path, save, chain } = scene
+      await signed(scene)
+      await agree(scene, 'replace', 'Cy')
+      for (const registrar of [1, 2] as const) {
+        succeeded(await run(scene, registrar, 'roll', 'strike', uuid, await save('paper.csv', 'Cy\n')))
+      }
+      for (const name of ['registrar 1', 'registrar 2']) await as(name, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes')
+      const file = { name: 'Again', questions: QUESTIONS, spares: 2, corrects: uuid, opensAt: '+1h', closesAt: '+2h' }
+      const drafted = await as('administrator 1', 'election', 'draft', await save('copy.json', JSON.stringify(file)), '--json')
+      const copy: string = JSON.parse(succeeded(drafted)).election
+      const list = ['--voters', await save('again.csv', LIST)]
+      succeeded(await as('', 'credentials', 'copy', path('codes'), '--election', copy, ...list, '--out', path('copy')))
+      succeeded(await as('registrar 1', 'roll', 'publish', copy, path('copy/roll.json')))
+      succeeded(await as('registrar 2', 'roll', 'sign', copy, path('copy/roll.json')))
+      extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
+      const files = ['--register', path('copy/register.csv'), '--old-register', path('codes/register.csv')]
+      for (const name of ['registrar 1', 'registrar 2'])
+        assert.match(succeeded(await as(name, 'roll', 'carry', copy, ...files, '--yes')), /1 voters voted on paper.*\n {2}Cy/)
+      assert.equal(recordOf(chain, copy).paper?.struck, 1)
+    }))
 })

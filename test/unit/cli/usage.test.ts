@@ -57,7 +57,7 @@ describe('the command line', () => {
     [['waltz'], /unknown command 'waltz'; see psephos --help/],
     [
       ['election'],
-      /a command is missing: draft, withdraw, copy, list, show, files, result, paper; see psephos election --help/,
+      /a command is missing: draft, withdraw, copy, list, show, files, result, paper, release, declare; see psephos election --help/,
     ],
     [['audit'], /missing required argument 'file'; see psephos audit --help/],
     [['audit', 'a.bel', 'b.bel'], /too many arguments/],

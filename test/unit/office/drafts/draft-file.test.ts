@@ -3,6 +3,7 @@ import { readDraft, readTime } from '../../../../apps/office/drafts/draft-file.t
 import { draftPreview } from '../../../../apps/office/drafts/preview.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { isStrictPublicKey } from '../../../../core/crypto/index.ts'
+import { provisionsOf } from '../../../../core/ledger/index.ts'
 import { hexBytes } from '../../../support/client/certified-peers.ts'
 import { aGenesis, aTrustee, keyOf } from '../../../support/ledger/ledger-builders.ts'
 
@@ -24,6 +25,44 @@ const FILE = {
   opensAt: '+10m',
   closesAt: '2027-05-01T18:00:00+02:00',
 }
+
+describe('the fields that say how an election ends', () => {
+  const readIn = (version: number, fields: object) =>
+    readDraft({ ...FILE, ...fields }, { genesis, now: NOW, newUuid: () => 'aaaaaaaaaaaaaa', version })
+  const provisionsIn = (fields: object, version = 5): object => {
+    const draft = unwrap(readIn(version, fields))
+    return provisionsOf({ ...draft, draft })
+  }
+  const problemsOf = (fields: object, version = 5): string => {
+    const draft = readIn(version, fields)
+    return draft.ok ? '' : draft.error.problems!.map(({ code, field }) => `${field} ${code}`).join()
+  }
+
+  it('let a count with paper wait for a release, unless the draft says no', () => {
+    assert.deepEqual(provisionsIn({}), {})
+    assert.deepEqual(provisionsIn({ paper: true }), { paper: true, release: true })
+    assert.deepEqual(provisionsIn({ paper: 'yes', release: false }), { paper: true })
+    assert.deepEqual(provisionsIn({ paper: false, release: true }), { paper: false, release: true })
+  })
+
+  it('take values at their limits, and name the field of each one past them', () => {
+    assert.deepEqual(provisionsIn({ releaseWithin: '1s', countWithin: '90d', leastBallots: 2 }), {
+      releaseMs: 1000,
+      countMs: 90 * 86_400_000,
+      leastBallots: 2,
+    })
+    assert.equal(
+      problemsOf({ paper: false, votingOnPaper: true, releaseWithin: '0s', countWithin: '91d', leastBallots: 1 }),
+      'paper paper-contradicts,releaseWithin wait-invalid,countWithin wait-invalid,leastBallots least-ballots-invalid',
+    )
+  })
+
+  it('are refused by an older network, which only does not store paper', () => {
+    assert.deepEqual(provisionsIn({ paper: true }, 4), {})
+    assert.deepEqual(provisionsIn({ paper: false }, 3), {})
+    assert.equal(problemsOf({ release: true, leastBallots: 3 }, 4), 'release needs-upgrade,leastBallots needs-upgrade')
+  })
+})
 
 describe('the file of a draft', () => {
   it('has defaults for everything that may be left out', () => {

@@ -5,15 +5,13 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readRegisterFile } from '../../../../apps/office/voters/register.ts'
 import { loadVoterRegister } from '../../../../apps/office/voters/voter-register.ts'
-import { publicKeyOf } from '../../../../core/crypto/index.ts'
-import { signTransaction } from '../../../../core/ledger/index.ts'
+import { aSignature } from '../../../support/ledger/changes.ts'
 import { generated, type PapersScene, succeeded, withPapers } from '../../../support/desk/ballot-papers.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
 import {
   aPreparation,
   aRoll,
   extend,
-  privateKeyOf,
   QUESTIONS,
   recordOf,
 } from '../../../support/ledger/ledger-builders.ts'
@@ -72,10 +70,7 @@ async function giveFirstSpare(
   const credential = people.find((one) => one.name === name)!.credentialOf()
   const change = { kind: 'replace', credential, spare: spares[0]!.credentialOf() } as const
   const request = { change, reason: 'Lost', expiresAt: closesAt }
-  for (const key of registrars.map((one) => privateKeyOf(`registrar ${one}`))) {
-    const body = { kind: 'change', uuid, registrar: publicKeyOf(key), request, isRetraction: false } as const
-    extend(chain, [signTransaction(chain.networkId, body, key)])
-  }
+  for (const registrar of registrars) extend(chain, [aSignature(chain, uuid, registrar, request)])
 }
 
 describe('a spare letter @long', () => {

@@ -15,7 +15,7 @@ import {
   publicCredential,
   publicCredentialsJson,
 } from '../../../../core/election/index.ts'
-import { splitStrikes } from '../../../../core/ledger/index.ts'
+import { undecidedStrikes } from '../../../../core/ledger/index.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
 import {
@@ -26,15 +26,7 @@ import {
   strike,
   takeOver,
 } from '../../../support/desk/registrar.ts'
-import {
-  aDraft,
-  aPreparation,
-  extend,
-  keyOf,
-  recordOf,
-  seededRandom,
-  signed,
-} from '../../../support/ledger/ledger-builders.ts'
+import { aDraft, aPreparation, extend, recordOf, seededRandom, anAct } from '../../../support/ledger/ledger-builders.ts'
 import {
   anExchangedElection,
   ELECTION,
@@ -74,7 +66,7 @@ function prepare({ chain }: DeskScene, isFrozen = true, isWeighted = false): voi
   extend(chain, [...prepared.chunks, ...prepared.signatures.slice(0, isFrozen ? 2 : 1)])
   if (isFrozen) extend(chain, prepared.keys)
 }
-const namedIn = ({ chain }: DeskScene): number => recordOf(chain, election).paper?.named ?? 0
+const namedIn = ({ chain }: DeskScene): number => undecidedStrikes(recordOf(chain, election))
 
 describe("a desk with another registrar's file of voters on paper", () => {
   it('keeps nothing of it if a later line is on no roll', () =>
@@ -132,8 +124,8 @@ describe("a desk with another registrar's file of voters on paper", () => {
     atADesk(async (scene) => {
       const { browser, chain } = scene
       prepare(scene)
-      const [lone] = splitStrikes(election, keyOf('registrar 1'), [fromHex(publicOf('Ben'))!])
-      extend(chain, [signed(chain.networkId, lone!, 'registrar 1')])
+      const lone = { kind: 'strike', voters: [fromHex(publicOf('Ben'))!], step: 0 } as const
+      extend(chain, [anAct(chain, election, 'registrar 1', lone)])
       await bringList(browser, election, LIST)
       const files = { roll: Buffer.from(ROLL), register: Buffer.from(REGISTER) }
       await browser.send('compare', { election, passphrase: PASSPHRASE, trust: 'yes', ...files })

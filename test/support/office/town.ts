@@ -1,0 +1,53 @@
+/** Runs the commands of an administrator and of registrars against a chain in memory. */
+import { strict as assert } from 'node:assert'
+import type { CommandRun } from '../../unit/cli/command-line.ts'
+import { type ChainCommands, withChainCommands } from '../client/chain-commands.ts'
+import { aChain, type TestChain } from '../ledger/ledger-builders.ts'
+
+type Seat = 1 | 2 | 3 | 4
+
+export interface Town extends ChainCommands {
+  readonly chain: TestChain
+  /** Runs `psephos change` as a registrar, without being asked. */
+  readonly change: (registrar: Seat, ...args: readonly string[]) => Promise<CommandRun>
+  /** Runs any command as a registrar, without being asked. */
+  readonly as: (registrar: Seat, ...args: readonly string[]) => Promise<CommandRun>
+  /** Runs `psephos election` as the administrator, without being asked. */
+  readonly administer: (...args: readonly string[]) => Promise<CommandRun>
+}
+
+/** Runs commands whose clock shows the time of the chain. */
+export function inTown(use: (town: Town) => Promise<void>, chain: TestChain = aChain()): Promise<void> {
+  const { now } = Date
+  Date.now = () => chain.state.head.time
+  return withChainCommands(chain, async (commands) => {
+    const { run, key } = commands
+    const administrator = await key('administrator 1')
+    const keys = new Map<Seat, string>()
+    const as: Town['as'] = async (registrar, ...args) => {
+      if (!keys.has(registrar)) keys.set(registrar, await key(`registrar ${registrar}`))
+      return run(...args, '--yes', '--key', keys.get(registrar)!)
+    }
+    await use({
+      ...commands,
+      chain,
+      as,
+      change: (registrar, ...args) => as(registrar, 'change', ...args),
+      administer: (...args) => run('election', ...args, '--yes', '--key', administrator),
+    })
+  }).finally(() => {
+    Date.now = now
+  })
+}
+
+/** Checks what a command prints and how it ends. Returns its standard output. */
+export async function says(running: Promise<CommandRun>, text: RegExp, exitCode = 0): Promise<string> {
+  const run = await running
+  assert.match(run.stdout + run.stderr, text)
+  assert.equal(run.exitCode, exitCode, run.stderr)
+  return run.stdout
+}
+
+/** Returns the first id of a request in a text. */
+export const idIn = (text: string): string => /\b[0-9a-f]{40}\b/.exec(text)![0]
+

@@ -1,0 +1,81 @@
+/** Meetings and copies go on after the validators have removed the key of an officer. */
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { type OfficeChange, presentDraft } from '../../../core/ledger/index.ts'
+import { agreed, frozenWith } from '../../support/ledger/changes.ts'
+import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
+import { inAMeeting } from '../../support/office/meeting.ts'
+import { inTown, says } from '../../support/office/town.ts'
+
+function amend(chain: b.TestChain, change: OfficeChange): void {
+  const measure = { kind: 'offices', changes: [change], from: chain.state.head.height + 3 } as const
+  const motion = aMotionFor(chain, 'validator 1', measure)
+  for (const block of [[motion, anApproval(chain, 'validator 2', motion)], [], []]) b.extend(chain, block)
+}
+
+const aNetwork = (protocolVersion = 5): b.TestChain =>
+  b.aChain(b.aGenesis({ trustees: [b.aTrustee('trustee 1')], noticeBlocks: 2, protocolVersion }))
+
+const LEAVES = aChange('registrar', { leaving: 'registrar 3' })
+
+describe('psephos change successor', () => {
+  it('gives the seat of a removed registrar to one whom the validators have admitted', () =>
+    inTown(async ({ chain, change }) => {
+      const uuid = frozenWith(chain, b.aDraft())
+      await says(change(1, 'successor', uuid), /No seat is vacant/)
+      amend(chain, LEAVES)
+      await says(change(3, 'cancel', uuid, '--reason', 'Spite'), /validators have removed "registrar 3"/, 1)
+      await says(change(1, 'successor', uuid), /admitted no registrar who can take the seat/, 1)
+      amend(chain, aChange('registrar', { joining: 'registrar 4' }))
+      await says(change(1, 'successor', uuid, '--joining', 'registrar 2'), /one of these: "registrar 4"/, 2)
+      await says(change(1, 'successor', uuid), /registrar 4 .* seat of registrar 3.*waits for: registrar 2\./s)
+      await says(change(2, 'successor', uuid, '--json'), /"made":true/)
+      await says(change(4, 'cancel', uuid, '--reason', 'Typo'), /is signed by registrar 4/)
+    }, aNetwork()))
+
+  it('is refused before protocol version 5, where commands refuse a removed key, too @long', () =>
+    inTown(async ({ chain, change }) => {
+      const uuid = frozenWith(chain, b.aDraft())
+      amend(chain, LEAVES)
+      await says(change(3, 'cancel', uuid, '--reason', 'Spite'), /validators have removed/, 1)
+      await says(change(1, 'successor', uuid), /need protocol version 5/, 1)
+    }, aNetwork(4)))
+})
+
+describe('after a change of officers', () => {
+  it('a meeting goes on without a registrar, and with the new keys of a trustee @long', () => {
+    const chain = aNetwork()
+    return inAMeeting(chain, async ({ id, word, act, run, path, record }) => {
+      amend(chain, LEAVES)
+      await says(word('Raise the dues?'), /Motion 1 waits/)
+      const joining = { name: 'trustee 1', publicKey: b.keyOf('a new key'), addresses: [] }
+      amend(chain, { ...aChange('trustee', { leaving: 'trustee 1' }), joining })
+      await says(word('Paint the hall?'), /needs a successor.*psephos change successor/, 1)
+      for (const registrar of [1, 2]) {
+        const key = path(`registrar ${registrar}.key`)
+        await says(run('change', 'successor', id, '--leaving', 'trustee 1', '--yes', '--key', key), /takes the seat/)
+      }
+      const wording = ['Paint the hall?', '--majority', 'more than 1/2 of valid votes']
+      await says(run('meeting', 'word', id, ...wording, '--key', path('administrator 1.key')), /Motion 2 waits/)
+      assert.deepEqual(record(2).draft.trustees, [{ name: 'trustee 1', publicKey: joining.publicKey }])
+      for (const registrar of [1, 2] as const) await act(registrar, 'sign', 2)
+      assert.notEqual(record(2).roll, undefined)
+    })
+  })
+
+  for (const joining of [undefined, 'registrar 4'])
+    it(`a cancelled election gets a copy with ${joining ? 'the successor' : 'the vacant seat'} @long`, () =>
+      inTown(async ({ chain, change, run, administer, path, write }) => {
+        const uuid = frozenWith(chain, b.aDraft())
+        amend(chain, aChange('registrar', { leaving: 'registrar 3', ...(joining && { joining }) }))
+        b.extend(chain, agreed(chain, uuid, { kind: 'cancel' }))
+        for (const registrar of joining ? ([1, 2] as const) : []) await change(registrar, 'successor', uuid)
+        await says(run('election', 'copy', uuid, '--out', path('a.json')), /is a copy/)
+        const file = { ...JSON.parse(readFileSync(path('a.json'), 'utf8')), opensAt: '+1h', closesAt: '+2h' }
+        const drafted = await says(administer('draft', write('b.json', JSON.stringify(file)), '--json'), /"ok":true/)
+        const { registrars } = b.recordOf(chain, JSON.parse(drafted).election).draft
+        assert.deepEqual(registrars, presentDraft(b.recordOf(chain, uuid)).registrars)
+        assert.deepEqual(registrars[2], b.keyOf(joining ?? 'registrar 3'))
+      }, aNetwork()))
+})

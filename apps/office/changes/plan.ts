@@ -4,13 +4,43 @@
  */
 
 import { groupBy, toHex } from '../../../core/base/index.ts'
-import { awaitsCount, type ElectionRecord, faultOfChange, isBeforeClosing, isMotion, isPlanChange, isSameAct, isVoid, isVoterChange, type MadeChange, madeChanges, membershipOf, type PlanChange, provisionsOf, requestId, statusOf, type WholeAct, pollIdIn } from '../../../core/ledger/index.ts'
+import {
+  awaitsCount,
+  type ElectionRecord,
+  faultOfChange,
+  isBeforeClosing,
+  isMotion,
+  isPlanChange,
+  isSameAct,
+  isVoid,
+  isVoterChange,
+  type MadeChange,
+  madeChanges,
+  membershipOf,
+  type PlanChange,
+  pollIdIn,
+  provisionsOf,
+  requestId,
+  statusOf,
+  type WholeAct,
+} from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../error.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
 import type { Problem } from '../problem.ts'
 import { signRequests } from '../requests/send.ts'
-import { checkedReason, electionName, isJoint, type ProposedChange, planRequests, refused, registrarIndex, requireWithdrawable, type Signer, requirePossible } from './requests.ts'
+import {
+  checkedReason,
+  electionName,
+  isJoint,
+  type ProposedChange,
+  planRequests,
+  refused,
+  registrarIndex,
+  requirePossible,
+  requireWithdrawable,
+  type Signer,
+} from './requests.ts'
 import { type Intent, wishesOf } from './scope.ts'
 import {
   type AnyRequested,

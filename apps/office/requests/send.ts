@@ -154,9 +154,7 @@ async function settled<A extends AnyRequested['request']['change']>(
   // The count can begin, or another request can make the same change, before the signature is in a block.
   const isOvertaken = (record: ElectionRecord): boolean => {
     if (signing.whole !== undefined)
-      return (
-        !isRetraction && obstacleTo(record, act, timeAfter(session.genesis.time)) !== undefined
-      )
+      return !isRetraction && obstacleTo(record, act, timeAfter(session.genesis.time)) !== undefined
     const since = madeChanges(record).slice(madeChanges(before).length)
     const isMade = isPlanChange(act) && since.some((one) => isSameAct(one.request.change, act))
     return isSorted(record) || hasEnded(record) || (!isRetraction && isMade)

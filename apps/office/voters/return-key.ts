@@ -6,7 +6,17 @@
 import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { isKeyOf } from '../../../core/election/return-codes/index.ts'
-import { type ElectionRecord, isDraft, isVoid, lacksReturnKey, printerOf, provisionsOf, returnKeyBody, signTransaction, presentDraft } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  isDraft,
+  isVoid,
+  lacksReturnKey,
+  presentDraft,
+  printerOf,
+  provisionsOf,
+  returnKeyBody,
+  signTransaction,
+} from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { returnCodesFault } from '../drafts/return-codes.ts'
 import { OfficeError } from '../error.ts'

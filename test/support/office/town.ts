@@ -50,4 +50,3 @@ export async function says(running: Promise<CommandRun>, text: RegExp, exitCode 
 
 /** Returns the first id of a request in a text. */
 export const idIn = (text: string): string => /\b[0-9a-f]{40}\b/.exec(text)![0]
-

@@ -10,7 +10,6 @@ import {
   pollDrafts,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
-import { idIn, inTown, says } from '../../support/office/town.ts'
 import {
   agreed,
   aRequest,
@@ -31,6 +30,7 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { COMMUNES } from '../../support/ledger/polls.ts'
+import { idIn, inTown, says } from '../../support/office/town.ts'
 import { aPerson, type CommandRun } from './command-line.ts'
 
 const PROVISIONS = { closing: RANGE, spares: 1, withdrawals: true } as const
@@ -178,7 +178,11 @@ describe('psephos change', () => {
   it('changes a poll in one step, once the registrars of each electorate have signed @long', () =>
     inTown(async ({ chain, change }) => {
       const other = aDraft({ registrars: [keyOf('registrar 3')], registrarThreshold: 1 })
-      const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), COMMUNES, [aDraft(), aDraft(), other])
+      const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), COMMUNES, [
+        aDraft(),
+        aDraft(),
+        other,
+      ])
       for (const draft of drafts) extend(chain, [draftBy(chain, draft)])
       const phases = (): string => drafts.map(({ uuid }) => recordOf(chain, uuid).phase).join()
       const request = idIn(await says(change(1, 'cancel', id, ...WHY), /Marathon.*own registrars must sign/s))

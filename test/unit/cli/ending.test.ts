@@ -31,12 +31,18 @@ function anOpenOne(chain: b.TestChain, companion: Companion, more: Partial<Elect
 /** Casts a ballot of each of the first voters for the answer with that number. */
 function voteFor(chain: b.TestChain, uuid: string, answers: readonly number[]): void {
   const rows = answers.map((answer) => [0, 1, 2].map((one) => Number(one === answer)))
-  b.extend(chain, rows.map((row, voter) => b.cast(b.aBallot(b.beleniosOf(chain, uuid), voter, [row]))))
+  b.extend(
+    chain,
+    rows.map((row, voter) => b.cast(b.aBallot(b.beleniosOf(chain, uuid), voter, [row]))),
+  )
 }
 
 function decrypt(chain: b.TestChain, uuid: string): void {
   while (b.recordOf(chain, uuid).phase === 'sorting') b.extend(chain, [])
-  b.extend(chain, ['validator 1', 'validator 2'].map((name) => b.aDecryption(chain, uuid, name)))
+  b.extend(
+    chain,
+    ['validator 1', 'validator 2'].map((name) => b.aDecryption(chain, uuid, name)),
+  )
 }
 
 /** Returns a counted election in which Ada and Ben are tied for the one seat. */
@@ -69,11 +75,17 @@ describe('psephos election release', () => {
   it('shows the reconciliation, and counts only signatures under the present figures', () =>
     inTown(async ({ chain, as }) => {
       const uuid = anOpenOne(chain, { provisions: { paper: true, release: true } })
-      b.extend(chain, [0, 1, 2].map((voter) => c.aVote(chain, uuid, voter)))
+      b.extend(
+        chain,
+        [0, 1, 2].map((voter) => c.aVote(chain, uuid, voter)),
+      )
       await says(as(1, 'election', 'release', uuid), /the voting is running/, 1)
       b.closeElection(chain, uuid)
       b.extend(chain, [b.aStrike(chain, uuid, 'registrar 1', [0])])
-      await says(as(1, 'election', 'release', uuid), /that count +3\n.*lack signatures +1\n.*NOT MADE.*may count twice/s)
+      await says(
+        as(1, 'election', 'release', uuid),
+        /that count +3\n.*lack signatures +1\n.*NOT MADE.*may count twice/s,
+      )
       b.extend(chain, [b.aStrike(chain, uuid, 'registrar 2', [0])])
       await says(as(2, 'election', 'release', uuid), /that count +2\n.*struck off +1\n.*NOT MADE/s)
       await says(as(1, 'election', 'release', uuid, '--json'), /"made":true.*"counting":2/)
@@ -92,11 +104,23 @@ describe('psephos election release', () => {
       await says(run('election', 'result', uuid, '--wait'), /has failed/, 1)
       await says(run('election', 'copy', uuid, '--out', path('a.json')), /opensAt has passed/)
       const file = { ...JSON.parse(readFileSync(path('a.json'), 'utf8')), opensAt: '+1h', closesAt: '+2h' }
-      const drafted = await says(administer('draft', write('b.json', JSON.stringify(file)), '--json'), /"ok":true/)
+      const drafted = await says(
+        administer('draft', write('b.json', JSON.stringify(file)), '--json'),
+        /"ok":true/,
+      )
       const copy: string = JSON.parse(drafted).election
       assert.deepEqual(provisionsOf(b.recordOf(chain, copy)), provisions)
       const voters = write('voters.csv', 'name\nAda\nBen\n')
-      await runCommand(['credentials', 'generate', '--voters', voters, '--election', copy, '--out', path('codes')])
+      await runCommand([
+        'credentials',
+        'generate',
+        '--voters',
+        voters,
+        '--election',
+        copy,
+        '--out',
+        path('codes'),
+      ])
       await says(as(1, 'roll', 'publish', copy, path('codes/roll.json')), /2 voters, but .* at least 3/, 1)
     }))
 })
@@ -108,9 +132,14 @@ describe('psephos election declare', () => {
       const declare = ['election', 'declare', uuid]
       await says(as(1, ...declare), /tie-open.*--lot "Ada" "Ben".*--leave-tie/, 1)
       await says(as(1, ...declare, '--lot', 'Cy', 'Ada'), /lot-unfit/, 1)
-      const id = idIn(await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /lot decides for .?Ben.*NOT MADE/s))
+      const id = idIn(
+        await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /lot decides for .?Ben.*NOT MADE/s),
+      )
       await says(as(2, 'change', 'sign', uuid, id), /winning: Ben, Ada.*lot decides for .?Ben.*is made/s)
-      await says(run('election', 'result', uuid, '--wait'), /lot decides for .?Ben.*It is final|It is final.*lot decides for .?Ben/s)
+      await says(
+        run('election', 'result', uuid, '--wait'),
+        /lot decides for .?Ben.*It is final|It is final.*lot decides for .?Ben/s,
+      )
     }))
 
   it('adds up only equal lots, signs no false one, and leaves a tie open on request @long', () =>
@@ -139,7 +168,10 @@ describe('psephos election declare', () => {
       decrypt(chain, uuid)
       await says(as(1, 'election', 'declare', uuid), /first agree on the paper totals/, 1)
       await as(1, 'election', 'paper', uuid, write('count.json', '{"ballots": 0, "result": [[0, 0]]}'))
-      await says(run('election', 'show', uuid, '--json'), /"kind":"totals","id":"\w{40}","signed":\["registrar 1"\]/)
+      await says(
+        run('election', 'show', uuid, '--json'),
+        /"kind":"totals","id":"\w{40}","signed":\["registrar 1"\]/,
+      )
       const id = idIn(await says(run('change', 'list', uuid), /Paper ballots: 0/))
       await says(as(2, 'change', 'sign', uuid, id), /Yes: 0.*is made/s)
       await says(run('election', 'show', uuid, '--json'), /"kind":"declare"/)
@@ -155,7 +187,10 @@ describe('a poll of which one electorate has closed early', () => {
       closeEarly(chain, uuids[1])
       await says(change(1, 'withdraw', id, 'Cy', ...WHY), /NOT MADE/)
       await says(change(2, 'withdraw', uuids[0], 'Cy', '--json'), /"made":true/)
-      assert.deepEqual(uuids.map((uuid) => withdrawalsOf(b.recordOf(chain, uuid)).length), [1, 1])
+      assert.deepEqual(
+        uuids.map((uuid) => withdrawalsOf(b.recordOf(chain, uuid)).length),
+        [1, 1],
+      )
       b.closeElection(chain, uuids[0])
       decrypt(chain, uuids[0])
       await says(as(1, 'election', 'declare', id), /Village.*the count has begun/, 1)
@@ -163,14 +198,20 @@ describe('a poll of which one electorate has closed early', () => {
       await says(run('election', 'result', id, '--json'), /"status":"elected"/)
       await as(1, 'election', 'declare', id)
       await says(as(2, 'election', 'declare', uuids[1]), /all 2 electorates.*is made/s)
-      assert.deepEqual(uuids.map((uuid) => statusOf(b.recordOf(chain, uuid))), ['declared', 'declared'])
+      assert.deepEqual(
+        uuids.map((uuid) => statusOf(b.recordOf(chain, uuid))),
+        ['declared', 'declared'],
+      )
     }))
 
   it('loses a candidate nowhere in protocol version 4', () =>
     inTown(async ({ chain, change }) => {
       const { id, uuids } = aPoll(chain)
       const request = c.aRequest({ kind: 'withdraw', question: 0, answer: 2 })
-      b.extend(chain, uuids.map((uuid) => c.aSignature(chain, uuid, 1, request)))
+      b.extend(
+        chain,
+        uuids.map((uuid) => c.aSignature(chain, uuid, 1, request)),
+      )
       const asked = idIn(await says(change(1, 'withdraw', id, 'Cy'), /NOT MADE/))
       closeEarly(chain, uuids[1])
       for (const named of [id, uuids[0]]) {
@@ -186,7 +227,10 @@ describe('a poll of which one electorate has closed early', () => {
       closeEarly(chain, uuids[1])
       await change(1, 'cancel', id, ...WHY)
       await says(change(2, 'cancel', id, '--json'), /"made":true/)
-      assert.deepEqual(uuids.map((uuid) => statusOf(b.recordOf(chain, uuid))), ['cancelled', 'cancelled'])
+      assert.deepEqual(
+        uuids.map((uuid) => statusOf(b.recordOf(chain, uuid))),
+        ['cancelled', 'cancelled'],
+      )
     }, b.aChainOfVersion(4)))
 })
 
@@ -196,14 +240,25 @@ describe('the copy of one electorate', () => {
       const { id, uuids } = aPoll(chain)
       b.extend(chain, c.agreed(chain, uuids[1], { kind: 'cancel' }))
       await says(run('election', 'copy', uuids[1], '--out', path('a.json')), /takes its place in the poll/)
-      const { earliestClosing: _, leastVoters: __, ...written } = JSON.parse(readFileSync(path('a.json'), 'utf8'))
+      const {
+        earliestClosing: _,
+        leastVoters: __,
+        ...written
+      } = JSON.parse(readFileSync(path('a.json'), 'utf8'))
       const file = write('b.json', JSON.stringify({ ...written, opensAt: '+1m', closesAt: '+2m' }))
       const copy: string = JSON.parse(await says(administer('draft', file, '--json'), /"ok":true/)).election
-      const { keys, chunks, signatures } = b.aPreparation(chain.networkId, b.recordOf(chain, copy).draft, b.aRoll(3))
+      const { keys, chunks, signatures } = b.aPreparation(
+        chain.networkId,
+        b.recordOf(chain, copy).draft,
+        b.aRoll(3),
+      )
       b.extend(chain, [...keys, ...chunks, ...signatures])
       await change(1, 'withdraw', id, 'Cy', ...WHY)
       await says(change(2, 'withdraw', copy, 'Cy', '--json'), /"made":true/)
-      assert.deepEqual([uuids[0], copy].map((uuid) => withdrawalsOf(b.recordOf(chain, uuid)).length), [1, 1])
+      assert.deepEqual(
+        [uuids[0], copy].map((uuid) => withdrawalsOf(b.recordOf(chain, uuid)).length),
+        [1, 1],
+      )
     }))
 })
 

@@ -5,7 +5,14 @@ import { accompanied } from '../../../apps/office/drafts/translations.ts'
 import { MOTION_CREDENTIALS_MAX, MOTION_REQUEST_MS } from '../../../apps/office/meeting/limits.ts'
 import { requireRoom } from '../../../apps/office/meeting/rolls.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import { companionOf, memberUuid, NEWEST_VERSION, openRequests, provisionsOf, statusOf } from '../../../core/ledger/index.ts'
+import {
+  companionOf,
+  memberUuid,
+  NEWEST_VERSION,
+  openRequests,
+  provisionsOf,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import {
   aChain,
   aGenesis,
@@ -177,7 +184,12 @@ describe('psephos meeting', () => {
       assert.deepEqual([closing?.earliest, paper, leastBallots], [time, false, 3])
       const { provisions, ...others } = companionOf(record(1))
       const late = { ...provisions, closing: { ...closing!, earliest: time + 600_000 } }
-      const draft = { ...record(1).draft, uuid: memberUuid(id, 2), name: '2. Raise the dues?', description: '' }
+      const draft = {
+        ...record(1).draft,
+        uuid: memberUuid(id, 2),
+        name: '2. Raise the dues?',
+        description: '',
+      }
       const slow = unwrap(accompanied(draft, { ...others, provisions: late }, NEWEST_VERSION))
       extend(chain, [aPreparation(chain.networkId, slow, aRoll(4)).draft])
       assert.match((await act(2, 'sign', 2)).stderr, /motion 2 has other provisions than the meeting;/)
@@ -197,8 +209,12 @@ describe('psephos meeting', () => {
         count(motion)
       }
       await word('Still open?')
-      for (const registrar of [1, 2]) await run('meeting', 'declare', id, '--yes', '--key', path(`registrar ${registrar}.key`))
-      assert.deepEqual([1, 2, 3].map((motion) => statusOf(record(motion))), ['declared', 'declared', 'draft'])
+      for (const registrar of [1, 2])
+        await run('meeting', 'declare', id, '--yes', '--key', path(`registrar ${registrar}.key`))
+      assert.deepEqual(
+        [1, 2, 3].map((motion) => statusOf(record(motion))),
+        ['declared', 'declared', 'draft'],
+      )
     }),
   )
 

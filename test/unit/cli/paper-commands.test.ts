@@ -6,7 +6,12 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readList } from '../../../apps/office/reading/read.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
-import { checkTransaction, genesisFile, undecidedStrikes, verifyTransaction } from '../../../core/ledger/index.ts'
+import {
+  checkTransaction,
+  genesisFile,
+  undecidedStrikes,
+  verifyTransaction,
+} from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type Lies, viewOf } from '../../support/client/certified-peers.ts'

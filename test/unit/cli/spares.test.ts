@@ -6,9 +6,9 @@ import { newSpares } from '../../../apps/office/spares/lines.ts'
 import { isoTime } from '../../../core/base/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { eligibleOf, memberUuid } from '../../../core/ledger/index.ts'
-import { generated, openPapers, succeeded, withPapers, voteOn } from '../../support/desk/ballot-papers.ts'
+import { generated, openPapers, succeeded, voteOn, withPapers } from '../../support/desk/ballot-papers.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
-import { QUESTIONS, recordOf, extend, aPreparation, aRoll } from '../../support/ledger/ledger-builders.ts'
+import { aPreparation, aRoll, extend, QUESTIONS, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 const told = ({ stdout, stderr }: CommandRun): string => stdout + stderr
@@ -259,7 +259,10 @@ describe('spare codes by commands', () => {
         const from = [join(out, south), '--election', copy, ...list, '--out', copied]
         const alone = join(out, '../alone/south')
         cpSync(join(out, south), alone, { recursive: true })
-        assert.match((await as('', 'credentials', 'copy', ...from.with(0, alone))).stderr, /--other-registers/)
+        assert.match(
+          (await as('', 'credentials', 'copy', ...from.with(0, alone))).stderr,
+          /--other-registers/,
+        )
         succeeded(await as('', 'credentials', 'copy', ...from))
         const copiedCodes = codesIn(join(copied, 'credentials.csv'))
         assert.ok(copiedCodes.includes(codesIn(join(out, 'spare-codes.csv'))[0]!))
@@ -280,7 +283,10 @@ describe('spare codes by commands', () => {
       { spares: 3 },
     ))
 
-  for (const [version, counted] of [[5, [0, 0]], [4, [1, 0]]] as const)
+  for (const [version, counted] of [
+    [5, [0, 0]],
+    [4, [1, 0]],
+  ] as const)
     it(`revoke a stolen code while only one ballot paper still votes, in protocol version ${version} @long`, () =>
       withPapers(
         async (scene) => {
@@ -288,7 +294,9 @@ describe('spare codes by commands', () => {
           const codes = await generated(scene)
           const zip = join(codes, 'registers.zip')
           succeeded(await as('registrar 1', 'roll', 'publish', id, zip))
-          succeeded(await as('registrar 2', 'roll', 'sign', id, zip, '--voters', join(codes, '../voters.csv')))
+          succeeded(
+            await as('registrar 2', 'roll', 'sign', id, zip, '--voters', join(codes, '../voters.csv')),
+          )
           openPapers(scene)
           const both = async (...args: readonly string[]): Promise<string> => {
             succeeded(await as('registrar 1', 'change', ...args, '--reason', 'Decided', '--yes'))
@@ -316,18 +324,47 @@ describe('spare codes by commands', () => {
       for (const registrar of [1, 2] as const) {
         succeeded(await run(scene, registrar, 'roll', 'strike', uuid, await save('paper.csv', 'Cy\n')))
       }
-      for (const name of ['registrar 1', 'registrar 2']) await as(name, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes')
-      const file = { name: 'Again', questions: QUESTIONS, spares: 2, corrects: uuid, opensAt: '+1h', closesAt: '+2h' }
-      const drafted = await as('administrator 1', 'election', 'draft', await save('copy.json', JSON.stringify(file)), '--json')
+      for (const name of ['registrar 1', 'registrar 2'])
+        await as(name, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes')
+      const file = {
+        name: 'Again',
+        questions: QUESTIONS,
+        spares: 2,
+        corrects: uuid,
+        opensAt: '+1h',
+        closesAt: '+2h',
+      }
+      const drafted = await as(
+        'administrator 1',
+        'election',
+        'draft',
+        await save('copy.json', JSON.stringify(file)),
+        '--json',
+      )
       const copy: string = JSON.parse(succeeded(drafted)).election
       const list = ['--voters', await save('again.csv', LIST)]
-      succeeded(await as('', 'credentials', 'copy', path('codes'), '--election', copy, ...list, '--out', path('copy')))
+      succeeded(
+        await as(
+          '',
+          'credentials',
+          'copy',
+          path('codes'),
+          '--election',
+          copy,
+          ...list,
+          '--out',
+          path('copy'),
+        ),
+      )
       succeeded(await as('registrar 1', 'roll', 'publish', copy, path('copy/roll.json')))
       succeeded(await as('registrar 2', 'roll', 'sign', copy, path('copy/roll.json')))
       extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
       const files = ['--register', path('copy/register.csv'), '--old-register', path('codes/register.csv')]
       for (const name of ['registrar 1', 'registrar 2'])
-        assert.match(succeeded(await as(name, 'roll', 'carry', copy, ...files, '--yes')), /1 voters voted on paper.*\n {2}Cy/)
+        assert.match(
+          succeeded(await as(name, 'roll', 'carry', copy, ...files, '--yes')),
+          /1 voters voted on paper.*\n {2}Cy/,
+        )
       assert.equal(recordOf(chain, copy).paper?.struck, 1)
     }))
 })

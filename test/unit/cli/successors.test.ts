@@ -29,7 +29,10 @@ describe('psephos change successor', () => {
       await says(change(1, 'successor', uuid), /admitted no registrar who can take the seat/, 1)
       amend(chain, aChange('registrar', { joining: 'registrar 4' }))
       await says(change(1, 'successor', uuid, '--joining', 'registrar 2'), /one of these: "registrar 4"/, 2)
-      await says(change(1, 'successor', uuid), /registrar 4 .* seat of registrar 3.*waits for: registrar 2\./s)
+      await says(
+        change(1, 'successor', uuid),
+        /registrar 4 .* seat of registrar 3.*waits for: registrar 2\./s,
+      )
       await says(change(2, 'successor', uuid, '--json'), /"made":true/)
       await says(change(4, 'cancel', uuid, '--reason', 'Typo'), /is signed by registrar 4/)
     }, aNetwork()))
@@ -54,10 +57,16 @@ describe('after a change of officers', () => {
       await says(word('Paint the hall?'), /needs a successor.*psephos change successor/, 1)
       for (const registrar of [1, 2]) {
         const key = path(`registrar ${registrar}.key`)
-        await says(run('change', 'successor', id, '--leaving', 'trustee 1', '--yes', '--key', key), /takes the seat/)
+        await says(
+          run('change', 'successor', id, '--leaving', 'trustee 1', '--yes', '--key', key),
+          /takes the seat/,
+        )
       }
       const wording = ['Paint the hall?', '--majority', 'more than 1/2 of valid votes']
-      await says(run('meeting', 'word', id, ...wording, '--key', path('administrator 1.key')), /Motion 2 waits/)
+      await says(
+        run('meeting', 'word', id, ...wording, '--key', path('administrator 1.key')),
+        /Motion 2 waits/,
+      )
       assert.deepEqual(record(2).draft.trustees, [{ name: 'trustee 1', publicKey: joining.publicKey }])
       for (const registrar of [1, 2] as const) await act(registrar, 'sign', 2)
       assert.notEqual(record(2).roll, undefined)
@@ -73,7 +82,10 @@ describe('after a change of officers', () => {
         for (const registrar of joining ? ([1, 2] as const) : []) await change(registrar, 'successor', uuid)
         await says(run('election', 'copy', uuid, '--out', path('a.json')), /is a copy/)
         const file = { ...JSON.parse(readFileSync(path('a.json'), 'utf8')), opensAt: '+1h', closesAt: '+2h' }
-        const drafted = await says(administer('draft', write('b.json', JSON.stringify(file)), '--json'), /"ok":true/)
+        const drafted = await says(
+          administer('draft', write('b.json', JSON.stringify(file)), '--json'),
+          /"ok":true/,
+        )
         const { registrars } = b.recordOf(chain, JSON.parse(drafted).election).draft
         assert.deepEqual(registrars, presentDraft(b.recordOf(chain, uuid)).registrars)
         assert.deepEqual(registrars[2], b.keyOf(joining ?? 'registrar 3'))

@@ -52,7 +52,13 @@ describe('the fields that say how an election ends', () => {
       leastBallots: 2,
     })
     assert.equal(
-      problemsOf({ paper: false, votingOnPaper: true, releaseWithin: '0s', countWithin: '91d', leastBallots: 1 }),
+      problemsOf({
+        paper: false,
+        votingOnPaper: true,
+        releaseWithin: '0s',
+        countWithin: '91d',
+        leastBallots: 1,
+      }),
       'paper paper-contradicts,releaseWithin wait-invalid,countWithin wait-invalid,leastBallots least-ballots-invalid',
     )
   })
@@ -60,7 +66,10 @@ describe('the fields that say how an election ends', () => {
   it('are refused by an older network, which only does not store paper', () => {
     assert.deepEqual(provisionsIn({ paper: true }, 4), {})
     assert.deepEqual(provisionsIn({ paper: false }, 3), {})
-    assert.equal(problemsOf({ release: true, leastBallots: 3 }, 4), 'release needs-upgrade,leastBallots needs-upgrade')
+    assert.equal(
+      problemsOf({ release: true, leastBallots: 3 }, 4),
+      'release needs-upgrade,leastBallots needs-upgrade',
+    )
   })
 })
 

@@ -5,16 +5,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readRegisterFile } from '../../../../apps/office/voters/register.ts'
 import { loadVoterRegister } from '../../../../apps/office/voters/voter-register.ts'
-import { aSignature } from '../../../support/ledger/changes.ts'
 import { generated, type PapersScene, succeeded, withPapers } from '../../../support/desk/ballot-papers.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
-import {
-  aPreparation,
-  aRoll,
-  extend,
-  QUESTIONS,
-  recordOf,
-} from '../../../support/ledger/ledger-builders.ts'
+import { aSignature } from '../../../support/ledger/changes.ts'
+import { aPreparation, aRoll, extend, QUESTIONS, recordOf } from '../../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../cli/command-line.ts'
 
 interface Town extends PapersScene {

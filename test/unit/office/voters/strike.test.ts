@@ -26,7 +26,14 @@ import {
   strike,
   takeOver,
 } from '../../../support/desk/registrar.ts'
-import { aDraft, aPreparation, extend, recordOf, seededRandom, anAct } from '../../../support/ledger/ledger-builders.ts'
+import {
+  aDraft,
+  anAct,
+  aPreparation,
+  extend,
+  recordOf,
+  seededRandom,
+} from '../../../support/ledger/ledger-builders.ts'
 import {
   anExchangedElection,
   ELECTION,

@@ -144,6 +144,7 @@ function statusText({ status, isStruckOff, whyInvalid }: FullStanding, record: E
   const closesAt = closingOf(record)
   switch (status) {
     case 'on-hold':
+    case 'closed':
       return `The election closed on ${localTime(closesAt)}.`
     case 'open':
       if (isStruckOff || whyInvalid || provisionsOf(record).oneBallot)
@@ -156,6 +157,8 @@ function statusText({ status, isStruckOff, whyInvalid }: FullStanding, record: E
       return 'The ballot does not count.'
     case 'abandoned':
       return 'The election was abandoned: no ballot of it is counted.'
+    case 'failed':
+      return 'The count has failed: the election has no result.'
     case 'draft':
     case 'frozen':
       return 'The election has not opened yet.'
@@ -166,6 +169,7 @@ function statusText({ status, isStruckOff, whyInvalid }: FullStanding, record: E
       )
     case 'decrypting':
     case 'tallied':
+    case 'declared':
       return `The election closed on ${localTime(closesAt)}: its ballots can no longer change.`
   }
 }

@@ -39,7 +39,7 @@ describe('commands during a hold of protocol version 4', () => {
     extend(chain, [], atSecond(100))
     await withChainCommands(chain, async ({ run, write }) => {
       const { stderr } = await run('vote', uuid, '--credential', write('code', ADA), '--answers', '[[1,0]]')
-      assert.match(stderr, /count has not begun/)
+      assert.match(stderr, /on hold/)
       assert.doesNotMatch(stderr, /You can cast/)
     })
   })

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readPaperRankings } from '../../../apps/office/records/paper-files.ts'
-import { revealsVotes } from '../../../apps/office/records/paper-standing.ts'
+import { revealsVotes, statedTotals } from '../../../apps/office/records/paper-standing.ts'
 import { rankingsText } from '../../../apps/office/records/paper-text.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals, type Changes, maxPaperPiles, NEWEST_VERSION } from '../../../core/ledger/index.ts'
@@ -65,7 +65,7 @@ describe('psephos election paper, with details', () => {
         [{ rankings: undefined }, /add "rankings"/],
       ] as const)
         assert.match((await state({ ...MAYOR_COUNT, ...change })).stderr, reason)
-      assert.deepEqual(b.recordOf(chain, uuid).paper!.totals, [])
+      assert.deepEqual(statedTotals(b.recordOf(chain, uuid), 0), [])
       const released = await state({ ballots: 5, result: [[]] })
       assert.equal(released.exitCode, 0)
       assert.match(released.stderr, /lacks the rankings/)
@@ -76,7 +76,7 @@ describe('psephos election paper, with details', () => {
       const result = DETAILED_TOTALS.counts.map((row) => row.map(Number))
       const scanned = 'Rank 1,Rank 2\nGreen,Blue\nRed,undervote\novervote,Red\nGreen,Blue\n'
       const { stderr } = await state({ ballots: 4, result, rankings: { 3: 'ballots.csv' } }, scanned)
-      assert.deepEqual(b.recordOf(chain, uuid).paper!.totals[0]?.totals, DETAILED_TOTALS, stderr)
+      assert.deepEqual(statedTotals(b.recordOf(chain, uuid), 0)[0]?.totals, DETAILED_TOTALS, stderr)
     }))
 
   it('asks for a weight and for invalid ballots that do not follow @long', () => {

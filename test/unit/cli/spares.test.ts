@@ -312,7 +312,7 @@ describe('spare codes by commands', () => {
           assert.equal(/"Mayor" has ended, so this change misses it/.test(said), version === 4)
           assert.deepEqual([records()[0]!.voted, records()[2]!.voted], counted)
         },
-        { spares: 2, oneBallot: true, latestClosing: '+2h' },
+        { spares: 2, oneBallot: true, latestClosing: isoTime(Date.now() + 7_200_000) },
         { protocolVersion: version },
       ))
 

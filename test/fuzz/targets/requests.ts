@@ -1,7 +1,12 @@
-/** Decoders of the registrars' requests, and of records with requests, endings and causes. */
+/** Decoders of the registrars' requests, of records with endings and causes, and of a declaration's proof. */
+import { DECLARATION_PROOF, verifyDeclarationProof } from '../../../client/index.ts'
+import { signedHead } from '../../../client/light/block.ts'
+import { partWith } from '../../../client/voting/certified-part.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { decodeJson } from '../../../core/election/formats/json.ts'
 import * as ledger from '../../../core/ledger/index.ts'
-import { hexBytes, vectors } from '../recordings.ts'
-import { ofBytes } from '../target.ts'
+import { hexBytes, recordings, vectors } from '../recordings.ts'
+import { ofBytes, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
 
 type Pinned = Readonly<Record<'transactions' | 'records', Readonly<Record<string, string>>>>
@@ -19,5 +24,25 @@ export function requestDecoders(): readonly Target[] {
       ledger.decodeRecord,
       ledger.encodeRecord,
     ),
+    declarationProofs(),
   ]
+}
+
+function declarationProofs(): Target {
+  const { tallied, view } = recordings()
+  const { state, genesis, networkId } = tallied.chain
+  const trust = { genesis, networkId }
+  const certified = (proof: Uint8Array) =>
+    partWith(proof, unwrap(signedHead(view.head)), { path: [], validators: [] }, trust)
+  const sample = DECLARATION_PROOF.write({
+    elections: [
+      certified(ledger.encodeElectionProof({ record: ledger.proveRecord(state, tallied.draft.uuid)! })),
+    ],
+    offices: certified(ledger.encodeGovernanceProof(ledger.proveGovernance(state))),
+    votes: [],
+  })
+  return ofText({ name: 'proof of a declaration', covers: [], samples: [sample] }, (text) => {
+    const proof = decodeJson(DECLARATION_PROOF, text, 2 * sample.length)
+    return proof.ok ? verifyDeclarationProof(proof.value, trust) : proof
+  })
 }

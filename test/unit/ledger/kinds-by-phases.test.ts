@@ -233,20 +233,21 @@ async function assertRow(
 }
 
 for (let version = OLDEST_VERSION; version <= NEWEST_VERSION; version++)
-  describe(`a transaction of version ${version}${version < NEWEST_VERSION ? ' @long' : ''}`, () => {
+  describe(`a transaction of version ${version}`, () => {
     let plain: Life
-    let ranked: Life
+    let ranked: Life | undefined
     before(async () => {
       plain = await aLife(version, false)
-      if (version >= FIRST_VERSIONS.mixingPart) ranked = await aLife(version, true)
     })
 
     for (const name of Object.keys(EXAMPLES) as Name[]) {
       const kind = name.split(':')[0] as TransactionKind
       const last = LAST_VERSIONS[kind] ?? NEWEST_VERSION
       if (version < FIRST_VERSIONS[kind] || version > last) continue
-      it(`of kind ${name} is valid only in its phases, and from version ${FIRST_VERSIONS[kind]} on`, async () => {
-        const [chain, transaction] = await assertRow(name, RANKED.includes(kind) ? ranked : plain, version)
+      const tag = version < last ? ' @long' : ''
+      it(`of kind ${name} is valid only in its phases, and from version ${FIRST_VERSIONS[kind]} on${tag}`, async () => {
+        if (RANKED.includes(kind)) ranked ??= await aLife(version, true)
+        const [chain, transaction] = await assertRow(name, RANKED.includes(kind) ? ranked! : plain, version)
         assert.equal(transaction.kind, kind)
         for (let older = OLDEST_VERSION; older < FIRST_VERSIONS[kind]; older++)
           assertAnswer(foundedWith(chain, older), transaction, 'wrong-version', `version ${older}`)

@@ -52,7 +52,7 @@ describe('a board without the ballots of voters struck off', () => {
     let head = setupHead(open)
     for (const id of left) head = nextEvent(head, 'Ballot', id).head
     for (const room of [1, 2, 3, 5, 100]) {
-      let election = sortingBegun(open)
+      let election = sortingBegun(open, AT.time)
       const boards: (string | undefined)[] = []
       for (let blocks = 0; election.record.phase === 'sorting'; blocks++) {
         assert.ok(blocks < 5)
@@ -68,13 +68,13 @@ describe('a board without the ballots of voters struck off', () => {
     closeElection(chain, uuid)
     const { board, phase } = recordOf(chain, uuid)
     assert.equal(phase, 'decrypting')
-    assert.equal(toHex(board!.hash), toHex(sorted(sortingBegun(open), 100, AT).record.board!.hash))
+    assert.equal(toHex(board!.hash), toHex(sorted(sortingBegun(open, AT.time), 100, AT).record.board!.hash))
     assert.equal(nextEvent(head, 'EndBallots').head.height, board!.height - 1)
   })
 
   it('can be read, and loaded from the durable image, while it is made', async () => {
     const { chain, uuid } = aMixedBoard()
-    const half: ElectionState = sealed(sorted(sortingBegun(findElection(chain.state, uuid)!), 3, AT))
+    const half: ElectionState = sealed(sorted(sortingBegun(findElection(chain.state, uuid)!, AT.time), 3, AT))
     assert.equal(half.record.phase, 'sorting')
     const state = withElection(chain.state, half)
     const kinds: string[] = []

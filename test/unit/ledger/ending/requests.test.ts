@@ -90,6 +90,7 @@ describe('a request', () => {
   it('is signed as a whole, so that no signature becomes a retraction or gets another act', () => {
     const chain = opened()
     const signature = aRequestSignature(chain, 'registrar 1', requestFor(end.CANCEL))
+    assert.ok(signature.kind === 'request')
     for (const forged of [{ isRetraction: true }, { request: requestFor({ kind: 'close' }) }]) {
       const checked = checkTransaction(chain.state, { ...signature, ...forged }, atSecond(11))
       assert.equal(checked.ok || checked.error.code, 'bad-signature')

@@ -3,6 +3,7 @@
 import { type CertifiedElection, readSeries } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import {
+  applies,
   firstCredential,
   isSeriesId,
   MIN_BATCH_TICKETS,
@@ -287,5 +288,7 @@ export function reportElection({ lists, record }: Struck, context: Context): obj
   )
   const { tickets } = record
   const opening = tickets && { tickets: { named: tickets.named, waiting, absent, opened: tickets.opened } }
-  return { lists, named, struck, withdrawn, registrarThreshold, ...opening }
+  // From protocol version 5 on, the record counts only the made strikes as named.
+  const all = named + (applies('requests', record) && tickets === undefined ? undecided : 0)
+  return { lists, named: all, struck, withdrawn, undecided, registrarThreshold, ...opening }
 }

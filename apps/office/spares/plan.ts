@@ -17,8 +17,8 @@ import {
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { planRequests, registrarIndex, type Signer } from '../changes/requests.ts'
 import { waitingRequests } from '../changes/standing.ts'
-import { OfficeError } from '../error.ts'
-import { type Message, textOf } from '../message.ts'
+import { Impossible } from '../impossible.ts'
+import type { Message } from '../message.ts'
 import type { Problem } from '../problem.ts'
 import { exclusivePapers } from '../series/allot.ts'
 import { fetchPapers, paperOf } from '../series/papers.ts'
@@ -53,15 +53,6 @@ export interface VoterPlan extends ChangePlan {
   readonly spare: number | undefined
   /** Whether the old letter has check numbers, which a cheating page may have seen. */
   readonly hasReturnCodes: boolean
-}
-
-/** Thrown if a person's change is impossible. The desk shows `words` in the clerk's language. */
-export class Impossible extends OfficeError {
-  readonly words: Message
-  constructor(words: Message) {
-    super('change-invalid', textOf(words, 'en'))
-    this.words = words
-  }
 }
 
 /**

@@ -19,7 +19,7 @@ import { OfficeError } from '../error.ts'
 import { checkReserve, noteShortExchanges, requireExchanged, requireOwnTickets } from '../exchange/compare.ts'
 import type { ListedExchangeOptions } from '../exchange/credentials.ts'
 import { noteHolders, warnOfUncomparedGroups } from '../exchange/groups.ts'
-import { type Message, textOf } from '../message.ts'
+import { Impossible } from '../impossible.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
 import { custodyProblems } from '../records/custody.ts'
@@ -198,20 +198,11 @@ function requireTakes(
     )
 }
 
-/** Thrown if a roll can never give enough ballots. The desk shows `words` in the clerk's language. */
-export class TooFewVoters extends OfficeError {
-  readonly words: Message
-  constructor(voters: number, least: number) {
-    const words: Message = (t) => t.ending.fewVoters({ voters, least })
-    super('roll-too-short', textOf(words))
-    this.words = words
-  }
-}
-
 /** Fails if a roll that is not accepted yet has fewer voters than the election's count needs ballots. */
-export function requireEnoughVoters(record: ElectionRecord, voters: number): void {
+function requireEnoughVoters(record: ElectionRecord, voters: number): void {
   const { leastBallots = 0 } = provisionsOf(record)
-  if (record.roll === undefined && voters < leastBallots) throw new TooFewVoters(voters, leastBallots)
+  if (record.roll === undefined && voters < leastBallots)
+    throw new Impossible((t) => t.ending.fewVoters({ voters, least: leastBallots }), 'roll-too-short')
 }
 
 /** Fails unless the roll follows from the election's exchanges. Returns false if it was compared with none. */

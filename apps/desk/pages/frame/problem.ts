@@ -2,6 +2,8 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/html.ts'
+import { Impossible } from '../../../office/impossible.ts'
+import { textOf } from '../../../office/message.ts'
 import { details, paragraph, stack } from './components.ts'
 
 /**
@@ -19,6 +21,7 @@ export function codeOf(error: unknown): string | undefined {
 
 /** Returns the text for an error. */
 export function problemText(texts: Texts, error: unknown): string {
+  if (error instanceof Impossible) return textOf(error.words, texts.tag)
   const code = codeOf(error)
   const known: Readonly<Record<string, string>> = {
     ...texts.errors,

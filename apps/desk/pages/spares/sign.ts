@@ -1,8 +1,9 @@
 /** Shows the clerk what a change of one voter does, and signs exactly the change that was shown. */
 import { toHex } from '../../../../core/base/index.ts'
+import { Impossible } from '../../../office/impossible.ts'
 import { textOf } from '../../../office/message.ts'
 import { notePerson } from '../../../office/spares/added.ts'
-import { type Decision, Impossible, planVoterChange } from '../../../office/spares/plan.ts'
+import { type Decision, planVoterChange } from '../../../office/spares/plan.ts'
 import { cleanName, faultOfName } from '../../../office/voters/names.ts'
 import { loadVoterRegister, type VoterRegister } from '../../../office/voters/voter-register.ts'
 import { readVotes } from '../../../office/voters/votes.ts'

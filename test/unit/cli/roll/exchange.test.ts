@@ -41,6 +41,7 @@ import {
   aChainOfVersion,
   aDraft,
   aGenesis,
+  anAct,
   aPreparation,
   aRoll,
   closeElection,
@@ -51,6 +52,7 @@ import {
   secretOf,
   signed,
   type TestChain,
+  takesRequests,
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
 import { aTicketChain, ELECTION, openElection, openTickets } from '../../../support/ledger/ticket-builders.ts'
@@ -388,8 +390,15 @@ async function struckWeights(version: number): Promise<readonly bigint[]> {
   extend(chain, [...chunks, ...signatures])
   openElection(chain)
   const tickets = [cheat, heavy].map(({ ticket }) => publicCredential(ticket))
-  for (const name of ['registrar 1', 'registrar 2'])
-    extend(chain, [signed(chain.networkId, splitTicketStrikes(ELECTION, keyOf(name), tickets)[0]!, name)])
+  for (const name of ['registrar 1', 'registrar 2']) {
+    const list = splitTicketStrikes(ELECTION, keyOf(name), tickets)[0]!
+    const act = { kind: 'ticketStrike', voters: list.tickets, step: 0 } as const
+    extend(chain, [
+      takesRequests(chain, ELECTION)
+        ? anAct(chain, ELECTION, name, act)
+        : signed(chain.networkId, list, name),
+    ])
+  }
   closeElection(chain, ELECTION)
   openTickets(chain)
   const view = viewOf(chain)

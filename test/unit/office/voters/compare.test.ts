@@ -16,7 +16,7 @@ import {
   publicCredentialsJson,
 } from '../../../../core/election/index.ts'
 import type { Exchange } from '../../../../core/election/internal.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
 import {
   aDeskDraft,
@@ -102,7 +102,7 @@ async function compare(browser: Browser, register?: string): Promise<string> {
   return (await browser.send('compare', { election, passphrase: PASSPHRASE, trust: 'yes', ...files })).text
 }
 
-const namedIn = ({ chain }: DeskScene): number => recordOf(chain, election).paper?.named ?? 0
+const namedIn = ({ chain }: DeskScene): number => undecidedStrikes(recordOf(chain, election))
 
 describe('the comparison of people: the desk of a second registrar', () => {
   it('does not sign a roll with the right numbers but other people or weights @long', () =>

@@ -28,7 +28,7 @@ export const TESTNET_REGISTRARS_MAX = 32
  * The newest protocol version. The value is duplicated from the ledger, so that `--help` does not have to
  * load the ledger's code.
  */
-export const PROTOCOL_VERSION_MAX = 4
+export const PROTOCOL_VERSION_MAX = 5
 /**
  * Maximum number of validators in a demo. With this many processes, one machine still finishes the demo in
  * minutes.

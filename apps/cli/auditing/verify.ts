@@ -38,7 +38,7 @@ export async function runVerify(
   options: VerifyOptions & DeclarationOptions,
   context: Context,
 ): Promise<void> {
-  // No id has a full stop or a slash.
+  // Ids have only letters and digits, unlike the path of a file.
   if (/[./\\]/.test(id)) return runVerifyDeclaration(id, options, context)
   if (options.archive !== undefined) throw usageError('--archive needs the file of a declaration, not an id')
   const whole =

@@ -74,7 +74,7 @@ describe('an election whose plans have changed, before the official tool @long',
     assert.deepEqual(countsOf(election), ['1', '2'])
   })
 
-  it('is accepted while it is closed, after a late strike and the release, and once it is declared', async () => {
+  it('is accepted when closed, released after a late strike, and declared', async () => {
     const election = aClosedElection()
     const closed = await accepted(election)
     assert.deepEqual([eventsIn(closed, 'Ballot'), eventsIn(closed, 'EncryptedTally')], [5, 0])

@@ -1,6 +1,6 @@
 /**
- * Holds an election whose paper ballot makes a tie, for the verifiers that are not the product's. Voter 0 gets a
- * new code, voter 1 also votes on paper, and the first paper totals are a mistake.
+ * Holds an election whose paper ballot makes a tie, for the verifiers that are not the product's. Voter 0
+ * gets a new code, voter 1 also votes on paper, and the first paper totals are a mistake.
  */
 import { strict as assert } from 'node:assert'
 import type { Provisions } from '../../core/election/rules/index.ts'
@@ -95,7 +95,10 @@ export function aClosedElection(): Election {
   return election
 }
 
-/** Strikes off voter 1, and begins the count. Registrar 3 retracts a strike of voter 2 before another signs it. */
+/**
+ * Strikes off voter 1, and begins the count. Registrar 3 retracts a strike of voter 2 before another signs
+ * it.
+ */
 export function strikeLateAndRelease(election: Election): void {
   const { chain, uuid } = election
   extend(chain, [aStrike(chain, uuid, 'registrar 3', [2])])

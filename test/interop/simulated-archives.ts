@@ -16,7 +16,9 @@ export interface Judged {
   readonly complaints: readonly string[]
 }
 
-/** Runs a seed, and judges the archive of each election that has opened. Throws if the run has a violation. */
+/**
+ * Runs a seed, and judges the archive of each election that has opened. Throws if the run has a violation.
+ */
 export async function judgeArchives(
   options: Pick<RunOptions, 'seed' | 'profile'>,
 ): Promise<readonly Judged[]> {

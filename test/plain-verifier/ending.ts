@@ -1,4 +1,4 @@
-/** The release and the declaration of an election of protocol version 5 ("Closed, counted, declared"). */
+/** The release and the declaration of an election of protocol version 5 ("Closed elections"). */
 import { bigEndian, demand, demandSame, type Hex, hashHex, hexOf } from './basics.ts'
 import { type Declaration, type ElectionRecord, LOTS } from './record.ts'
 import { bodyOf, type Requested } from './requests.ts'
@@ -22,12 +22,8 @@ export function checkEnding(
 ): Declaration | undefined {
   const [ending] = record.ending ?? []
   if (ending === undefined) return undefined
-  const {
-    paper,
-    release: needsRelease,
-    releaseMs = DEFAULT_RELEASE_MS,
-    leastBallots = 0,
-  } = provisionsOf(record)
+  const { closing, paper, release: needsRelease, leastBallots = 0, ...stated } = provisionsOf(record)
+  const releaseMs = stated.releaseMs ?? Math.max(DEFAULT_RELEASE_MS, closing?.reopenMs ?? 0)
   const { acts, release, revision, struck, totalsAct } = requested
   demand(ending.revision === revision, 'the record counts other strikes and changes than the registrars made')
   demand(record.voted === 0 || record.voted >= leastBallots, 'the count has fewer ballots than its minimum')

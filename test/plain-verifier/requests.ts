@@ -64,7 +64,9 @@ class Progress implements Requested {
   readonly #holders: Hex[]
   readonly #strikeSteps: number[]
   readonly #waiting = new Map<Hex, { readonly act: Hex; readonly seats: Set<number>; isMade: boolean }>()
-  /** The first credential of the voter who has or had a spare, and the first credentials of removed voters. */
+  /**
+   * The first credential of the voter who has or had a spare, and the first credentials of removed voters.
+   */
   readonly #first = new Map<Hex, Hex>()
   readonly #removed = new Set<Hex>()
   /** The waiting and the made strikes, by first credential. */

@@ -8,6 +8,7 @@ import type { Act } from './transactions.ts'
 interface Provisions {
   readonly oneBallot?: true
   readonly returnCodes?: true
+  readonly closing?: { readonly reopenMs: number }
   readonly paper?: boolean
   readonly release?: true
   readonly releaseMs?: number

@@ -37,7 +37,9 @@ export interface Setting {
   readonly correctsRoll: boolean
   /** A validator leaves while a motion is open. */
   readonly losesValidator: boolean
-  /** The network begins with the protocol version before the plan's, and its validators decide on that one. */
+  /**
+   * The network begins with the protocol version before the plan's, and its validators decide on that one.
+   */
   readonly upgrades: boolean
   /** The draft has provisions, and registrars change the election. */
   readonly changesPlans: boolean

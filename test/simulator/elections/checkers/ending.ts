@@ -1,6 +1,7 @@
 /**
  * Every election gets its result. Only a mandatory trustee can prevent that, and the API must then name it
- * and no honest one. From protocol version 5 on, the result is declared, and a count that cannot finish fails.
+ * and no honest one. From protocol version 5 on, the result is declared, and a count that cannot finish
+ * fails.
  */
 import type { CreateChecker } from '../types.ts'
 import { electionIn } from './chain.ts'
@@ -24,19 +25,22 @@ export const ending: CreateChecker = ({ truth, ask, fail }) => {
           ({ uuid }) => electionIn(last, uuid)?.record.phase !== 'tallied',
         )
         if (stuck === undefined) continue
+        const hasTimedOut = electionIn(last, stuck.uuid)?.record.ending?.cause?.code === 'countTimedOut'
         const { body } = await ask(`/api/elections/${stuck.uuid}.json`)
         const { phase, reason, waiting }: Readonly<Record<string, string | undefined>> = JSON.parse(body)
         const said = reason ?? waiting ?? body
         const culprit = draft.mandatoryTrustees.find(({ name }) => truth.isFaulty(name))
         if (culprit === undefined) fail(`election ${stuck.uuid} has no result, in phase ${phase}: ${said}`)
-        else if (!said.includes(culprit.name))
+        else if (!hasTimedOut && !said.includes(culprit.name))
           fail(`election ${stuck.uuid} is stuck in phase ${phase} and does not name ${culprit.name}: ${said}`)
       }
     },
   }
 }
 
-/** Whether the election was never drafted or opened, is cancelled, or has too few ballots to keep them secret. */
+/**
+ * Whether the election was never drafted or opened, is cancelled, or has too few ballots to keep them secret.
+ */
 function needsNoResult(minutes: Minutes): boolean {
   const { contest, phase, isCancelled, opening, closing, hasTooFewBallots, isBelowMinimum } = minutes
   if (phase === undefined) return contest.original !== undefined || contest.part === 'motion'

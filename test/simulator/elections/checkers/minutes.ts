@@ -200,7 +200,9 @@ export class Minutes {
     }
   }
 
-  /** Notes a signature or retraction. Returns whether the request now has enough signatures in this election. */
+  /**
+   * Notes a signature or retraction. Returns whether the request now has enough signatures in this election.
+   */
   sign({ kind }: Act, { request, registrar, expiresAt, isRetraction }: Signature): boolean {
     const fresh = {
       kind,

@@ -1,4 +1,6 @@
-/** Enters each block in the minutes of all elections of a run, and makes checkers that judge by these minutes. */
+/**
+ * Enters each block in the minutes of all elections of a run, and makes checkers that judge by these minutes.
+ */
 import type {
   Act,
   ElectionRecord,
@@ -35,7 +37,10 @@ export class Proceedings {
     return this.all.find(({ contest }) => contest.draft.uuid === uuid)
   }
 
-  /** Returns the electorates or ballot papers that are counted with an election. A copy needs its roll for that. */
+  /**
+   * Returns the electorates or ballot papers that are counted with an election. A copy needs its roll for
+   * that.
+   */
   membersWith({ contest: { part } }: Minutes): readonly Minutes[] {
     if (part !== 'electorate' && part !== 'paper') return []
     const copy = this.all.find(({ contest, hasRoll }) => contest.original !== undefined && hasRoll)

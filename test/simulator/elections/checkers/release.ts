@@ -1,7 +1,8 @@
 /**
  * From protocol version 5 on, a count with a reason to wait begins only after a release or its deadline. A
- * release holds only for the figures that its signers saw, and the deadline counts only while the network runs.
- * No count has fewer ballots than the draft's minimum, and the record admits strikes that a deadline cut off.
+ * release holds only for the figures that its signers saw, and the deadline counts only while the network
+ * runs. No count has fewer ballots than the draft's minimum, and the record admits strikes that a deadline
+ * cut off.
  */
 import type { CreateChecker } from '../types.ts'
 import type { Minutes } from './minutes.ts'

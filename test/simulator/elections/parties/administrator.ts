@@ -26,7 +26,8 @@ export function startAdministrator(world: World, dice: Dice): Step {
     for (const draft of [...exchangesIn(contest), contest.draft])
       world.start(async () => {
         while (!isDue(world, contest)) await world.nextBlock()
-        // An administrator that spoils its own draft only has no election, so tricks leave these drafts alone.
+        // An administrator that spoils its own draft only has no election, so tricks leave these drafts
+        // alone.
         await world.deliver(ADMINISTRATOR, signedDraft(world, draft))
         if (isLater(contest)) world.stayAwake()
       })

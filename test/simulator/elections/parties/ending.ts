@@ -1,6 +1,7 @@
 /**
- * The registrars bring elections of protocol version 5 to their end. They agree on the paper totals, release a
- * count that waits, and declare all results in one request. Afterwards they may try to change the totals.
+ * The registrars bring elections of protocol version 5 to their end. They agree on the paper totals, release
+ * a count that waits, and declare all results in one request. Careless ones also try to declare before the
+ * totals, and to change the totals afterwards.
  */
 import * as ledger from '../../../../core/ledger/index.ts'
 import type { Dice } from '../../types.ts'
@@ -33,7 +34,7 @@ export function startEnding(world: World, dice: Dice): Step | undefined {
     declare: 1,
   }
   const lots = dice.chance(0.3) ? [{ question: 0, order: [1, 0] }] : []
-  const hasRegrets = dice.chance(0.3)
+  const isCareless = dice.chance(0.3)
   const inTurn = registrarsInTurn(dice)
   /** The height from which the registrars want each act, by its kind and first election. */
   const since = new Map<string, number>()
@@ -54,7 +55,10 @@ export function startEnding(world: World, dice: Dice): Step | undefined {
     })
     const isOver = held.length === contests.length && held.every(({ record }) => ledger.hasEnded(record))
     const totals = held.map(trueTotals).filter((parts) => isPossible(world, parts))
-    const declaration = isOver && totals.length === 0 ? declarationOf(held, lots) : []
+    const results = isOver ? declarationOf(held, lots) : []
+    if (isCareless && totals.length > 0 && results.length > 0)
+      for (const name of inTurn.slice(0, 2)) await sign(name, results, true)
+    const declaration = totals.length === 0 ? results : []
     for (const parts of [...totals, releaseOf(world, held), declaration].filter((one) => one.length > 0)) {
       const { uuid, act } = parts[0]!
       const from = since.get(`${act.kind} ${uuid}`) ?? world.height
@@ -64,7 +68,7 @@ export function startEnding(world: World, dice: Dice): Step | undefined {
       for (const name of inTurn.slice(0, waited < 0 ? 0 : waited + 2)) await sign(name, parts, false)
       if (isOver && waited < RESEND_BLOCKS) world.stayAwake()
     }
-    for (const one of hasRegrets ? held.filter(({ record }) => record.ending?.declaration) : [])
+    for (const one of isCareless ? held.filter(({ record }) => record.ending?.declaration) : [])
       for (const name of inTurn.slice(0, 2)) await sign(name, otherTotals(one), true)
   }
 }
@@ -79,7 +83,10 @@ export function struckIn(record: ledger.ElectionRecord): number {
   return ledger.votersOnPaper(record) + (record.tickets?.waiting ?? 0)
 }
 
-/** Returns the totals that an election needs. If plans change, each voter who is struck off has a paper ballot. */
+/**
+ * Returns the totals that an election needs. If plans change, each voter who is struck off has a paper
+ * ballot.
+ */
 function trueTotals({ contest: { draft, paper }, record }: Held): Parts {
   if (!ledger.lacksTotals(record) && ledger.agreedTotals(record) === undefined) return []
   const totals = paper ?? totalsOf(draft, struckIn(record))

@@ -3,7 +3,9 @@ import * as ledger from '../../../../core/ledger/index.ts'
 import { GENESIS_TIME, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import type { World } from '../world/world.ts'
 
-/** All registrars name this time, so that those who want the same sign the same request. No run reaches it. */
+/**
+ * All registrars name this time, so that those who want the same sign the same request. No run reaches it.
+ */
 const EXPIRES_AT = GENESIS_TIME + 86_400_000
 
 /** Returns the request that a registrar signs for these acts. */

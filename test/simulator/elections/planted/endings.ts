@@ -1,4 +1,6 @@
-/** Faults in the rules of protocol version 5: requests, the release of a count, polls, and the declaration. */
+/**
+ * Faults in the rules of protocol version 5: requests, the release of a count, polls, and the declaration.
+ */
 import type { PlantedBug } from '../../planted/types.ts'
 
 const REQUEST = 'core/ledger/requests/request.ts'
@@ -65,7 +67,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: CLOSED, find: "if (provisionsOf(record).release) return 'release'", replace: '' }],
     convictedBy: ['release'],
     profile: 'other-totals@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(2),
   },
   {
     name: 'count-before-late-strike',
@@ -109,7 +111,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: ACTS, find: 'equalBytes(figures, releaseFigures(record))', replace: 'true' }],
     convictedBy: ['release'],
     profile: 'lone-registrar@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(22),
   },
   {
     name: 'too-few-ballots-counted',
@@ -123,7 +125,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     ],
     convictedBy: ['release'],
     profile: 'thief@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(9),
   },
   {
     name: 'count-never-ends',
@@ -136,8 +138,8 @@ export const ENDINGS: readonly PlantedBug[] = [
       },
     ],
     convictedBy: ['ending'],
-    profile: 'thief@5',
-    seeds: seedsFrom(1),
+    profile: 'silent@5',
+    seeds: seedsFrom(232),
   },
   {
     name: 'count-given-up-at-once',
@@ -145,7 +147,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: ALLOWED, find: 'time < (givingUpFrom(record) ?? 0)', replace: 'false' }],
     convictedBy: ['cancelled'],
     profile: 'thief@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(3),
   },
   {
     name: 'counts-begin-apart',
@@ -153,7 +155,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: CLOSED, find: 'own.awaits === undefined && !areAllDue', replace: 'false' }],
     convictedBy: ['together'],
     profile: 'thief@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(9),
   },
   {
     name: 'withdrawal-in-one-electorate',
@@ -167,7 +169,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     ],
     convictedBy: ['together'],
     profile: 'thief@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(44),
   },
   {
     name: 'copy-ignores-strikes',
@@ -175,7 +177,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: CLOSED, find: 'struckOf(original) - struckOf(record)', replace: '0' }],
     convictedBy: ['release'],
     profile: 'thief@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(29),
   },
   {
     name: 'totals-after-declaration',
@@ -188,15 +190,15 @@ export const ENDINGS: readonly PlantedBug[] = [
       },
     ],
     convictedBy: ['declaration'],
-    profile: 'replay@5',
-    seeds: seedsFrom(1),
+    profile: 'other-totals@5',
+    seeds: seedsFrom(2),
   },
   {
     name: 'declared-without-paper',
     rule: 'a declaration needs the paper totals',
     edits: [{ file: ACTS, find: 'if (lacksTotals(record)) return', replace: 'if (false) return' }],
     convictedBy: ['declaration'],
-    profile: 'thief@5',
-    seeds: seedsFrom(1),
+    profile: 'other-totals@5',
+    seeds: seedsFrom(2),
   },
 ]

@@ -39,13 +39,17 @@ export const TRUSTEE_SETS: Readonly<
 
 /** The first protocol version that withstands faulty parties. */
 export const SAFE_VERSION = 4
-/** The first protocol version in which registrars act by requests, release the count and declare the result. */
+/**
+ * The first protocol version in which registrars act by requests, release the count and declare the result.
+ */
 export const ENDINGS_VERSION = 5
 
 /** How long a ceremony may take. A member can use up four fifths of it, and a second attempt still fits. */
 export const CEREMONY_MS = 300_000
 /** How long a count may take. */
 export const COUNT_MS = 90_000
+/** How long after its beginning a count fails, if its draft sets a limit. */
+export const FAILURE_MS = 120_000
 
 /** A long heartbeat lets a deadline pass in few blocks. */
 const TIMING = { heartbeatMs: 10_000, roundTimeoutMs: 1000 }

@@ -23,7 +23,7 @@ import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../support/ledg
 import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
 import type { Answers, Contest, Kind, Person, Plan } from '../types.ts'
-import { ADMINISTRATOR, CEREMONY_MS, SPARES, TRUSTEE_SETS, VOTERS } from './cast.ts'
+import { ADMINISTRATOR, CEREMONY_MS, FAILURE_MS, SPARES, TRUSTEE_SETS, VOTERS } from './cast.ts'
 import { aCopyOf, changingElections, type Planned } from './provisions.ts'
 
 const OPEN_MS = 30_000
@@ -76,7 +76,9 @@ export function contestsOf(
   // A network that upgrades may draft its elections under version 3, which has no companions.
   const hasRules = !plan.upgrades && plan.seed % 2 === 0
   const provisions: Provisions =
-    hasRules && plan.hasEndings && plan.hasPaper ? { paper: true, release: true } : {}
+    hasRules && plan.hasEndings
+      ? { countMs: FAILURE_MS, ...(plan.hasPaper && { paper: true, release: true }) }
+      : {}
   const draft = hasRules ? withRules(bare, provisions) : bare
   const people = VOTERS.map((_, number) => personOf(number, plan, draft, dice))
   if (kind === 'poll') {
@@ -125,7 +127,8 @@ function changingContests(
 export function withRules(draft: ElectionDraft, provisions: Provisions = {}): AccompaniedDraft {
   const questions = draft.questions.map(() => ({ kind: 'none' }) as const)
   const rules = { questions, quorum: { counts: 'people', needs: 2 } } as const
-  return aDraftWith({ rules, timeZone: 'UTC', ...(provisions.paper && { provisions }) }, draft)
+  const hasProvisions = Object.keys(provisions).length > 0
+  return aDraftWith({ rules, timeZone: 'UTC', ...(hasProvisions && { provisions }) }, draft)
 }
 
 /** Returns the exchanges of a contest, in the order of their numbers. */

@@ -6,14 +6,16 @@ import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { GENESIS_TIME, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import type { Dice } from '../../types.ts'
 import type { Contest, Plan } from '../types.ts'
-import { ADMINISTRATOR, CEREMONY_MS, COUNT_MS, SPARES } from './cast.ts'
+import { ADMINISTRATOR, CEREMONY_MS, FAILURE_MS, SPARES } from './cast.ts'
 
 /** An election without its voters. */
 export type Planned = Pick<Contest, 'draft' | 'provisions' | 'part'>
 
 /** Deadlines that pass in a few blocks. */
-const DEADLINES = { releaseMs: 20_000, countMs: COUNT_MS }
-/** How long after its original a copy opens. Its ceremony fits in if the original ends by its latest closing. */
+const DEADLINES = { releaseMs: 20_000, countMs: FAILURE_MS }
+/**
+ * How long after its original a copy opens. Its ceremony fits in if the original ends by its latest closing.
+ */
 const COPY_MS = CEREMONY_MS + 150_000
 const MOTIONS = 2
 

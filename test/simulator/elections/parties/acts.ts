@@ -87,7 +87,7 @@ export function aRequest(stage: Stage, kind: ChangeKind = stage.dice.pick(WANTED
   const { world, contest, dice } = stage
   const expiresAt = world.clock.now() + dice.pick([3000, 600_000, 600_000])
   const terms = { reason: 'The board has decided so', expiresAt }
-  const isWhole = world.plan.hasEndings && dice.chance(kind === 'withdraw' ? 0.7 : 0.4)
+  const isWhole = world.plan.hasEndings && dice.chance(0.45)
   const members = isWhole ? membersOn(world) : []
   if (members.length < 2) return { parts: [{ uuid: contest.draft.uuid, act: anAct(stage, kind) }], ...terms }
   // The same dice give each member the same act, with its own credentials.

@@ -34,9 +34,15 @@ async function live(stage: acts.Stage): Promise<void> {
   if (contest.provisions.opensByHand) await openByHand(stage)
   await world.until(() => phase() === 'open')
   for (const code of acts.validCodes(stage)) if (dice.chance(0.85)) vote(stage, code)
-  if (contest.original !== undefined && dice.chance(0.6)) carryStrikes(stage)
-  await act(stage, dice.between(3, 8))
   const isFlawed = world.contests.some(({ original }) => original === contest)
+  if (isFlawed) strikeFirst(stage, dice.between(1, 2))
+  // The ledger can only compare how many voters a copy and its original have struck off.
+  if (contest.original !== undefined && dice.chance(0.5))
+    strikeFirst(stage, world.record(contest.original.draft.uuid)!.paper?.struck ?? 0)
+  // In some copies nothing else happens, so that no half-signed request makes the count wait.
+  if (contest.original !== undefined && dice.chance(0.5)) return
+  if (world.plan.hasEndings && contest.part === 'electorate') request(stage, 'withdraw')
+  await act(stage, dice.between(3, 8))
   if (isFlawed && dice.chance(0.5)) cancel(stage)
   if (dice.chance(contest.part === 'motion' ? 0.8 : 0.4)) {
     request(stage, 'close')
@@ -76,12 +82,11 @@ function cancel(stage: acts.Stage): void {
   for (const name of REGISTRARS) sendSoon(stage, name, () => acts.aSignature(stage, name, asked))
 }
 
-/** Strikes off as many voters in a copy as its original had. The ledger cannot tell who they were. */
-function carryStrikes(stage: acts.Stage): void {
+/** All registrars strike off so many voters. */
+function strikeFirst(stage: acts.Stage, count: number): void {
   const { world, contest } = stage
-  const struck = world.record(contest.original!.draft.uuid)!.paper?.struck ?? 0
-  const voters = contest.people.slice(0, struck).map(({ credential }) => credential)
-  for (const name of struck === 0 ? [] : REGISTRARS)
+  const voters = contest.people.slice(0, count).map(({ credential }) => credential)
+  for (const name of count === 0 ? [] : REGISTRARS)
     sendSoon(stage, name, () => signedStrike(world, name, contest.draft.uuid, 'strike', voters))
 }
 

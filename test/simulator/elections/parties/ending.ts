@@ -54,7 +54,9 @@ export function startEnding(world: World, dice: Dice): Step | undefined {
       return record === undefined ? [] : [{ contest, record }]
     })
     const isOver = held.length === contests.length && held.every(({ record }) => ledger.hasEnded(record))
-    const totals = held.map(trueTotals).filter((parts) => isPossible(world, parts))
+    const totals = (isCareless && !isOver ? [] : held)
+      .map(trueTotals)
+      .filter((parts) => isPossible(world, parts))
     const results = isOver ? declarationOf(held, lots) : []
     if (isCareless && totals.length > 0 && results.length > 0)
       for (const name of inTurn.slice(0, 2)) await sign(name, results, true)

@@ -139,7 +139,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     ],
     convictedBy: ['ending'],
     profile: 'silent@5',
-    seeds: seedsFrom(232),
+    seeds: seedsFrom(2066),
   },
   {
     name: 'count-given-up-at-once',
@@ -169,7 +169,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     ],
     convictedBy: ['together'],
     profile: 'thief@5',
-    seeds: seedsFrom(44),
+    seeds: seedsFrom(14),
   },
   {
     name: 'copy-ignores-strikes',
@@ -177,7 +177,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: CLOSED, find: 'struckOf(original) - struckOf(record)', replace: '0' }],
     convictedBy: ['release'],
     profile: 'thief@5',
-    seeds: seedsFrom(29),
+    seeds: seedsFrom(162),
   },
   {
     name: 'totals-after-declaration',
@@ -199,6 +199,6 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: ACTS, find: 'if (lacksTotals(record)) return', replace: 'if (false) return' }],
     convictedBy: ['declaration'],
     profile: 'other-totals@5',
-    seeds: seedsFrom(2),
+    seeds: seedsFrom(4),
   },
 ]

@@ -18,6 +18,7 @@ import {
   madeChanges,
   membershipOf,
   type PlanChange,
+  pollIdIn,
   provisionsOf,
   requestId,
   statusOf,
@@ -36,6 +37,7 @@ import {
   planRequests,
   refused,
   registrarIndex,
+  requirePossible,
   requireWithdrawable,
   type Signer,
 } from './requests.ts'
@@ -163,7 +165,7 @@ export function requestsCalled(id: string, records: Records, now: number = Date.
     'unknown-request',
     isOver
       ? `request ${id} has been made or retracted; psephos election show says how the election stands`
-      : `no waiting request has the id ${id}; psephos change list shows the whole ids`,
+      : `no request has the id ${id}, or it was retracted or has expired; psephos change list shows the whole ids`,
   )
 }
 
@@ -194,6 +196,11 @@ export function planCosigning(records: Records, id: string, signer: Signer): Cha
         'which checks that its codes are still valid',
     )
   const own = signable(found, signer)
+  // Before protocol version 5, the first signer may have asked in only some electorates of a poll.
+  for (const record of change.kind === 'withdraw' ? records : []) {
+    const isOfPoll = pollIdIn(record.draft.uuid) !== undefined && !isVoid(record)
+    if (isOfPoll && !fulfilmentOf({ record, change })) requirePossible({ record, change }, Date.now())
+  }
   const leftOut = records
     .filter((record) => !isVoid(record) && !own.some((one) => one.record === record))
     .filter((record) => !madeChanges(record).some(({ request }) => isSameAct(request.change, change)))

@@ -11,6 +11,7 @@ import {
   isDraft,
   isVoid,
   lacksReturnKey,
+  presentDraft,
   printerOf,
   provisionsOf,
   returnKeyBody,
@@ -42,8 +43,8 @@ export interface ReturnKeyPlan extends Plan<readonly (KeyStanding['state'] | 'du
   readonly secrets: readonly { readonly read: CertifiedElection; readonly secret: bigint }[]
 }
 
-export function isPrinter({ draft }: ElectionRecord, registrar: Uint8Array): boolean {
-  return equalBytes(printerOf(draft), registrar)
+export function isPrinter(record: ElectionRecord, registrar: Uint8Array): boolean {
+  return equalBytes(printerOf(presentDraft(record)), registrar)
 }
 
 /** Whether an election cannot open until its printer sends the return key. */

@@ -12,7 +12,7 @@ import type { Session } from '../../office/offices.ts'
 import type { Approved } from '../../office/plan.ts'
 import { readStructured } from '../../office/reading/structured.ts'
 import { RELEASE_WITHIN } from '../limits.ts'
-import { accessOf, type DraftContent, paperAnswer, papersFile } from '../store/draft.ts'
+import { accessOf, type DraftContent, draftContent, paperAnswer, papersFile } from '../store/draft.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import type { Desk } from './desk.ts'
 import { lacksEligible, leastBallotsOf } from './draft.ts'
@@ -65,7 +65,8 @@ function withEnding(draft: DraftContent): DraftContent {
     releaseWithin: paper ? RELEASE_WITHIN : undefined,
     leastBallots: leastBallotsOf(draft),
   }
-  return { ...present(usual), ...draft }
+  // Ids depend on the order of the fields, which must be the same when the stored draft is read again.
+  return draftContent.parse({ ...present(usual), ...draft })
 }
 
 /** Publishes the plan of `draft`, and waits until it is final. */

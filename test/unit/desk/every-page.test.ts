@@ -1,4 +1,5 @@
 /** Opens all pages of the desk in each phase of an election whose zone differs from this machine's. */
+
 import { strict as assert } from 'node:assert'
 import { PAGES } from '../../../apps/desk/pages/index.ts'
 import { createFormat } from '../../../client/format/index.ts'
@@ -7,6 +8,7 @@ import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { LIST, withSpares } from '../../support/desk/spares.ts'
+import { agreeOn, declaring } from '../../support/ledger/endings.ts'
 import { aDecryption, closeElection, extend } from '../../support/ledger/ledger-builders.ts'
 
 const timeZone = 'Asia/Kathmandu'
@@ -16,7 +18,7 @@ const at = (ms: number): string => createFormat('en').timeInZone(ms, timeZone)
 async function checkAll(browser: Browser, election: string): Promise<ReadonlyMap<string, string>> {
   const titleOf = (text: string): string => /<h1>(.*?)<\/h1>/.exec(text)?.[1] ?? ''
   const pages = new Map<string, string>()
-  for (const { path } of PAGES.filter(({ path }) => !/^vote\b|^letters-file$/.test(path))) {
+  for (const { path } of PAGES.filter(({ path }) => !/^vote\b|^(?:letters|declaration)-file$/.test(path))) {
     const { text, page } = await browser.open(
       `${path}?election=${election}&what=codes&mailing=notice&act=cancel`,
     )
@@ -64,10 +66,13 @@ describe('every page of the desk', () => {
         for (const { name } of scene.record().draft.trustees)
           extend(chain, [aDecryption(chain, election, name)])
         pages = await checkAll(await scene.restart(), election)
-        shows('Next: See and announce the result', 'election')
+        shows('Next: Check the provisional result', 'election')
+        shows('is then final', 'declare')
         shows(at(closesAt), 'result')
         shows('cannot undo this step', 'destroy')
+        agreeOn(chain, election, declaring())
         const last = await scene.restart()
+        await last.send('declaration', { election })
         await last.send('result', { election })
         assert.match((await last.open(`election?election=${election}`)).text, /Next: Archive/)
         const report = await last.open(`kept?election=${election}&file=report&open=yes`)

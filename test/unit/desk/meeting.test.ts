@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import type { PageRequest } from '../../../apps/desk/pages/page.ts'
 import { electionSection } from '../../../apps/desk/pages/practice/overview.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import { requestId } from '../../../apps/office/changes/standing.ts'
+import { isChange, pendingIn, requestId } from '../../../apps/office/changes/standing.ts'
 import { openHandover, sealHandover } from '../../../apps/office/handover.ts'
 import { elections } from '../../../core/ledger/state/state.ts'
 import { until } from '../../e2e/processes.ts'
@@ -215,8 +215,8 @@ describe('a meeting at the desk', () => {
       await act(2, 'sign', 1)
       await act(1, 'open', 1)
       replaceCode()
-      const { draft, changes } = record(1)
-      const request = requestId(changes!.pending[0]!.request)
+      const { draft } = record(1)
+      const request = requestId(pendingIn(record(1)).filter(isChange)[0]!.request)
       const { page } = await browser.send('request', { election: draft.uuid, request, does: 'sign' })
       assert.equal(page, `meeting?election=${roster}`)
     }),

@@ -12,6 +12,7 @@ import {
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import {
   aDraft,
+  anAct,
   aPreparation,
   aRoll,
   aTrustee,
@@ -19,7 +20,6 @@ import {
   keyOf,
   recordOf,
   seededRandom,
-  signed,
 } from '../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, keyedElection } from '../../support/ledger/return-codes.ts'
 
@@ -79,14 +79,8 @@ describe('the desk of a polling station', () => {
       assert.match((await browser.open(`paper?election=${election}`)).text, /1 voter is ticked off/)
       assert.equal(recordOf(chain, election).paper, undefined, 'nobody is struck off yet')
       // Ben has voted on paper at another station.
-      const credentials = [publicCredential(credentialSecret(election, ben))]
-      const strike = {
-        kind: 'rollStrike',
-        uuid: election,
-        registrar: keyOf('registrar 1'),
-        credentials,
-      } as const
-      extend(chain, [signed(chain.networkId, strike, 'registrar 1')])
+      const voters = [publicCredential(credentialSecret(election, ben))]
+      extend(chain, [anAct(chain, election, 'registrar 1', { kind: 'strike', voters, step: 0 })])
       assert.match(await send(code('Room 3', ben)), /This code has already been accepted/)
       await scene.silence()
       assert.match(

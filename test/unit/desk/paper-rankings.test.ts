@@ -11,6 +11,7 @@ import { statedTotals } from '../../../apps/office/records/paper-standing.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
+import { soon } from '../../support/desk/ending.ts'
 import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS } from '../../support/desk/paper-ballots.ts'
 import { aDraftWith, COMPANION, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { aDraft, aPaperCount, extend, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -167,7 +168,7 @@ describe('paper totals of a weighted election with rules', () => {
   it('need the weight and the invalid ballots, which must add up @long', () =>
     atADesk(async ({ browser, chain }) => {
       const rules = { questions: COMPANION.rules.questions.slice(0, 1) }
-      const draft = aDraftWith({ rules }, { questions: RULED_QUESTIONS.slice(0, 1) })
+      const draft = aDraftWith({ rules }, { ...soon(chain), questions: RULED_QUESTIONS.slice(0, 1) })
       aPaperElection(chain, { draft, weights: [2n, 2n, 2n, 2n, 2n, 2n] })
       const typed = { ballots: '5', weight: '10', 'votes-1-1': '0', 'votes-1-2': '4', 'votes-1-3': '0' }
       assert.match(await send(browser, { ...typed, 'invalid-1': '0' }), /do not add up/)

@@ -9,6 +9,7 @@ import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import {
   aDraft,
+  anAct,
   aPreparation,
   aRoll,
   aStrike,
@@ -82,9 +83,12 @@ function aVoterOnPaper(
   credentials: readonly string[],
   voter: number,
   registrar: string,
-): ReturnType<typeof signed> {
-  const body = { kind: 'rollStrike', uuid: election, registrar: keyOf(registrar) } as const
-  return signed(chain.networkId, { ...body, credentials: [fromHex(credentials[voter]!)!] }, registrar)
+): ReturnType<typeof anAct> {
+  return anAct(chain, election, registrar, {
+    kind: 'strike',
+    voters: [fromHex(credentials[voter]!)!],
+    step: 0,
+  })
 }
 
 /** The button of a person in a list that was found. The text tells people of one name apart. */

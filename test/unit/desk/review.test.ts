@@ -39,6 +39,9 @@ function review({ folder, browser }: DeskScene, uuid: string, more: object = {})
     ...times,
     spares: 5,
     withdrawals: true,
+    paper: true,
+    releaseWithin: '3d',
+    leastBallots: 3,
     ...more,
   }
   mkdirSync(join(folder, 'elections', uuid), { recursive: true })

@@ -1,6 +1,7 @@
 /**
  * What there is to do for an election, on the way from the draft to the result, with records of the ledger.
  */
+
 import { strict as assert } from 'node:assert'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import type { PaperStatus } from '../../../apps/desk/model/paper/status.ts'
@@ -18,6 +19,7 @@ import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { electionCeremony } from '../../../core/ledger/index.ts'
 import { published } from '../../support/ledger/changes.ts'
+import { agreeOn, declaring, RELEASE } from '../../support/ledger/endings.ts'
 import {
   aChain,
   aDecryption,
@@ -91,6 +93,8 @@ describe('the tasks of an election', () => {
       'letters: blocked no-codes',
       'mail: blocked no-codes',
       'voting: blocked not-ready',
+      'declare: blocked no-result',
+      'declaration: blocked not-declared',
       'result: blocked not-closed',
       'put-away: blocked not-closed',
     ])
@@ -114,6 +118,14 @@ describe('the tasks of an election', () => {
     assert.equal(lineOf(aSituation(chain, made), 'letters'), 'letters: passed')
     assert.equal(lineOf(aSituation(chain, made), 'result'), 'result: awaited 2 validator 1 validator 2')
     for (const name of ['validator 1', 'validator 2']) extend(chain, [aDecryption(chain, DRAFT.uuid, name)])
+    assert.deepEqual(linesOf(aSituation(chain, made)).slice(-5), [
+      'provisional: todo',
+      'declare: todo',
+      'declaration: blocked not-declared',
+      'result: blocked not-declared',
+      'put-away: blocked not-declared',
+    ])
+    agreeOn(chain, DRAFT.uuid, declaring())
     assert.equal(lineOf(aSituation(chain, made), 'result'), 'result: todo')
     assert.equal(lineOf(aSituation(chain, { ...made, isRecounted: true }), 'result'), 'result: done')
     assert.equal(lineOf(aSituation(chain, made), 'put-away'), 'put-away: todo')
@@ -133,7 +145,7 @@ describe('the tasks of an election', () => {
       extend(chain, [aPaperCount(chain, DRAFT.uuid, name, { ballots: 1, counts: [[1n, 0n]] }, 1)])
       return dueTasks(aSituation(chain, { voters: 3 })).map(({ id }) => id)
     })
-    assert.deepEqual(due, [['totals'], ['result']])
+    assert.deepEqual(due, [['totals'], ['provisional', 'declare']])
   })
 
   it('ask for no other signatures if one registrar is enough', () => {
@@ -267,6 +279,9 @@ describe('the tasks of an election', () => {
     assert.equal(standing({ step: 'awaits-me' }), 'todo')
     assert.equal(standing({ step: 'awaits-others' }), 'awaited')
     closeElection(chain, DRAFT.uuid)
+    assert.equal(standing({ step: 'awaits-me' }), 'todo')
+    agreeOn(chain, DRAFT.uuid, RELEASE)
+    extend(chain, [])
     assert.equal(standing(), 'none')
     assert.equal(standing({ waiting: 1 }), 'todo')
     assert.equal(standing({ waiting: 1, isChecked: true }), 'done')

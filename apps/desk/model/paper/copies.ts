@@ -1,4 +1,5 @@
 /** A corrected copy begins without strikes. The clerk decides whether those of its original still hold. */
+import { reconciliationOf } from '../../../../client/index.ts'
 import {
   applies,
   companionOf,
@@ -25,10 +26,8 @@ export interface Uncopied {
 
 /** Counts the voters whose strike has at least one signature. */
 export function namedIn(record: ElectionRecord): number {
-  const { paper, tickets } = record
-  // From protocol version 5 on, the counters leave out the strikes that can still lapse.
-  const waiting = applies('requests', record) ? undecidedStrikes(record) : 0
-  return (paper?.named ?? 0) + (tickets?.named ?? 0) + waiting
+  if (!applies('requests', record)) return (record.paper?.named ?? 0) + (record.tickets?.named ?? 0)
+  return reconciliationOf(record, 0).struckOff + undecidedStrikes(record)
 }
 
 /** Returns the uuids of the corrected copies that take strikes, or have closed. */

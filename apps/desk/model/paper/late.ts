@@ -1,6 +1,7 @@
 /** Finds the people who voted on paper but were not struck off in time. They might have voted twice. */
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { applies } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../../office/reporter.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../../office/voters/double-votes.ts'
 import { credentialIn } from '../../../office/voters/voter-register.ts'
@@ -14,9 +15,11 @@ import { waitingIn } from './ticks.ts'
 
 /** Returns the voters who are ticked off here, and whose strike this desk cannot be sure of. */
 export function doubtfulIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
-  return waitingIn({
-    waiting: [...file.waiting, ...(mayLackStrikes(recordsOf(election), file.sent.length) ? file.sent : [])],
-  })
+  const records = recordsOf(election)
+  // From protocol version 5 on, a strike can lapse, and the strikes of other registrars hide that in the counters.
+  const isSure =
+    !records.some((one) => applies('requests', one)) && !mayLackStrikes(records, file.sent.length)
+  return waitingIn({ waiting: [...file.waiting, ...(isSure ? [] : file.sent)] })
 }
 
 /** Returns the doubtful voters who are not struck off. Other registrars may have struck them off. */

@@ -126,7 +126,9 @@ export function countersOf(records: readonly ElectionRecord[]): string {
 export function mayLackStrikes(records: readonly ElectionRecord[], sent: number): boolean {
   const live = records.filter((one) => !isVoid(one))
   return (
-    live.some((record) => undecidedStrikes(record) + (record.ending?.unfinishedStrikes ?? 0) > 0) ||
+    live.some((record) => undecidedStrikes(record) > 0) ||
+    // The page of the release looks for lapsed strikes. Without it, only the list of struck-off voters tells.
+    live.some(({ ending }) => ending !== undefined && ending.release === undefined) ||
     lapsedAmong(records, sent) > 0 ||
     new Set(live.map(closingOf)).size > 1 ||
     (records.length > 1 && live.some((record) => companionOf(record).corrects !== undefined))

@@ -16,6 +16,7 @@ import {
   type AccompaniedDraft,
   applies,
   companionOf,
+  draftedAt,
   type ElectionRecord,
   memberUuid,
   NEWEST_VERSION,
@@ -154,7 +155,7 @@ export function unusualTerms(roster: ElectionRecord, { record, number }: Motion)
   const { name, questions, description, closesAt } = record.draft
   const { provisions, translations, corrects, rules, appearance } = companionOf(record)
   // An earliest closing after the wording could keep the registrars from closing the motion.
-  const wordedAt = Math.min(provisions?.closing?.earliest ?? 0, record.safeguards?.draftedAt ?? 0)
+  const wordedAt = Math.min(provisions?.closing?.earliest ?? 0, draftedAt(record))
   return [
     questions.length !== 1 && 'several questions',
     questions.some(isNumbers) && 'rankings or grades',

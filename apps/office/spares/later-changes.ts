@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path'
 import { type Client, readSeries } from '../../../client/index.ts'
 import {
   currentCredential,
+  draftedAt,
   type ElectionRecord,
   issueOf,
   type MadeChange,
@@ -65,7 +66,7 @@ async function laterRevocations(
   const ended = former.elections[0]!.record
   const place = await paperOf(ended, client.election)
   if (place === undefined) return []
-  const since = ended.course?.cancelledAt ?? ended.safeguards?.draftedAt ?? 0
+  const since = ended.course?.cancelledAt ?? draftedAt(ended)
   const { members } = await readSeries(client.election, place.id)
   const others = members.filter(({ number }) => number !== place.number)
   const revocations: Revocation[] = []

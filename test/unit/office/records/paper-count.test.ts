@@ -286,7 +286,9 @@ describe('paper totals that only one registrar has stated', () => {
         const registrars = names.map((name) => keyOf(name))
         const questions = [{ question: 'Build it?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }]
         const mandatoryTrustees = [aTrustee('trustee 1')]
-        anOpenElection(chain, { draft: { registrars, mandatoryTrustees, questions }, voters: 4 })
+        // By the desk's clock, the request for the totals must not have expired.
+        const times = { opensAt: Date.now() - 60_000, closesAt: Date.now() - 50_000 }
+        anOpenElection(chain, { draft: { registrars, mandatoryTrustees, questions, ...times }, voters: 4 })
         for (const voter of struck)
           for (const name of names) extend(chain, [aStrike(chain, election, name, [voter])])
         closeElection(chain, election)

@@ -104,7 +104,7 @@ const printed = remembering(
     const digits = codes.digitsOf(RETURN_SECRET, sheet)
     return codes.linesOf(sheet.questions).map((line, i) => ({ ...line, digits: digits[i]! }))
   },
-  ({ uuid, name, credential }) => [uuid, name, toHex(credential)].join(),
+  ({ networkId, uuid, name, credential }) => [toHex(networkId), uuid, name, toHex(credential)].join(),
 )
 
 /** Opens the envelopes of the wanted answers, whatever the ballot encrypts. */

@@ -2,6 +2,7 @@
   - heading "Short vote" [level=1]
   - paragraph: This vote has ended.
   - paragraph: It ended on TIME, and no more ballots can be cast.
+  - paragraph: Provisional result
   - link "See the result":
     - /url: results.html#ELECTION
   - paragraph:

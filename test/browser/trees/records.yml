@@ -22,6 +22,7 @@
     - listitem: "Enough trustees had decrypted: the result was known."
     - listitem: registrar-1 (registrar) stated the count of 2 paper ballots.
     - listitem: registrar-2 (registrar) stated the count of 2 paper ballots.
+    - listitem: registrar-1 and registrar-2 agreed on the count of 2 paper ballots.
   - group: Signatures, for experts
   - paragraph:
     - link "Back to the election":

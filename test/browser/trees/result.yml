@@ -27,6 +27,7 @@
         - cell "0"
         - cell "0.0%"
   - paragraph: Each share is a percentage of the valid ballots (3).
+  - paragraph: "This result is provisional: the registrars have not declared it yet."
   - paragraph:
     - link "Recount here":
       - /url: "#ELECTION/recount"
@@ -60,6 +61,9 @@
   - definition: TIME
   - term: Voting ends
   - definition: TIME
+  - heading "Decisions of the registrars" [level=2]
+  - list:
+    - listitem: "TIME Count of the paper ballots. Signed by registrar-1 and registrar-2."
   - heading "Who holds the key" [level=2]
   - paragraph: Ballots are encrypted. The rules allow the trustees to decrypt only the sum of all ballots.
   - paragraph:

@@ -28,10 +28,7 @@ export async function runVerifyDeclaration(
 ): Promise<void> {
   const trust = await trustOf(options)
   const text = new TextDecoder().decode(await readInput(file, DECLARATION_BYTES_MAX))
-  const { id, results, difference } = await verifyDeclaration(
-    text,
-    trust,
-  )
+  const { id, results, difference } = await verifyDeclaration(text, trust)
   const records = results.flatMap(({ parts }) => parts.map(({ record }) => record)).filter(hasResult)
   const archives = options.archive === undefined ? [] : await checkArchives(options.archive, records)
   const views = results.map((result) => {

@@ -8,7 +8,6 @@ import {
   lacksTotals,
   provisionsOf,
   undecidedStrikes,
-  unfinishedStrikes,
   votersOnPaper,
 } from '../../core/ledger/index.ts'
 
@@ -43,10 +42,8 @@ export interface Reconciliation {
   readonly releasedAt?: number
 }
 
-/**
- * Returns the reconciliation of an election in any status. Strikes that have lapsed by `now` are left out.
- */
-export function reconciliationOf(record: ElectionRecord, now: number): Reconciliation {
+/** Returns the reconciliation of an election in any status. */
+export function reconciliationOf(record: ElectionRecord): Reconciliation {
   const { ending, tickets } = record
   const { awaits, release, unfinishedStrikes: cutOffStrikes = 0 } = ending ?? {}
   const { leastBallots } = provisionsOf(record)
@@ -60,8 +57,7 @@ export function reconciliationOf(record: ElectionRecord, now: number): Reconcili
     ...(leastBallots !== undefined && { leastBallots }),
     struckOff: votersOnPaper(record) + waitingTickets,
     waitingTickets,
-    halfSigned:
-      ending === undefined ? undecidedStrikes(record) : unfinishedStrikes(record, () => undefined, now),
+    halfSigned: undecidedStrikes(record),
     cutOffStrikes,
     ...(totals && { paperBallots: totals.ballots }),
     lacksPaperTotals: lacksTotals(record),

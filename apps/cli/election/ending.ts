@@ -54,7 +54,7 @@ export async function release(
 
 export function reconciliationLines(record: ElectionRecord): readonly string[] {
   const { heading, rows, doubts, lines } = reconciliationView(
-    reconciliationOf(record, Date.now()),
+    reconciliationOf(record),
     ENGLISH_CHANGES,
   )
   const figures = pairs(rows.map(({ label, value }) => [label, value] as const))
@@ -62,7 +62,7 @@ export function reconciliationLines(record: ElectionRecord): readonly string[] {
 }
 
 function reconciliationJson(record: ElectionRecord): object {
-  const { deadline, releasedAt, ...figures } = reconciliationOf(record, Date.now())
+  const { deadline, releasedAt, ...figures } = reconciliationOf(record)
   const times = { deadline: deadline && isoTime(deadline), releasedAt: releasedAt && isoTime(releasedAt) }
   return { election: record.draft.uuid, ...figures, ...present(times) }
 }

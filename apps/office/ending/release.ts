@@ -25,13 +25,14 @@ export interface ReleaseOptions {
   readonly now?: number
 }
 
-/** Reads the elections that these ones correct. */
-export function readOriginals(
+/** Reads the elections that these ones correct, followed by the originals of those. */
+export async function readOriginals(
   client: Pick<Client, 'election'>,
   records: readonly ElectionRecord[],
 ): Promise<readonly ElectionRecord[]> {
   const uuids = records.flatMap((record) => companionOf(record).corrects ?? [])
-  return Promise.all(uuids.map(async (uuid) => (await client.election(uuid)).record))
+  const originals = await Promise.all(uuids.map(async (uuid) => (await client.election(uuid)).record))
+  return originals.length === 0 ? [] : [...originals, ...(await readOriginals(client, originals))]
 }
 
 /**
@@ -69,7 +70,7 @@ export function releaseProblems(
   return records.flatMap((record) => {
     const { uuid } = record.draft
     const name = oneLine(record.draft.name)
-    const count = unfinishedStrikes(record, find, now)
+    const count = unfinishedStrikes(record, find)
     const isCutOff = waitingActs([record], now).some(
       ({ request }) => !['release', 'totals', 'succeed'].includes(request.change.kind),
     )

@@ -297,7 +297,7 @@ export function whyNoResult(read: CertifiedElection): string {
 /** Says why the count of a closed election waits, until when, and how registrars can end the wait. */
 function waitText(record: ElectionRecord): string {
   const { awaits, release } = record.ending ?? {}
-  const lines = awaitedLines(reconciliationOf(record, 0), ENGLISH_CHANGES)
+  const lines = awaitedLines(reconciliationOf(record), ENGLISH_CHANGES)
   const command = `psephos election release ${record.draft.uuid}`
   if (release !== undefined && awaits !== 'voting' && awaits !== 'others') return 'Its count is released.'
   const canRelease = release === undefined && awaits !== 'ballots' && awaits !== 'others'

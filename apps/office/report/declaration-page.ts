@@ -140,7 +140,7 @@ function reconciliationHtml({ parts }: DeclaredResult, words: Words): Html {
 
 /** Half-signed strikes lapse, so only those that the count cut off are stated. */
 function atDeclaration(record: ElectionRecord): Reconciliation {
-  const { leastBallots: _, ...figures } = reconciliationOf(record, 0)
+  const { leastBallots: _, ...figures } = reconciliationOf(record)
   return { ...figures, halfSigned: figures.cutOffStrikes }
 }
 

@@ -171,7 +171,6 @@ function returnKey(record: ElectionRecord): SignatureRequest | undefined {
 function strikes(record: ElectionRecord, now: number): SignatureRequest | undefined {
   if (!takesStrikes(record) || undecidedStrikes(record) === 0) return undefined
   const lapse = record.requests?.strikes.find((one) => now < one.lapsesAt)?.lapsesAt
-  if (applies('requests', record) && lapse === undefined) return undefined
   const signatures = signaturesOf(
     record,
     [],

@@ -1,11 +1,12 @@
 /** Finds the voters of a corrected copy who were struck off in its original. Their credentials differ. */
 import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
-import { type ElectionRecord, firstCredential } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, firstCredential, isCopy } from '../../../core/ledger/index.ts'
+import { readOriginals } from '../ending/release.ts'
 import { OfficeError } from '../error.ts'
 import { labelOf } from '../voters/compare.ts'
 import type { PaperVoter } from '../voters/paper-voters.ts'
-import { loadVoterRegister } from '../voters/voter-register.ts'
+import { loadVoterRegister, type VoterRegister } from '../voters/voter-register.ts'
 import { singleRegister } from './added.ts'
 import { type OldFiles, ownRegister } from './copy.ts'
 
@@ -17,13 +18,26 @@ export interface CarriedStrikes {
   readonly absent: readonly string[]
 }
 
+/** Loads the register of any original of a copy, because an earlier copy may have ended without the strikes. */
+async function originalRegister(client: Client, copy: ElectionRecord, files: OldFiles): Promise<VoterRegister> {
+  const earlierCopies = (await readOriginals(client, [copy])).filter(isCopy)
+  for (const earlier of earlierCopies) {
+    const register = await ownRegister(client, earlier, files).catch((error: unknown) => {
+      if (error instanceof OfficeError && error.code === 'register-unfit') return undefined
+      throw error
+    })
+    if (register !== undefined) return register
+  }
+  return ownRegister(client, copy, files)
+}
+
 /** Matches the people by the registers of both elections. `register` is that of the copy. */
 export async function paperVotersOf(
   client: Client,
   copy: ElectionRecord,
   files: OldFiles & { readonly register: string },
 ): Promise<CarriedStrikes> {
-  const { record, owners } = (await ownRegister(client, copy, files)).elections[0]!
+  const { record, owners } = (await originalRegister(client, copy, files)).elections[0]!
   const { uuid } = record.draft
   const present = await loadVoterRegister(singleRegister(copy, files.register))
   const [voters, absent]: [PaperVoter[], string[]] = [[], []]

@@ -37,6 +37,17 @@ export function faultOfCopy(copy: WithCompanion, find: Find): string | undefined
     : 'the copy of an electorate must have the questions and rules of its poll; to change them, copy the whole poll'
 }
 
+/**
+ * Refuses the copy of a copy that never had a roll, from protocol version 5 on. That one never took its
+ * original's place, so a poll or series would not find the new copy.
+ */
+export function faultOfChain(copy: WithCompanion, find: Find): string | undefined {
+  const { corrects } = companionOf(copy)
+  const original = corrects === undefined ? undefined : find(corrects)?.record
+  const earlier = original === undefined || original.roll !== undefined ? undefined : companionOf(original).corrects
+  return earlier && `election ${corrects} is a copy that never had a roll; correct election ${earlier} instead`
+}
+
 function askedText(election: WithCompanion): string {
   const { questions } = election.draft
   const { rules } = companionOf(election)

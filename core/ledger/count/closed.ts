@@ -12,9 +12,8 @@
 import { exchangeIn } from '../../election/internal.ts'
 import { MAX_COPY_WAIT_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { companionOf } from '../record/companion.ts'
 import { closingOf, provisionsOf, releaseMsOf, supportersOf } from '../record/course.ts'
-import { countedWith, type FindRecord, isCopy } from '../record/group.ts'
+import { countedWith, type FindRecord, isCopy, originalsOf } from '../record/group.ts'
 import { tooFewBallots } from '../record/needs.ts'
 import { isMotion } from '../record/series.ts'
 import { isBeforeCount } from '../record/status.ts'
@@ -22,7 +21,7 @@ import { waitingRequestsOf } from '../requests/waiting.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { waiting } from '../state/life.ts'
 import { withEnding } from '../state/update.ts'
-import { votersOnPaper } from '../tickets/tickets.ts'
+import { undecidedStrikes, votersOnPaper } from '../tickets/tickets.ts'
 import type { Awaited, ElectionRecord, Standstill } from '../types.ts'
 
 /** A block's time, and the time that the network has lost since the previous block. */
@@ -111,7 +110,7 @@ function reasonToWait(
   if (tooFewBallots(record) !== undefined) return 'ballots'
   if (isReleased(record)) return undefined
   if (provisionsOf(record).release) return 'release'
-  if (unfinishedStrikes(record, find, time) > 0) return 'strikes'
+  if (unfinishedStrikes(record, find) > 0) return 'strikes'
   const asked = waitingRequestsOf(record, time).filter(({ act }) => act.kind !== 'release')
   if (asked.some((one) => supportersOf(one).length > 0)) return 'request'
   if (time < Math.max(calmAt, record.course?.reopenUntil ?? 0)) return 'standstill'
@@ -125,15 +124,12 @@ function isReleased(record: ElectionRecord): boolean {
 }
 
 /**
- * Counts the strikes that lack signatures, and those that a copy lacks of its original. The ledger cannot carry
- * them over itself, because a voter has an unrelated credential in each election.
+ * Counts the strikes that lack signatures, even if these have lapsed, and those that a copy lacks of any of its
+ * originals. The ledger cannot carry them over, because a voter has an unrelated credential in each election.
  */
-export function unfinishedStrikes(record: ElectionRecord, find: FindRecord, time: number): number {
-  const waits = (record.requests?.strikes ?? []).filter(({ lapsesAt }) => time < lapsesAt)
-  const halfSigned = waits.reduce((sum, { voters }) => sum + voters, 0)
-  const { corrects } = companionOf(record)
-  const original = corrects === undefined || provisionsOf(record).paper === false ? undefined : find(corrects)
-  return Math.max(halfSigned, original === undefined ? 0 : struckOf(original) - struckOf(record))
+export function unfinishedStrikes(record: ElectionRecord, find: FindRecord): number {
+  const originals = provisionsOf(record).paper === false ? [] : originalsOf(record, find)
+  return Math.max(undecidedStrikes(record), ...originals.map((original) => struckOf(original) - struckOf(record)))
 }
 
 function struckOf(record: ElectionRecord): number {
@@ -150,7 +146,7 @@ export function withWait(election: ElectionState, { deadline, calmAt, awaits }: 
 }
 
 /** Notes the strikes that a deadline has cut off, because their voters may count twice. */
-export function withCutOffStrikes(election: ElectionState, find: FindRecord, time: number): ElectionState {
-  const missing = isReleased(election.record) ? 0 : unfinishedStrikes(election.record, find, time)
+export function withCutOffStrikes(election: ElectionState, find: FindRecord): ElectionState {
+  const missing = isReleased(election.record) ? 0 : unfinishedStrikes(election.record, find)
   return missing === 0 ? election : withEnding(election, { unfinishedStrikes: missing })
 }

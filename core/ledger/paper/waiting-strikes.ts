@@ -3,13 +3,17 @@
  * request of its own, because the registrars' lists differ. The signatures are kept with the voter's credential
  * (paper.ts) or ticket (tickets.ts). The record only counts the waiting strikes, so it stays small.
  *
- * A waiting strike lapses four days after its first signature. Its entry then stays, but means nothing.
+ * A waiting strike lapses four days after its first signature, and its signatures are then void. But its voter
+ * may have voted on paper, so the record counts it until it is made or retracted.
  */
 import { MAX_REQUEST_MS, STRIKE_LAPSE_STEP_MS } from '../limits.ts'
 import { everSeatOf, successionsOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { withRequests } from '../state/update.ts'
-import type { ElectionRecord, WaitingStrike } from '../types.ts'
+import type { ElectionRecord, Requests, WaitingStrike } from '../types.ts'
+
+/** The group in which a record counts all strikes that have lapsed. */
+const LAPSED = 0
 
 /** A registrar's signature under a list of voters, or its retraction. */
 export interface Striker {
@@ -38,9 +42,9 @@ export function hasSeat(seats: number, seat: number): boolean {
   return (seats & (1 << seat)) !== 0
 }
 
-/** Returns the seats whose signatures under a waiting strike still hold. */
+/** Returns the seats whose signatures under a waiting strike still hold, or can be retracted. */
 function validSeats(record: ElectionRecord, waiting: WaitingStrike | undefined, by: Striker): number {
-  if (waiting === undefined || by.time >= waiting.lapsesAt) return 0
+  if (waiting === undefined || (by.time >= waiting.lapsesAt && !by.isRetraction)) return 0
   const later = successionsOf(record).slice(waiting.successions)
   const passed = later
     .filter(({ office }) => office === 'registrar')
@@ -72,11 +76,23 @@ export function withStrikeCounted(
 ): ElectionState {
   if (before?.lapsesAt === after?.lapsesAt) return election
   return withRequests(election, ({ strikes }) => {
-    const counts = new Map(strikes.map(({ lapsesAt, voters }) => [lapsesAt, voters]))
-    // A strike that has lapsed is no longer counted, so its group is missing.
-    if (before !== undefined) counts.set(before.lapsesAt, (counts.get(before.lapsesAt) ?? 0) - 1)
-    if (after !== undefined) counts.set(after.lapsesAt, (counts.get(after.lapsesAt) ?? 0) + 1)
-    const left = [...counts].filter(([, voters]) => voters > 0).sort(([one], [other]) => one - other)
-    return { strikes: left.map(([lapsesAt, voters]) => ({ lapsesAt, voters })) }
+    const groupOf = ({ lapsesAt }: WaitingStrike): number =>
+      strikes.some((one) => one.lapsesAt === lapsesAt) ? lapsesAt : LAPSED
+    const less = before === undefined ? [] : [{ lapsesAt: groupOf(before), voters: -1 }]
+    const more = after === undefined ? [] : [{ lapsesAt: after.lapsesAt, voters: 1 }]
+    return { strikes: grouped([...strikes, ...less, ...more]) }
   })
+}
+
+/** Moves the strikes that have lapsed by `time` into their group. Returns the same list if there are none. */
+export function strikesAt(strikes: Requests['strikes'], time: number): Requests['strikes'] {
+  if (strikes.every(({ lapsesAt }) => lapsesAt === LAPSED || time < lapsesAt)) return strikes
+  return grouped(strikes.map((one) => (time < one.lapsesAt ? one : { ...one, lapsesAt: LAPSED })))
+}
+
+function grouped(strikes: Requests['strikes']): Requests['strikes'] {
+  const counts = new Map<number, number>()
+  for (const { lapsesAt, voters } of strikes) counts.set(lapsesAt, (counts.get(lapsesAt) ?? 0) + voters)
+  const left = [...counts].filter(([, voters]) => voters > 0).sort(([one], [other]) => one - other)
+  return left.map(([lapsesAt, voters]) => ({ lapsesAt, voters }))
 }

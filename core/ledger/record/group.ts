@@ -15,14 +15,20 @@ export function isCopy(election: WithCompanion): boolean {
   return companionOf(election).corrects !== undefined
 }
 
+/** Returns the election that a copy corrects, then the election that this one corrects, and so on. */
+export function originalsOf(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
+  const originals: ElectionRecord[] = []
+  for (;;) {
+    const { corrects } = companionOf(originals.at(-1) ?? record)
+    const earlier = corrects === undefined ? undefined : find(corrects)
+    if (earlier === undefined) return originals
+    originals.push(earlier)
+  }
+}
+
 /** Returns the first election in a chain of corrected copies. */
 export function originOf(record: ElectionRecord, find: FindRecord): ElectionRecord {
-  for (let origin = record; ; ) {
-    const { corrects } = companionOf(origin)
-    const earlier = corrects === undefined ? undefined : find(corrects)
-    if (earlier === undefined) return origin
-    origin = earlier
-  }
+  return originalsOf(record, find).at(-1) ?? record
 }
 
 /** Returns the last election in a chain of corrected copies with accepted rolls. */

@@ -26,6 +26,8 @@ import { struckBallots } from '../paper/paper.ts'
 import { withAgreedTotals } from '../paper/paper-totals.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { supportersOf } from '../record/course.ts'
+import { countedWith } from '../record/group.ts'
+import { statusOf } from '../record/status.ts'
 import { everSeatOf, seatOf, successionsOf } from '../record/registrars.ts'
 import { isStrike, isWholeAct, requestId } from '../record/requests-ssz.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
@@ -54,7 +56,8 @@ import {
   missingSignatures,
   waitingRequest,
   withoutExpired,
-  withoutSeats,
+  retractedBy,
+  withVoidSeats,
   withWaiting,
 } from './waiting.ts'
 
@@ -100,7 +103,7 @@ interface Part<A extends Act = Act> {
 function partsOf({ request, registrar }: Signature, at: Checking): readonly Part[] {
   return request.parts.map(({ uuid, act }) => {
     const found = withoutExpired(upgraded(at.find(uuid)!, at), at.time)
-    const election = withoutSeats(found, vacantSeats(at.state, found.record))
+    const election = withVoidSeats(found, vacantSeats(at.state, found.record))
     return { election, act, seat: seatOf(election.record, registrar) }
   })
 }
@@ -180,6 +183,8 @@ function checkRollRetraction(
 
 /** Accepts a retraction only for the whole request, because its id covers all parts. */
 function checkRetraction(parts: readonly Part[], id: Uint8Array): Checked {
+  if (parts.some(({ election }) => statusOf(election.record) === 'declared'))
+    return refuse('change-invalid', 'the result is declared, and can never change')
   const isSupporter = parts.some(({ election, seat }) => {
     const waiting = waitingRequest(election.record, id)
     return waiting !== undefined && supportersOf(waiting).includes(seat)
@@ -238,7 +243,16 @@ function applyRequest(state: State, signature: Signature, block: Applying, { has
   if (isStrike(act)) block.touch(applyStrikes(election, act, signature, hash, block))
   else if (act.kind === 'roll') block.touch(withAct(withoutSignature(election, signature.registrar), seat))
   else for (const one of withSignature(parts as readonly Part<WholeAct>[], signature, block)) block.touch(one)
+  if (act.kind === 'cancel' && !signature.isRetraction) dropReleasesBeside(election.record, block)
   return state
+}
+
+/** Once a member is cancelled, the others must be released anew, because it may get a copy that votes later. */
+function dropReleasesBeside({ draft }: ElectionRecord, { find, touch }: Applying): void {
+  const { record } = find(draft.uuid)!
+  if (statusOf(record) !== 'cancelled') return
+  for (const other of countedWith(record, recordsIn(find)))
+    if (statusOf(other) === 'closed') touch(withEnding(find(other.draft.uuid)!, { release: undefined }))
 }
 
 /** Counts a signature or retraction of this seat, so that a list of an election's acts can be checked. */
@@ -298,12 +312,6 @@ function entryAfter(
   const before = waitingRequest(election.record, id) ?? fresh
   if (isRetraction) return retractedBy(before, seat)
   return seat < 0 ? before : { ...before, signers: [...before.signers, seat] }
-}
-
-function retractedBy(waiting: WaitingRequest, seat: number): WaitingRequest {
-  return supportersOf(waiting).includes(seat)
-    ? { ...waiting, retracted: [...waiting.retracted, seat] }
-    : waiting
 }
 
 function withEffect(election: ElectionState, made: WaitingRequest, block: Applying): ElectionState {

@@ -15,7 +15,7 @@ import { decidedOffices, hasLeft, replacementOf } from '../state/offices.ts'
 import { removeChunks, withRequests } from '../state/update.ts'
 import type { Applying } from '../transactions/kind.ts'
 import type { Agreed, ElectionRecord, Party, SuccessionAct } from '../types.ts'
-import { withoutSeats } from './waiting.ts'
+import { withoutSeat } from './waiting.ts'
 
 function successorIn(network: Amended, { office, leaving, joining }: SuccessionAct): Party | undefined {
   // Registrars cannot choose a trustee, because trustees keep the ballots secret from them, too.
@@ -58,7 +58,7 @@ export function withSuccessor(
 
 /** Drops all that a registrar has begun, so that none of it counts for the successor. */
 function withoutRegistrar(before: ElectionState, registrar: Uint8Array, log: Applying['log']): ElectionState {
-  const election = withoutSeats(withoutSignature(before, registrar), [seatOf(before.record, registrar)])
+  const election = withoutSeat(withoutSignature(before, registrar), seatOf(before.record, registrar))
   const own = election.rolls.find((roll) => equalBytes(roll.registrar, registrar))
   if (own !== undefined) removeChunks(election, own, log)
   return { ...election, rolls: election.rolls.filter((roll) => roll !== own) }

@@ -1,5 +1,6 @@
 /** Reads and updates the requests that wait in an election's record. */
 import { equalBytes } from '../../base/index.ts'
+import { strikesAt } from '../paper/waiting-strikes.ts'
 import { supportersOf } from '../record/course.ts'
 import { seatOf } from '../record/registrars.ts'
 import { isSameAct, requestId } from '../record/requests-ssz.ts'
@@ -104,16 +105,23 @@ function rankOf(records: readonly ElectionRecord[], id: Uint8Array, registrar: U
   return signatures.some(({ isOwn }) => isOwn) ? 1 : 2 * signatures.length
 }
 
-/** Takes these seats' signatures out of all waiting requests, because their keys have left. */
-export function withoutSeats(election: ElectionState, seats: readonly number[]): ElectionState {
-  const isKept = (seat: number): boolean => !seats.includes(seat)
-  // The requests stay even without signatures, because other registrars may be about to sign them.
+export function retractedBy(waiting: WaitingRequest, seat: number): WaitingRequest {
+  return supportersOf(waiting).includes(seat) ? { ...waiting, retracted: [...waiting.retracted, seat] } : waiting
+}
+
+/**
+ * Voids the signatures of seats whose keys are removed. The requests stay even without signatures, because
+ * other registrars may be about to sign them.
+ */
+export function withVoidSeats(election: ElectionState, seats: readonly number[]): ElectionState {
+  return withRequests(election, ({ waiting }) => ({ waiting: waiting.map((one) => seats.reduce(retractedBy, one)) }))
+}
+
+/** Takes a seat out of all waiting requests, so that its successor can sign them. */
+export function withoutSeat(election: ElectionState, seat: number): ElectionState {
+  const without = (seats: readonly number[]): readonly number[] => seats.filter((one) => one !== seat)
   return withRequests(election, ({ waiting }) => ({
-    waiting: waiting.map((one) =>
-      one.signers.every(isKept)
-        ? one
-        : { ...one, signers: one.signers.filter(isKept), retracted: one.retracted.filter(isKept) },
-    ),
+    waiting: waiting.map((one) => ({ ...one, signers: without(one.signers), retracted: without(one.retracted) })),
   }))
 }
 
@@ -133,15 +141,13 @@ export function withWaiting(
   })
 }
 
-/** Drops the requests and strikes that have expired. Returns the same object if there are none. */
+/** Drops the requests that have expired, and lets strikes lapse. Returns the same object if nothing changes. */
 export function withoutExpired(election: ElectionState, time: number): ElectionState {
   if (election.record.requests === undefined) return election
   const before = requestsOf(election.record)
   const waiting = before.waiting.filter(({ expiresAt }) => time < expiresAt)
   const spent = before.spent.filter(({ expiresAt }) => time < expiresAt)
-  const strikes = before.strikes.filter(({ lapsesAt }) => time < lapsesAt)
-  const isSame =
-    waiting.length + spent.length + strikes.length ===
-    before.waiting.length + before.spent.length + before.strikes.length
+  const strikes = strikesAt(before.strikes, time)
+  const isSame = waiting.length + spent.length === before.waiting.length + before.spent.length && strikes === before.strikes
   return isSame ? election : withRequests(election, () => ({ waiting, spent, strikes }))
 }

@@ -44,7 +44,7 @@ export interface Ending {
   readonly awaits?: Awaited
   /** The time until which the count waits because of a standstill. */
   readonly calmAt?: number
-  /** Dropped by any later strike or change of plans. */
+  /** Dropped by a later signature under a strike, a change of plans, or the cancellation of another member. */
   readonly release?: Agreed
   /** Set when the count begins. `failsAt` moves if the network stalls. */
   readonly count?: { readonly begunAt: number; readonly failsAt: number }

@@ -100,7 +100,7 @@ export async function signUnstriking(
 }
 
 function struckIn(record: ElectionRecord): number {
-  return reconciliationOf(record, 0).struckOff
+  return reconciliationOf(record).struckOff
 }
 
 /** Ticks off again the voters whose strikes are not made, so that the registrar signs them anew. */

@@ -99,7 +99,7 @@ async function figuresHtml(
   showsDoubts = true,
 ): Promise<Content> {
   const words = await changeWords(texts, records[0]!)
-  const views = records.map((record) => reconciliationView(reconciliationOf(record, now), words))
+  const views = records.map((record) => reconciliationView(reconciliationOf(record), words))
   const doubts = views.flatMap(({ doubts }, i) =>
     doubts.map((doubt) => (records.length > 1 ? `${words.name(records[i]!.draft.name)}: ${doubt}` : doubt)),
   )

@@ -73,7 +73,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     name: 'count-before-late-strike',
     rule: 'a count waits while a strike is half signed',
     edits: [
-      { file: CLOSED, find: "if (unfinishedStrikes(record, find, time) > 0) return 'strikes'", replace: '' },
+      { file: CLOSED, find: "if (unfinishedStrikes(record, find) > 0) return 'strikes'", replace: '' },
     ],
     convictedBy: ['release'],
     profile: 'thief@5',

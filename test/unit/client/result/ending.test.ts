@@ -72,7 +72,7 @@ describe('a strike that is half signed at the closing', () => {
   it('holds the count, shows in the reconciliation, and keeps its voters from counting twice', () => {
     const scene = aLateStrike()
     const { chain, uuid } = scene
-    const figures = reconciliationOf(recordOf(chain, uuid), chain.state.head.time)
+    const figures = reconciliationOf(recordOf(chain, uuid))
     assert.deepEqual(figures, {
       eligible: 7,
       cast: 5,
@@ -86,7 +86,6 @@ describe('a strike that is half signed at the closing', () => {
       deadline: atSecond(80),
       isReleased: false,
     })
-    assert.equal(reconciliationOf(recordOf(chain, uuid), atSecond(500_000)).halfSigned, 0)
     const { doubts, lines } = reconciliationView(figures, WORDS)
     assert.match(doubts.join(), /lacks signatures: 2/)
     assert.match(lines.join(' '), /not finished striking off.*deadline.*0:01 UTC/)
@@ -111,7 +110,7 @@ describe('a strike that is half signed at the closing', () => {
     extend(chain, [], atSecond(500_000))
     assert.equal(outcomeOf(decisionOf(scene)), 'strikes')
     const { doubts } = reconciliationView(
-      reconciliationOf(recordOf(chain, uuid), chain.state.head.time),
+      reconciliationOf(recordOf(chain, uuid)),
       WORDS,
     )
     assert.match(

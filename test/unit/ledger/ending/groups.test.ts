@@ -252,6 +252,15 @@ describe('a cancelled member', () => {
     assert.equal(standings(), 'decrypting, cancelled')
   })
 
+  it('drops the release of the others', () => {
+    const { chain, first, second, standings } = aGroup({ release: true })
+    reach(chain, 20)
+    end.agreeOn(chain, first, end.RELEASE)
+    end.agreeOn(chain, second, end.CANCEL)
+    extend(chain, [])
+    assert.equal(standings(), 'closed: release, cancelled')
+  })
+
   it('holds no member that closes long afterwards', () => {
     const { chain, second, standings } = aGroup({ releaseMs: 9000 })
     end.agreeOn(chain, second, end.CANCEL)
@@ -299,6 +308,24 @@ describe('the copy of a member', () => {
     restart(chain)
     const record = recordOf(chain, copy)
     assert.deepEqual([withdrawalsOf(record), record.ending?.electorates], [[WITHDRAW], 2])
+  })
+
+  it('waits for the strikes of the first original if the copy between them had none', () => {
+    const { chain, second, standings } = aBrokenGroup((group) => end.strikeOff(group.chain, group.second, 0))
+    const between = frozenWith(chain, copyOf(second))
+    end.agreeOn(chain, between, end.CANCEL)
+    const copy = frozenWith(chain, copyOf(between, { uuid: 'Third11Bridge3' }))
+    runUntil(chain, atSecond(40))
+    assert.equal(standings([copy]), 'closed: strikes')
+  })
+
+  it('cannot correct a copy that never had a roll, because the group would not find it', () => {
+    const { chain, second } = aBrokenGroup()
+    const between = copyOf(second)
+    published(chain, between)
+    end.agreeOn(chain, between.uuid, end.CANCEL)
+    const copy = draftBy(chain, copyOf(between.uuid, { uuid: 'Third11Bridge3' }))
+    assertRefused(chain, copy, 'draft-invalid', 'check', /never had a roll/)
   })
 
   it('waits for as many strikes as its original had, and notes those that the deadline cuts off', () => {

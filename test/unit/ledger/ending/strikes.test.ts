@@ -11,6 +11,7 @@ import * as end from '../../../support/ledger/endings.ts'
 import { aChange, changeOffices } from '../../../support/ledger/governance-builders.ts'
 import {
   aStrike,
+  closeElection,
   extend,
   recordOf,
   restart,
@@ -68,10 +69,19 @@ for (const [what, open, list] of [
       const chain = aCopy(halfSigned)
       extend(chain, [], LAPSE - 1)
       extend(chain, [list(chain, 'registrar 2', [1])], LAPSE)
-      assert.deepEqual(recordOf(chain, UUID).requests?.strikes, [{ lapsesAt: LAPSE + 4 * DAY_MS, voters: 1 }])
+      assert.deepEqual(recordOf(chain, UUID).requests?.strikes, [{ lapsesAt: 0, voters: 1 }, { lapsesAt: LAPSE + 4 * DAY_MS, voters: 1 }])
       restart(chain)
       extend(chain, [list(chain, 'registrar 1', [1])])
-      assert.deepEqual(strikesOf(chain), [0, 1])
+      assert.deepEqual(strikesOf(chain), [1, 1])
+    })
+
+    it('stays unfinished after it has lapsed, until it is retracted', () => {
+      const chain = aCopy(halfSigned)
+      extend(chain, [], LAPSE)
+      assert.deepEqual(strikesOf(chain), [2, 0])
+      extend(chain, [list(chain, 'registrar 1', [0], true)])
+      restart(chain)
+      assert.deepEqual(strikesOf(chain), [1, 0])
     })
 
     it('T46 can be retracted, and neither list nor retraction works again', () => {
@@ -156,6 +166,24 @@ describe('a half-signed strike', () => {
     reach(chain, 20)
     runUntil(chain, atSecond(21))
     assert.equal(recordOf(chain, UUID).ending?.unfinishedStrikes, 2)
+  })
+
+  it('is noted at the deadline even if it lapsed before the closing', () => {
+    const chain = opened({ releaseMs: 1000 }, MONTH)
+    extend(chain, [aStrike(chain, UUID, 'registrar 1', [0])])
+    closeElection(chain, UUID)
+    assert.equal(end.standingOf(chain, UUID), 'closed: strikes')
+    runUntil(chain, MONTH.closesAt! + 1000)
+    assert.equal(recordOf(chain, UUID).ending?.unfinishedStrikes, 1)
+  })
+
+  it('drops a release whose signers could not see it', () => {
+    const chain = opened({ release: true })
+    reach(chain, 20)
+    const release = end.TWO_REGISTRARS.map((name) => end.askedBy(chain, name, UUID, end.RELEASE))
+    extend(chain, [...release, aStrike(chain, UUID, 'registrar 3', [0])])
+    extend(chain, [])
+    assert.equal(end.standingOf(chain, UUID), 'closed: release')
   })
 
   it('T45 is retracted only so often by one registrar', () => {

@@ -20,6 +20,7 @@ import {
   aGenesis,
   anOpenElection,
   aPreparation,
+  aRequestSignature,
   aRoll,
   aTrustee,
   extend,
@@ -53,6 +54,17 @@ describe('a removed registrar', () => {
     assert.equal(end.standingOf(chain, UUID), 'open')
     end.agreeOn(chain, UUID, end.CANCEL, ['registrar 2'])
     assert.equal(end.standingOf(chain, UUID), 'cancelled')
+  })
+
+  it('T46 does not get its void signature back if the validators admit it again', () => {
+    const chain = opened({}, { closesAt: atSecond(9000) })
+    const request = end.asking(chain, UUID, end.CANCEL)
+    const signature = aRequestSignature(chain, 'registrar 3', request)
+    extend(chain, [signature])
+    changeOffices(chain, aChange('registrar', { leaving: 'registrar 3' }))
+    extend(chain, [aRequestSignature(chain, 'registrar 1', request)])
+    changeOffices(chain, aChange('registrar', { joining: 'registrar 3' }))
+    assertRefused(chain, signature, 'already-signed', 'check')
   })
 
   it('T11 does not help to accept a roll', () => {

@@ -53,10 +53,7 @@ export async function release(
 }
 
 export function reconciliationLines(record: ElectionRecord): readonly string[] {
-  const { heading, rows, doubts, lines } = reconciliationView(
-    reconciliationOf(record),
-    ENGLISH_CHANGES,
-  )
+  const { heading, rows, doubts, lines } = reconciliationView(reconciliationOf(record), ENGLISH_CHANGES)
   const figures = pairs(rows.map(({ label, value }) => [label, value] as const))
   return [`${heading} of ${electionName(record)}`, indent([figures, ...doubts, ...lines].join('\n')), '']
 }

@@ -19,7 +19,11 @@ export interface CarriedStrikes {
 }
 
 /** Loads the register of any original of a copy, because an earlier copy may have ended without the strikes. */
-async function originalRegister(client: Client, copy: ElectionRecord, files: OldFiles): Promise<VoterRegister> {
+async function originalRegister(
+  client: Client,
+  copy: ElectionRecord,
+  files: OldFiles,
+): Promise<VoterRegister> {
   const earlierCopies = (await readOriginals(client, [copy])).filter(isCopy)
   for (const earlier of earlierCopies) {
     const register = await ownRegister(client, earlier, files).catch((error: unknown) => {

@@ -44,8 +44,11 @@ export function faultOfCopy(copy: WithCompanion, find: Find): string | undefined
 export function faultOfChain(copy: WithCompanion, find: Find): string | undefined {
   const { corrects } = companionOf(copy)
   const original = corrects === undefined ? undefined : find(corrects)?.record
-  const earlier = original === undefined || original.roll !== undefined ? undefined : companionOf(original).corrects
-  return earlier && `election ${corrects} is a copy that never had a roll; correct election ${earlier} instead`
+  const earlier =
+    original === undefined || original.roll !== undefined ? undefined : companionOf(original).corrects
+  return (
+    earlier && `election ${corrects} is a copy that never had a roll; correct election ${earlier} instead`
+  )
 }
 
 function askedText(election: WithCompanion): string {

@@ -129,7 +129,10 @@ function isReleased(record: ElectionRecord): boolean {
  */
 export function unfinishedStrikes(record: ElectionRecord, find: FindRecord): number {
   const originals = provisionsOf(record).paper === false ? [] : originalsOf(record, find)
-  return Math.max(undecidedStrikes(record), ...originals.map((original) => struckOf(original) - struckOf(record)))
+  return Math.max(
+    undecidedStrikes(record),
+    ...originals.map((original) => struckOf(original) - struckOf(record)),
+  )
 }
 
 function struckOf(record: ElectionRecord): number {

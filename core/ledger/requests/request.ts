@@ -27,9 +27,9 @@ import { withAgreedTotals } from '../paper/paper-totals.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { supportersOf } from '../record/course.ts'
 import { countedWith } from '../record/group.ts'
-import { statusOf } from '../record/status.ts'
 import { everSeatOf, seatOf, successionsOf } from '../record/registrars.ts'
 import { isStrike, isWholeAct, requestId } from '../record/requests-ssz.ts'
+import { statusOf } from '../record/status.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
 import { countingBallots, type ElectionState, type Find, recordsIn } from '../state/election-state.ts'
 import { declared } from '../state/life.ts'
@@ -54,9 +54,9 @@ import { faultOfSuccessor, withSuccessor } from './succession.ts'
 import {
   isSpent,
   missingSignatures,
+  retractedBy,
   waitingRequest,
   withoutExpired,
-  retractedBy,
   withVoidSeats,
   withWaiting,
 } from './waiting.ts'

@@ -106,7 +106,9 @@ function rankOf(records: readonly ElectionRecord[], id: Uint8Array, registrar: U
 }
 
 export function retractedBy(waiting: WaitingRequest, seat: number): WaitingRequest {
-  return supportersOf(waiting).includes(seat) ? { ...waiting, retracted: [...waiting.retracted, seat] } : waiting
+  return supportersOf(waiting).includes(seat)
+    ? { ...waiting, retracted: [...waiting.retracted, seat] }
+    : waiting
 }
 
 /**
@@ -114,14 +116,20 @@ export function retractedBy(waiting: WaitingRequest, seat: number): WaitingReque
  * other registrars may be about to sign them.
  */
 export function withVoidSeats(election: ElectionState, seats: readonly number[]): ElectionState {
-  return withRequests(election, ({ waiting }) => ({ waiting: waiting.map((one) => seats.reduce(retractedBy, one)) }))
+  return withRequests(election, ({ waiting }) => ({
+    waiting: waiting.map((one) => seats.reduce(retractedBy, one)),
+  }))
 }
 
 /** Takes a seat out of all waiting requests, so that its successor can sign them. */
 export function withoutSeat(election: ElectionState, seat: number): ElectionState {
   const without = (seats: readonly number[]): readonly number[] => seats.filter((one) => one !== seat)
   return withRequests(election, ({ waiting }) => ({
-    waiting: waiting.map((one) => ({ ...one, signers: without(one.signers), retracted: without(one.retracted) })),
+    waiting: waiting.map((one) => ({
+      ...one,
+      signers: without(one.signers),
+      retracted: without(one.retracted),
+    })),
   }))
 }
 
@@ -148,6 +156,8 @@ export function withoutExpired(election: ElectionState, time: number): ElectionS
   const waiting = before.waiting.filter(({ expiresAt }) => time < expiresAt)
   const spent = before.spent.filter(({ expiresAt }) => time < expiresAt)
   const strikes = strikesAt(before.strikes, time)
-  const isSame = waiting.length + spent.length === before.waiting.length + before.spent.length && strikes === before.strikes
+  const isSame =
+    waiting.length + spent.length === before.waiting.length + before.spent.length &&
+    strikes === before.strikes
   return isSame ? election : withRequests(election, () => ({ waiting, spent, strikes }))
 }

@@ -94,7 +94,7 @@ async function strikesHtml(request: PageRequest, records: readonly ElectionRecor
 
 /** Draws the reconciliation. Those of more than two elections are folded, but not their doubts. */
 async function figuresHtml(
-  { texts, now }: PageRequest,
+  { texts }: PageRequest,
   records: readonly ElectionRecord[],
   showsDoubts = true,
 ): Promise<Content> {

@@ -72,9 +72,7 @@ export const ENDINGS: readonly PlantedBug[] = [
   {
     name: 'count-before-late-strike',
     rule: 'a count waits while a strike is half signed',
-    edits: [
-      { file: CLOSED, find: "if (unfinishedStrikes(record, find) > 0) return 'strikes'", replace: '' },
-    ],
+    edits: [{ file: CLOSED, find: "if (unfinishedStrikes(record, find) > 0) return 'strikes'", replace: '' }],
     convictedBy: ['release'],
     profile: 'thief@5',
     seeds: seedsFrom(3),

@@ -109,10 +109,7 @@ describe('a strike that is half signed at the closing', () => {
     agree(scene, { kind: 'totals', totals: yesOnPaper(2) })
     extend(chain, [], atSecond(500_000))
     assert.equal(outcomeOf(decisionOf(scene)), 'strikes')
-    const { doubts } = reconciliationView(
-      reconciliationOf(recordOf(chain, uuid)),
-      WORDS,
-    )
+    const { doubts } = reconciliationView(reconciliationOf(recordOf(chain, uuid)), WORDS)
     assert.match(
       doubts.join(' '),
       /when the count began: 2.*paper ballots \(2\) and of voters struck off \(0\)/,

@@ -69,7 +69,10 @@ for (const [what, open, list] of [
       const chain = aCopy(halfSigned)
       extend(chain, [], LAPSE - 1)
       extend(chain, [list(chain, 'registrar 2', [1])], LAPSE)
-      assert.deepEqual(recordOf(chain, UUID).requests?.strikes, [{ lapsesAt: 0, voters: 1 }, { lapsesAt: LAPSE + 4 * DAY_MS, voters: 1 }])
+      assert.deepEqual(recordOf(chain, UUID).requests?.strikes, [
+        { lapsesAt: 0, voters: 1 },
+        { lapsesAt: LAPSE + 4 * DAY_MS, voters: 1 },
+      ])
       restart(chain)
       extend(chain, [list(chain, 'registrar 1', [1])])
       assert.deepEqual(strikesOf(chain), [1, 1])

@@ -94,12 +94,12 @@ async function strikesHtml(request: PageRequest, records: readonly ElectionRecor
 
 /** Draws the reconciliation. Those of more than two elections are folded, but not their doubts. */
 async function figuresHtml(
-  { texts, now }: PageRequest,
+  { texts }: PageRequest,
   records: readonly ElectionRecord[],
   showsDoubts = true,
 ): Promise<Content> {
   const words = await changeWords(texts, records[0]!)
-  const views = records.map((record) => reconciliationView(reconciliationOf(record, now), words))
+  const views = records.map((record) => reconciliationView(reconciliationOf(record), words))
   const doubts = views.flatMap(({ doubts }, i) =>
     doubts.map((doubt) => (records.length > 1 ? `${words.name(records[i]!.draft.name)}: ${doubt}` : doubt)),
   )

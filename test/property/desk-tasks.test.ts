@@ -45,6 +45,7 @@ import {
   aGenesis,
   anOpenElection,
   aStrike,
+  closeElection,
   extend,
   keyOf,
   recordOf,
@@ -140,7 +141,7 @@ function* play(
   }
 
   if (end === 'count') {
-    extend(chain, [], hour(2 + made.extend))
+    closeElection(chain, uuid)
     yield* ending(chain, uuid, book(), strikers.size === 2)
     return
   }

@@ -51,7 +51,9 @@ export function draftProblems(draft: DraftContent, now: number, genesis?: Genesi
     if (draft.closesAt !== '' && draft.latestClosing === draft.closesAt)
       root.at('latestClosing').note('latest-invalid')
     if (draft.spares === 0) root.at('spares').note('spares-invalid', { most: MAX_SPARES })
-    if (paperAnswer(draft) === undefined) root.at('paper').note('paper-missing')
+    // A corrected copy can stay as silent as its original.
+    if (paperAnswer(draft) === undefined && draft.corrects === undefined)
+      root.at('paper').note('paper-missing')
     if (content === undefined) return
     if (accessOf(draft) !== 'letters') checkWithoutLetters(content.provisions, root)
     if (lacksEligible(draft) && dependsOnEligible(content.rules!))

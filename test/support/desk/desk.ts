@@ -97,7 +97,10 @@ export async function aBrowser(url: string, watched?: WatchedDesk): Promise<Brow
   ): Promise<Reply> => {
     const { location } = reply.headers
     if (location !== undefined) return open(location.slice(place.length + 2))
-    if (reply.headers['content-type']?.startsWith('text/html') === true && page !== 'letters-file') {
+    if (
+      reply.headers['content-type']?.startsWith('text/html') === true &&
+      !/^(?:letters|declaration)-file/.test(page)
+    ) {
       assert.deepEqual(await htmlFaults(reply.text), [], page)
       if (!DOCUMENTS.test(page)) {
         assert.deepEqual(ruleFaults(page, reply.text), [], page)

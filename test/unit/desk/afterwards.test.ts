@@ -18,7 +18,7 @@ import { resultRows } from '../../../client/verdict/result-rows.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { auditArchive } from '../../../core/election/audit/index.ts'
 import { compareCredentials, publicCredentialsJson, sourceOf } from '../../../core/election/index.ts'
-import { agreedTotals, type ElectionDraft } from '../../../core/ledger/index.ts'
+import { agreedTotals, type ElectionDraft, wholeRequest } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, type DeskScene } from '../../support/desk/desk.ts'
 import { soon } from '../../support/desk/ending.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
@@ -27,6 +27,7 @@ import {
   aDecryption,
   anOpenElection,
   aPaperCount,
+  aRequestSignature,
   aRoll,
   aStrike,
   aTrustee,
@@ -164,7 +165,9 @@ describe('the paper ballots at the desk', () => {
       assert.match(page.text, /registrar 2 has different numbers here:.*=Yes/s)
       assert.match((await later.open(`election?election=${election}`)).text, /Next: Count the paper ballots/)
       const same = { ballots: 2, counts: [[0n, 1n, 0n]] }
-      extend(chain, [aPaperCount(chain, election, 'registrar 2', same, 2)])
+      const record = recordOf(chain, election)
+      const own = record.requests!.waiting.find(({ signers }) => signers.includes(0))!
+      extend(chain, [aRequestSignature(chain, 'registrar 2', wholeRequest([record], own.id)!)])
       assert.deepEqual(agreedTotals(recordOf(chain, election)), same)
       page = await (await scene.restart()).open(`totals?election=${election}`)
       assert.match(page.text, /The registrars agree/)

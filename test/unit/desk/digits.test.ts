@@ -162,7 +162,10 @@ describe('return codes at the desk', () => {
         )
         const codes = join(folder, 'elections', election, 'credentials')
         const secret = BigInt(JSON.parse(readFileSync(join(codes, 'return-secret.json'), 'utf8')).secret)
-        const ada = credentialSecret(election, codesIn(join(codes, 'credentials.csv'))[0]!)
+        const secrets = codesIn(join(codes, 'credentials.csv')).map((code) =>
+          credentialSecret(election, code),
+        )
+        const ada = secrets[0]!
         const sheet = {
           ...draft,
           networkId: chain.networkId,
@@ -240,6 +243,13 @@ describe('return codes at the desk', () => {
         const reasons = await browser.send('spares', { election, name: 'Ada', does: 'find' })
         assert.equal(reasons.text.match(/name="cause"/g)?.length, 4, 'no public reason reveals a complaint')
 
+        // The count needs three ballots.
+        for (const secret of secrets.slice(1, 3))
+          extend(chain, [
+            cast(
+              unwrap(createBallot(beleniosOf(chain, election), secret, [[1, 0]], seededRandom(`${secret}`))),
+            ),
+          ])
         closeElection(chain, election)
         for (const { name } of draft.trustees) extend(chain, [aDecryption(chain, election, name)])
         browser = await restart()

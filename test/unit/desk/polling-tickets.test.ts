@@ -2,6 +2,7 @@
  * Voters on paper at the desk of an election whose roll comes from an exchange: the desk knows their tickets,
  * and nobody knows their credentials.
  */
+
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -9,6 +10,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { exchangeUuid } from '../../../core/election/internal.ts'
 import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { agreeOn, RELEASE } from '../../support/ledger/endings.ts'
 import { aRoll, closeElection, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 import {
   aTicketStrike,
@@ -83,6 +85,8 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
         await browser.send('strike', { election: ELECTION, passphrase: PASSPHRASE })
         extend(chain, [aTicketStrike(chain, 'registrar 2', isStruck ? [1, 2] : [2])])
         closeElection(chain, ELECTION)
+        agreeOn(chain, ELECTION, RELEASE)
+        extend(chain, [])
         const { text } = await (await scene.restart()).open(`paper?election=${ELECTION}`)
         assert.match(
           text,

@@ -32,6 +32,40 @@ async function agree(scene: SparesScene, kind: string, ...args: readonly string[
   return second.stderr + succeeded(second)
 }
 
+async function strikeOff(scene: SparesScene, name: string): Promise<void> {
+  const paper = await scene.save('paper.csv', `${name}\n`)
+  for (const one of [1, 2] as const) succeeded(await run(scene, one, 'roll', 'strike', scene.uuid, paper))
+}
+
+/** Cancels an election, and returns its frozen copy. `from` and `to` are the folders of their codes. */
+async function corrected(scene: SparesScene, uuid: string, from: string, to: string): Promise<string> {
+  const { as, path, save, chain } = scene
+  for (const name of ['registrar 1', 'registrar 2'])
+    await as(name, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes')
+  const times = { opensAt: '+1h', closesAt: '+2h' }
+  const draft = { name: 'Again', questions: QUESTIONS, spares: 2, corrects: uuid, ...times }
+  const file = await save(`${to}.json`, JSON.stringify(draft))
+  const drafted = await as('administrator 1', 'election', 'draft', file, '--json')
+  const copy: string = JSON.parse(succeeded(drafted)).election
+  const options = ['--election', copy, '--voters', await save('again.csv', LIST), '--out', path(to)]
+  succeeded(await as('', 'credentials', 'copy', path(from), ...options))
+  succeeded(await as('registrar 1', 'roll', 'publish', copy, path(`${to}/roll.json`)))
+  succeeded(await as('registrar 2', 'roll', 'sign', copy, path(`${to}/roll.json`)))
+  extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
+  return copy
+}
+
+function carry(
+  { as, path }: SparesScene,
+  registrar: 1 | 2,
+  copy: string,
+  from: string,
+  to: string,
+): Promise<CommandRun> {
+  const files = ['--register', path(`${to}/register.csv`), '--old-register', path(`${from}/register.csv`)]
+  return as(`registrar ${registrar}`, 'roll', 'carry', copy, ...files, '--yes')
+}
+
 describe('spare codes by commands', () => {
   it('are shared among the weights, up to their limit', () => {
     const voters = [5n, 1n, 1n, 1n].map((weight) => ({ name: 'A', weight }))
@@ -318,53 +352,31 @@ describe('spare codes by commands', () => {
 
   it('carry the strikes of a cancelled election into its copy @long', () =>
     withSpares(async (scene) => {
-      const { uuid, as, path, save, chain } = scene
       await signed(scene)
       await agree(scene, 'replace', 'Cy')
-      for (const registrar of [1, 2] as const) {
-        succeeded(await run(scene, registrar, 'roll', 'strike', uuid, await save('paper.csv', 'Cy\n')))
-      }
-      for (const name of ['registrar 1', 'registrar 2'])
-        await as(name, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes')
-      const file = {
-        name: 'Again',
-        questions: QUESTIONS,
-        spares: 2,
-        corrects: uuid,
-        opensAt: '+1h',
-        closesAt: '+2h',
-      }
-      const drafted = await as(
-        'administrator 1',
-        'election',
-        'draft',
-        await save('copy.json', JSON.stringify(file)),
-        '--json',
-      )
-      const copy: string = JSON.parse(succeeded(drafted)).election
-      const list = ['--voters', await save('again.csv', LIST)]
-      succeeded(
-        await as(
-          '',
-          'credentials',
-          'copy',
-          path('codes'),
-          '--election',
-          copy,
-          ...list,
-          '--out',
-          path('copy'),
-        ),
-      )
-      succeeded(await as('registrar 1', 'roll', 'publish', copy, path('copy/roll.json')))
-      succeeded(await as('registrar 2', 'roll', 'sign', copy, path('copy/roll.json')))
-      extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
-      const files = ['--register', path('copy/register.csv'), '--old-register', path('codes/register.csv')]
-      for (const name of ['registrar 1', 'registrar 2'])
+      await strikeOff(scene, 'Cy')
+      const copy = await corrected(scene, scene.uuid, 'codes', 'copy')
+      for (const registrar of [1, 2] as const)
         assert.match(
-          succeeded(await as(name, 'roll', 'carry', copy, ...files, '--yes')),
+          succeeded(await carry(scene, registrar, copy, 'codes', 'copy')),
           /1 voters voted on paper.*\n {2}Cy/,
         )
-      assert.equal(recordOf(chain, copy).paper?.struck, 1)
+      assert.equal(recordOf(scene.chain, copy).paper?.struck, 1)
+    }))
+
+  it('carry the strikes of an earlier original past a copy that was cancelled without them @long', () =>
+    withSpares(async (scene) => {
+      await signed(scene)
+      await strikeOff(scene, 'Cy')
+      const first = await corrected(scene, scene.uuid, 'codes', 'first')
+      const second = await corrected(scene, first, 'first', 'second')
+      assert.match(succeeded(await carry(scene, 1, second, 'first', 'second')), /No voter of the copy/)
+      assert.match(told(await carry(scene, 1, second, 'second', 'second')), /is not the register/)
+      for (const registrar of [1, 2] as const)
+        assert.match(
+          succeeded(await carry(scene, registrar, second, 'codes', 'second')),
+          /1 voters voted on paper.*\n {2}Cy/,
+        )
+      assert.equal(recordOf(scene.chain, second).paper?.struck, 1)
     }))
 })

@@ -72,6 +72,7 @@ class Progress implements Requested {
   /** The waiting and the made strikes, by first credential. */
   readonly #strikes = new Map<Hex, { readonly seats: Set<number>; readonly lapsesAt: number }>()
   readonly #struck = new Set<Hex>()
+  #lists = 0
 
   constructor(record: ElectionRecord) {
     this.#record = record
@@ -84,7 +85,7 @@ class Progress implements Requested {
   }
 
   get revision(): number {
-    return this.changes.length + this.struck
+    return this.changes.length + this.#lists
   }
 
   get totals(): PaperTotals | undefined {
@@ -118,6 +119,7 @@ class Progress implements Requested {
     const { voters, step } = bodyOf(STRIKE_BODY, act)
     demand(step === this.#strikeSteps[seat], 'a strike is signed for another step')
     if (isRetraction) this.#strikeSteps[seat]!++
+    else this.#lists++
     for (const voter of voters.map((one) => this.#first.get(one) ?? one)) {
       if (this.#removed.has(voter)) continue
       const before = this.#strikes.get(voter)

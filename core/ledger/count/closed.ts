@@ -131,7 +131,7 @@ export function unfinishedStrikes(record: ElectionRecord, find: FindRecord): num
   const originals = provisionsOf(record).paper === false ? [] : originalsOf(record, find)
   return Math.max(
     undecidedStrikes(record),
-    ...originals.map((original) => struckOf(original) - struckOf(record)),
+    ...originals.map((original) => undecidedStrikes(original) + struckOf(original) - struckOf(record)),
   )
 }
 

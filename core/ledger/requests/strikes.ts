@@ -7,7 +7,7 @@ import type { Striker } from '../paper/waiting-strikes.ts'
 import { seatOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { vacantSeats } from '../state/offices.ts'
-import { requestsOf, withEnding, withRequests } from '../state/update.ts'
+import { requestsOf, revised, withRequests } from '../state/update.ts'
 import { applyTickets, checkTickets } from '../tickets/tickets.ts'
 import type { Applying, Checking } from '../transactions/kind.ts'
 import { checkStep } from '../transactions/steps.ts'
@@ -62,8 +62,8 @@ export function applyStrikes(
     act.kind === 'strike'
       ? applyStrike(election, act.voters, by, block)
       : applyTickets(election, act.voters, by, id, block)
-  // The registrars who released the count have not seen this list.
-  if (!by.isRetraction) return withEnding(next, { release: undefined })
+  // The registrars who have signed a release have not seen this list.
+  if (!by.isRetraction) return revised(next)
   return withRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.with(by.seat, act.step + 1) }))
 }
 

@@ -50,7 +50,7 @@ export function withEnding(
   return { ...election, record: withReason({ ...record, ending }) }
 }
 
-/** Notes that an act has changed which ballots count or how. An earlier release no longer holds. */
+/** Notes an act that bears on which ballots count or how. An earlier release no longer holds. */
 export function revised(election: ElectionState): ElectionState {
   return withEnding(election, { revision: (election.record.ending?.revision ?? 0) + 1, release: undefined })
 }

@@ -38,7 +38,7 @@ export interface Declaration extends Agreed {
 export interface Ending {
   /** The number of electorates, if the election is one of a completely drafted poll, or its accepted copy. */
   readonly electorates?: number
-  /** Counts the strikes and changes of plans that were made. A release names it. */
+  /** Counts the signed lists of strikes, and the changes of plans that were made. A release names it. */
   readonly revision: number
   /** Set while the election is closed. `course.heldUntil` is then its deadline. */
   readonly awaits?: Awaited

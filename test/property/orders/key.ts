@@ -14,9 +14,8 @@ import { findElection } from '../../../core/ledger/state/state.ts'
 import { valueAt } from '../../../core/ledger/trees/list-tree.ts'
 import { placesOf } from '../../support/ledger/changes.ts'
 import { FIRST_NEWCOMER, SEATS, type Signature } from './model.ts'
-import { isBeforeCount, type World } from './network.ts'
+import { isBeforeCount, recordIn, type World } from './network.ts'
 import { CODES, ELECTORATES, hourOf, LATER_HOUR } from './poll.ts'
-import { recordIn } from './signatures.ts'
 
 const ANNS_PLACE = placesOf([CODES.ann])[0]!
 const AFTER_COUNT: readonly Act['kind'][] = ['totals', 'declare', 'succeed', 'strike']

@@ -3,15 +3,30 @@
  */
 import { strict as assert } from 'node:assert'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
-import { buildBlock, type State, type Transaction, transactionId } from '../../../core/ledger/index.ts'
+import {
+  buildBlock,
+  type ElectionRecord,
+  electionRecord,
+  type State,
+  type Transaction,
+  transactionId,
+} from '../../../core/ledger/index.ts'
 import { checkIn } from '../../../core/ledger/kinds/check.ts'
 import { MAX_TOTALS_MS } from '../../../core/ledger/limits.ts'
 import { finderIn, nextRules } from '../../../core/ledger/state/state.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import { aDecryption } from '../../support/ledger/ledger-builders.ts'
 import * as account from './model.ts'
-import { type BallotName, ELECTORATES, HOUR_MS, hourOf, type Poll, RELEASE_HOURS, TRUSTEE } from './poll.ts'
-import { recordIn } from './signatures.ts'
+import {
+  type BallotName,
+  ELECTORATES,
+  type Electorate,
+  HOUR_MS,
+  hourOf,
+  type Poll,
+  RELEASE_HOURS,
+  TRUSTEE,
+} from './poll.ts'
 
 /** A transaction with its meaning for the model. */
 export interface Sent {
@@ -28,6 +43,10 @@ export interface World {
   readonly pool?: readonly Sent[]
   /** The signatures that blocks have taken in the last step. */
   readonly taken: readonly account.Signature[]
+}
+
+export function recordIn({ poll, state }: World, electorate: Electorate): ElectionRecord {
+  return electionRecord(state, poll.uuids[electorate])!
 }
 
 const signaturesIn = (all: readonly Sent[]): readonly account.Signature[] =>

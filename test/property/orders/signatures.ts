@@ -3,7 +3,6 @@ import { toHex } from '../../../core/base/index.ts'
 import { SIGNATURE_BYTES } from '../../../core/crypto/index.ts'
 import {
   type Act,
-  type ElectionRecord,
   electionRecord,
   isPlanChange,
   type PaperTotals,
@@ -17,7 +16,7 @@ import {
 import { credentialOf } from '../../support/ledger/changes.ts'
 import { keyOf, strikeStepOf } from '../../support/ledger/ledger-builders.ts'
 import { FIRST_NEWCOMER, type Signature, type Subject } from './model.ts'
-import type { Sent, World } from './network.ts'
+import { recordIn, type Sent, type World } from './network.ts'
 import { atHour, CLOSING_HOUR, CODES, ELECTORATES, type Electorate, LATER_HOUR } from './poll.ts'
 
 const DAY_MS = 86_400_000
@@ -26,10 +25,6 @@ const [ANN, SPARE] = [credentialOf(CODES.ann), credentialOf(CODES.spare)]
 const signature = new Uint8Array(SIGNATURE_BYTES)
 
 export const registrarKey = (number: number): Uint8Array => keyOf(`registrar ${number}`)
-
-export function recordIn({ poll, state }: World, electorate: Electorate): ElectionRecord {
-  return electionRecord(state, poll.uuids[electorate])!
-}
 
 /** Returns the totals of paper ballots that all say No. */
 function paperTotals(ballots: number): PaperTotals {

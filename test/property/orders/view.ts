@@ -3,8 +3,8 @@ import { addFigures, recordFigures } from '../../../client/records/figures.ts'
 import { decide } from '../../../client/verdict/index.ts'
 import { type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
 import type { World } from './network.ts'
+import { recordIn } from './network.ts'
 import { ELECTORATES, type Electorate } from './poll.ts'
-import { recordIn } from './signatures.ts'
 
 export interface PartView {
   readonly electorate: Electorate

@@ -196,8 +196,8 @@ export class Minutes {
       if (voter?.credential === undefined || this.#isOnPaper(voter)) continue
       if (isRetraction) voter.strikers.delete(registrar)
       else voter.strikers.add(registrar)
-      if (this.#isOnPaper(voter)) this.#revise()
     }
+    if (!isRetraction) this.#revise()
   }
 
   /**

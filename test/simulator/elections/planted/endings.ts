@@ -172,7 +172,13 @@ export const ENDINGS: readonly PlantedBug[] = [
   {
     name: 'copy-ignores-strikes',
     rule: 'a copy waits for as many strikes as its original had',
-    edits: [{ file: CLOSED, find: 'struckOf(original) - struckOf(record)', replace: '0' }],
+    edits: [
+      {
+        file: CLOSED,
+        find: 'undecidedStrikes(original) + struckOf(original) - struckOf(record)',
+        replace: '0',
+      },
+    ],
     convictedBy: ['release'],
     profile: 'thief@5',
     seeds: seedsFrom(162),

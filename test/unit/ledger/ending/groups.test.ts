@@ -19,6 +19,7 @@ import {
   aFrozenElection,
   aGenesis,
   aRequestSignature,
+  aStrike,
   extend,
   keyOf,
   QUESTIONS,
@@ -315,6 +316,15 @@ describe('the copy of a member', () => {
     const between = frozenWith(chain, copyOf(second))
     end.agreeOn(chain, between, end.CANCEL)
     const copy = frozenWith(chain, copyOf(between, { uuid: 'Third11Bridge3' }))
+    runUntil(chain, atSecond(40))
+    assert.equal(standings([copy]), 'closed: strikes')
+  })
+
+  it('waits for a strike that was half signed in its original', () => {
+    const { chain, second, standings } = aBrokenGroup((group) =>
+      extend(group.chain, [aStrike(group.chain, group.second, 'registrar 1', [0])]),
+    )
+    const copy = frozenWith(chain, copyOf(second))
     runUntil(chain, atSecond(40))
     assert.equal(standings([copy]), 'closed: strikes')
   })

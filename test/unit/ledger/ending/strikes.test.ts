@@ -189,6 +189,14 @@ describe('a half-signed strike', () => {
     assert.equal(end.standingOf(chain, UUID), 'closed: release')
   })
 
+  it('voids the signatures under a release that were given before it', () => {
+    const chain = opened({ release: true })
+    reach(chain, 20)
+    const [first, last] = end.TWO_REGISTRARS.map((name) => end.askedBy(chain, name, UUID, end.RELEASE))
+    extend(chain, [first!, aStrike(chain, UUID, 'registrar 3', [0])])
+    assertRefused(chain, last!, 'change-invalid', 'check', /strikes have changed/)
+  })
+
   it('T45 is retracted only so often by one registrar', () => {
     const chain = opened()
     const election = findElection(chain.state, UUID)!

@@ -44,6 +44,7 @@ export { splitTelephone, withoutTelephone, withTelephone } from './questions/tel
 export * from './questions/translations.ts'
 export * from './records/audited.ts'
 export * from './records/figures.ts'
+export { madeStrikes } from './records/strikes.ts'
 export * from './records/telling.ts'
 export * from './records/trustees.ts'
 export type * from './records/types.ts'

@@ -3,9 +3,9 @@
  * also counts.
  */
 
-import type { Client } from '../../../client/index.ts'
+import { type Act, type Client, madeStrikes } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
-import { currentCredential, firstCredential } from '../../../core/ledger/index.ts'
+import { currentCredential, firstCredential, ticketsNamedBy } from '../../../core/ledger/index.ts'
 import { interrupted, OfficeError } from '../error.ts'
 import type { Reporter } from '../reporter.ts'
 import type { PaperVoter } from './paper-voters.ts'
@@ -26,19 +26,18 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
   for (const key of [...struck.credentials])
     struck.credentials.add(toHex(firstCredential(record, fromHex(key)!)))
   if (record.tickets === undefined) return struck
-  const { read, acts } = await client.records(uuid)
-  const strikers = new Map<string, Set<string>>()
-  for (const { kind, transaction: id = '', height } of acts) {
-    if (kind !== 'ticketStrike') continue
-    const list = await client.transaction(fromHex(id, 32) ?? new Uint8Array(32))
-    if (list?.kind !== 'ticketStrike')
-      throw new OfficeError('untrusted-answer', `no peer shows the list of tickets in block ${height}`)
-    for (const ticket of list.tickets.map(toHex))
-      strikers.set(ticket, (strikers.get(ticket) ?? new Set()).add(toHex(list.registrar)))
+  const history = await client.records(uuid)
+  const named = new Map<Act, readonly string[] | undefined>()
+  for (const act of history.acts) {
+    if (act.by?.office !== 'registrar' || act.tickets === undefined) continue
+    const list = await client.transaction(fromHex(act.transaction ?? '', 32) ?? new Uint8Array(32))
+    if (list?.kind !== 'ticketStrike' && list?.kind !== 'request')
+      throw new OfficeError('untrusted-answer', `no peer shows the list of tickets in block ${act.height}`)
+    // A retraction names its tickets as a strike does.
+    const strike = list.kind === 'request' ? { ...list, isRetraction: false } : list
+    named.set(act, ticketsNamedBy(strike, uuid)?.map(toHex))
   }
-  for (const [ticket, { size }] of strikers)
-    if (size >= read.record.draft.registrarThreshold) struck.tickets.add(ticket)
-  return struck
+  return { ...struck, tickets: madeStrikes(history.read.record, history, (act) => named.get(act)) }
 }
 
 /**

@@ -64,7 +64,7 @@ export function paperLine(voter: number): string {
 
 /** Lets the validators put one registrar in the place of another, and adds blocks until that is in force. */
 export function replaceRegistrar(chain: TestChain, leaving: string, joining: string): void {
-  const from = chain.state.head.height + chain.genesis.parameters.noticeBlocks + 3
+  const from = chain.state.head.height + chain.genesis.parameters.noticeBlocks! + 3
   const changes = [aChange('registrar', { leaving, joining })]
   const motion = aMotionFor(chain, 'validator 1', { kind: 'offices', changes, from })
   extend(chain, [motion, anApproval(chain, 'validator 2', motion)])

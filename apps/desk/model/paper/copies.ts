@@ -27,7 +27,7 @@ export interface Uncopied {
 /** Counts the voters whose strike has at least one signature. */
 export function namedIn(record: ElectionRecord): number {
   if (!applies('requests', record)) return (record.paper?.named ?? 0) + (record.tickets?.named ?? 0)
-  return reconciliationOf(record, 0).struckOff + undecidedStrikes(record)
+  return reconciliationOf(record).struckOff + undecidedStrikes(record)
 }
 
 /** Returns the uuids of the corrected copies that take strikes, or have closed. */

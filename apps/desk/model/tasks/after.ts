@@ -106,7 +106,8 @@ const putAway: Rule = (situation) => {
   const { slowest, files, now } = situation
   if (!files.hasDraft && !isRegistrar(situation)) return undefined
   const record = slowest?.record
-  if (record === undefined || !hasCountBegun(record)) return blocked('put-away', 'not-closed')
+  if (record === undefined || !hasCountBegun(record))
+    return blocked('put-away', awaitsCount(record) ? 'no-result' : 'not-closed')
   // The voters' data must be deleted even if the result never becomes final. So wait for that only until
   // `CONTEST_MS` after voting closes.
   if (now < closingOf(record) + CONTEST_MS) {

@@ -189,14 +189,14 @@ describe('a paper voter from before a correction', () => {
       const copy = await correctPaper(scene)
       await answer(scene, election, copy, 'no-carry')
       const browser = await scene.restart()
-      const namedAfter = async (text: string): Promise<number | undefined> => {
+      const namedAfter = async (text: string): Promise<number> => {
         await browser.send('paper', { election, does: 'take-over', file: Buffer.from(text) })
         await strike(browser, election)
         return namedIn(recordOf(chain, copy))
       }
-      assert.equal(await namedAfter(earlier), undefined)
+      assert.equal(await namedAfter(earlier), 0)
       const ofOlderDesk = earlier.replace(/,\w*$/gm, '')
-      assert.equal(await namedAfter(ofOlderDesk), undefined)
+      assert.equal(await namedAfter(ofOlderDesk), 0)
       assert.match((await browser.open(`paper?election=${election}`)).text, /value="carry".*Cy/s)
       await browser.send('paper', { election, does: 'no-carry' })
       assert.equal(await namedAfter(earlier.replace(/none$/m, `${copy}=yes`)), 1)
@@ -223,7 +223,7 @@ describe('a paper voter from before a correction', () => {
       await strike(browser, election)
       assert.deepEqual(
         copies.map((copy) => namedIn(recordOf(chain, copy))),
-        [1, undefined],
+        [1, 0],
       )
     }))
 

@@ -13,7 +13,7 @@ import {
   WARD_LIST,
   withPapers,
 } from '../../../support/desk/ballot-papers.ts'
-import { type Browser, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
+import { type Browser, PASSPHRASE as passphrase, type SceneOptions } from '../../../support/desk/desk.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
 import { LIST, withSpares } from '../../../support/desk/spares.ts'
 import {
@@ -100,7 +100,10 @@ function makeKey({ chain }: PapersScene, copy: string): void {
   extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
 }
 
-function withOpenPapers(use: (scene: PapersScene) => Promise<void>): Promise<void> {
+function withOpenPapers(
+  use: (scene: PapersScene) => Promise<void>,
+  options: SceneOptions = {},
+): Promise<void> {
   return withPapers(
     async (scene) => {
       await makeCodes(scene, scene.id, WARD_LIST)
@@ -108,6 +111,7 @@ function withOpenPapers(use: (scene: PapersScene) => Promise<void>): Promise<voi
       await use(scene)
     },
     { spares: 2, latestClosing: isoTime(Date.now() + 86_400_000) },
+    options,
   )
 }
 
@@ -401,26 +405,35 @@ describe('an act that is partly made', () => {
       assert.match(await strike(browser, scene.id), /Send your file.*value="take-over".*view=handover/s)
     }))
 
-  it('names only the extended ballot papers, and asks to extend the others @long', () =>
-    withOpenPapers(async (scene) => {
-      const { chain, id } = scene
-      const { uuid, closesAt: from } = scene.records()[0]!.draft
-      const request = {
-        change: { kind: 'move', from, to: from + 3_600_000 },
-        reason: 'Storm',
-        expiresAt: from,
-      } as const
-      const move = (uuid: string): void => {
-        for (const name of ['registrar 1', 'registrar 2']) {
-          const body = { kind: 'change', uuid, registrar: keyOf(name), request, isRetraction: false } as const
-          extend(chain, [signTransaction(chain.networkId, body, privateKeyOf(name))])
+  it('names only the extended ballot papers, and in version 4 asks to extend the others @long', () =>
+    withOpenPapers(
+      async (scene) => {
+        const { chain, id } = scene
+        const { uuid, closesAt: from } = scene.records()[0]!.draft
+        const request = {
+          change: { kind: 'move', from, to: from + 3_600_000 },
+          reason: 'Storm',
+          expiresAt: from,
+        } as const
+        const move = (uuid: string): void => {
+          for (const name of ['registrar 1', 'registrar 2']) {
+            const body = {
+              kind: 'change',
+              uuid,
+              registrar: keyOf(name),
+              request,
+              isRetraction: false,
+            } as const
+            extend(chain, [signTransaction(chain.networkId, body, privateKeyOf(name))])
+          }
         }
-      }
-      move(uuid)
-      assert.match(await see(scene, 'election', id), /act=move.*Mayor\s+The registrars moved/s)
-      for (const { draft } of scene.records().slice(1)) move(draft.uuid)
-      const page = await see(scene, 'election', id)
-      assert.match(page, /Town day\s+The registrars moved/)
-      assert.doesNotMatch(page, /other ballot papers, too/)
-    }))
+        move(uuid)
+        assert.match(await see(scene, 'election', id), /act=move.*Mayor\s+The registrars moved/s)
+        for (const { draft } of scene.records().slice(1)) move(draft.uuid)
+        const page = await see(scene, 'election', id)
+        assert.match(page, /Town day\s+The registrars moved/)
+        assert.doesNotMatch(page, /other ballot papers, too/)
+      },
+      { protocolVersion: 4 },
+    ))
 })

@@ -17,7 +17,6 @@ import { isoTime, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../../core/election/index.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import {
-  countPapers,
   openPapers,
   type PapersScene,
   succeeded,
@@ -27,9 +26,11 @@ import {
 import { type Browser, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { codesIn } from '../../../support/desk/spares.ts'
+import { agreeOn, RELEASE } from '../../../support/ledger/endings.ts'
 import {
   beleniosOf,
   cast,
+  closeElection,
   extend,
   QUESTIONS as questions,
   recordOf,
@@ -180,8 +181,22 @@ describe('paper voters of several ballot papers @long', () => {
         )
         extend(chain, [cast(unwrap(ballot))])
         assert.match(await strike({ ...scene, id: copy }, 'Name\nDora\n'), /Dora/)
-        countPapers(scene)
+        // The count waits for the strikes that the copy lacks, unless the registrars release it.
+        closeElection(chain, copy)
+        agreeOn(
+          chain,
+          [
+            ...scene
+              .records()
+              .slice(0, 2)
+              .map((one) => one.draft.uuid),
+            copy,
+          ],
+          RELEASE,
+        )
+        extend(chain, [])
         const browser = await scene.restart()
+        await browser.send('paper', { election, does: 'carry' })
         assert.match(
           words(await browser.open(`paper?election=${election}`)),
           /2 voters were ticked off, but not/,

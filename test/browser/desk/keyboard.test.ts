@@ -50,7 +50,7 @@ describe('a clerk without a mouse', () => {
         await enter('Continue', 'Ballot')
         await type('Question', 'Shall it be rebuilt?')
         for (const step of ['Voters', 'How people vote']) await enter('Continue', step)
-        await tabTo(page, 'No, paper ballots')
+        await tabTo(page, 'No, paper ballots can never be added')
         await page.keyboard.press('Space')
         await enter('Continue', 'Review')
         await type('Passphrase of your key', PASSPHRASE)

@@ -127,10 +127,15 @@ export function mayLackStrikes(records: readonly ElectionRecord[], sent: number)
   const live = records.filter((one) => !isVoid(one))
   return (
     live.some((record) => undecidedStrikes(record) > 0) ||
-    // The page of the release looks for lapsed strikes. Without it, only the list of struck-off voters tells.
-    live.some(({ ending }) => ending !== undefined && ending.release === undefined) ||
+    live.some(mayHideLapses) ||
     lapsedAmong(records, sent) > 0 ||
     new Set(live.map(closingOf)).size > 1 ||
     (records.length > 1 && live.some((record) => companionOf(record).corrects !== undefined))
   )
+}
+
+/** Whether strikes that others made without this registrar can hide a lapsed one. A release has checked that. */
+function mayHideLapses({ draft: { registrars, registrarThreshold }, ending }: ElectionRecord): boolean {
+  const hasOthers = registrarThreshold > 1 && registrarThreshold < registrars.length
+  return hasOthers && ending !== undefined && ending.release === undefined
 }

@@ -18,7 +18,7 @@ import {
 import type { OfferedTransaction } from '../../network/index.ts'
 import { cast } from '../bench/daemons.ts'
 import { psephos, psephosJson } from '../e2e/processes.ts'
-import { aTown, draft, type Town } from '../e2e/town.ts'
+import { aTown, draft, skipToClosing, type Town } from '../e2e/town.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { Checks } from './newspaper.ts'
 import { say } from './steps.ts'
@@ -106,7 +106,7 @@ async function hold(town: Town, count: number, skipTo: SkipTo): Promise<void> {
   )
   for (const key of town.registrarKeys)
     await run(town, 'roll', 'strike', id, station, '--register', registers, '--key', key, '--yes')
-  skipTo(closesAt)
+  await skipToClosing(town, memberUuid(id, 0), skipTo)
   await reach(scene, 'tallied')
   const results = await check(scene)
   scene.checks.print(TITLE, [['voters', count], ['ballots', ballots], ...results])

@@ -143,7 +143,7 @@ describe('in a state with an open election and two drafts', () => {
       'another draft': [/do not make the draft/, { draftRoots: draftRoots.with(0, HIGHEST) }],
       'another index': [/state root does not commit/, { index: 1 }],
       'an unreadable phase': [/phase is malformed/, { values: values.with(0, HIGHEST) }],
-      'another name': [/commit to this name/, { values: values.with(2, Uint8Array.of(65)) }],
+      'another name': [/commit to this name/, { values: values.with(-1, Uint8Array.of(65)) }],
     }
     it('has the chosen fields that are present', () =>
       assert.deepEqual(unwrap(verifyOutline(root, proof, fields)), { phase: 'open', name: 'The bridge' }))

@@ -213,21 +213,30 @@ describe('a release', () => {
       assert.equal(standing(chain), 'closed: release')
     })
 
-  it('is not undone by one registrar, or by paper totals', () => {
+  it('is not undone by a request of one registrar, or by paper totals', () => {
     const chain = opened({ release: true })
     reach(chain, 20)
     extend(chain, [end.askedBy(chain, 'registrar 1', UUID, end.RELEASE)])
     end.agreeOn(chain, UUID, { kind: 'totals', totals: { ballots: 0, counts: [[0n, 0n]] } })
-    extend(chain, [
-      aStrike(chain, UUID, 'registrar 3', [0]),
-      end.askedBy(chain, 'registrar 3', UUID, end.CANCEL),
-    ])
+    extend(chain, [end.askedBy(chain, 'registrar 3', UUID, end.CANCEL)])
     const [second, third] = [2, 3].map((seat) => end.askedBy(chain, `registrar ${seat}`, UUID, end.RELEASE))
     assertLastRefused(chain, [second!, third!], 'change-invalid', /released already/)
     extend(chain, [second!])
     extend(chain, [])
     const { ending } = recordOf(chain, UUID)
     assert.deepEqual([standing(chain), ending?.unfinishedStrikes], ['decrypting', undefined])
+  })
+
+  it('overrules a half-signed strike that its signers have seen', () => {
+    const chain = opened({ release: true })
+    extend(chain, [aStrike(chain, UUID, 'registrar 3', [0])])
+    reach(chain, 20)
+    end.agreeOn(chain, UUID, end.RELEASE)
+    extend(chain, [])
+    assert.deepEqual(
+      [standing(chain), recordOf(chain, UUID).ending?.unfinishedStrikes],
+      ['decrypting', undefined],
+    )
   })
 
   it('T48 needs as many ballots as the draft states', () => {

@@ -47,7 +47,10 @@ export async function release(
     [...figures, ...consequenceLines(plan.requests, id)],
     context,
   )
-  if (reported.made) context.say(`To wait for the result: psephos election result ${id} --wait`)
+  if (reported.made)
+    context.say(
+      `The count no longer waits for a release. To wait for the result: psephos election result ${id} --wait`,
+    )
   const reconciliations = records.filter((record) => !isRoster(record)).map(reconciliationJson)
   context.end({ ...reported, leftOut: leftOutJson(plan), reconciliations })
 }
@@ -71,15 +74,35 @@ export function runDeclare(id: string, options: EndingOptions, context: Context)
     const family = whole.isPoll ? whole : { all: await electionsOf(client, id), isPoll: false }
     const { reason, lot = [], leaveTie: leavesTies = false } = options
     const plan = planDeclaration(family, key, { lots: lotsFrom(family, lot), leavesTies, reason })
+    if (plan.requests.length === 0 && lot.length > 0) requireDeclaredLot(family, lot)
     const notes = [...contestLines(plan.contests), ...consequenceLines(plan.requests, id)]
     const reported = await confirmAndSign(session, plan, notes, context)
-    if (reported.made) context.say(`To print the declaration: psephos records ${id} --declaration FILE.html`)
+    if (reported.made)
+      context.say(
+        `The result is declared. To print the declaration: psephos records ${id} --declaration FILE.html`,
+      )
     const results = plan.contests.map(({ records, decision }) => ({
       elections: records.map(({ draft }) => draft.uuid),
       ...resultFields(decision),
     }))
     context.end({ ...reported, leftOut: leftOutJson(plan), results })
   })
+}
+
+/** Fails if a command that comes after the declaration names another lot than the declared one. */
+function requireDeclaredLot({ all, isPoll }: Family, names: readonly string[]): void {
+  const drawn = (isPoll ? all.slice(0, 1) : all).flatMap(({ draft, ending }) =>
+    (ending?.declaration?.lots ?? []).flatMap(({ question, order }) =>
+      order.map((answer) => [draft.questions[question]!.answers[answer]!].flat()[0]!),
+    ),
+  )
+  if (drawn.map(nameKey).join('\n') === names.map(nameKey).join('\n')) return
+  const how = drawn.length === 0 ? 'without a lot' : `with the lot ${quoted(drawn)}`
+  throw new OfficeError('lot-unfit', `the result is declared already, ${how}, and can never change`)
+}
+
+function quoted(names: readonly string[]): string {
+  return names.map((name) => `"${oneLine(name)}"`).join(' ')
 }
 
 /** Shows the results that a declaration makes final. */
@@ -105,7 +128,6 @@ function lotsFrom(family: Family, names: readonly string[], lots: DrawnLots = {}
       const own = withLot(lots[election] ?? [], { question: tie.question, order })
       return lotsFrom(family, names.slice(order.length), { ...lots, [election]: own })
     }
-  const quoted = (some: readonly string[]): string => some.map((name) => `"${oneLine(name)}"`).join(' ')
   const open = contests.flatMap(({ ties }) => ties.map((tie) => quoted(tie.names)))
   throw new OfficeError(
     'lot-unfit',

@@ -138,7 +138,7 @@ function reconciliationHtml({ parts }: DeclaredResult, words: Words): Html {
   return html`<dl>${items}</dl>${linesHtml(doubts)}`
 }
 
-/** Half-signed strikes lapse, so only those that the count cut off are stated. */
+/** States only the strikes that a deadline cut off. A release has overruled any others. */
 function atDeclaration(record: ElectionRecord): Reconciliation {
   const { leastBallots: _, ...figures } = reconciliationOf(record)
   return { ...figures, halfSigned: figures.cutOffStrikes }

@@ -105,7 +105,7 @@ describe("the observers' page when plans change", () => {
         await follow(page, 'Mayor')
       }
       await follow(page, 'Mayor')
-      await sees(page, 'waits until the registrars release it', 'The deadline for this wait')
+      await sees(page, 'waits until the registrars release it', 'The wait ends by itself')
       countMayor(chain, uuid)
       await again('Provisional result')
       assert.doesNotMatch(

@@ -184,7 +184,7 @@ describe("the voters' page when plans change", () => {
     visiting(async (chain, page, open) => {
       const { uuid } = aClosedMayor(chain)
       await open(uuid)
-      await sees(page, 'waits until the registrars release it', 'The deadline for this wait')
+      await sees(page, 'waits until the registrars release it', 'The wait ends by itself')
       assert.doesNotMatch(await textOf(page), /reopen/)
       await assertVotersScreen(page, 'closed')
       countMayor(chain, uuid)

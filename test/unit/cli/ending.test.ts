@@ -140,6 +140,8 @@ describe('psephos election declare', () => {
         run('election', 'result', uuid, '--wait'),
         /lot decides for .?Ben.*It is final|It is final.*lot decides for .?Ben/s,
       )
+      await says(as(3, ...declare, '--lot', 'Ben', 'Ada'), /The result is declared/)
+      await says(as(3, ...declare, '--lot', 'Ada', 'Ben'), /declared already, with the lot "Ben" "Ada"/, 1)
     }))
 
   it('adds up only equal lots, signs no false one, and leaves a tie open on request @long', () =>

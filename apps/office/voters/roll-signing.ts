@@ -198,10 +198,13 @@ function requireTakes(
     )
 }
 
-/** Fails if a roll that is not accepted yet has fewer voters than the election's count needs ballots. */
+/**
+ * Fails if a roll that is not accepted yet has fewer voters than the election's count needs ballots. An election
+ * with paper ballots takes any roll, because its voters on paper need it to open.
+ */
 function requireEnoughVoters(record: ElectionRecord, voters: number): void {
-  const { leastBallots = 0 } = provisionsOf(record)
-  if (record.roll === undefined && voters < leastBallots)
+  const { leastBallots = 0, paper } = provisionsOf(record)
+  if (paper !== true && record.roll === undefined && voters < leastBallots)
     throw new Impossible((t) => t.ending.fewVoters({ voters, least: leastBallots }), 'roll-too-short')
 }
 

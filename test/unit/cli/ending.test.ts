@@ -111,17 +111,18 @@ describe('psephos election release', () => {
       const copy: string = JSON.parse(drafted).election
       assert.deepEqual(provisionsOf(b.recordOf(chain, copy)), provisions)
       const voters = write('voters.csv', 'name\nAda\nBen\n')
-      await runCommand([
-        'credentials',
-        'generate',
-        '--voters',
-        voters,
-        '--election',
-        copy,
-        '--out',
-        path('codes'),
-      ])
-      await says(as(1, 'roll', 'publish', copy, path('codes/roll.json')), /2 voters, but .* at least 3/, 1)
+      const publish = async (id: string): ReturnType<typeof as> => {
+        await runCommand(['credentials', 'generate', '--voters', voters, '--election', id, '--out', path(id)])
+        return as(1, 'roll', 'publish', id, path(`${id}/roll.json`))
+      }
+      // The voters on paper need the election even if its roll is too short for an electronic count.
+      await says(publish(copy), /2 voters/)
+      const plain = write(
+        'c.json',
+        JSON.stringify({ ...file, corrects: undefined, uuid: undefined, paper: false }),
+      )
+      const { election } = JSON.parse(await says(administer('draft', plain, '--json'), /"ok":true/))
+      await says(publish(election), /2 voters, but .* at least 3/, 1)
     }))
 })
 

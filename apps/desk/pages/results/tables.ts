@@ -46,7 +46,8 @@ export async function decisionHtml(texts: Texts, decision: Decision): Promise<Ht
   const questions = view.questions.map(
     (one) => html`<h2>${userText(one.question)}</h2>${drawingHtml(drawQuestion(one))}`,
   )
-  return html`${drawingHtml(paragraphs(view.finality))}${questions}${heading(texts.afterwards.result.turnout)}${drawingHtml(paragraphs(view.turnout))}`
+  const turnout = html`${heading(texts.afterwards.result.turnout)}${drawingHtml(paragraphs(view.turnout))}`
+  return html`${drawingHtml(paragraphs(view.finality))}${questions}${turnout}`
 }
 
 /** Removes direction marks and line breaks, so that a name cannot pose as another line of the result. */

@@ -96,7 +96,7 @@ export async function loadElection(
       journal.voters !== undefined &&
       journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX),
     isPutAway: papers ? (await placesLeft(folder)).length === 0 : await isPutAway(folder),
-    paper: await paperStatus(desk, uuid, recordsOf(published)),
+    paper: await paperStatus(desk, uuid, recordsOf(published), slowest?.time),
     allowsPaper:
       (slowest && provisionsOf(slowest.record).paper) ??
       (journal.votingOnPaper || Boolean(journal.letters?.paperPlace) || paperAnswer(draft)),

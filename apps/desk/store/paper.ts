@@ -20,6 +20,8 @@ const VOTER = z.object({
   isTicket: z.boolean().optional(),
   /** See `Copies`. Undefined if an older desk made the tick, before or after any correction. */
   copies: z.record(z.string(), z.enum(['no', 'unsure', 'yes'])).optional(),
+  /** In a signed line, the earliest time at which the signature can lapse, in milliseconds since 1970. */
+  lapsesAt: z.number().optional(),
 })
 
 /** If there are several ballot papers, `papers` names those on which an electronic ballot counts. */

@@ -1,7 +1,12 @@
 /** Brings elections of protocol version 5 towards their end on a desk's network. */
 import { toHex } from '../../../core/base/index.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
-import type { AccompaniedDraft, ElectionDraft, PaperTotals } from '../../../core/ledger/index.ts'
+import type {
+  AccompaniedDraft,
+  ElectionDraft,
+  ElectionOffice,
+  PaperTotals,
+} from '../../../core/ledger/index.ts'
 import { aVote, credentialOf, frozenWith } from '../ledger/changes.ts'
 import { aDraftWith } from '../ledger/companions.ts'
 import { aChange, aMotionFor, anApproval } from '../ledger/governance-builders.ts'
@@ -62,10 +67,19 @@ export function paperLine(voter: number): string {
   return `Voter ${voter},,${toHex(credentialOf(voter))},`
 }
 
-/** Lets the validators put one registrar in the place of another, and adds blocks until that is in force. */
 export function replaceRegistrar(chain: TestChain, leaving: string, joining: string): void {
+  replaceOfficer(chain, 'registrar', leaving, joining)
+}
+
+/** Lets the validators put one party in the place of another, and adds blocks until that is in force. */
+export function replaceOfficer(
+  chain: TestChain,
+  office: ElectionOffice,
+  leaving: string,
+  joining: string,
+): void {
   const from = chain.state.head.height + chain.genesis.parameters.noticeBlocks! + 3
-  const changes = [aChange('registrar', { leaving, joining })]
+  const changes = [aChange(office, { leaving, joining })]
   const motion = aMotionFor(chain, 'validator 1', { kind: 'offices', changes, from })
   extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
   while (chain.state.head.height < from) extend(chain, [])

@@ -29,8 +29,8 @@ export interface SparesScene extends PapersScene {
   cosign(roll: string): Promise<CommandRun>
   open(): void
   vote(code: string): void
-  /** Cancels the election, and returns the uuid of its corrected copy. `more` has further fields. */
-  correct(more?: object): Promise<string>
+  /** Cancels the election or a copy, and returns the uuid of its corrected copy. `more` has further fields. */
+  correct(more?: object, corrects?: string): Promise<string>
 }
 
 export function codesIn(file: string): readonly string[] {
@@ -91,10 +91,10 @@ export function withSpares(
           )
           extend(chain, [cast(unwrap(ballot))])
         },
-        correct: async (more = {}) => {
+        correct: async (more = {}, corrects = uuid) => {
           for (const one of [1, 2])
-            succeeded(await as(`registrar ${one}`, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes'))
-          return draft(900_000, { ...more, corrects: uuid })
+            succeeded(await as(`registrar ${one}`, 'change', 'cancel', corrects, '--reason', 'Typo', '--yes'))
+          return draft(900_000, { ...more, corrects })
         },
       })
     },

@@ -7,6 +7,7 @@ import {
   companionOf,
   elections,
   pollIdIn,
+  presentDraft,
   provisionsOf,
   registrarsOf,
   statusOf,
@@ -25,6 +26,7 @@ import {
   duePages,
   paperLine,
   paperTotals,
+  replaceOfficer,
   replaceRegistrar,
   soon,
   voted,
@@ -37,6 +39,7 @@ import { aDraftWith } from '../../support/ledger/companions.ts'
 import {
   agreeOn,
   askedBy,
+  CANCEL,
   declaring,
   decryptBy,
   electorateDrafts,
@@ -49,6 +52,7 @@ import {
 import {
   aRequestSignature,
   aStrike,
+  aTrustee,
   extend,
   keyOf,
   recordOf,
@@ -78,6 +82,32 @@ function aCountedVote({ chain }: DeskScene, votes: readonly [number, number]): s
   const uuid = aClosedVote(chain, {}, votes)
   decryptBy(chain, uuid)
   return uuid
+}
+
+/** Lets five days pass for the network and the desk, so that waiting strikes lapse. */
+async function afterTheLapse(chain: TestChain, use: () => Promise<void>): Promise<void> {
+  const { now } = Date
+  Date.now = () => now() + 5 * DAY_MS
+  try {
+    extend(chain, [], Date.now())
+    await use()
+  } finally {
+    Date.now = now
+  }
+}
+
+/** Publishes the copy that an election's page offers, and returns its uuid. */
+async function publishCopy(browser: Browser, { text }: Reply): Promise<string> {
+  const copy = await browser.send('copy', formFields(text))
+  const times = { 'opens-date': dayIn(3), 'closes-date': dayIn(5) }
+  await browser.send('draft', { ...formFields(copy.text), ...times, does: 'save' })
+  const id = formFields(copy.text).election!
+  await browser.send('draft', {
+    ...formFields((await browser.open(`draft?election=${id}&step=letters`)).text),
+    does: 'save',
+  })
+  await browser.sign(await browser.open(`publish?election=${id}`))
+  return id
 }
 
 describe('the question about paper in a draft', () => {
@@ -220,11 +250,35 @@ describe('a strike that lacks signatures', () => {
       assert.deepEqual(await duePages(await restart(), election), ['paper', 'totals'])
       strikeOff(chain, election, 5, 6)
       const browser = await restart()
-      assert.match((await browser.open(`release?election=${election}`)).text, /strikes have lapsed/)
+      assert.match((await browser.open(`release?election=${election}`)).text, /strikes may have lapsed/)
       await browser.send('paper', { election, does: 'again' })
       await strike(browser, election, { trust: 'yes' })
       assert.equal(undecidedStrikes(recordOf(chain, election)), 2)
     }))
+
+  for (const isSignedLate of [false, true])
+    it(`can be signed again after its lapse${isSignedLate ? ' and the late signature of another' : ''} @long`, () =>
+      atADesk(async (scene) => {
+        const { chain, restart } = scene
+        const election = await halfStruck(scene)
+        const see = async (page: string): Promise<string> =>
+          (await (await restart()).open(`${page}?election=${election}`)).text
+        const cosign = (): unknown => extend(chain, [aStrike(chain, election, 'registrar 2', [0, 1])])
+        assert.doesNotMatch(await see('paper'), /value="again"/)
+        await afterTheLapse(chain, async () => {
+          if (isSignedLate) cosign()
+          assert.match(await see('paper'), /value="again"/)
+          assert.match(await see('release'), /First finish striking off/)
+          // Strikes that others have made hide the lapse in the counters.
+          strikeOff(chain, election, 5, 6)
+          for (const page of ['paper', 'release']) assert.match(await see(page), /value="again"/, page)
+          const browser = await restart()
+          await browser.send('paper', { election, does: 'again' })
+          assert.doesNotMatch(await strike(browser, election, { trust: 'yes' }), /value="again"/)
+          if (!isSignedLate) cosign()
+          assert.equal(recordOf(chain, election).voted, 3)
+        })
+      }))
 })
 
 describe('an election with too few ballots', () => {
@@ -249,20 +303,58 @@ describe('an election with too few ballots', () => {
       const browser = await restart()
       const failed = await browser.open(`election?election=${election}`)
       assert.match(failed.text, /too few ballots were cast.*Hold the election again/s)
-      const copy = await browser.send('copy', formFields(failed.text))
-      const times = { 'opens-date': dayIn(3), 'closes-date': dayIn(5) }
-      await browser.send('draft', { ...formFields(copy.text), ...times, does: 'save' })
-      const id = formFields(copy.text).election!
-      await browser.send('draft', {
-        ...formFields((await browser.open(`draft?election=${id}&step=letters`)).text),
-        does: 'save',
-      })
-      await browser.sign(await browser.open(`publish?election=${id}`))
+      await publishCopy(browser, failed)
       assert.deepEqual(
         elections(chain.state).flatMap((one) => companionOf(one).corrects ?? []),
         [election],
       )
     }))
+})
+
+describe('a motion that has closed with too few ballots', () => {
+  it("can be cancelled from the meeting's page @long", () =>
+    atADesk(async ({ chain, restart }) => {
+      const terms = soon(chain)
+      const [roster, motion = ''] = [0, 1].map((number) =>
+        frozenWith(chain, meetingDraft(chain, number, { paper: false, leastBallots: 3 }, terms)),
+      )
+      agreeOn(chain, motion, { kind: 'open' })
+      extend(chain, [])
+      extend(chain, [aVote(chain, motion, 0)])
+      extend(chain, [], terms.closesAt)
+      assert.equal(standingOf(chain, motion), 'closed: ballots')
+      const browser = await restart()
+      const { text } = await browser.open(`meeting?election=${roster}`)
+      const asking = await browser.open(
+        /href="(change\?[^"]*act=cancel)"/.exec(text)![1]!.replaceAll('&amp;', '&'),
+      )
+      await browser.sign(await browser.post('change', { ...formFields(asking.text), reason: 'Too few' }))
+      cosign(chain, motion)
+      assert.equal(standingOf(chain, motion), 'cancelled')
+    }))
+})
+
+describe('one electorate of a poll', () => {
+  for (const status of ['cancelled', 'failed'])
+    it(`gets a copy in its place if it has the status ${status} @long`, () =>
+      atADesk(async ({ chain, restart }) => {
+        const terms = soon(chain)
+        const drafts = electorateDrafts(chain, { paper: false, countMs: 5000 }, [terms, terms])
+        const [other = '', election = ''] = voted(chain, drafts, 2, 1)
+        if (status === 'cancelled') agreeOn(chain, election, CANCEL)
+        else {
+          extend(chain, [], terms.closesAt)
+          decryptBy(chain, other)
+          runUntil(chain, terms.closesAt! + 6000)
+        }
+        assert.equal(standingOf(chain, election), status)
+        const browser = await restart()
+        const copy = await publishCopy(browser, await browser.open(`election?election=${election}`))
+        const [original, record] = [recordOf(chain, election), recordOf(chain, copy)]
+        assert.equal(companionOf(record).corrects, election)
+        assert.deepEqual(record.draft.questions, original.draft.questions)
+        assert.deepEqual(provisionsOf(record), provisionsOf(original))
+      }))
 })
 
 describe('the declaration', () => {
@@ -400,6 +492,20 @@ describe('a seat whose key the validators have replaced', () => {
       assert.match(preview.text, /Removed.*registrar 2.*Successor.*registrar 3.*last signature/s)
       await browser.sign(preview)
       assert.deepEqual(registrarsOf(recordOf(chain, election)), ['registrar 1', 'registrar 3'].map(keyOf))
+    }))
+
+  it("goes to a trustee's successor once this registrar agrees, too @long", () =>
+    atADesk(async ({ browser, chain }) => {
+      const trustees = { mandatoryTrustees: [], trustees: [aTrustee('trustee 1')], trusteeThreshold: 1 }
+      const terms = { ...soon(chain), ...trustees, closesAt: Date.now() + DAY_MS }
+      const roster = frozenWith(chain, meetingDraft(chain, 0, {}, terms))
+      replaceOfficer(chain, 'trustee', 'trustee 1', 'trustee 2')
+      extend(chain, [askedBy(chain, 'registrar 2', roster, succeeding('trustee', 'trustee 1', 'trustee 2'))])
+      assert.equal((await duePages(browser, roster))[0], 'successor')
+      const preview = await browser.open(`successor?election=${roster}`)
+      assert.match(preview.text, /Removed.*trustee 1.*Successor.*trustee 2.*last signature/s)
+      await browser.sign(preview)
+      assert.deepEqual(presentDraft(recordOf(chain, roster)).trustees, [aTrustee('trustee 2')])
     }))
 
   it('goes to nobody if the validators replace the successor in the meantime @long', () =>

@@ -47,11 +47,18 @@ export function refusedIn({ copies = [], carried }: PaperFile): readonly (readon
   return copies.filter((uuid) => carried?.[uuid] === undefined).map((uuid) => [uuid, 'no'])
 }
 
-/** Keeps the answers on the voters of a list whom this desk knows, because a longer list repeats old lines. */
-export function asKnown(file: PaperFile, voters: readonly KnownVoter[]): readonly KnownVoter[] {
+/**
+ * Keeps the answers on the voters of a list whom this desk knows, because a longer list repeats old lines.
+ * `inherited` has the credentials of those who must vote again since an earlier copy.
+ */
+export function asKnown(
+  file: PaperFile,
+  voters: readonly KnownVoter[],
+  inherited: readonly string[],
+): readonly KnownVoter[] {
   const lines = waitingIn({ waiting: [...file.sent, ...file.waiting] })
   const known = new Map(lines.map((line) => [line.credential, line]))
-  const again = new Set(file.again)
+  const again = new Set([...(file.again ?? []), ...inherited])
   return voters
     .filter(({ credential }) => !again.has(credential) || known.has(credential))
     .map((voter) => ({ ...voter, copies: (known.get(voter.credential) ?? voter).copies }))

@@ -10,8 +10,8 @@ import type { Desk } from '../desk.ts'
 import { recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import { boxesOf } from './boxes.ts'
-import { mayLackStrikes } from './status.ts'
-import { waitingIn } from './ticks.ts'
+import { mayLackStrikes, unlapsedIn } from './status.ts'
+import { isOverdue, waitingIn } from './ticks.ts'
 
 /** Returns the voters who are ticked off here, and whose strike this desk cannot be sure of. */
 export function doubtfulIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
@@ -35,6 +35,14 @@ export async function lateIn(
 export async function unfinishedIn(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
   const { sent } = await paperFileOf(election.folder).read()
   return notStruck(desk, election, waitingIn({ waiting: sent }))
+}
+
+/** Returns the unfinished voters whose signature may have lapsed. The counters can hide them behind other strikes. */
+export async function lapsedIn(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
+  const { sent } = await paperFileOf(election.folder).read()
+  const isQuiet = unlapsedIn(recordsOf(election)).length === 0
+  const waiting = sent.filter((line) => isQuiet || isOverdue(line, election.slowest!.time))
+  return notStruck(desk, election, waitingIn({ waiting }))
 }
 
 async function notStruck(

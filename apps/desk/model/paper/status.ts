@@ -3,6 +3,7 @@
  * only counters, and not who has named whom, so this desk's own ticks decide whose turn it is.
  */
 
+import { reconciliationOf } from '../../../../client/index.ts'
 import {
   applies,
   closingOf,
@@ -10,6 +11,7 @@ import {
   type ElectionRecord,
   isCopy,
   isVoid,
+  type Requests,
   takesStrikes,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
@@ -19,7 +21,7 @@ import { ElectionFolder } from '../../store/election.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { copiesAmong, namedIn, uncopiedVoters } from './copies.ts'
-import { waitingIn } from './ticks.ts'
+import { isOverdue, waitingIn } from './ticks.ts'
 
 /**
  * What must happen next, while voters can be struck off:
@@ -55,11 +57,15 @@ export interface PaperStatus {
   readonly isChecked: boolean
 }
 
-/** Reads the status. `records` has the election `id`, or the ballot papers of the series `id`. */
+/**
+ * Reads the status. `records` has the election `id`, or the ballot papers of the series `id`. `time` is that of
+ * their block, because the network's clock decides on a lapse.
+ */
 export async function paperStatus(
   desk: Pick<Desk, 'folder' | 'network'>,
   id: string,
   records: readonly ElectionRecord[],
+  time = 0,
 ): Promise<PaperStatus> {
   const folder = new ElectionFolder(desk.folder, id)
   const file = await paperFileOf(folder).read()
@@ -67,18 +73,20 @@ export async function paperStatus(
   const [waiting, sent] = [waitingIn(file).length, file.sent.length]
   const own = { waiting, sent, isChecked: file.twice !== undefined }
   const { ticks, unclear, named } = await uncopiedVoters(desk, id, records)
-  const earlier = ticks.length + unclear.length
-  const doubt = earlier > 0 ? 'uncopied' : file.unclear.length > 0 ? 'unclear' : undefined
+  const uncopied = Math.max(ticks.length + unclear.length, ...Object.values(named))
+  const doubt = uncopied > 0 ? 'uncopied' : file.unclear.length > 0 ? 'unclear' : undefined
   const isSettled = own.isChecked || (await afterwardsFile(folder).read()).destroyed.paper !== undefined
   if (open.length === 0)
     return { ...own, step: isSettled ? undefined : doubt, atRisk: 0, deadline: undefined }
   const isDismissed = file.dismissed === countersOf(records)
   const undecided = isDismissed ? 0 : Math.max(...open.map(undecidedStrikes))
   const isAwaited = open.some((record) => undecidedStrikes(record) > 0 && sent < namedIn(record))
-  const uncopied = Math.max(earlier, ...Object.values(named))
   const gaps = open.map((record) => (file.carried?.[record.draft.uuid] ?? 0) - namedIn(record))
   const lacking = isDismissed ? 0 : Math.max(...gaps)
-  const lapsed = isDismissed ? 0 : lapsedAmong(records, sent)
+  const unlapsed = unlapsedIn(records).reduce((sum, { voters }) => sum + voters, 0)
+  // Another registrar's late signature makes a lapsed strike wait anew, but without this registrar's.
+  const recent = file.sent.filter((line) => !isOverdue(line, time)).length
+  const lapsed = isDismissed ? 0 : lapsedAmong(records, sent, Math.min(unlapsed, recent))
   const counts: readonly (readonly [PaperStep, number])[] = [
     ['uncopied', uncopied],
     ['unsent', waiting],
@@ -105,13 +113,24 @@ export function isOwnTurn(status: PaperStatus | undefined): boolean {
   return status?.step !== undefined && ['uncopied', 'unsent', 'lapsed', 'unclear'].includes(status.step)
 }
 
-/** Returns how many of the `sent` strikes have lapsed at least. Only the list of struck-off voters says which. */
-function lapsedAmong(records: readonly ElectionRecord[], sent: number): number {
+/** Returns the groups of half-signed strikes that have not lapsed. */
+export function unlapsedIn(records: readonly ElectionRecord[]): Requests['strikes'] {
+  return records
+    .flatMap((one) => (isVoid(one) ? [] : (one.requests?.strikes ?? [])))
+    .filter(({ lapsesAt }) => lapsesAt > 0)
+}
+
+/**
+ * Returns how many of the `sent` strikes need a new signature at least, if `holding` of them can still wait.
+ * Only the list of struck-off voters says which.
+ */
+function lapsedAmong(records: readonly ElectionRecord[], sent: number, holding: number): number {
   const live = records.filter((one) => !isVoid(one))
   // A corrected ballot paper starts anew, so its counters say nothing about earlier signatures.
   const isComparable = records.length === 1 || (live.length === records.length && !records.some(isCopy))
   if (!isComparable || !live.some((one) => applies('requests', one))) return 0
-  return Math.max(0, sent - live.reduce((sum, one) => sum + namedIn(one), 0))
+  const made = live.reduce((sum, one) => sum + reconciliationOf(one).struckOff, 0)
+  return Math.max(0, sent - made - holding)
 }
 
 /** Returns a text that changes whenever a registrar names a further voter, or a paper is corrected. */
@@ -128,7 +147,7 @@ export function mayLackStrikes(records: readonly ElectionRecord[], sent: number)
   return (
     live.some((record) => undecidedStrikes(record) > 0) ||
     live.some(mayHideLapses) ||
-    lapsedAmong(records, sent) > 0 ||
+    lapsedAmong(records, sent, 0) > 0 ||
     new Set(live.map(closingOf)).size > 1 ||
     (records.length > 1 && live.some((record) => companionOf(record).corrects !== undefined))
   )

@@ -16,15 +16,17 @@ import {
   type Struck,
   signStrikes,
 } from '../../../office/voters/strike.ts'
+import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type Members, originalsOf, recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import { boxesOf } from './boxes.ts'
 import { uncheckedAmong } from './checked.ts'
-import { answered, copiesAmong, uncopiedVoters, undecidedIn } from './copies.ts'
+import { answered, copiesAmong, refusedIn, uncopiedVoters, undecidedIn } from './copies.ts'
 import { unfinishedIn } from './late.ts'
 import { paperPeopleOf } from './people.ts'
+import { unlapsedIn } from './status.ts'
 import { struckOff, ticked, unsigned, waitingIn } from './ticks.ts'
 
 export interface TicksPlan extends StrikePlan {
@@ -117,7 +119,12 @@ export async function signTicks(
 ): Promise<void> {
   const struck = await signStrikes(plan, session)
   const leftOut = new Set(struck.flatMap((one) => one.leftOut).map(({ voter }) => toHex(voter.credential)))
-  const done = plan.ticks.filter(({ credential }) => !leftOut.has(credential))
+  // A signature lapses with the first one under its strike, and the record does not say which group has a voter.
+  const lapses = unlapsedIn(struck.map(({ record }) => record)).map(({ lapsesAt }) => lapsesAt)
+  const lapse = lapses.length > 0 && { lapsesAt: Math.min(...lapses) }
+  const done = plan.ticks
+    .filter(({ credential }) => !leftOut.has(credential))
+    .map((tick) => ({ ...tick, ...lapse }))
   await paperFileOf(election.folder).change((before) => struckOff(before, done))
   requireAllStruck(struck)
 }
@@ -131,6 +138,32 @@ export async function untickUnchecked(election: DeskElection): Promise<void> {
   })
 }
 
+function labelOf({ name, about }: KnownVoter): string {
+  return about === '' ? name : `${name} (${about})`
+}
+
+/** A corrected election has other credentials. A label that fits several people identifies none. */
+async function peopleByLabel(election: DeskElection): Promise<ReadonlyMap<string, KnownVoter | undefined>> {
+  const people = new Map<string, KnownVoter | undefined>()
+  for (const one of (await paperPeopleOf(election)) ?? [])
+    people.set(labelOf(one), people.has(labelOf(one)) ? undefined : one)
+  return people
+}
+
+/** Returns the credentials of the voters whose paper ballots the clerk ruled out in an earlier copy. */
+export async function inheritedAgain(desk: Desk, election: DeskElection): Promise<readonly string[]> {
+  if (election.papers) return []
+  const originals = await originalsOf(desk.network!, election.slowest!.record)
+  const files = await Promise.all(
+    originals.map(({ draft }) => paperFileOf(new ElectionFolder(desk.folder, draft.uuid)).read()),
+  )
+  const refusal = files.findIndex((file) => refusedIn(file).length > 0)
+  if (refusal < 0) return []
+  const people = await peopleByLabel(election)
+  const ticks = files.slice(refusal + 1).flatMap((file) => [...file.sent, ...file.waiting])
+  return ticks.flatMap((one) => people.get(labelOf(one))?.credential ?? [])
+}
+
 /** Decides on the paper voters from before a correction. If their ballots still count, ticks them off again. */
 export async function carryOver(
   desk: Desk,
@@ -142,11 +175,7 @@ export async function carryOver(
   const { ticks: earlier, ...uncopied } = await uncopiedVoters(desk, election.uuid, copies)
   const lineageOf = async (one: ElectionRecord) => [one, ...(await originalsOf(desk.network!, one))] as const
   const lineages = await Promise.all(copies.map(lineageOf))
-  const labelOf = ({ name, about }: KnownVoter): string => (about === '' ? name : `${name} (${about})`)
-  // A corrected election has other credentials. A label that fits several people identifies none.
-  const people = new Map<string, KnownVoter | undefined>()
-  for (const one of (await paperPeopleOf(election)) ?? [])
-    people.set(labelOf(one), people.has(labelOf(one)) ? undefined : one)
+  const people = await peopleByLabel(election)
   const found = earlier.flatMap((one) => people.get(labelOf(one)) ?? [])
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
   await paperFileOf(election.folder).change((before) => {

@@ -127,6 +127,11 @@ export function struckOff(file: PaperFile, voters: readonly KnownVoter[]): Paper
   return { ...unticked(file, voters.map(tickOf)), sent: joined([...file.sent, ...voters], tickOf) }
 }
 
+/** Whether the signature of a line in `sent` may have lapsed by `time`, unless its strike was made in time. */
+export function isOverdue({ lapsesAt = 0 }: KnownVoter, time: number): boolean {
+  return lapsesAt <= time
+}
+
 /** Forgets this registrar's signatures for these voters, because they have lapsed or are retracted. */
 export function unsigned(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
   const keyOf = voterKeyAmong(file.sent)

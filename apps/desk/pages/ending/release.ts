@@ -8,7 +8,6 @@ import {
   hasCountBegun,
   isVoid,
   seatOf,
-  undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { idOf } from '../../../office/changes/standing.ts'
 import { planRelease, readOriginals } from '../../../office/ending/release.ts'
@@ -17,7 +16,7 @@ import { lineHtml } from '../../../office/report/custody.ts'
 import { planSignature } from '../../../office/requests/cosign.ts'
 import { requestsOf } from '../../../office/requests/requests.ts'
 import { familyAt } from '../../model/ending.ts'
-import { unfinishedIn } from '../../model/paper/late.ts'
+import { lapsedIn } from '../../model/paper/late.ts'
 import { isOwnTurn } from '../../model/paper/status.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/situation.ts'
 import { votersHomeOf } from '../../model/spares.ts'
@@ -85,9 +84,7 @@ async function strikesHtml(request: PageRequest, records: readonly ElectionRecor
     const toPaper = linkButton(linkTo('paper', { election: id }), texts.elections.tasks.paper)
     if (isOwnTurn(home.situation.files.paper))
       return [paragraph(texts.elections.obstacles['not-struck']), paragraph(toPaper)]
-    // The counters can hide a lapsed strike behind those of other registrars.
-    const isQuiet = home.members.every(({ record }) => undecidedStrikes(record) === 0)
-    if (isQuiet && (await unfinishedIn(request, home)).length > 0) return lapsedForm(texts, id)
+    if ((await lapsedIn(request, home)).length > 0) return lapsedForm(texts, id)
   }
   return undefined
 }

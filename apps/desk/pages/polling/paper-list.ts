@@ -13,6 +13,7 @@ import { recordsOf } from '../../model/members.ts'
 import { asKnown, copiesAmong, votingNow } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
+import { inheritedAgain } from '../../model/paper/strike.ts'
 import { ticked, tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { storeList, viewList } from '../../model/voters/list.ts'
@@ -80,18 +81,21 @@ const NAMES_SHOWN = 12
 
 /** Returns the preview of a list that the clerk has not accepted yet. */
 export async function previewScreen(
-  { texts }: PageRequest,
-  { uuid, folder, situation }: DeskElection,
+  request: PageRequest,
+  election: DeskElection,
   electorate: DeskElectorate,
   paper: PaperFile,
 ): Promise<Screen> {
+  const { texts } = request
+  const { uuid, folder, situation } = election
   const { offered } = paper
   const t = texts.paper
   const view = await viewList(folder, offered!)
   const isTicked = tickedIn(paper, copiesAmong(recordsOf(situation)))
   const { voters, unclear, warnings } = matchesOf(electorate, view.list.ok ? view.list.value : undefined)
   const isKnown = tickedIn(paper)
-  const added = asKnown(paper, voters).filter((voter) => !isKnown(voter))
+  const inherited = await inheritedAgain(request, election)
+  const added = asKnown(paper, voters, inherited).filter((voter) => !isKnown(voter))
   const adds = new Set(added.map(({ credential }) => credential))
   const again = voters.filter((voter) => !isTicked(voter) && !adds.has(voter.credential))
   const count = voters.length - added.length - again.length
@@ -115,7 +119,7 @@ export async function previewScreen(
   return {
     title: t.listTitle,
     body: [
-      view.list.ok ? found : refused({ texts } as PageRequest, view),
+      view.list.ok ? found : refused(request, view),
       optionsForm(texts, uuid, view, offered!.options, !view.list.ok, 'paper'),
       electionForm('paper', uuid, button(texts.voters.other, 'discard', 'plain')),
     ],
@@ -124,11 +128,13 @@ export async function previewScreen(
 
 /** Handles the forms that import, reread, discard or accept a list. Returns the error messages. */
 export async function takeList(
-  { texts }: PageRequest,
-  { folder, situation }: DeskElection,
+  request: PageRequest,
+  election: DeskElection,
   electorate: DeskElectorate,
   form: Form,
 ): Promise<FieldErrors> {
+  const { texts } = request
+  const { folder, situation } = election
   const paper = paperFileOf(folder)
   const { offered } = await paper.read()
   const offer = (next: PaperFile['offered']): Promise<unknown> =>
@@ -160,8 +166,9 @@ export async function takeList(
           id,
           [...new Set(names.filter((name) => !old.includes(name)).concat(unclearOn[id] ?? []))],
         ])
+      const inherited = await inheritedAgain(request, election)
       await paper.change((before) => ({
-        ...ticked(before, asKnown(before, votingNow(situation, voters))),
+        ...ticked(before, asKnown(before, votingNow(situation, voters), inherited)),
         unclear: [...new Set([...before.unclear, ...names])],
         unclearOn: { ...before.unclearOn, ...Object.fromEntries(noted(before)) },
         offered: undefined,

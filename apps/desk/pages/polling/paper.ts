@@ -17,11 +17,11 @@ import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { asKnown, copiesAmong, dated, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'
-import { doubtfulIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
+import { doubtfulIn, lapsedIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, type PaperStatus, type PaperStep, paperStatus } from '../../model/paper/status.ts'
-import { carryOver, hasNoPaper, pollingRecord, tickAgain } from '../../model/paper/strike.ts'
+import { carryOver, hasNoPaper, inheritedAgain, pollingRecord, tickAgain } from '../../model/paper/strike.ts'
 import {
   sourcesIn,
   ticked,
@@ -116,7 +116,7 @@ async function screenOf(
   if (hasNoPaper(election)) return { ...common, body: paragraph(texts.ending.noPaper) }
   if (!isRegistrar(situation)) return { ...common, body: paragraph(t.notRegistrar) }
   const file = await paperFileOf(folder).read()
-  const status = await paperStatus(request, uuid, recordsOf(election))
+  const status = await checkedStatus(request, election)
   const { step } = status
   if (hasCountBegun(record) && step !== 'uncopied') {
     const search = [unclearHtml(request, uuid, file), searchForm(texts, 'paper', uuid, errors), outcome.found]
@@ -183,6 +183,14 @@ async function screenOf(
       step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),
     ],
   }
+}
+
+/** Reads the status. While strikes wait for signatures, also looks for lapses that the counters hide. */
+async function checkedStatus(request: PageRequest, election: DeskElection): Promise<PaperStatus> {
+  const status = await paperStatus(request, election.uuid, recordsOf(election), election.slowest!.time)
+  const isWaiting = status.step === 'awaits-me' || status.step === 'awaits-others'
+  if (!isWaiting || !canRetract(election) || election.reading.problem) return status
+  return (await lapsedIn(request, election)).length > 0 ? { ...status, step: 'lapsed' } : status
 }
 
 /** Says how many voters can still be counted twice, who must act, and by when. */
@@ -352,8 +360,11 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   else if (form.text('voter') !== '') {
     const chosen = people.filter(({ credential }) => credential === form.text('voter'))
     const name = form.text('unclear')
+    const inherited = name ? await inheritedAgain(request, election) : []
     const ticksIn = (file: PaperFile) =>
-      name ? asKnown(file, election.papers ? dated(file, name, chosen) : chosen) : votingNow(election, chosen)
+      name
+        ? asKnown(file, election.papers ? dated(file, name, chosen) : chosen, inherited)
+        : votingNow(election, chosen)
     const after = await paper.change((file) => (isBarred(file) ? file : ticked(file, ticksIn(file), [name])))
     if (isBarred(after)) return screenOf(request, election, barred, 'tick')
     // Focus the search field for the next voter.

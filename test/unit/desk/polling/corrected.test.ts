@@ -5,7 +5,7 @@ import { answered, namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
 import { isoTime } from '../../../../core/base/index.ts'
-import { type ElectionRecord, signTransaction } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, hasCountBegun, signTransaction } from '../../../../core/ledger/index.ts'
 import {
   openPapers,
   type PapersScene,
@@ -16,7 +16,10 @@ import {
 import { type Browser, PASSPHRASE as passphrase, type SceneOptions } from '../../../support/desk/desk.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
 import { LIST, withSpares } from '../../../support/desk/spares.ts'
+import { agreeOn, RELEASE } from '../../../support/ledger/endings.ts'
 import {
+  aChain,
+  anOpenElection,
   aPreparation,
   aRoll,
   closeElection,
@@ -98,6 +101,14 @@ async function correctPaper(scene: PapersScene, place = 0, list = WARD_LIST): Pr
 
 function makeKey({ chain }: PapersScene, copy: string): void {
   extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
+}
+
+/** Closes a copy and releases it, because it waits for the strikes of its original. */
+function beginCount({ chain }: PapersScene, copy: string): void {
+  closeElection(chain, copy)
+  agreeOn(chain, copy, RELEASE)
+  extend(chain, [])
+  assert.ok(hasCountBegun(recordOf(chain, copy)))
 }
 
 function withOpenPapers(
@@ -271,6 +282,37 @@ describe('a paper voter from before a correction', () => {
       assert.equal(namedIn(recordOf(scene.chain, copy)), 2)
     }))
 
+  it('who must vote again stays on the second copy of an election, too @long', () =>
+    withSpares(async (scene) => {
+      await makeCodes(scene, scene.uuid, LIST)
+      scene.open()
+      await strikeCy(scene, scene.uuid)
+      const first = await scene.correct()
+      await makeCodes(scene, first, LIST)
+      await answer(scene, first, first, 'no-carry')
+      const second = await scene.correct({}, first)
+      await makeCodes(scene, second, LIST)
+      makeKey(scene, second)
+      assert.match(await bring(scene, second, 'Cy', 'Ben'), /Ben.*Must vote again.*Cy/s)
+      await strike(await scene.restart(), second)
+      assert.equal(namedIn(recordOf(scene.chain, second)), 1)
+    }))
+
+  it('is still asked about during the count at a desk without ticks @long', () =>
+    withSpares(async (scene) => {
+      await makeCodes(scene, scene.uuid, LIST)
+      scene.open()
+      await strikeElsewhere(scene, scene.uuid, 'Cy')
+      const copy = await scene.correct()
+      await makeCodes(scene, copy, LIST)
+      makeKey(scene, copy)
+      extend(scene.chain, [], recordOf(scene.chain, copy).draft.opensAt)
+      beginCount(scene, copy)
+      assert.match(await see(scene, 'paper', copy), /value="carry"/)
+      await (await scene.restart()).send('paper', { election: copy, does: 'no-carry' })
+      assert.doesNotMatch(await see(scene, 'paper', copy), /value="carry"/)
+    }))
+
   for (const isRenamed of [false, true])
     it(`is looked for after the closing if ${isRenamed ? 'the name is unclear' : 'no clerk has decided'} @long`, () =>
       withSpares(async (scene) => {
@@ -283,7 +325,7 @@ describe('a paper voter from before a correction', () => {
         extend(scene.chain, [], recordOf(scene.chain, copy).draft.opensAt)
         const carry = async () => (await scene.restart()).send('paper', { election: copy, does: 'carry' })
         if (isRenamed) await carry()
-        closeElection(scene.chain, copy)
+        beginCount(scene, copy)
         assert.doesNotMatch(await see(scene, 'election', copy), /nothing to do/)
         const page = await see(scene, 'paper', copy)
         assert.match(page, isRenamed ? /Still to be found.*Cy/s : /value="carry".*Cy/s)
@@ -322,6 +364,14 @@ describe('a paper voter from before a correction', () => {
       await strikeCy(scene, election)
       assert.equal(namedIn(recordOf(chain, copy)), 1)
     }))
+})
+
+describe('the number of named voters', () => {
+  it('has a waiting ticket once, and no retracted one', () => {
+    const tickets = { named: 3, waiting: 2, absent: 0, opened: 0 }
+    const chain = aChain()
+    assert.equal(namedIn({ ...recordOf(chain, anOpenElection(chain)), tickets } as never), 2)
+  })
 })
 
 describe("the clerk's answer on a corrected ballot paper", () => {

@@ -10,6 +10,7 @@ import type { ElectionDraft } from '../../core/ledger/index.ts'
 import { elections } from '../../core/ledger/state/state.ts'
 import { type Browser, type DeskScene, PASSPHRASE, type Reply } from '../support/desk/desk.ts'
 import { beginDraft, formFields, WRITTEN, wholeForm } from '../support/desk/desk-drafts.ts'
+import { soon } from '../support/desk/ending.ts'
 import { signingForm } from '../support/desk/signing-form.ts'
 import {
   aDraft,
@@ -80,13 +81,14 @@ const COUNTED = { ballots: '2', 'votes-1-1': '1', 'votes-1-2': '1', 'votes-1-3':
 
 /** Types the totals as both people do, or goes on where the desk was, and signs them. */
 async function count(browser: Browser, election: string): Promise<Reply> {
-  for (;;) {
+  for (let pages = 0; pages < 10; pages++) {
     const page = await browser.open(`totals?election=${election}`)
     const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1]
     if (signingForm(page.text)) await browser.sign(page)
     else if (seen === undefined) return page
     else await browser.send('totals', { ...COUNTED, election, seen, does: 'type' })
   }
+  assert.fail('the desk does not take the totals')
 }
 
 export const STEPS: readonly Step[] = [
@@ -190,11 +192,9 @@ export const STEPS: readonly Step[] = [
     page: ({ closed }) => `totals?election=${closed}`,
     check: async ({ chain, closed }, { text }) => {
       assert.match(text, /You have signed these totals/)
-      const totals = recordOf(chain, closed).paper?.totals.map(({ number, totals }) => [
-        number,
-        totals.ballots,
-      ])
-      assert.deepEqual(totals, [[1, 2]])
+      const { requests, changes } = recordOf(chain, closed)
+      const stated = requests?.waiting.map(({ act }) => act.kind === 'totals' && act.totals.ballots)
+      assert.deepEqual([stated, changes?.acts], [[2], [0, 1]])
     },
   },
   {
@@ -219,7 +219,7 @@ export const STEPS: readonly Step[] = [
 /** Brings the elections into the states that the steps need. */
 export async function prepare(scene: DeskScene, browser: Browser): Promise<StepScene> {
   const { chain, folder } = scene
-  const closed = anOpenElection(chain, { draft: COMMON, voters: 4 })
+  const closed = anOpenElection(chain, { draft: { ...soon(chain), ...COMMON }, voters: 4 })
   extend(
     chain,
     ['registrar 1', 'registrar 2'].map((name) => aStrike(chain, closed, name, [1, 2])),

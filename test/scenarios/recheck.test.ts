@@ -7,7 +7,7 @@ import type { Transaction } from '../../core/ledger/index.ts'
 import { sleep } from '../../node/index.ts'
 import { createChainBoard } from '../../node/trustee/board.ts'
 import type { BallotVerifier } from '../../node/verifier/verifier.ts'
-import { aBallot, beleniosOf, cast } from '../support/ledger/ledger-builders.ts'
+import { aBallot, beleniosOf, cast, recordOf } from '../support/ledger/ledger-builders.ts'
 import { aChainWithElection, aPeer, type MadeChain } from '../support/ledger/made-chain.ts'
 import { createInlineVerifier } from '../support/node/inline-verifier.ts'
 import { aNodeNetwork, type NodeNetwork, type TestNode } from '../support/node/node-network.ts'
@@ -193,7 +193,8 @@ describe('the proofs of ballots that came with a certificate', () => {
 
   it('keep a trustee from decrypting the tally until they are verified @long', async () => {
     const { network, made, uuid } = await aStage()
-    made.extend([], 60_000)
+    made.extend([], recordOf(made.chain, uuid).draft.closesAt - made.chain.state.head.time - 1)
+    made.extend([], 1)
     const head = made.payloads.length
     let release: () => void = () => {}
     const gate = new Promise<void>((resolve) => {

@@ -93,7 +93,14 @@ function without(person: string, ballots: readonly BallotName[]): readonly Ballo
   return ballots.filter((name) => BALLOTS[name].person !== person)
 }
 
-export function withSignature(model: Model, signature: Signature): Model {
+/** A release does not hold for a list of strikes that its signers have not seen. */
+function withoutRelease(model: Model, { subject, isRetraction }: Signature): Model {
+  if (isRetraction || !subject.startsWith('strike')) return model
+  return { ...model, agreed: model.agreed.filter((fact) => fact !== 'release in Harbour') }
+}
+
+export function withSignature(before: Model, signature: Signature): Model {
+  const model = withoutRelease(before, signature)
   const { id, signer, effects } = signature
   const others = model.standing.filter((one) => one.id !== id || one.signer !== signer)
   if (signature.isRetraction) return { ...model, standing: others }

@@ -37,9 +37,8 @@ export function aPaperElection(chain: b.TestChain, options: b.ElectionOptions = 
   const names = ['registrar 1', 'registrar 2']
   const draft = {
     questions: [MAYOR],
-    ...soon(chain),
     ...options.draft,
-    registrars: names.map((name) => b.keyOf(name)),
+    ...soon(chain),
   }
   const uuid = b.anOpenElection(chain, { voters: 6, ...options, draft })
   for (const name of names) b.extend(chain, [b.aStrike(chain, uuid, name, [1, 2, 3, 4, 5])])

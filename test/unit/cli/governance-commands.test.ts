@@ -122,10 +122,10 @@ describe('psephos governance', () => {
         nothing.stdout,
         /^Protocol version 1 holds at height 1\.\n\nNothing waits for approvals\.\n$/,
       )
-      const unknown = await run('validator 1', 'propose', 'upgrade', '--protocol', '5', '--at', '500')
+      const unknown = await run('validator 1', 'propose', 'upgrade', '--protocol', '6', '--at', '500')
       assert.match(
         unknown.stderr,
-        /this release knows the protocol up to version 4: install one that knows version 5.*measure-invalid/s,
+        /this release knows the protocol up to version 5: install one that knows version 6.*measure-invalid/s,
       )
       const proposed = await run('validator 1', ...PROPOSE)
       assert.equal(proposed.exitCode, 0, proposed.stderr)
@@ -144,7 +144,7 @@ describe('psephos governance', () => {
         ok: true,
         height: 3,
         protocol: 1,
-        knownTo: 4,
+        knownTo: 5,
         coming: [],
         convicted: [],
         needed: 3,

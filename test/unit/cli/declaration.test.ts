@@ -165,7 +165,7 @@ describe('the declaration of a result', () => {
       }
       await fails(
         run('election', 'result', uuid),
-        /until the registrars release.*deadline.*election release/s,
+        /until the registrars release.*ends by itself.*election release/s,
       )
       assert.match(await report('closed.html'), /Voting has closed\. The count waits until the registrars/)
       await fails(run('records', uuid, '--declaration', path('early.html')), /it has no result/)

@@ -152,8 +152,8 @@ async function peopleByLabel(election: DeskElection): Promise<ReadonlyMap<string
 
 /** Returns the credentials of the voters whose paper ballots the clerk ruled out in an earlier copy. */
 export async function inheritedAgain(desk: Desk, election: DeskElection): Promise<readonly string[]> {
-  if (election.papers) return []
-  const originals = await originalsOf(desk.network!, election.slowest!.record)
+  if (election.papers || election.slowest === undefined) return []
+  const originals = await originalsOf(desk.network!, election.slowest.record)
   const files = await Promise.all(
     originals.map(({ draft }) => paperFileOf(new ElectionFolder(desk.folder, draft.uuid)).read()),
   )

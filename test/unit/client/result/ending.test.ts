@@ -88,7 +88,7 @@ describe('a strike that is half signed at the closing', () => {
     })
     const { doubts, lines } = reconciliationView(figures, WORDS)
     assert.match(doubts.join(), /lacks signatures: 2/)
-    assert.match(lines.join(' '), /not finished striking off.*deadline.*0:01 UTC/)
+    assert.match(lines.join(' '), /not finished striking off.*ends by itself.*0:01 UTC/)
     assert.deepEqual(courseLines(recordOf(chain, uuid), WORDS), ['Voting has closed.', ...lines])
     strike(scene, 2, [0, 1])
     extend(chain, [])

@@ -4,6 +4,7 @@ import { loadArithmetic } from '../../core/crypto/index.ts'
 import {
   CLOSING_NOTICE_MS,
   closingOf,
+  type ElectionStatus,
   hasEnded,
   hasResult,
   isRoster,
@@ -49,7 +50,7 @@ export type MotionStage =
 
 /**
  * Reads a meeting, with corrected copies in the places of their originals. Of the motions that had ended in
- * `before`, it reads only one again, and the others if that one has changed.
+ * `before`, it reads only one of each status again, and the others if that one has changed.
  */
 export async function followMeeting(
   client: Pick<Client, 'election'>,
@@ -76,9 +77,12 @@ export async function followMeeting(
   }
   // The motion with the oldest read comes first, so that each gets its turn. One request often declares all.
   const unsettled = motions.filter(({ record }) => isUnsettled(record)).sort((a, b) => a.height - b.height)
+  const unchanged = new Set<ElectionStatus>()
   for (const { number, record } of unsettled) {
+    const status = statusOf(record)
+    if (unchanged.has(status)) continue
     await update(number - 1)
-    if (statusOf(motions[number - 1]!.record) === statusOf(record)) break
+    if (statusOf(motions[number - 1]!.record) === status) unchanged.add(status)
   }
   for (let i = 0; i < uuids.length && i <= motions.length; i++)
     if (!hasEnded(motions[i]?.record)) await update(i)

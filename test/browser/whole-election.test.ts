@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
 import { MAIN, requireBuild } from '../e2e/processes.ts'
-import { DRAFT } from '../e2e/town.ts'
+import { DRAFT, skipToClosing } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { skippingPages } from './clock.ts'
@@ -35,7 +35,7 @@ describe('a whole election in the pages', () => {
       const town = await aTownWithLiar(join(directory, 'town'), MAIN)
       const browser = await startChromium()
       try {
-        const { uuid, credentials, closesAt } = await openAtPresent(town, skipTo, 3, {
+        const { uuid, credentials } = await openAtPresent(town, skipTo, 3, {
           ...DRAFT,
           questions: [QUESTION],
         })
@@ -63,7 +63,7 @@ describe('a whole election in the pages', () => {
         const kept = await storedBy(page)
         assert.ok(kept.includes(uuid), 'the watch sees what is stored')
 
-        await skippingPages(browser, skipTo)(closesAt)
+        await skipToClosing(town, uuid, skippingPages(browser, skipTo))
         await page.goto(`${town.pages[0]}results.html#${uuid}`)
         await page.getByRole('heading', { name: 'Result', exact: true }).waitFor()
         assert.match(await page.locator('.votes').innerText(), /Medlar\s+1\s+100\.0%\s+Quince\s+0\s+0\.0%/)

@@ -102,16 +102,16 @@ describe('a clerk who has the desk open twice', () => {
           desks.map((desk) => openTab(context, desk, `voters?election=${election}`)),
         )
         for (const tab of [one!, other!]) {
-          await bringList(tab, 'Name\nAda\nBen\n')
-          await press(tab, 'Import 2 voters')
-          await sees(tab, '2 voters are on the list')
+          await bringList(tab, 'Name\nAda\nBen\nCy\n')
+          await press(tab, 'Import 3 voters')
+          await sees(tab, '3 voters are on the list')
           await tab.getByRole('link', { name: 'Continue' }).click()
           await tab.getByRole('link', { name: 'Next: Give each voter a voting code' }).click()
         }
         await other!.getByLabel('Passphrase of your key').fill(PASSPHRASE)
-        await press(one!, /^Make 2 codes/)
+        await press(one!, /^Make 3 codes/)
         await sees(one!, 'You have signed the list')
-        await press(other!, /^Make 2 codes/)
+        await press(other!, /^Make 3 codes/)
         await sees(other!, 'You made the voting codes at another desk with the same key.')
         await other!.getByRole('link', { name: 'All tasks of this election' }).click()
         await sees(other!, 'Only that desk has the codes, so continue there.')

@@ -8,7 +8,8 @@
  * their parts. So even if the others miss the deadline, enough members remain. A delay that affects all
  * trustees alike does not start the grace period.
  *
- * From protocol version 5 on, the ceremony of a motion has a grace period of one round, because a hall waits.
+ * From protocol version 5 on, the ceremony of a motion has a short grace period, because a hall waits. It lasts
+ * a heartbeat and a round, so that one faulty proposer cannot have an honest trustee left out.
  */
 import { exchangeIn, exchangeUuid } from '../../election/internal.ts'
 import { applies } from '../protocol-version.ts'
@@ -17,7 +18,7 @@ import { isMotion } from '../record/series.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { ElectionRecord, Moment, Parameters } from '../types.ts'
 import { awaitedPlaces } from './ceremony.ts'
-import { areInTime, LAST_STEP, leastStepMs } from './ceremony-time.ts'
+import { areInTime, countedMs, LAST_STEP, leastStepMs } from './ceremony-time.ts'
 
 /**
  * The grace period is the time left for enrolment divided by this number. One member can delay at most four
@@ -56,7 +57,7 @@ function graceMs(
   time: number,
   bounds: Parameters,
 ): number | undefined {
-  if (applies('quickMotions', record) && isMotion(record)) return bounds.roundTimeoutMs
+  if (applies('quickMotions', record) && isMotion(record)) return countedMs(bounds)
   const end = endOfEnrolment(record, find)
   if (end === undefined) return undefined
   const least = GRACE_LEAST_STEPS * leastStepMs(bounds, record.draft, ceremony.members.length)

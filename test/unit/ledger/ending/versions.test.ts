@@ -118,7 +118,7 @@ describe('the upgrade to version 5', () => {
 })
 
 describe('the key ceremony of a motion', () => {
-  it('waits one round for a silent trustee from version 5 on, once enough others have answered', () => {
+  it('waits a heartbeat and a round for a silent trustee from version 5 on, once enough others have answered', () => {
     const waits = [4, 5].map((version) => {
       const chain = aChainOfVersion(version)
       const officers = { ...thresholdTrustees(3, 2), opensAt: atSecond(600), closesAt: atSecond(900) }
@@ -126,7 +126,7 @@ describe('the key ceremony of a motion', () => {
       extend(chain, [draftBy(chain, roster!), draftBy(chain, motion!)])
       return [roster!, motion!].map((draft) => {
         extend(chain, aCeremonyRun(chain.networkId, draft).certificates.slice(1))
-        return electionCeremony(chain.state, draft.uuid)!.deadline - chain.state.head.time === 3000
+        return electionCeremony(chain.state, draft.uuid)!.deadline - chain.state.head.time === 4000
       })
     })
     assert.deepEqual(waits, [

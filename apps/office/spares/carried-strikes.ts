@@ -14,7 +14,7 @@ export interface CarriedStrikes {
   readonly original: CertifiedElection
   /** The struck-off voters, with their credentials in the copy. */
   readonly voters: readonly PaperVoter[]
-  /** The names of the struck-off voters whom the copy does not have. */
+  /** The names of struck-off voters who are missing from the copy. */
   readonly absent: readonly string[]
 }
 

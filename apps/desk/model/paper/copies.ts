@@ -48,7 +48,7 @@ export function refusedIn({ copies = [], carried }: PaperFile): readonly (readon
 }
 
 /**
- * Keeps the answers on the voters of a list whom this desk knows, because a longer list repeats old lines.
+ * Keeps the clerk's earlier answers about known voters, because a longer list repeats old lines.
  * `inherited` has the credentials of those who must vote again since an earlier copy.
  */
 export function asKnown(

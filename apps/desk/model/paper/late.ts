@@ -31,7 +31,7 @@ export async function lateIn(
   return notStruck(desk, election, doubtfulIn(election, file))
 }
 
-/** Returns the voters for whom this registrar has signed, and whose strike waits or has lapsed. */
+/** Returns the voters whose strike this registrar has signed, if it still waits or has lapsed. */
 export async function unfinishedIn(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
   const { sent } = await paperFileOf(election.folder).read()
   return notStruck(desk, election, waitingIn({ waiting: sent }))

@@ -75,7 +75,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   )
 }
 
-/** Leads to the paper voters for whom this registrar has yet to sign; undefined if there are none. */
+/** Leads to the strikes that this registrar must still sign; undefined if there are none. */
 async function strikesHtml(request: PageRequest, records: readonly ElectionRecord[]): Promise<Content> {
   const { texts } = request
   for (const id of new Set(await Promise.all(records.map((one) => votersHomeOf(request, one))))) {

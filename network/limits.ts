@@ -58,6 +58,17 @@ export const MAX_SMALL_PROOF_BYTES: number = 64 * KIB
  * characters, as Belenios does.
  */
 export const MAX_UUID_BYTES = 64
+/**
+ * How long a node may hold back its answer to `cast` until the ballot is final. With the wait for a place in
+ * the pool, the answer still comes within the minute for which nginx waits by default.
+ */
+export const MAX_CAST_WAIT_MS = 20_000
+/** How long a node holds back its answer to `watch` if nothing changes: less than nginx waits by default. */
+export const WATCH_MS = 50_000
+/** Maximum number of subjects of one `watch` request: a meeting, and some corrected copies of its motions. */
+export const MAX_WATCHED_SUBJECTS = 16
+/** Maximum number of elections that one answer to `watch` names. */
+export const MAX_WATCHED_CHANGES = 64
 /** Maximum bytes of the code in a submission's outcome, such as `accepted`. */
 export const MAX_CODE_BYTES = 64
 /**

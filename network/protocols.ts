@@ -8,6 +8,7 @@ import * as blocks from './messages/blocks.ts'
 import { PULSE } from './messages/pulse.ts'
 import * as questions from './messages/questions.ts'
 import { IDS, OUTCOMES } from './messages/transactions.ts'
+import { CAST_REQUEST, CHANGES, VOTER_REQUEST, WATCH_REQUEST } from './messages/voting.ts'
 import type { Protocol, Topic } from './types.ts'
 
 export interface ProtocolLimits {
@@ -102,6 +103,19 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   governance: one(0, questions.ANSWER.maxBytes),
   election: one(questions.UUID.maxBytes, questions.ANSWER.maxBytes, { idleMs: 20_000 }),
   ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES),
+  voter: one(VOTER_REQUEST.maxBytes, questions.ANSWER.maxBytes, {
+    chunks: 3,
+    answerBytes: 2 * questions.ANSWER.maxBytes,
+    idleMs: 20_000,
+  }),
+  // These two hold their answers back, so many of them are open at once.
+  cast: one(CAST_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES, {
+    chunks: 2,
+    answerBytes: 2 * questions.MAX_SMALL_ANSWER_BYTES,
+    idleMs: 60_000,
+    streams: 256,
+  }),
+  watch: one(WATCH_REQUEST.maxBytes, CHANGES.maxBytes, { idleMs: limits.WATCH_MS + 10_000, streams: 256 }),
   // Enough for 64 lines of 128 bytes each. Requests wait for the trustee's thread in queues of their own.
   envelopes: one(questions.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
   // Heights are read from an index on disk, a limited number at a time.

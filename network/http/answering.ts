@@ -13,6 +13,7 @@ import { PREFIX_BYTES, withLengths } from './frames.ts'
 export const WEB_PROTOCOLS: readonly Protocol[] = [
   ...(['submit', 'elections', 'election', 'summary', 'growth', 'validators', 'governance'] as const),
   ...(['ballot', 'envelopes', 'transactions', 'archive', 'left-out', 'acts', 'blocks', 'light'] as const),
+  ...(['voter', 'cast', 'watch'] as const),
 ]
 
 /** Answers one HTTP request with the same handler that answers libp2p peers. */
@@ -39,7 +40,7 @@ export function withAnswerer<T extends Transport>(
     if (handler === undefined) throw new Error(`nothing answers ${protocol} yet`)
     // Give submissions their own work queue, so that a client's other requests do not wait behind hundreds of
     // its submissions.
-    const work = protocol === 'submit' ? 'transactions' : 'requests'
+    const work = protocol === 'submit' || protocol === 'cast' ? 'transactions' : 'requests'
     return inTurns(
       () => handler(from, request, signal),
       async () => transport.takeTurn?.(from, work, signal),

@@ -34,7 +34,7 @@ export const MAX_SMALL_ANSWER_BYTES: number =
 export const encodeCertifiedAnswer: ssz.Encode<CertifiedAnswer> = ANSWER.encode
 export const decodeCertifiedAnswer: ssz.Decode<CertifiedAnswer> = ANSWER.decode
 
-const UUID_TEXT: ssz.Schema<string> = ssz.converted(
+export const UUID_TEXT: ssz.Schema<string> = ssz.converted(
   ssz.textUpTo(limits.MAX_UUID_BYTES),
   (uuid) => {
     assert(uuid.length > 0, 'a uuid is not empty')

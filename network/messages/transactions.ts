@@ -10,7 +10,7 @@ import { type Message, message } from './message.ts'
 
 export type { OfferedTransaction }
 
-const ACCELERATOR: ssz.Schema<Uint8Array | undefined> = ssz.converted(
+export const ACCELERATOR: ssz.Schema<Uint8Array | undefined> = ssz.converted(
   ssz.bytesUpTo(limits.MAX_ACCELERATOR_BYTES),
   (accelerator) => accelerator ?? new Uint8Array(),
   (bytes) => (bytes.length === 0 ? undefined : bytes),

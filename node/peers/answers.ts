@@ -3,7 +3,7 @@
  * that header, so clients need not trust this node. The cost of an answer does not grow with the amount of
  * unrelated data in the state.
  */
-import type { Refusal, Result } from '../../core/base/index.ts'
+import { RecentMap, type Refusal, type Result, remembered } from '../../core/base/index.ts'
 import {
   encodeBallotProof,
   encodeBoardGrowthProof,
@@ -19,6 +19,7 @@ import {
   proveListing,
   proveSummary,
   proveValidators,
+  type State,
 } from '../../core/ledger/index.ts'
 import type { Protocol, Transport } from '../../network/index.ts'
 import {
@@ -26,12 +27,13 @@ import {
   decodeElectionsRequest,
   decodeGrowthRequest,
   decodeUuid,
+  decodeVoterRequest,
   encodeCertifiedAnswer,
   NetworkError,
 } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
-import { LISTED_AT_ONCE } from './limits.ts'
+import { ELECTION_PROOFS_KEPT, LISTED_AT_ONCE } from './limits.ts'
 
 export interface AnswerSource {
   readonly chain: Pick<Chain, 'state' | 'head'>
@@ -45,7 +47,7 @@ export function serveAnswers(transport: Pick<Transport, 'handle'>, source: Answe
       yield certified(source.chain, prove(request))
     })
   const state = (): ReturnType<Chain['state']> => source.chain.state()
-  serve('election', (request) => encodeElectionProof(proveElection(state(), accepted(decodeUuid(request)))))
+  serve('election', (request) => electionProof(state(), accepted(decodeUuid(request))))
   serve('summary', (request) => encodeSummaryProof(proveSummary(state(), accepted(decodeUuid(request)))))
   serve('ballot', (request) =>
     encodeBallotProof(proveBallot(state(), accepted(decodeBallotRequest(request)))),
@@ -55,8 +57,28 @@ export function serveAnswers(transport: Pick<Transport, 'handle'>, source: Answe
     return encodeBoardGrowthProof(proveBoardGrowth(state(), uuid, ballots))
   })
   serve('validators', () => encodeValidatorsProof(proveValidators(state())))
-  serve('governance', () => encodeGovernanceProof(proveGovernance(state())))
+  serve('governance', () => governanceProof(state()))
   transport.handle('elections', (_from, request) => electionsAnswer(source, request))
+  transport.handle('voter', async function* (_from, request) {
+    const { uuid, credential, wantsOffices } = accepted(decodeVoterRequest(request))
+    // A block can become final between two chunks, so all proofs come from this state.
+    const now = state()
+    yield certified(source.chain, encodeBallotProof(proveBallot(now, { uuid, credential })))
+    yield electionProof(now, uuid)
+    if (wantsOffices) yield governanceProof(now)
+  })
+}
+
+// All voters get the following alike, so each is computed once a block.
+const encodedHeader = remembered(encodeHeader)
+const governanceProof = remembered((state: State) => encodeGovernanceProof(proveGovernance(state)))
+const electionProofs = remembered((_: State) => new RecentMap<Uint8Array>(ELECTION_PROOFS_KEPT))
+
+function electionProof(state: State, uuid: string): Uint8Array {
+  const known = electionProofs(state)
+  const proof = known.get(uuid) ?? encodeElectionProof(proveElection(state, uuid))
+  known.set(uuid, proof)
+  return proof
 }
 
 /**
@@ -83,7 +105,7 @@ export function certified(chain: Pick<Chain, 'head'>, proof: Uint8Array): Uint8A
   const head = chain.head()
   if (head === undefined) throw new NetworkError('refused', 'there is no block yet: try again in a moment')
   const { header, certificate } = head
-  return encodeCertifiedAnswer({ head: { header: encodeHeader(header), certificate }, proof })
+  return encodeCertifiedAnswer({ head: { header: encodedHeader(header), certificate }, proof })
 }
 
 /** Returns the decoded request. Throws `refused` if it is malformed. */

@@ -57,6 +57,10 @@ export const MAX_ACCELERATOR_RATIO = 2
  * list of elections. This many proofs take a few milliseconds.
  */
 export const LISTED_AT_ONCE = 64
+/** Maximum number of elections whose encoded proofs the node keeps until the next block. */
+export const ELECTION_PROOFS_KEPT = 8
+/** How often the node checks whether an answer to `cast` has waited long enough, if no block comes. */
+export const CAST_LOOK_MS = 250
 /**
  * Bytes of each piece in which an election's archive is sent. Small pieces keep the stream's buffers small.
  */

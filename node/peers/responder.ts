@@ -36,6 +36,7 @@ import type { Sync } from '../sync/sync.ts'
 import type { EnvelopeAnswers } from '../trustee/envelopes.ts'
 import { accepted, serveAnswers } from './answers.ts'
 import { createArchiveAnswers } from './archive-answer.ts'
+import { castAnswer } from './cast-answer.ts'
 import { leftOutAnswer } from './left-out-answer.ts'
 import { lightAnswer } from './light-answer.ts'
 import { MAX_BLOCKS_ANSWER_BYTES } from './limits.ts'
@@ -105,6 +106,7 @@ function serveChain(dependencies: ResponderDependencies): void {
     await transport.takeTurn?.(from, 'transactions', signal)
     yield encodeOutcomes(outcomes)
   })
+  transport.handle('cast', castAnswer({ ...dependencies, submissions }))
   transport.handle('acts', async function* (_from, request) {
     const { uuid, from } = accepted(decodeActsRequest(request))
     yield encodeHeights(await actHeights(store, uuid, from))

@@ -73,6 +73,7 @@ export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
  *   slots.
  * - `ballots` has many slots, because ballots wait to be verified in batches.
  * - `envelopes` is for return codes, which wait for the trustee's thread (`../trustee/envelopes.ts`).
+ * - `watch` is for clients that wait for a change. A client that finds no slot asks again and again instead.
  * - `long` is for answers that take as long as the client needs to read them, such as archives. The node
  *   serves sixteen archives at once, and drops a slow reader when another client asks for an archive. So
  *   `long` must let more than sixteen queries through, or the node would never learn that other clients are
@@ -88,6 +89,7 @@ export const QUESTION_LINES = {
   own: { atOnce: 4, atOncePerHost: 4, waiting: 2048, waitingPerHost: 2048 },
   ballots: { atOnce: 512, atOncePerHost: 256, waiting: 4096, waitingPerHost: 2048 },
   envelopes: { atOnce: 256, atOncePerHost: 32, waiting: 4096, waitingPerHost: 2048 },
+  watch: { atOnce: 4096, atOncePerHost: 3072, waiting: 0, waitingPerHost: 0 },
   long: { atOnce: 64, atOncePerHost: 8, waiting: 256, waitingPerHost: 64 },
 } as const
 /** How long a query waits in its queue. After that, the browser should ask another node. */

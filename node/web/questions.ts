@@ -58,6 +58,7 @@ export class Questions {
     short: new RequestQueue(QUESTION_LINES.short),
     ballots: new RequestQueue(QUESTION_LINES.ballots),
     envelopes: new RequestQueue(QUESTION_LINES.envelopes),
+    watch: new RequestQueue(QUESTION_LINES.watch),
     own: new RequestQueue(QUESTION_LINES.own),
     long: new RequestQueue(QUESTION_LINES.long),
   }
@@ -133,9 +134,12 @@ export class Questions {
     if (known !== undefined) return known
     // The sender controls how long a submission takes. So pass `end`, which lets the queue cancel the
     // submission to make room for another client host.
-    const leave = await (protocol === 'submit'
+    const leave = await (protocol === 'submit' || protocol === 'cast'
       ? this.#lines.ballots.enter(host, signal, end)
-      : this.#lines[protocol === 'envelopes' ? protocol : 'short'].enter(host, signal))
+      : this.#lines[protocol === 'envelopes' || protocol === 'watch' ? protocol : 'short'].enter(
+          host,
+          signal,
+        ))
     if (leave === undefined) return undefined
     try {
       if (key === undefined) return await collected(this.#body(question))

@@ -232,6 +232,47 @@ export function answers(): readonly Target[] {
     ),
     ofBytes(
       {
+        name: 'question about a voter',
+        covers: 'network/messages/voting.ts decodeVoterRequest',
+        samples: [network.encodeVoterRequest({ uuid, credential: nobody, wantsOffices: true })],
+      },
+      network.decodeVoterRequest,
+      network.encodeVoterRequest,
+    ),
+    ofBytes(
+      {
+        name: 'request to cast a ballot',
+        covers: 'network/messages/voting.ts decodeCastRequest',
+        samples: [{}, { accelerator: hash(2) }].map((beside) =>
+          network.encodeCastRequest({
+            ...{ uuid, ballotId: hash(1), credential: nobody, waitMs: 5000, bytes: hash(3) },
+            ...beside,
+          }),
+        ),
+      },
+      network.decodeCastRequest,
+      network.encodeCastRequest,
+    ),
+    ofBytes(
+      {
+        name: 'request to watch elections',
+        covers: 'network/messages/voting.ts decodeWatchRequest',
+        samples: [network.encodeWatchRequest({ subjects: [uuid, ''], since: 7, scope: 'record' })],
+      },
+      network.decodeWatchRequest,
+      network.encodeWatchRequest,
+    ),
+    ofBytes(
+      {
+        name: 'list of changes',
+        covers: 'network/messages/voting.ts decodeChanges',
+        samples: [network.encodeChanges({ height: 9, changed: [{ uuid, height: 8 }], isComplete: true })],
+      },
+      network.decodeChanges,
+      network.encodeChanges,
+    ),
+    ofBytes(
+      {
         name: 'request for envelopes',
         covers: 'network/messages/questions.ts decodeEnvelopesRequest',
         samples: [{ uuid }, { uuid, credential: new Uint8Array(32) }].map(network.encodeEnvelopesRequest),

@@ -103,11 +103,8 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   governance: one(0, questions.ANSWER.maxBytes),
   election: one(questions.UUID.maxBytes, questions.ANSWER.maxBytes, { idleMs: 20_000 }),
   ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES),
-  voter: one(VOTER_REQUEST.maxBytes, questions.ANSWER.maxBytes, {
-    chunks: 3,
-    answerBytes: 2 * questions.ANSWER.maxBytes,
-    idleMs: 20_000,
-  }),
+  // Each voter gets a copy of the election. A larger one is read by `election`, whose answer voters share.
+  voter: one(VOTER_REQUEST.maxBytes, MIB / 4, { chunks: 3, answerBytes: MIB / 2, idleMs: 20_000 }),
   // These two hold their answers back, so many of them are open at once.
   cast: one(CAST_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES, {
     chunks: 2,

@@ -143,6 +143,7 @@ export async function startDaemon(options: {
   followValidators(chain.state())
   chain.onCommit(({ state }) => followValidators(state))
   chain.onCommit(({ state }) => fitHeapTo(state))
+  chain.onCommit(() => web?.afterCommit())
   const keepPeers = (peers: readonly string[]): void => {
     settings = { ...settings, peers }
     keepConnected()

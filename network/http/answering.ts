@@ -5,9 +5,9 @@
 
 import { createDeadline } from '../deadline.ts'
 import { PROTOCOL_LIMITS } from '../protocols.ts'
-import { answerFrames, END, inTurns } from '../requests/answers.ts'
+import { answerFrames, type WholeAnswer, wholeFrames } from '../requests/answers.ts'
 import type { Protocol, RequestHandler, Transport } from '../types.ts'
-import { PREFIX_BYTES, withLengths } from './frames.ts'
+import { prefixOf, withLengths } from './frames.ts'
 
 /** The protocols that clients may use over HTTP. All other protocols are only for nodes. */
 export const WEB_PROTOCOLS: readonly Protocol[] = [
@@ -15,6 +15,9 @@ export const WEB_PROTOCOLS: readonly Protocol[] = [
   ...(['ballot', 'envelopes', 'transactions', 'archive', 'left-out', 'acts', 'blocks', 'light'] as const),
   ...(['voter', 'cast', 'watch'] as const),
 ]
+
+/** Maximum number of chunks of an answer that needs only one turn on the main thread. */
+const FEW_CHUNKS = 3
 
 /** Answers one HTTP request with the same handler that answers libp2p peers. */
 export type Answerer = (
@@ -35,16 +38,21 @@ export function withAnswerer<T extends Transport>(
     handlers.set(protocol, handler)
     handle(protocol, handler)
   }
-  const answer: Answerer = (protocol, from, request, signal) => {
+  async function* answer(
+    ...[protocol, from, request, signal]: Parameters<Answerer>
+  ): AsyncGenerator<Uint8Array> {
     const handler = handlers.get(protocol)
     if (handler === undefined) throw new Error(`nothing answers ${protocol} yet`)
     // Give submissions their own work queue, so that a client's other requests do not wait behind hundreds of
     // its submissions.
     const work = protocol === 'submit' || protocol === 'cast' ? 'transactions' : 'requests'
-    return inTurns(
-      () => handler(from, request, signal),
-      async () => transport.takeTurn?.(from, work, signal),
-    )
+    let chunks = 0
+    await transport.takeTurn?.(from, work, signal)
+    for await (const chunk of handler(from, request, signal)) {
+      yield chunk
+      // Sending needs no turn, because another thread does it.
+      if (++chunks > FEW_CHUNKS) await transport.takeTurn?.(from, work, signal)
+    }
   }
   return { transport, answer }
 }
@@ -67,10 +75,10 @@ export async function* answerBody(
   }
 }
 
-/**
- * Whether a part yielded by {@link answerBody} is the end marker of a complete answer, rather than a chunk or
- * a refusal.
- */
-export function endsAnswer(part: Uint8Array): boolean {
-  return part[PREFIX_BYTES] === END[0]
+/** Like {@link answerBody}, for an answer in memory. Returns the parts that make up the body. */
+export function wholeBody(protocol: Protocol, answer: WholeAnswer): readonly Uint8Array[] {
+  return wholeFrames(answer, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
+    prefixOf(parts.reduce((sum, { length }) => sum + length, 0)),
+    ...parts,
+  ])
 }

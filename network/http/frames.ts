@@ -9,13 +9,14 @@ import { NetworkError } from '../types.ts'
 /** Size in bytes of the length prefix before each frame. */
 export const PREFIX_BYTES = 4
 
+/** Returns the bytes that stand before a frame of this length. */
+export function prefixOf(length: number): Uint8Array {
+  return Uint8Array.of(length >>> 24, length >>> 16, length >>> 8, length)
+}
+
 /** Puts the length before each frame. */
 export async function* withLengths(frames: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  for await (const frame of frames) {
-    const prefix = new Uint8Array(PREFIX_BYTES)
-    new DataView(prefix.buffer).setUint32(0, frame.length)
-    yield concat(prefix, frame)
-  }
+  for await (const frame of frames) yield concat(prefixOf(frame.length), frame)
 }
 
 /**

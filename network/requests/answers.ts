@@ -13,16 +13,56 @@ import type { ProtocolLimits } from '../protocols.ts'
 import { NetworkError } from '../types.ts'
 
 const CHUNK = Uint8Array.of(0)
-/** The last frame of a complete answer. */
-export const END: Uint8Array = Uint8Array.of(1)
+const END: Uint8Array = Uint8Array.of(1)
 const REFUSED = Uint8Array.of(2)
 
 export function maxFrameBytes(limits: ProtocolLimits): number {
   return 1 + Math.max(limits.chunkBytes, MAX_DETAIL_BYTES)
 }
 
-function refusal(text: string): Uint8Array {
-  return concat(REFUSED, utf8(cutText(text)))
+/**
+ * Returns a function that says whether the next chunk still belongs to an answer. It returns false if a list
+ * must be cut short there, and throws if another answer exceeds its limits.
+ */
+function measuring(limits: ProtocolLimits): (chunk: Uint8Array) => boolean {
+  let count = 0
+  let total = 0
+  return ({ length }) => {
+    count += 1
+    total += length
+    const fits = length <= limits.chunkBytes && count <= limits.chunks && total <= limits.answerBytes
+    if (fits || (limits.isList && length <= limits.chunkBytes)) return fits
+    throw new NetworkError('too-large', 'the answer exceeds the limits of its protocol')
+  }
+}
+
+function refusalFor(error: unknown): Uint8Array {
+  return concat(
+    REFUSED,
+    utf8(cutText(error instanceof NetworkError ? error.message : 'the peer failed to answer')),
+  )
+}
+
+/** An answer that is in memory. `error` is set if the answer broke off after these chunks. */
+export interface WholeAnswer {
+  readonly chunks: readonly Uint8Array[]
+  readonly error?: unknown
+}
+
+/** Like {@link answerFrames}, for an answer in memory. Returns each frame in parts, to save a copy. */
+export function wholeFrames(answer: WholeAnswer, limits: ProtocolLimits): readonly (readonly Uint8Array[])[] {
+  const frames: (readonly Uint8Array[])[] = []
+  const fits = measuring(limits)
+  try {
+    for (const chunk of answer.chunks) {
+      if (!fits(chunk)) break
+      frames.push([CHUNK, chunk])
+    }
+    frames.push([answer.error === undefined ? END : refusalFor(answer.error)])
+  } catch (error) {
+    frames.push([refusalFor(error)])
+  }
+  return frames
 }
 
 /**
@@ -35,22 +75,17 @@ export async function* answerFrames(
   deadline: Deadline,
   onError: (error: unknown) => void,
 ): AsyncGenerator<Uint8Array> {
-  let count = 0
-  let total = 0
+  const fits = measuring(limits)
   try {
     for await (const chunk of untilAborted(chunks, deadline.signal)) {
-      count += 1
-      total += chunk.length
-      const fits = chunk.length <= limits.chunkBytes && count <= limits.chunks && total <= limits.answerBytes
-      if (!fits && limits.isList && chunk.length <= limits.chunkBytes) break
-      if (!fits) throw new NetworkError('too-large', 'the answer exceeds the limits of its protocol')
+      if (!fits(chunk)) break
       yield concat(CHUNK, chunk)
       deadline.restart()
     }
     yield END
   } catch (error) {
     if (!(error instanceof NetworkError)) onError(error)
-    yield refusal(error instanceof NetworkError ? error.message : 'the peer failed to answer')
+    yield refusalFor(error)
   }
 }
 

@@ -71,7 +71,8 @@ export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
  *
  * - `short` is for queries that the node answers from memory. One client IP address gets at most half of the
  *   slots.
- * - `ballots` has many slots, because ballots wait to be verified in batches.
+ * - `voters` is for `voter`. It has more slots, because these queries cross to the node in batches.
+ * - `ballots` has many slots, because a ballot keeps its slot until it is final.
  * - `envelopes` is for return codes, which wait for the trustee's thread (`../trustee/envelopes.ts`).
  * - `watch` is for clients that wait for a change. A client that finds no slot asks again and again instead.
  * - `long` is for answers that take as long as the client needs to read them, such as archives. The node
@@ -87,7 +88,8 @@ export const QUESTION_LINES = {
    * server's share through `api/`.
    */
   own: { atOnce: 4, atOncePerHost: 4, waiting: 2048, waitingPerHost: 2048 },
-  ballots: { atOnce: 512, atOncePerHost: 256, waiting: 4096, waitingPerHost: 2048 },
+  voters: { atOnce: 128, atOncePerHost: 96, waiting: 4096, waitingPerHost: 2048 },
+  ballots: { atOnce: 1024, atOncePerHost: 768, waiting: 4096, waitingPerHost: 2048 },
   envelopes: { atOnce: 256, atOncePerHost: 32, waiting: 4096, waitingPerHost: 2048 },
   watch: { atOnce: 4096, atOncePerHost: 3072, waiting: 0, waitingPerHost: 0 },
   long: { atOnce: 64, atOncePerHost: 8, waiting: 256, waitingPerHost: 64 },
@@ -96,13 +98,12 @@ export const QUESTION_LINES = {
 export const PATIENCE_MS = 5000
 /** How long a refused browser should wait before it asks again. */
 export const RETRY_AFTER_S = 5
-/**
- * How long an answer that is the same for all clients is reused. It is short, because the people at a
- * meeting wait for each opening and verdict.
- */
-export const SHARED_MS = 250
+/** How long an answer that is the same for all clients is reused, unless a further block is final sooner. */
+export const SHARED_MS = 5000
 /** Maximum bytes of shared answers in memory. */
 export const MAX_SHARED_BYTES: number = 32 * 1024 * 1024
+/** How long voters' queries are gathered before they cross to the node, if they keep coming. */
+export const GATHER_MS = 40
 /** The node collects this many bytes of an answer before it sends them to the server's thread. */
 export const CROSSING_BYTES: number = 64 * 1024
 

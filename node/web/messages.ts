@@ -35,8 +35,11 @@ export interface Figures {
 export type Level = 'error' | 'warn' | 'info'
 export type Log = (level: Level, message: string, fields: Readonly<Record<string, unknown>>) => void
 
-/** Messages from the node to the thread. */
-export type ToThread = Piece | { readonly kind: 'hosts'; readonly hosts: readonly string[] }
+/** Messages from the node to the thread. `block` says that a further block is final. */
+export type ToThread =
+  | Piece
+  | { readonly kind: 'block' }
+  | { readonly kind: 'hosts'; readonly hosts: readonly string[] }
 
 /** Messages from the thread to the node. */
 export type ToNode =

@@ -6,15 +6,16 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { concatAll, toHex } from '../../core/base/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import {
   type Answerer,
   answerBody,
   encodeIds,
-  endsAnswer,
   NetworkError,
   PROTOCOL_LIMITS,
   type Protocol,
+  type WholeAnswer,
+  wholeBody,
 } from '../../network/index.ts'
 import { ANSWER_HEADERS } from './headers.ts'
 import {
@@ -27,8 +28,9 @@ import {
   RETRY_AFTER_S,
   SHARED_MS,
 } from './limits.ts'
-import { RequestQueue, Room } from './request-queue.ts'
+import { type Leave, RequestQueue, Room } from './request-queue.ts'
 import { SharedAnswers } from './shared-answers.ts'
+import type { Asker } from './thread-bridge.ts'
 import { UnreadAnswers } from './unread.ts'
 
 /** How a request ended, for metrics. */
@@ -37,7 +39,7 @@ export type Outcome = 'done' | 'busy' | 'invalid' | 'failed'
 type LineName = keyof typeof QUESTION_LINES
 
 /**
- * The protocols whose answers are cached briefly and shared by all clients. The `acts` protocol, which lists
+ * The protocols whose answers all clients share until the next block. The `acts` protocol, which lists
  * the blocks that contain an election's transactions, is not among them. Its answer does not say at which
  * height it was computed, so a stale answer would look as if this node had hidden a transaction.
  */
@@ -45,6 +47,14 @@ const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
   ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
 ])
 const LONG: ReadonlySet<Protocol> = new Set<Protocol>(['archive', 'blocks', 'left-out', 'transactions'])
+/** The queue of each protocol with short answers, if it is not `short`. */
+const LINES: Readonly<Partial<Record<Protocol, LineName>>> = {
+  voter: 'voters',
+  submit: 'ballots',
+  cast: 'ballots',
+  envelopes: 'envelopes',
+  watch: 'watch',
+}
 const ONE_ID_BYTES = encodeIds([new Uint8Array(32)]).length
 const HEADERS = { ...ANSWER_HEADERS, 'content-type': 'application/octet-stream', 'cache-control': 'no-store' }
 /** The client name under which the server asks the node for an answer that all clients will share. */
@@ -53,9 +63,10 @@ const EVERYBODY = 'everybody'
 export class Questions {
   /** Limits the bytes of responses that clients have not read yet, including files and `api/` responses. */
   readonly unread: UnreadAnswers = new UnreadAnswers()
-  readonly #ask: Answerer
+  readonly #asker: Asker
   readonly #lines: Readonly<Record<LineName, RequestQueue>> = {
     short: new RequestQueue(QUESTION_LINES.short),
+    voters: new RequestQueue(QUESTION_LINES.voters),
     ballots: new RequestQueue(QUESTION_LINES.ballots),
     envelopes: new RequestQueue(QUESTION_LINES.envelopes),
     watch: new RequestQueue(QUESTION_LINES.watch),
@@ -65,8 +76,13 @@ export class Questions {
   readonly #room = new Room(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
   readonly #shared = new SharedAnswers<Uint8Array>(SHARED_MS, MAX_SHARED_BYTES, ({ length }) => length)
 
-  constructor(ask: Answerer) {
-    this.#ask = ask
+  constructor(asker: Asker) {
+    this.#asker = asker
+  }
+
+  /** Forgets the shared answers, because a further block is final. */
+  afterCommit(): void {
+    this.#shared.clear()
   }
 
   /** Number of queries that are waiting in the queues. */
@@ -85,8 +101,6 @@ export class Questions {
       response.writeHead(405, { ...HEADERS, allow: 'POST' }).end()
       return 'invalid'
     }
-    const closed = new AbortController()
-    response.once('close', () => closed.abort())
     let isDisplaced = false
     const end = (): void => {
       isDisplaced = true
@@ -100,8 +114,7 @@ export class Questions {
         response.writeHead(413, { ...HEADERS, connection: 'close' }).end()
         return 'invalid'
       }
-      const question = { protocol, host, body, signal: closed.signal }
-      const isAnswered = body !== 'no-room' && (await this.#answer({ ...question, body }, response))
+      const isAnswered = body !== 'no-room' && (await this.#answer({ protocol, host, body, response }))
       if (!isAnswered) refuseBusy(response)
       return isAnswered ? 'done' : 'busy'
     } catch (error) {
@@ -119,78 +132,81 @@ export class Questions {
     const leave = await this.#lines.own.enter(question[1], question[3])
     if (leave === undefined) throw new NetworkError('refused', 'busy: too many others ask this node')
     try {
-      yield* this.#ask(...question)
+      yield* this.#asker.ask(...question)
     } finally {
       leave()
     }
-  }
-
-  /** Returns the whole answer in frames, ready to send, or undefined if the queue is too long. */
-  async #whole(question: Question, end: () => void): Promise<Uint8Array | undefined> {
-    const { protocol, host, body, signal } = question
-    const key =
-      SHARED.has(protocol) || isForOneTransaction(question) ? `${protocol} ${toHex(body)}` : undefined
-    const known = key === undefined ? undefined : this.#shared.known(key)
-    if (known !== undefined) return known
-    // The sender controls how long a submission takes. So pass `end`, which lets the queue cancel the
-    // submission to make room for another client host.
-    const leave = await (protocol === 'submit' || protocol === 'cast'
-      ? this.#lines.ballots.enter(host, signal, end)
-      : this.#lines[protocol === 'envelopes' || protocol === 'watch' ? protocol : 'short'].enter(
-          host,
-          signal,
-        ))
-    if (leave === undefined) return undefined
-    try {
-      if (key === undefined) return await collected(this.#body(question))
-      // Other clients share the answer, so the query is not cancelled if this browser disconnects.
-      const common = { ...question, host: EVERYBODY, signal: new AbortController().signal }
-      // Do not share a refusal. Otherwise an attacker could ask for a block just before it is final, and all
-      // other clients would get the cached refusal.
-      const shared = await this.#shared.get(key, () => this.#unlessRefused(common))
-      return shared ?? (await collected(this.#body(question)))
-    } finally {
-      leave()
-    }
-  }
-
-  async #unlessRefused(question: Question): Promise<Uint8Array | undefined> {
-    const frames: Uint8Array[] = []
-    for await (const frame of this.#body(question)) frames.push(frame)
-    const isMissing = isForOneTransaction(question) && frames.length === 1
-    return endsAnswer(frames.at(-1)!) && !isMissing ? concatAll(frames) : undefined
   }
 
   /**
    * Sends the answer. Returns false if the queue is too long, or if clients have left too many bytes unread.
    */
-  async #answer(question: Question, response: ServerResponse): Promise<boolean> {
-    const { protocol, host, signal } = question
-    if (LONG.has(protocol) && !isForOneTransaction(question)) {
-      const leave = await this.#lines.long.enter(host, signal, () => response.destroy())
-      if (leave === undefined) return false
-      // Archives get no time limit here, because the node itself enforces a minimum download speed for them
-      // (`../peers/archive-answer.ts`).
-      const timer = protocol === 'archive' ? undefined : setTimeout(() => response.destroy(), READING_MS)
-      try {
-        response.writeHead(200, HEADERS)
-        await pipeline(Readable.from(this.#body(question), { objectMode: false }), response)
-        return true
-      } finally {
-        clearTimeout(timer)
-        leave()
-      }
-    }
-    const answer = await this.#whole(question, () => response.destroy())
+  async #answer(question: Question): Promise<boolean> {
+    const { protocol, host, response } = question
+    if (LONG.has(protocol) && !isForOneTransaction(question)) return this.#stream(question)
+    const answer = await this.#whole(question)
     if (answer === undefined || !this.unread.admit(host, answer.length, response)) return false
     response.writeHead(200, { ...HEADERS, 'content-length': answer.length }).end(answer)
     return true
   }
 
-  #body({ protocol, host, body, signal }: Question): AsyncGenerator<Uint8Array> {
-    const chunks = (ended: AbortSignal): AsyncIterable<Uint8Array> => this.#ask(protocol, host, body, ended)
-    // Ignore failures here, because the node's thread logs them.
-    return answerBody(protocol, chunks, { signal, onFailure: () => undefined })
+  async #stream({ protocol, host, body, response }: Question): Promise<boolean> {
+    const signal = signalOf(response)
+    const leave = await this.#lines.long.enter(host, signal, () => response.destroy())
+    if (leave === undefined) return false
+    // Archives get no time limit here, because the node itself enforces a minimum download speed for them
+    // (`../peers/archive-answer.ts`).
+    const timer = protocol === 'archive' ? undefined : setTimeout(() => response.destroy(), READING_MS)
+    const chunks = (ended: AbortSignal): AsyncIterable<Uint8Array> =>
+      this.#asker.ask(protocol, host, body, ended)
+    try {
+      response.writeHead(200, HEADERS)
+      // Ignore failures here, because the node's thread logs them.
+      const frames = answerBody(protocol, chunks, { signal, onFailure: () => undefined })
+      await pipeline(Readable.from(frames, { objectMode: false }), response)
+      return true
+    } finally {
+      clearTimeout(timer)
+      leave()
+    }
+  }
+
+  /** Returns the whole answer in frames, ready to send, or undefined if the queue is too long. */
+  async #whole(question: Question): Promise<Uint8Array | undefined> {
+    const { protocol, host, body, response } = question
+    const key =
+      SHARED.has(protocol) || isForOneTransaction(question) ? `${protocol} ${toHex(body)}` : undefined
+    const known = key === undefined ? undefined : this.#shared.known(key)
+    if (known !== undefined) return known
+    const leave = await this.#enter(question)
+    if (leave === undefined) return undefined
+    try {
+      const shared = key && (await this.#shared.get(key, () => this.#unlessRefused(question)))
+      if (shared || response.destroyed) return shared || undefined
+      const { answer, cancel } = this.#asker.askWhole(protocol, host, body)
+      response.once('close', cancel)
+      return bodyOf(protocol, await answer)
+    } finally {
+      leave()
+    }
+  }
+
+  #enter({ protocol, host, response }: Question): Leave | Promise<Leave | undefined> {
+    const name = LINES[protocol] ?? 'short'
+    // The sender controls how long these take. So the queue may cancel them to make room for another host.
+    const end = name === 'ballots' || name === 'watch' ? () => void response.destroy() : undefined
+    return this.#lines[name].enterNow(host, end) ?? this.#lines[name].enter(host, signalOf(response), end)
+  }
+
+  /**
+   * Asks for an answer that all clients share, so the query goes on if this client leaves. A refusal is not
+   * shared, because it may be untrue a moment later.
+   */
+  async #unlessRefused(question: Question): Promise<Uint8Array | undefined> {
+    const { protocol, body } = question
+    const answer = await this.#asker.askWhole(protocol, EVERYBODY, body).answer
+    const isMissing = isForOneTransaction(question) && answer.chunks.length === 0
+    return answer.error === undefined && !isMissing ? bodyOf(protocol, answer) : undefined
   }
 }
 
@@ -198,7 +214,7 @@ interface Question {
   readonly protocol: Protocol
   readonly host: string
   readonly body: Uint8Array
-  readonly signal: AbortSignal
+  readonly response: ServerResponse
 }
 
 /** Whether a query names one transaction. Its answer is shared, because all voters load the same files. */
@@ -206,15 +222,21 @@ function isForOneTransaction({ protocol, body }: Question): boolean {
   return protocol === 'transactions' && body.length === ONE_ID_BYTES
 }
 
-async function collected(answer: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
-  const parts: Uint8Array[] = []
-  for await (const part of answer) parts.push(part)
-  return concatAll(parts)
+function bodyOf(protocol: Protocol, answer: WholeAnswer): Uint8Array {
+  return Buffer.concat(wholeBody(protocol, answer))
+}
+
+/** Returns a signal that aborts if the client leaves. Signals are costly, so only waiting queries have one. */
+function signalOf(response: ServerResponse): AbortSignal {
+  const closed = new AbortController()
+  if (response.destroyed) closed.abort()
+  response.once('close', () => response.writableFinished || closed.abort())
+  return closed.signal
 }
 
 /** Tells a client to try again later. The client library of psephos then asks another node. */
 export function refuseBusy(response: ServerResponse): void {
-  response.writeHead(503, { ...HEADERS, 'retry-after': String(RETRY_AFTER_S) }).end()
+  response.writeHead(503, { ...HEADERS, 'retry-after': String(RETRY_AFTER_S), 'content-length': 0 }).end()
 }
 
 /** Reads a request's body of at most `maxBytes`, as long as `take` grants memory for it. */
@@ -224,13 +246,18 @@ async function readBody(
   take: (bytes: number) => boolean,
 ): Promise<Uint8Array | 'too-long' | 'no-room'> {
   if (Number(request.headers['content-length'] ?? 0) > maxBytes) return 'too-long'
-  const parts: Uint8Array[] = []
-  let length = 0
-  for await (const part of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>) {
-    length += part.length
-    if (length > maxBytes) return 'too-long'
-    if (!take(Math.max(part.length, MIN_HELD_PART_BYTES))) return 'no-room'
-    parts.push(part)
-  }
-  return concatAll(parts)
+  return new Promise((resolve, reject) => {
+    const parts: Uint8Array[] = []
+    let length = 0
+    const onData = (part: Uint8Array): void => {
+      length += part.length
+      if (length <= maxBytes && take(Math.max(part.length, MIN_HELD_PART_BYTES))) return void parts.push(part)
+      request.off('data', onData).pause()
+      parts.length = 0
+      resolve(length > maxBytes ? 'too-long' : 'no-room')
+    }
+    request.on('data', onData)
+    request.on('end', () => resolve(parts.length === 1 ? parts[0]! : Buffer.concat(parts)))
+    request.on('close', () => request.readableEnded || reject(new Error('the client has left')))
+  })
 }

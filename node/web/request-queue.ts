@@ -4,7 +4,7 @@
  * browser can ask another node.
  */
 import { assert } from '../../core/base/index.ts'
-import { displace, type Holder } from '../../network/index.ts'
+import { Holders } from '../../network/index.ts'
 import { PATIENCE_MS } from './limits.ts'
 
 export interface QueueLimits {
@@ -30,9 +30,9 @@ export class RequestQueue {
   /** For each host, the number of queries that are being answered. */
   readonly #served = new Map<string, number>()
   /** All waiting queries, the newest last. */
-  readonly #waiting = new Set<Holder>()
+  readonly #waiting = new Holders()
   /** The running queries that may be cancelled to make room for another host's query. */
-  readonly #endable = new Set<Holder>()
+  readonly #endable = new Holders()
   #answered = 0
 
   constructor(limits: QueueLimits, patienceMs: number = PATIENCE_MS) {
@@ -46,6 +46,13 @@ export class RequestQueue {
     return this.#waiting.size
   }
 
+  /** Like {@link enter}, if a slot is free or can be made free. Otherwise returns undefined, and does not wait. */
+  enterNow(host: string, end?: () => void): Leave | undefined {
+    const isWithinShare = (this.#served.get(host) ?? 0) < this.#limits.atOncePerHost
+    const hasPlace = this.#hasPlace(host) || (isWithinShare && this.#endable.displace(host) !== undefined)
+    return hasPlace ? this.#place(host, end) : undefined
+  }
+
   /**
    * Waits for a query's turn, and resolves to a function that frees its slot. Resolves to undefined (a
    * refusal) if the wait is too long or the signal is aborted. If the queue is full, the query is also
@@ -55,15 +62,13 @@ export class RequestQueue {
    * query and give its slot to another host.
    */
   enter(host: string, signal?: AbortSignal, end?: () => void): Promise<Leave | undefined> {
-    const { atOncePerHost, waiting, waitingPerHost } = this.#limits
+    const { waiting, waitingPerHost } = this.#limits
     const ofHost = this.#hosts.get(host) ?? new Set<Turn>()
     if (signal?.aborted) return Promise.resolve(undefined)
-    const isWithinShare = (this.#served.get(host) ?? 0) < atOncePerHost
-    if (this.#hasPlace(host) || (isWithinShare && displace(this.#endable, host) !== undefined))
-      return Promise.resolve(this.#place(host, end))
+    const leave = this.enterNow(host, end)
+    if (leave !== undefined) return Promise.resolve(leave)
     if (ofHost.size >= waitingPerHost) return Promise.resolve(undefined)
-    if (this.length >= waiting && displace(this.#waiting, host) === undefined)
-      return Promise.resolve(undefined)
+    if (this.length >= waiting && !this.#waiting.displace(host)) return Promise.resolve(undefined)
     return new Promise((resolve) => {
       const giveUp = (): void => turn(false)
       const holder = { host, end: giveUp }

@@ -4,7 +4,7 @@
  */
 import { createHmac } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { isIP } from 'node:net'
+import { isIP, type Socket } from 'node:net'
 import { hostOfIp, WEB_PROTOCOLS, webPath } from '../../network/index.ts'
 import type { Api } from './api/addresses.ts'
 import type { Headers } from './headers.ts'
@@ -99,10 +99,17 @@ async function serveFile(
   return 'invalid'
 }
 
+/** The host of each connection's last request, with its pseudonym. */
+const names = new WeakMap<Socket, { readonly host: string; readonly name: string }>()
+
 /** Returns a pseudonym for the client's IP address. The pseudonym does not reveal the address. */
 function nameOf({ secret, isProxied }: Site, request: IncomingMessage): string {
-  const name = createHmac('sha256', secret).update(hostOf(request, isProxied)).digest('hex').slice(0, 16)
-  return `web-${name}`
+  const host = hostOf(request, isProxied)
+  const known = names.get(request.socket)
+  if (known?.host === host) return known.name
+  const name = `web-${createHmac('sha256', secret).update(host).digest('hex').slice(0, 16)}`
+  names.set(request.socket, { host, name })
+  return name
 }
 
 /** Returns the client's host. Behind a proxy, that is the last entry of `x-forwarded-for`. */

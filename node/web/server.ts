@@ -9,6 +9,7 @@ import type { Answerer } from '../../network/index.ts'
 import { WebError } from './error.ts'
 import { RESTART_MAX_MS, RESTART_MS } from './limits.ts'
 import type { Figures, Level, ThreadOptions, ToNode, ToThread } from './messages.ts'
+import { Outbox } from './outbox.ts'
 import { answerThread } from './thread-bridge.ts'
 
 export interface WebOptions extends ThreadOptions {
@@ -31,6 +32,8 @@ export interface RunningWeb {
   certificateFailures(): number | undefined
   /** Changes the other nodes that the pages ask. */
   setHosts(hosts: readonly string[]): void
+  /** Ends the answers that all clients share. Call it after each block. */
+  afterCommit(): void
   stop(): Promise<void>
 }
 
@@ -79,6 +82,7 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
       if (next.join() !== hosts.join()) thread?.send({ kind: 'hosts', hosts: next })
       hosts = next
     },
+    afterCommit: () => thread?.send({ kind: 'block' }),
     stop: async () => {
       stopping.abort()
       await thread?.stop()
@@ -104,10 +108,9 @@ function serve(
 ): Promise<Thread> {
   const data: ThreadOptions = { directory, networkId, genesis, pages, settings: { ...settings, listen } }
   const worker = startThread('web-worker', import.meta.url, data)
-  const questions = answerThread(
-    (piece, buffers) => worker.postMessage(piece, buffers),
-    answer,
-    (protocol, error) => logger.error('a question of a web page failed', { protocol, reason: String(error) }),
+  const outbox = new Outbox<ToThread>((messages, buffers) => worker.postMessage(messages, buffers))
+  const questions = answerThread(outbox, answer, (protocol, error) =>
+    logger.error('a question of a web page failed', { protocol, reason: String(error) }),
   )
   let failure = new WebError('failed', 'the thread of the web pages ended')
   const ended = new Promise<Error>((resolve) => {
@@ -121,13 +124,13 @@ function serve(
   })
   return new Promise((resolve, reject) => {
     void ended.then(reject)
-    worker.on('message', (message: ToNode) => {
+    const take = (message: ToNode): unknown => {
       switch (message.kind) {
         case 'ready':
           return resolve({
             port: message.port,
             ended,
-            send: (sent) => worker.postMessage(sent),
+            send: (sent) => outbox.send(sent),
             stop: () => worker.terminate(),
           })
         case 'refused':
@@ -140,6 +143,7 @@ function serve(
         default:
           return questions.take(message)
       }
-    })
+    }
+    worker.on('message', (messages: readonly ToNode[]) => messages.forEach(take))
   })
 }

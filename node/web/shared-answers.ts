@@ -8,6 +8,7 @@ interface Shared<T> {
   /** Set when the answer has arrived. */
   found?: T | undefined
   bytes: number
+  timer?: NodeJS.Timeout
 }
 
 /** Recent answers, by query. */
@@ -33,6 +34,13 @@ export class SharedAnswers<T> {
     return this.#answers.get(question)?.found
   }
 
+  /** Forgets all answers, including those that are still being loaded. */
+  clear(): void {
+    for (const { timer } of this.#answers.values()) clearTimeout(timer)
+    this.#answers.clear()
+    this.#bytes = 0
+  }
+
   /** Returns the cached answer, or else calls `load`. If `load` resolves to undefined, nothing is cached. */
   get(question: string, load: () => Promise<T | undefined>): Promise<T | undefined> {
     const known = this.#answers.get(question)
@@ -46,11 +54,11 @@ export class SharedAnswers<T> {
       (found) => {
         const bytes = found === undefined ? Number.POSITIVE_INFINITY : question.length + this.#bytesOf(found)
         if (this.#bytes + bytes > this.#maxBytes) forget()
-        else {
+        else if (this.#answers.get(question) === shared) {
           shared.bytes = bytes
           shared.found = found
           this.#bytes += bytes
-          setTimeout(forget, this.#ms)
+          shared.timer = setTimeout(forget, this.#ms).unref()
         }
         return found
       },

@@ -5,8 +5,15 @@
  * another thread would send its whole underlying buffer.
  */
 import { assert, concatAll } from '../../core/base/index.ts'
-import { type Answerer, NetworkError, type Protocol } from '../../network/index.ts'
+import {
+  type Answerer,
+  NetworkError,
+  PROTOCOL_LIMITS,
+  type Protocol,
+  type WholeAnswer,
+} from '../../network/index.ts'
 import { CROSSING_BYTES } from './limits.ts'
+import type { Outbox } from './outbox.ts'
 
 /** A message from the thread: a query, a request for the answer's next piece, or a cancellation. */
 export type Question =
@@ -30,11 +37,8 @@ export interface Piece {
    * How the answer ends. Missing if more pieces follow. `refused` has a message for the client. `failed` is
    * an internal error of the node, and the client gets no details.
    */
-  readonly end?: 'done' | 'failed' | { readonly refused: string }
+  readonly end?: 'done' | 'failed' | { readonly refused: string } | undefined
 }
-
-/** Sends a message to the other thread, and transfers the buffers. */
-type Send<T> = (message: T, buffers: readonly ArrayBuffer[]) => void
 
 /** An answer that is being sent. */
 interface Running {
@@ -53,7 +57,7 @@ export interface Answering {
 
 /** Creates the node's end of the bridge. `onFailure` is called for internal errors of the node. */
 export function answerThread(
-  send: Send<Piece>,
+  outbox: Pick<Outbox<Piece>, 'send'>,
   answer: Answerer,
   onFailure: (protocol: Protocol, error: unknown) => void,
 ): Answering {
@@ -77,7 +81,7 @@ export function answerThread(
     if (end !== undefined) running.delete(id)
     const all = concatAll(found)
     const lengths = found.map(({ length }) => length)
-    send({ kind: 'piece', id, bytes: all, lengths, ...(end && { end }) }, [all.buffer as ArrayBuffer])
+    outbox.send({ kind: 'piece', id, bytes: all, lengths, end }, all)
   }
   const giveUp = (id: number): void => {
     const one = running.get(id)
@@ -112,68 +116,104 @@ async function* answered(answer: Answerer, ...question: Parameters<Answerer>): A
 export interface Asker {
   /** Asks the node. The answer fails with a `NetworkError` if the node refuses. */
   readonly ask: Answerer
+  /** Asks the node for an answer that is kept in memory. This costs much less than `ask`. */
+  readonly askWhole: (protocol: Protocol, from: string, request: Uint8Array) => Asked
   /** Handles a piece of an answer from the node. */
   readonly take: (piece: Piece) => void
 }
 
-/** The functions that settle the promise for a requested piece. */
-interface Coming {
-  readonly resolve: (piece: Piece) => void
-  readonly reject: (reason: unknown) => void
+export interface Asked {
+  /** Never rejects. */
+  readonly answer: Promise<WholeAnswer>
+  /** Ends the query, unless it has ended. The answer then has an error. */
+  readonly cancel: () => void
 }
 
+/** The queries of which a crowd makes one for each voter. */
+const GATHERED: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'cast', 'watch'])
+const CANCELLED = new NetworkError('aborted', 'the client has left')
+
 /** Creates the web thread's end of the bridge. */
-export function createAsker(send: Send<Question>): Asker {
-  const waiting = new Map<number, Coming>()
+export function createAsker(outbox: Pick<Outbox<Question>, 'send' | 'gather'>): Asker {
+  /** For each running query, the function that takes its next piece, or undefined if it is cancelled. */
+  const running = new Map<number, (piece: Piece | undefined) => void>()
   let count = 0
+  const begin = (protocol: Protocol, from: string, request: Uint8Array): number => {
+    const [id, body] = [count++, new Uint8Array(request)]
+    outbox[GATHERED.has(protocol) ? 'gather' : 'send']({ kind: 'ask', id, protocol, from, body }, body)
+    return id
+  }
+  const cancel = (id: number): void => {
+    const take = running.get(id)
+    if (take === undefined) return
+    running.delete(id)
+    outbox.gather({ kind: 'cancel', id })
+    take(undefined)
+  }
   async function* ask(
     ...[protocol, from, request, signal]: Parameters<Answerer>
   ): AsyncGenerator<Uint8Array> {
-    const id = count++
-    const next = async (question: Question, buffers: readonly ArrayBuffer[] = []): Promise<Piece> => {
-      signal.throwIfAborted()
-      return new Promise((resolve, reject) => {
-        waiting.set(id, { resolve, reject })
-        send(question, buffers)
-      })
-    }
-    const giveUp = (): void => waiting.get(id)?.reject(signal.reason)
-    let isEnded = false
+    signal.throwIfAborted()
+    const id = begin(protocol, from, request)
+    const giveUp = (): void => cancel(id)
+    signal.addEventListener('abort', giveUp, { once: true })
     try {
-      signal.addEventListener('abort', giveUp, { once: true })
-      const body = request.slice()
-      let piece = await next({ kind: 'ask', id, protocol, from, body }, [body.buffer as ArrayBuffer])
       for (;;) {
-        const { bytes, lengths, end } = piece
-        isEnded = end !== undefined
-        let at = 0
-        for (const length of lengths) {
-          yield bytes.subarray(at, at + length)
-          at += length
-        }
-        if (end === 'done') return
-        if (end === 'failed') throw new Error('the node failed to answer')
-        if (end !== undefined) throw new NetworkError('refused', end.refused)
-        piece = await next({ kind: 'more', id })
+        const piece = await new Promise<Piece | undefined>((resolve) => running.set(id, resolve))
+        if (piece === undefined) throw signal.reason
+        yield* chunksIn(piece)
+        if (piece.end === 'done') return
+        if (piece.end !== undefined) throw errorOf(piece.end)
+        signal.throwIfAborted()
+        outbox.send({ kind: 'more', id })
       }
     } finally {
       signal.removeEventListener('abort', giveUp)
-      waiting.delete(id)
-      if (!isEnded) send({ kind: 'cancel', id }, [])
+      giveUp()
     }
+  }
+  const askWhole: Asker['askWhole'] = (protocol, from, request) => {
+    const id = begin(protocol, from, request)
+    const limits = PROTOCOL_LIMITS[protocol]
+    const chunks: Uint8Array[] = []
+    let bytes = 0
+    const answer = new Promise<WholeAnswer>((resolve) =>
+      running.set(id, (piece) => {
+        if (piece === undefined) return resolve({ chunks, error: CANCELLED })
+        chunks.push(...chunksIn(piece))
+        bytes += piece.bytes.length
+        const { end } = piece
+        if (end !== undefined) return resolve(end === 'done' ? { chunks } : { chunks, error: errorOf(end) })
+        if (bytes <= limits.answerBytes && chunks.length <= limits.chunks)
+          return outbox.send({ kind: 'more', id })
+        resolve({ chunks })
+        cancel(id)
+      }),
+    )
+    return { answer, cancel: () => cancel(id) }
   }
   return {
     ask,
+    askWhole,
     take: (piece) => {
-      const coming = waiting.get(piece.id)
       // The query may have been cancelled in the meantime.
-      if (coming === undefined) return
-      assert(
-        piece.lengths.reduce((sum, length) => sum + length, 0) === piece.bytes.length,
-        'a piece is whole',
-      )
-      waiting.delete(piece.id)
-      coming.resolve(piece)
+      const take = running.get(piece.id)
+      if (piece.end !== undefined) running.delete(piece.id)
+      take?.(piece)
     },
   }
+}
+
+function chunksIn({ bytes, lengths }: Piece): readonly Uint8Array[] {
+  let at = 0
+  const chunks = lengths.map((length) => {
+    at += length
+    return bytes.subarray(at - length, at)
+  })
+  assert(at === bytes.length, 'a piece is whole')
+  return chunks
+}
+
+function errorOf(end: 'failed' | { readonly refused: string }): Error {
+  return end === 'failed' ? new Error('the node failed to answer') : new NetworkError('refused', end.refused)
 }

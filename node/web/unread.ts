@@ -7,16 +7,17 @@ export class UnreadAnswers {
   readonly #room = new Room(MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES)
 
   /**
-   * Counts an answer's bytes against the memory limits until the response closes, and aborts the response if
-   * the client reads too slowly. Returns false if the answer must not be sent, because it would exceed the
+   * Counts a large answer's bytes against the memory limits until the response closes, and aborts the response
+   * if the client reads too slowly. Returns false if the answer must not be sent, because it would exceed the
    * limits or the client has disconnected.
    */
   admit(host: string, bytes: number, response: ServerResponse): boolean {
     // A destroyed response emits no further `close`, so its bytes would never be freed.
     if (response.destroyed) return false
+    if (bytes <= SMALL_ANSWER_BYTES) return true
     const held = { host, end: () => void response.destroy() }
     const counted = Math.min(bytes, MAX_UNREAD_HOST_BYTES)
-    if (bytes > SMALL_ANSWER_BYTES && !this.#room.take(held, counted)) return false
+    if (!this.#room.take(held, counted)) return false
     const timer = setTimeout(held.end, READING_MS)
     response.once('close', () => {
       clearTimeout(timer)

@@ -19,6 +19,7 @@ import { siteHeaders } from './headers.ts'
 import { FIGURES_MS, THREAD_NICENESS } from './limits.ts'
 import { listen } from './listener.ts'
 import type { Log, ThreadOptions, ToNode, ToThread } from './messages.ts'
+import { Outbox } from './outbox.ts'
 import { Questions } from './questions.ts'
 import { createHandler, type Site as Served } from './requests.ts'
 import { readyFiles } from './static.ts'
@@ -28,8 +29,8 @@ import { createAsker } from './thread-bridge.ts'
 if (process.platform === 'linux') setPriority(Math.min(getPriority() + THREAD_NICENESS, 19))
 
 const port = parentPort!
-const tell = (message: ToNode, buffers: readonly ArrayBuffer[] = []): void =>
-  port.postMessage(message, [...buffers])
+const outbox = new Outbox<ToNode>((messages, buffers) => port.postMessage(messages, [...buffers]))
+const tell = (message: ToNode): void => outbox.send(message)
 const log: Log = (level, message, fields) => tell({ kind: 'log', level, message, fields })
 
 async function start({ directory, settings, networkId, genesis, pages }: ThreadOptions): Promise<void> {
@@ -44,8 +45,8 @@ async function start({ directory, settings, networkId, genesis, pages }: ThreadO
     const files = readyFiles(await siteFiles({ site, genesis, address, directory: pages }))
     return { files, headers: siteHeaders({ site, address }) }
   }
-  const { ask, take } = createAsker(tell)
-  const questions = new Questions(ask)
+  const asker = createAsker(outbox)
+  const questions = new Questions(asker)
   const counted = new Map<string, number>()
   const certificate = await keepCertificate(directory, settings, log)
   const renewal =
@@ -67,12 +68,15 @@ async function start({ directory, settings, networkId, genesis, pages }: ThreadO
   }
   let handler = createHandler(served)
   let changed = Promise.resolve()
-  port.on('message', (message: ToThread) => {
-    if (message.kind === 'piece') return take(message)
-    changed = changed.then(async () => {
-      handler = createHandler({ ...served, ...(await pagesFor(message.hosts)) })
-    })
-  })
+  const take = (message: ToThread): void => {
+    if (message.kind === 'piece') asker.take(message)
+    else if (message.kind === 'block') questions.afterCommit()
+    else
+      changed = changed.then(async () => {
+        handler = createHandler({ ...served, ...(await pagesFor(message.hosts)) })
+      })
+  }
+  port.on('message', (messages: readonly ToThread[]) => messages.forEach(take))
   const listener = await listen(
     settings.listen,
     renewal ? 'awaited' : certificate?.current,

@@ -1,45 +1,20 @@
 /** Questions between two threads, over a real channel. */
 import { strict as assert } from 'node:assert'
-import { MessageChannel } from 'node:worker_threads'
-import { type Answerer, NetworkError } from '../../../network/index.ts'
+import { type Answerer, NetworkError, PROTOCOL_LIMITS } from '../../../network/index.ts'
 import { CROSSING_BYTES } from '../../../node/web/limits.ts'
-import {
-  type Asker,
-  answerThread,
-  createAsker,
-  type Piece,
-  type Question,
-} from '../../../node/web/thread-bridge.ts'
-
-interface Seen {
-  readonly pieces: Piece[]
-  readonly failures: unknown[]
-  /** Tells the node that the thread has ended. */
-  readonly stop: () => void
-}
+import type { Asker } from '../../../node/web/thread-bridge.ts'
+import { aBridge, type Bridge } from '../../support/node/bridge.ts'
 
 /** Connects a node that answers like this with an asking thread, and calls `use` with the thread's side. */
 async function across(
   answer: Answerer,
-  use: (ask: Asker['ask'], seen: Seen) => Promise<void>,
+  use: (ask: Asker['ask'], bridge: Bridge) => Promise<void>,
 ): Promise<void> {
-  const { port1, port2 } = new MessageChannel()
-  const seen: Seen = { pieces: [], failures: [], stop: () => node.stop() }
-  const node = answerThread(
-    (piece, buffers) => port1.postMessage(piece, buffers),
-    answer,
-    (_, error) => seen.failures.push(error),
-  )
-  port1.on('message', (question: Question) => node.take(question))
-  const asker = createAsker((question, buffers) => port2.postMessage(question, buffers))
-  port2.on('message', (piece: Piece) => {
-    seen.pieces.push(piece)
-    asker.take(piece)
-  })
+  const bridge = aBridge(answer)
   try {
-    await use(asker.ask, seen)
+    await use(bridge.ask, bridge)
   } finally {
-    port1.close()
+    bridge.close()
   }
 }
 
@@ -107,6 +82,42 @@ describe('questions that cross to the node', () => {
       await ended
     })
   })
+
+  it('cross together if voters ask while a batch is under way', async () => {
+    async function* answer(...[, , request]: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
+      yield request
+    }
+    await across(answer, async (_, { askWhole, batches }) => {
+      const requests = Array.from({ length: 50 }, (_, i) => Uint8Array.of(i))
+      const answers = await Promise.all(requests.map((one) => askWhole('voter', 'web-1', one).answer))
+      assert.deepEqual(
+        answers,
+        requests.map((one) => ({ chunks: [one] })),
+      )
+      assert.equal(batches.length, 1)
+    })
+  })
+
+  for (const [why, length] of [
+    ['the client leaves', 1],
+    ['the answer passes its limit', CROSSING_BYTES],
+  ] as const)
+    it(`end on the node if they are kept in memory and ${why}`, async () => {
+      let end = (): void => undefined
+      const ended = new Promise<void>((resolve) => (end = resolve))
+      async function* answer(...[, , , left]: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
+        left.addEventListener('abort', end)
+        while (length > 1) yield new Uint8Array(length)
+        await ended
+      }
+      await across(answer, async (_, { askWhole }) => {
+        const asked = askWhole('voter', 'web-1', body)
+        if (length === 1) asked.cancel()
+        const { chunks, error } = await asked.answer
+        assert.ok(error !== undefined || chunks.length === PROTOCOL_LIMITS.voter.chunks + 1)
+        await ended
+      })
+    })
 
   it('send nothing of the node but the answer', async () => {
     const memory = new Uint8Array(64).fill(1)

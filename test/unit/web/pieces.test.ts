@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import { encodeIds } from '../../../network/index.ts'
 import { listen } from '../../../node/web/listener.ts'
 import { Questions } from '../../../node/web/questions.ts'
+import { aBridge } from '../../support/node/bridge.ts'
 
 describe('a piece of a file', () => {
   it('is shared by a hall of voters behind one address, even if a stranger asked too early', async () => {
@@ -9,12 +10,13 @@ describe('a piece of a file', () => {
     let [arrived, reads] = [0, 0]
     let release = (): void => {}
     const allAsked = new Promise<void>((resolve) => (release = resolve))
-    const questions = new Questions(async function* () {
+    const bridge = aBridge(async function* () {
       if (arrived === 1) return
       reads++
       await allAsked
       yield Buffer.from('the piece')
     })
+    const questions = new Questions(bridge)
     const listener = await listen('127.0.0.1:0', undefined, (request, response) => {
       if (++arrived > voters) release()
       void questions.serve('transactions', 'the hall', request, response)
@@ -29,6 +31,7 @@ describe('a piece of a file', () => {
       assert.ok(reads < voters / 2)
     } finally {
       await listener.close()
+      bridge.close()
     }
   })
 })

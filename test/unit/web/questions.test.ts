@@ -2,18 +2,25 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { type IncomingMessage, request } from 'node:http'
-import { NetworkError, type Protocol } from '../../../network/index.ts'
+import { type Answerer, NetworkError, type Protocol } from '../../../network/index.ts'
 import { QUESTION_LINES } from '../../../node/web/limits.ts'
 import { listen } from '../../../node/web/listener.ts'
 import { Questions } from '../../../node/web/questions.ts'
+import { aBridge, type Bridge } from '../../support/node/bridge.ts'
 
 describe("the questions of the pages' visitors", () => {
   let listener: Awaited<ReturnType<typeof listen>>
-  afterEach(() => listener.close())
+  let bridge: Bridge
+  let questions: Questions
+  afterEach(async () => {
+    await listener.close()
+    bridge.close()
+  })
 
   /** Serves these answers at `/PROTOCOL/HOST`. Returns a promise for the end of each response. */
-  async function serve(answer: ConstructorParameters<typeof Questions>[0]): Promise<Promise<unknown>[]> {
-    const questions = new Questions(answer)
+  async function serve(answer: Answerer): Promise<Promise<unknown>[]> {
+    bridge = aBridge(answer)
+    questions = new Questions(bridge)
     const closed: Promise<unknown>[] = []
     listener = await listen('127.0.0.1:0', undefined, (asked, response) => {
       closed.push(once(response, 'close'))
@@ -41,6 +48,17 @@ describe("the questions of the pages' visitors", () => {
       height++
       assert.match(await ask(), /answer 2/)
     })
+
+  it('share an answer until the next block', async () => {
+    let reads = 0
+    await serve(async function* () {
+      yield Buffer.from(`answer ${++reads}`)
+    })
+    const ask = async (): Promise<string> => (await post('election/visitor')).text()
+    for (const answer of await Promise.all([ask(), ask()])) assert.match(answer, /answer 1/)
+    questions.afterCommit()
+    assert.match(await ask(), /answer 2/)
+  })
 
   it('take no place of other questions or hosts while they wait for envelopes', async () => {
     const { atOncePerHost } = QUESTION_LINES.envelopes

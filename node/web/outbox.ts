@@ -1,0 +1,49 @@
+/** Sends messages to another thread in batches, because waking a thread costs more than a short query does. */
+import { GATHER_MS } from './limits.ts'
+
+/** Sends a batch, and transfers the buffers. */
+export type Post<T> = (messages: readonly T[], buffers: readonly ArrayBuffer[]) => void
+
+export class Outbox<T> {
+  readonly #post: Post<T>
+  #messages: T[] = []
+  #buffers: ArrayBuffer[] = []
+  #isDue = false
+  /** Runs for `GATHER_MS` after a batch with a message that could wait. */
+  #pause: NodeJS.Timeout | undefined
+
+  constructor(post: Post<T>) {
+    this.#post = post
+  }
+
+  /** Sends a message at the end of this turn of the event loop. `bytes` must have a buffer of their own. */
+  send(message: T, bytes?: Uint8Array): void {
+    this.#add(message, bytes)
+    if (!this.#isDue) setImmediate(() => this.#flush())
+    this.#isDue = true
+  }
+
+  /** Like `send`, but if such messages keep coming, they cross only every `GATHER_MS`. */
+  gather(message: T, bytes?: Uint8Array): void {
+    if (this.#pause !== undefined) return void this.#add(message, bytes)
+    this.send(message, bytes)
+    this.#pause = setTimeout(() => {
+      if (this.#messages.length === 0) this.#pause = undefined
+      else this.#pause?.refresh()
+      this.#flush()
+    }, GATHER_MS)
+  }
+
+  #add(message: T, bytes: Uint8Array | undefined): void {
+    this.#messages.push(message)
+    if (bytes !== undefined) this.#buffers.push(bytes.buffer as ArrayBuffer)
+  }
+
+  #flush(): void {
+    const [messages, buffers] = [this.#messages, this.#buffers]
+    this.#messages = []
+    this.#buffers = []
+    this.#isDue = false
+    if (messages.length > 0) this.#post(messages, buffers)
+  }
+}

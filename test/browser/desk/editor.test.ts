@@ -29,8 +29,13 @@ const press = (page: Page, name: string): Promise<void> =>
 const choose = (page: Page, id: string, ...files: ReturnType<typeof aFile>[]): Promise<void> =>
   leave(page, () => page.locator(`#${id}`).setInputFiles(files))
 
+/**
+ * Waits for a text, and until its page has loaded. A page reloads by itself when background work ends, and
+ * `leave` would take that late `load` event for the next page's.
+ */
 async function sees(page: Page, text: string): Promise<void> {
   await page.getByText(text).first().waitFor()
+  await page.waitForLoadState()
   assert.deepEqual(await newFaultsOf(page), [], text)
 }
 
@@ -68,7 +73,10 @@ describe("the desk's editor", () => {
         assert.equal(await page.locator('#cost-1-1').isVisible(), false)
         const third = profileOf(stored().questions[0]!.answers[2]!)
         await page.getByLabel('Move answer 3 of question 1 up').focus()
-        for (let i = 0; i < 2; i++) await leave(page, () => page.keyboard.press('Enter'))
+        for (const answer of [3, 2]) {
+          await page.locator(`#up-answer-1-${answer}:focus`).waitFor()
+          await leave(page, () => page.keyboard.press('Enter'))
+        }
         assert.deepEqual(stored().questions[0]!.answers[0], third)
         await page.frameLocator('iframe').locator('main canvas').nth(29).waitFor()
         await leave(page, () => page.getByRole('link', { name: 'Review' }).click())

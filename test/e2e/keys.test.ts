@@ -90,6 +90,7 @@ describe('keys at rest', () => {
     await expectRefusal([...publish, '--passphrase-file', other], 'passphrase-wrong', /registrar-1\.key/)
     const node = await startNode(home, ['--passphrase-file', passphrase])
     try {
+      await until('the node finalises', async () => (await statusOf(home)).height || undefined)
       await expectRefusal([...publish, '--passphrase-file', passphrase], 'unknown-election', /./)
     } finally {
       assert.equal(await node.stop(), 0)

@@ -73,6 +73,11 @@ describe('the checks of a node', () => {
     assert.equal(stateOf('sync', { isCatchingUp, othersHeight: 101 }), 'ok')
   })
 
+  it('fail a node until it has its first block', () => {
+    assert.equal(stateOf('progress', { height: 0, othersHeight: 0 }), 'fail')
+    assert.equal(stateOf('progress', { height: 1, othersHeight: 1 }), 'ok')
+  })
+
   it('take what could not be measured for no failure', () => {
     const unknown = { diskFreeBytes: undefined, eventLoopLagMs: undefined, clockOffsetMs: undefined }
     const checks = checksOf(someVitals({ ...unknown, othersHeight: undefined }))

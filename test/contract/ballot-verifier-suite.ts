@@ -103,6 +103,7 @@ export function testBallotVerifier(name: string, create: (maxJobs: number) => Ba
       await work
     })
 
+    // Another thread can answer before this one has had a turn, so the number of turns proves nothing.
     it('leaves the event loop its turns', async () => {
       let turns = 0
       let isDone = false
@@ -111,9 +112,24 @@ export function testBallotVerifier(name: string, create: (maxJobs: number) => Ba
         if (!isDone) setImmediate(count)
       }
       setImmediate(count)
-      await verify(0, 4, 'normal')
+      // A verifier that works in this thread reads `ballot`. Other threads get the bytes.
+      const turnOf = new Map<string, number>()
+      const jobs = jobsOf(election, all.slice(0, 4)).map((job) => ({
+        ...job,
+        get ballot() {
+          turnOf.set(job.id, turns)
+          return job.ballot
+        },
+      }))
+      const work = verifier.verify(jobs, 'normal')
+      // A tick that a microtask asks for comes after all microtasks, and before the event loop goes on.
+      const tick = new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve, 'waiting')))
+      const first = await Promise.race([work, tick])
+      const outcomes = await work
       isDone = true
-      assert.ok(turns >= 3)
+      assert.equal(outcomes === 'busy' ? outcomes : outcomes.length, 4)
+      assert.equal(first, 'waiting', 'it answered without returning to the event loop')
+      assert.equal(new Set(turnOf.values()).size, turnOf.size, 'it verified several ballots in one turn')
     })
 
     it('takes nothing once it is stopped, and keeps nobody waiting for room', async () => {

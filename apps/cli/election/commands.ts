@@ -219,7 +219,8 @@ These optional fields provide for changes of plans (\`psephos change\`). They ne
   returnCodes              true: letters get check numbers, with which voters see whether their device cheats. \
 Each voter has one ballot only. It needs plain questions, two or more trustees of the network as the threshold, \
 and printed letters from the printer. No cryptographer outside the project has reviewed it
-  votingOnPaper            true: like paper (below), but it binds nobody. Without either, returnCodes needs spares
+  votingOnPaper            true: you state that voters can also vote on paper. Unlike paper (below), this \
+changes no rule of the election. returnCodes needs votingOnPaper, paper or spares
   paperPlace               where and until when; letters that are made from this file say so
   printer                  the registrar who makes the codes and letters with returnCodes. It becomes the first of \
 the registrars (default: the first)

@@ -2,8 +2,8 @@
  * Writes and verifies the file of a declaration. It has one page for each declared result, and ends with a
  * comment that holds the proof of these results.
  *
- * Nobody signs the page's words. Instead the pages follow from the proof alone: the verifier draws them again,
- * and compares the whole file. So it notices a changed word, a changed figure, and a style that hides either.
+ * The text of the pages is not signed. The verifier draws the pages again from the proof alone, and compares
+ * the whole file. So it notices a changed word, a changed figure, and a style that hides either.
  */
 
 import {

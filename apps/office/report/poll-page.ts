@@ -56,7 +56,8 @@ ${description}${partSection(content, own, words)}</section>`
   })
   const without = missing.length > 0 && sum ? html` ${naming(t.without, missing)}` : undefined
   const unsound = problems.length > 0 ? html` <strong>${naming(t.notSound, problems)}</strong>` : undefined
-  const verdict = html`<strong>${standing(names.length - missing.length, names.length, words)}${sum && finalityHtml(sum, words)}</strong>${without}\n${unsound}`
+  const state = standing(names.length - missing.length, names.length, words)
+  const verdict = html`<strong>${state}${sum && finalityHtml(sum, words)}</strong>${without}\n${unsound}`
   const heading = missing.length + unfinished.length === 0 ? t.result : t.sum
   const figures = { name, description: isVaried ? '' : first.description }
   const kind = t.kind({ count: names.length })

@@ -102,13 +102,13 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
     throw usageError('give --html or --declaration, not both')
   await withNetwork(options, context, async (network) => {
     const { client, trust } = network
-    if (declaration !== undefined) return writeDeclaration(id, declaration, network, context, language)
+    const into = (file: string): PageJob => ({ file, network, context, language })
+    if (declaration !== undefined) return writeDeclaration(id, into(declaration))
     const poll = await pollOf(client, id)
     const series = await wholeSeries(client, id)
-    if (html !== undefined && series !== undefined)
-      return reportSeries(series, html, network, context, language)
-    if (html !== undefined && poll !== undefined) return reportAll(poll, html, network, context, language)
-    if (html !== undefined) return reportOne(id, html, network, context, language)
+    if (html !== undefined && series !== undefined) return reportSeries(series, into(html))
+    if (html !== undefined && poll !== undefined) return reportAll(poll, into(html))
+    if (html !== undefined) return reportOne(id, into(html))
     const all: ElectionRecords[] = []
     const parts = series?.records ?? poll?.electorates.map(({ read }) => read.record)
     for (const uuid of parts?.map(({ draft }) => draft.uuid) ?? [id]) {
@@ -127,13 +127,15 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
   })
 }
 
-async function writeDeclaration(
-  id: string,
-  file: string,
-  network: Connection,
-  context: Context,
-  language?: Language,
-): Promise<void> {
+/** The HTML file to write, and what a declaration or a report needs for it. */
+interface PageJob {
+  readonly file: string
+  readonly network: Connection
+  readonly context: Context
+  readonly language: Language | undefined
+}
+
+async function writeDeclaration(id: string, { file, network, context, language }: PageJob): Promise<void> {
   await requireFree(file)
   await writeNewFile(file, await declarationPage(id, network, language, context), 0o644)
   context.say(
@@ -148,13 +150,7 @@ async function writeDeclaration(
  * Audits an election and writes its HTML report. If the audit fails, the report is still written, and then
  * this function throws.
  */
-async function reportOne(
-  uuid: string,
-  file: string,
-  network: Connection,
-  context: Context,
-  language?: Language,
-): Promise<void> {
+async function reportOne(uuid: string, { file, network, context, language }: PageJob): Promise<void> {
   const { chain, summary, problem } = await reportElection(uuid, file, network, context, language)
   const { read, acts } = chain.records
   const outcome = problem === undefined ? 'every check passed' : 'a check that FAILED'
@@ -170,10 +166,7 @@ async function reportOne(
 
 async function reportSeries(
   series: WholeSeries,
-  file: string,
-  network: Connection,
-  context: Context,
-  language?: Language,
+  { file, network, context, language }: PageJob,
 ): Promise<void> {
   await requireFree(file)
   const { page, problem } = await seriesReport(series, network, context, language)
@@ -187,13 +180,7 @@ async function reportSeries(
   if (problem !== undefined) throw auditFailure(problem)
 }
 
-async function reportAll(
-  poll: CertifiedPoll,
-  file: string,
-  network: Connection,
-  context: Context,
-  language?: Language,
-): Promise<void> {
+async function reportAll(poll: CertifiedPoll, { file, network, context, language }: PageJob): Promise<void> {
   const { sum, problem } = await reportPoll(poll, file, network, context, language)
   const failure = problem === undefined ? '' : ' and a check that FAILED'
   context.say(

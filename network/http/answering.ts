@@ -16,8 +16,8 @@ export const WEB_PROTOCOLS: readonly Protocol[] = [
   ...(['voter', 'cast', 'watch'] as const),
 ]
 
-/** Maximum number of chunks of an answer that needs only one turn on the main thread. */
-const FEW_CHUNKS = 3
+/** The protocols of which only one chunk is costly, so that their answers need no further turns. */
+const IN_ONE_TURN: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'cast', 'watch'])
 
 /** Answers one HTTP request with the same handler that answers libp2p peers. */
 export type Answerer = (
@@ -46,12 +46,11 @@ export function withAnswerer<T extends Transport>(
     // Give submissions their own work queue, so that a client's other requests do not wait behind hundreds of
     // its submissions.
     const work = protocol === 'submit' || protocol === 'cast' ? 'transactions' : 'requests'
-    let chunks = 0
     await transport.takeTurn?.(from, work, signal)
     for await (const chunk of handler(from, request, signal)) {
       yield chunk
       // Sending needs no turn, because another thread does it.
-      if (++chunks > FEW_CHUNKS) await transport.takeTurn?.(from, work, signal)
+      if (!IN_ONE_TURN.has(protocol)) await transport.takeTurn?.(from, work, signal)
     }
   }
   return { transport, answer }

@@ -84,10 +84,10 @@ function aCountedVote({ chain }: DeskScene, votes: readonly [number, number]): s
   return uuid
 }
 
-/** Lets five days pass for the network and the desk, so that waiting strikes lapse. */
-async function afterTheLapse(chain: TestChain, use: () => Promise<void>): Promise<void> {
+/** Lets days pass for the network and the desk. A waiting strike lapses after four. */
+async function afterDays(days: number, chain: TestChain, use: () => Promise<void>): Promise<void> {
   const { now } = Date
-  Date.now = () => now() + 5 * DAY_MS
+  Date.now = () => now() + days * DAY_MS
   try {
     extend(chain, [], Date.now())
     await use()
@@ -220,6 +220,8 @@ describe('a strike that lacks signatures', () => {
     return election
   }
   const voter = toHex(credentialOf(0))
+  const signAgain = async (browser: Browser, election: string): Promise<Reply> =>
+    browser.sign(await browser.open(`strike?election=${election}&again=yes`))
 
   it('can be taken back for one voter @long', () =>
     atADesk(async (scene) => {
@@ -251,8 +253,7 @@ describe('a strike that lacks signatures', () => {
       strikeOff(chain, election, 5, 6)
       const browser = await restart()
       assert.match((await browser.open(`release?election=${election}`)).text, /strikes may have lapsed/)
-      await browser.send('paper', { election, does: 'again' })
-      await strike(browser, election, { trust: 'yes' })
+      await signAgain(browser, election)
       assert.equal(undecidedStrikes(recordOf(chain, election)), 2)
     }))
 
@@ -264,21 +265,55 @@ describe('a strike that lacks signatures', () => {
         const see = async (page: string): Promise<string> =>
           (await (await restart()).open(`${page}?election=${election}`)).text
         const cosign = (): unknown => extend(chain, [aStrike(chain, election, 'registrar 2', [0, 1])])
-        assert.doesNotMatch(await see('paper'), /value="again"/)
-        await afterTheLapse(chain, async () => {
+        assert.doesNotMatch(await see('paper'), /again=yes/)
+        await afterDays(5, chain, async () => {
           if (isSignedLate) cosign()
-          assert.match(await see('paper'), /value="again"/)
+          assert.match(await see('paper'), /again=yes/)
           assert.match(await see('release'), /First finish striking off/)
           // Strikes that others have made hide the lapse in the counters.
           strikeOff(chain, election, 5, 6)
-          for (const page of ['paper', 'release']) assert.match(await see(page), /value="again"/, page)
-          const browser = await restart()
-          await browser.send('paper', { election, does: 'again' })
-          assert.doesNotMatch(await strike(browser, election, { trust: 'yes' }), /value="again"/)
+          for (const page of ['paper', 'release']) assert.match(await see(page), /again=yes/, page)
+          assert.doesNotMatch((await signAgain(await restart(), election)).text, /again=yes/)
           if (!isSignedLate) cosign()
           assert.equal(recordOf(chain, election).voted, 3)
         })
       }))
+
+  it('can still be taken back while an older one is signed again @long', () =>
+    atADesk(async (scene) => {
+      const { chain, restart } = scene
+      const election = await halfStruck(scene)
+      const mistaken = toHex(credentialOf(2))
+      await afterDays(3, chain, async () => {
+        const browser = await restart()
+        await takeOver(browser, election, paperLine(2))
+        await strike(browser, election, { trust: 'yes' })
+      })
+      await afterDays(5, chain, async () => {
+        const browser = await restart()
+        await browser.open(`strike?election=${election}&again=yes`)
+        await browser.send('paper', { election, does: 'untick', voter: mistaken })
+        assert.match((await browser.open(`retract-strike?election=${election}`)).text, /Voter 2/)
+        await signAgain(browser, election)
+        await browser.send('retract-strike', { election, voter: mistaken, passphrase })
+        extend(chain, [aStrike(chain, election, 'registrar 2', [0, 1, 2])])
+        assert.equal(recordOf(chain, election).voted, 3)
+      })
+    }))
+
+  it('is no task once it has lapsed and is taken back @long', () =>
+    atADesk(async (scene) => {
+      const { chain, restart } = scene
+      const election = await halfStruck(scene)
+      await afterDays(5, chain, async () => {
+        const browser = await restart()
+        const { text } = await browser.open(`paper?election=${election}`)
+        assert.match(text, /may have lapsed.*href="retract-strike/s)
+        for (const one of [0, 1])
+          await browser.send('retract-strike', { election, voter: toHex(credentialOf(one)), passphrase })
+        assert.ok(!(await duePages(await restart(), election)).includes('paper'))
+      })
+    }))
 })
 
 describe('an election with too few ballots', () => {

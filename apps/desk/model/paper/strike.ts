@@ -33,6 +33,8 @@ export interface TicksPlan extends StrikePlan {
   readonly ticks: readonly KnownVoter[]
   /** The ticks whose names come only from another registrar. */
   readonly unchecked: ReadonlySet<KnownVoter>
+  /** Whether an unchecked tick is not signed yet, so that the clerk must decide on it. */
+  readonly needsTrust: boolean
 }
 
 /** Returns the record that says how far voting on paper is. A copy's draft holds up no other ballot paper. */
@@ -51,18 +53,29 @@ export function isStrikeable(situation: DeskElection['situation']): boolean {
   return situation.registrar !== undefined && !hasNoPaper(situation) && takesStrikes(pollingRecord(situation))
 }
 
-/** Plans the strikes; undefined if nobody can be struck off now. */
-export async function planTicks({ network }: Desk, election: DeskElection): Promise<TicksPlan | undefined> {
+/**
+ * Plans the strikes; undefined if nobody can be struck off now. With `isAgain`, the plan also has the signed
+ * strikes that are not made.
+ */
+export async function planTicks(
+  desk: Desk,
+  election: DeskElection,
+  isAgain = false,
+): Promise<TicksPlan | undefined> {
   const file = await paperFileOf(election.folder).read()
   if (election.papers && undecidedIn(file, recordsOf(election)).length > 0) return undefined
-  const ticks = waitingIn(file)
-  if (ticks.length === 0 || !isStrikeable(election.situation)) return undefined
-  const unchecked = new Set(uncheckedAmong(ticks, await paperPeopleOf(election)))
+  if (!isStrikeable(election.situation)) return undefined
+  const unfinished = isAgain ? await unfinishedIn(desk, election) : []
+  const ticks = waitingIn({ waiting: [...unfinished, ...file.waiting] })
+  if (ticks.length === 0) return undefined
+  const people = await paperPeopleOf(election)
+  const unchecked = new Set(uncheckedAmong(ticks, people))
+  const needsTrust = uncheckedAmong(waitingIn(file), people).length > 0
   const voters = ticks.map((tick) => paperVoterOf(tick, unchecked.has(tick)))
-  const plan = await planStrikes(await network!.connection(), await boxesOf(election), voters)
+  const plan = await planStrikes(await desk.network!.connection(), await boxesOf(election), voters)
   const problems = [...plan.problems]
   if (unchecked.size > 0) problems.push({ code: 'names-unchecked', message: (t) => t.uncheckedNames })
-  return { ...plan, problems, ticks, unchecked }
+  return { ...plan, problems, ticks, unchecked, needsTrust }
 }
 
 function paperVoterOf(tick: KnownVoter, isUnconfirmed = false): PaperVoter {
@@ -103,12 +116,6 @@ export async function signUnstriking(
 
 function struckIn(record: ElectionRecord): number {
   return reconciliationOf(record).struckOff
-}
-
-/** Ticks off again the voters whose strikes are not made, so that the registrar signs them anew. */
-export async function tickAgain(desk: Desk, election: DeskElection): Promise<void> {
-  const voters = await unfinishedIn(desk, election)
-  await paperFileOf(election.folder).change((before) => ticked(unsigned(before, voters), voters))
 }
 
 /** Signs the strikes. A voter who is on no roll stays ticked off. */

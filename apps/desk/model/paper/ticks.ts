@@ -122,9 +122,14 @@ export function withoutSource(file: PaperFile, source: string): PaperFile {
   return { ...file, waiting: file.waiting.filter((voter) => voter.source !== source) }
 }
 
-/** Records that these voters are struck off, by moving them from `waiting` to `sent`. */
+/** Moves these voters from `waiting` to `sent`. A line that is already there gets the new `lapsesAt`. */
 export function struckOff(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
-  return { ...unticked(file, voters.map(tickOf)), sent: joined([...file.sent, ...voters], tickOf) }
+  const lapses = new Map(voters.map((voter) => [tickOf(voter), voter.lapsesAt]))
+  const sent = joined([...file.sent, ...voters], tickOf).map((line) => ({
+    ...line,
+    ...present({ lapsesAt: lapses.get(tickOf(line)) }),
+  }))
+  return { ...unticked(file, voters.map(tickOf)), sent }
 }
 
 /** Whether the signature of a line in `sent` may have lapsed by `time`, unless its strike was made in time. */
@@ -132,7 +137,7 @@ export function isOverdue({ lapsesAt = 0 }: KnownVoter, time: number): boolean {
   return lapsesAt <= time
 }
 
-/** Forgets this registrar's signatures for these voters, because they have lapsed or are retracted. */
+/** Forgets the retracted signatures for these voters. A line leaves `sent` in no other way. */
 export function unsigned(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
   const keyOf = voterKeyAmong(file.sent)
   const gone = new Set(voters.map(keyOf))

@@ -27,7 +27,7 @@ import type { Form } from '../forms.ts'
 import { type Content, details, facts, link, linkButton, paragraph, reminder } from '../frame/components.ts'
 import { signingPage } from '../frame/signing.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
-import { lapsedForm } from '../polling/retract.ts'
+import { lapsedHtml } from '../polling/retract.ts'
 import { askedFor, signedHtml, signingAt } from './parts.ts'
 
 export const releasePage: Page = electionPage({
@@ -84,7 +84,7 @@ async function strikesHtml(request: PageRequest, records: readonly ElectionRecor
     const toPaper = linkButton(linkTo('paper', { election: id }), texts.elections.tasks.paper)
     if (isOwnTurn(home.situation.files.paper))
       return [paragraph(texts.elections.obstacles['not-struck']), paragraph(toPaper)]
-    if ((await lapsedIn(request, home)).length > 0) return lapsedForm(texts, id)
+    if ((await lapsedIn(request, home)).length > 0) return lapsedHtml(texts, id)
   }
   return undefined
 }

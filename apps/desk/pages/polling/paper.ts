@@ -21,7 +21,7 @@ import { doubtfulIn, lapsedIn, lateIn, lookForTwice } from '../../model/paper/la
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, type PaperStatus, type PaperStep, paperStatus } from '../../model/paper/status.ts'
-import { carryOver, hasNoPaper, inheritedAgain, pollingRecord, tickAgain } from '../../model/paper/strike.ts'
+import { carryOver, hasNoPaper, inheritedAgain, pollingRecord } from '../../model/paper/strike.ts'
 import {
   sourcesIn,
   ticked,
@@ -72,7 +72,7 @@ import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterBu
 import { saveFile, saveHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
-import { canRetract, lapsedForm } from './retract.ts'
+import { canRetract, lapsedHtml } from './retract.ts'
 import { rankingsHtml } from './strike.ts'
 
 /**
@@ -163,7 +163,7 @@ async function screenOf(
       const [to, text] = [linkTo('paper', { election: uuid, view: one }), `${titles[one]}`]
       return swaps && one !== 'tick' ? linkButton(to, text, 'secondary') : link(to, text)
     })
-  if (canRetract(election) && status.sent > 0 && step !== undefined)
+  if (canRetract(election) && status.sent > 0 && step !== undefined && step !== 'lapsed')
     links.push(link(linkTo('retract-strike', { election: uuid }), texts.unstrike.title))
   const dismissal = [
     hidden('counters', countersOf(recordsOf(election))),
@@ -174,7 +174,7 @@ async function screenOf(
     notices,
     body: [
       step === 'lapsed'
-        ? lapsedForm(texts, uuid)
+        ? lapsedHtml(texts, uuid)
         : status.sent > 0 && paragraph(t.struck({ count: status.sent })),
       view === 'tick' && (await tickHtml(request, election, file, status, outcome)),
       view === 'take-over' && (await takeOverHtml(request, uuid, errors)),
@@ -354,7 +354,6 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   else if (does === 'untick-file') await paper.change((file) => withoutSource(file, form.text('source')))
   else if (does === 'carry' || does === 'no-carry')
     await carryOver(request, election, does === 'carry', form.text('copy'))
-  else if (does === 'again') await tickAgain(request, election)
   else if (does === 'dismiss') await paper.change((file) => ({ ...file, dismissed: form.text('counters') }))
   else if (does === 'drop') await paper.change((file) => ticked(file, [], [form.text('unclear')]))
   else if (form.text('voter') !== '') {

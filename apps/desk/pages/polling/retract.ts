@@ -10,7 +10,7 @@ import { tickOf } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, lead, paragraph } from '../frame/components.ts'
+import { actions, lead, link, linkButton, paragraph, stack } from '../frame/components.ts'
 import { button, choices, electionForm } from '../frame/fields.ts'
 import { type Signing, signingPage } from '../frame/signing.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
@@ -31,9 +31,13 @@ export function canRetract(election: DeskElection): boolean {
   return recordsOf(election).some((one) => applies('requests', one) && takesStrikes(one))
 }
 
-/** Offers to sign lapsed strikes again. */
-export function lapsedForm({ unstrike: t }: Texts, uuid: string): Html {
-  return electionForm('paper', uuid, [paragraph(t.lapsed), actions(button(t.again, 'again'))])
+/** Offers to sign lapsed strikes again, or to take one back. */
+export function lapsedHtml({ unstrike: t }: Texts, election: string): Html {
+  return stack([
+    paragraph(t.lapsed),
+    paragraph(linkButton(linkTo('strike', { election, again: 'yes' }), t.again)),
+    paragraph(link(linkTo(PATH, { election }), t.title)),
+  ])
 }
 
 async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {

@@ -1,4 +1,4 @@
-/** The page that signs the strikes of all ticked-off voters. */
+/** The page that signs the strikes of all ticked-off voters, and with `again=yes` the unfinished ones. */
 
 import { isNumbers } from '../../../../core/election/index.ts'
 import { type ElectionRecord, registrarsOf, undecidedStrikes } from '../../../../core/ledger/index.ts'
@@ -14,7 +14,7 @@ import { paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import { actions, facts, heading, list, paragraph } from '../frame/components.ts'
-import { button, electionForm } from '../frame/fields.ts'
+import { button, hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { type Signing, signingPage } from '../frame/signing.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
@@ -30,18 +30,19 @@ export const strikePage: Page = electionPage({
 async function signing(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
   const { texts } = request
   const t = texts.paper
-  const fields = { election: election.uuid }
-  const next = linkTo('paper', fields)
+  const isAgain = (form?.text('again') ?? request.query.again) === 'yes'
+  const fields = { election: election.uuid, ...(isAgain && { again: 'yes' }) }
+  const next = linkTo('paper', { election: election.uuid })
   const trust = form?.text('trust') ?? ''
   if (trust === 'no') await untickUnchecked(election)
-  const plan = await planTicks(request, election)
+  const plan = await planTicks(request, election, isAgain)
   if (plan === undefined) return { goTo: next }
   const { ticks, unchecked, records } = plan
   const { unclear } = await paperFileOf(election.folder).read()
   const names = ticks.map((voter) => nameHtml(texts, voter, unchecked.has(voter)))
   const common = { title: t.strikeTitle, back: [next, t.title] as const }
-  if (unchecked.size > 0 && trust !== 'yes')
-    return { ...common, body: [list(names, 'numbers'), trustForm(texts, election)] }
+  if (plan.needsTrust && trust !== 'yes')
+    return { ...common, body: [list(names, 'numbers'), trustForm(texts, fields)] }
   // The network does not say who has named whom, so only the first signer knows who must follow.
   const isFirst = records.every((one) => undecidedStrikes(one) === 0) && !ticks.some(({ source }) => source)
   const [registrars, count] = [registrarsOf(records[0]!), records[0]!.draft.registrarThreshold]
@@ -82,10 +83,11 @@ export function rankingsHtml(texts: Texts, record: ElectionRecord): Html | undef
 }
 
 /** Asks whether the clerk relies on the names that this desk cannot check. */
-function trustForm({ paper: t, tag }: Texts, { uuid }: DeskElection): Html {
+function trustForm({ paper: t, tag }: Texts, fields: Readonly<Record<string, string>>): Html {
   const answer = (value: string, text: string): Html =>
     button(text, undefined, 'secondary', { name: 'trust', value })
-  return electionForm('strike', uuid, [
+  return postForm('strike', [
+    hiddenFields(fields),
     paragraph(textOf((all) => all.uncheckedNames, tag)),
     heading(t.trustQuestion),
     actions(answer('no', t.noTrust), answer('yes', t.trust)),

@@ -27,6 +27,8 @@ const VOTER = z.object({
 /** If there are several ballot papers, `papers` names those on which an electronic ballot counts. */
 const DOUBLE_VOTER = VOTER.extend({ papers: z.array(z.string()).optional() })
 
+const NAMED = VOTER.pick({ name: true, about: true })
+
 const PAPER_FILE = z.looseObject({
   version: z.literal(1),
   /** The voters that are not struck off yet, with a line from this desk and from each imported file. */
@@ -45,12 +47,14 @@ const PAPER_FILE = z.looseObject({
   copies: z.array(z.string()).optional(),
   /** For each copy in which earlier paper ballots count, the number of voters that its original has named. */
   carried: z.record(z.string(), z.number()).optional(),
-  /** In the copy of a plain election, the credentials of the paper voters who must vote again. */
-  again: z.array(z.string()).optional(),
+  /** In the copy of a plain election, the voters who must vote again. The original's file can be deleted. */
+  ruledOut: z.array(NAMED).optional(),
   /** The network's counters of strikes when the clerk said that the undecided ones are mistakes. */
   dismissed: z.string().optional(),
 })
 
+/** A person's name and details, as a list or a tick has them. */
+export type Named = Readonly<Pick<KnownVoter, 'name' | 'about'>>
 /** A voter whose public credential is known. */
 export type KnownVoter = Readonly<z.infer<typeof VOTER>>
 export type DoubleVoter = Readonly<z.infer<typeof DOUBLE_VOTER>>

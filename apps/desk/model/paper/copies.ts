@@ -49,16 +49,15 @@ export function refusedIn({ copies = [], carried }: PaperFile): readonly (readon
 
 /**
  * Keeps the clerk's earlier answers about known voters, because a longer list repeats old lines.
- * `inherited` has the credentials of those who must vote again since an earlier copy.
+ * Leaves out the voters with a credential in `again`, unless they are ticked off already.
  */
 export function asKnown(
   file: PaperFile,
   voters: readonly KnownVoter[],
-  inherited: readonly string[],
+  again: ReadonlySet<string>,
 ): readonly KnownVoter[] {
   const lines = waitingIn({ waiting: [...file.sent, ...file.waiting] })
   const known = new Map(lines.map((line) => [line.credential, line]))
-  const again = new Set([...(file.again ?? []), ...inherited])
   return voters
     .filter(({ credential }) => !again.has(credential) || known.has(credential))
     .map((voter) => ({ ...voter, copies: (known.get(voter.credential) ?? voter).copies }))

@@ -16,16 +16,16 @@ import {
   type Struck,
   signStrikes,
 } from '../../../office/voters/strike.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type Members, originalsOf, recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import { boxesOf } from './boxes.ts'
 import { uncheckedAmong } from './checked.ts'
-import { answered, copiesAmong, refusedIn, uncopiedVoters, undecidedIn } from './copies.ts'
+import { answered, copiesAmong, uncopiedVoters, undecidedIn } from './copies.ts'
 import { unfinishedIn } from './late.ts'
 import { paperPeopleOf } from './people.ts'
+import { byLabel, labelOf, splitLabel } from './ruled-out.ts'
 import { unlapsedIn } from './status.ts'
 import { struckOff, ticked, unsigned, waitingIn } from './ticks.ts'
 
@@ -145,32 +145,6 @@ export async function untickUnchecked(election: DeskElection): Promise<void> {
   })
 }
 
-function labelOf({ name, about }: KnownVoter): string {
-  return about === '' ? name : `${name} (${about})`
-}
-
-/** A corrected election has other credentials. A label that fits several people identifies none. */
-async function peopleByLabel(election: DeskElection): Promise<ReadonlyMap<string, KnownVoter | undefined>> {
-  const people = new Map<string, KnownVoter | undefined>()
-  for (const one of (await paperPeopleOf(election)) ?? [])
-    people.set(labelOf(one), people.has(labelOf(one)) ? undefined : one)
-  return people
-}
-
-/** Returns the credentials of the voters whose paper ballots the clerk ruled out in an earlier copy. */
-export async function inheritedAgain(desk: Desk, election: DeskElection): Promise<readonly string[]> {
-  if (election.papers || election.slowest === undefined) return []
-  const originals = await originalsOf(desk.network!, election.slowest.record)
-  const files = await Promise.all(
-    originals.map(({ draft }) => paperFileOf(new ElectionFolder(desk.folder, draft.uuid)).read()),
-  )
-  const refusal = files.findIndex((file) => refusedIn(file).length > 0)
-  if (refusal < 0) return []
-  const people = await peopleByLabel(election)
-  const ticks = files.slice(refusal + 1).flatMap((file) => [...file.sent, ...file.waiting])
-  return ticks.flatMap((one) => people.get(labelOf(one))?.credential ?? [])
-}
-
 /** Decides on the paper voters from before a correction. If their ballots still count, ticks them off again. */
 export async function carryOver(
   desk: Desk,
@@ -182,14 +156,18 @@ export async function carryOver(
   const { ticks: earlier, ...uncopied } = await uncopiedVoters(desk, election.uuid, copies)
   const lineageOf = async (one: ElectionRecord) => [one, ...(await originalsOf(desk.network!, one))] as const
   const lineages = await Promise.all(copies.map(lineageOf))
-  const people = await peopleByLabel(election)
+  const people = byLabel((await paperPeopleOf(election)) ?? [])
   const found = earlier.flatMap((one) => people.get(labelOf(one)) ?? [])
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
+  const ruledOut = [
+    ...earlier.map(({ name, about }) => ({ name, about })),
+    ...uncopied.unclear.map(splitLabel),
+  ]
   await paperFileOf(election.folder).change((before) => {
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
     const file = stillCount ? { ...decided, carried: { ...before.carried, ...uncopied.named } } : decided
     if (election.papers) return answered(file, lineages, stillCount)
-    if (!stillCount) return { ...file, again: found.map(({ credential }) => credential) }
+    if (!stillCount) return { ...file, ruledOut: [...(before.ruledOut ?? []), ...ruledOut] }
     const names = new Set([...file.unclear, ...uncopied.unclear, ...unclear])
     return { ...ticked(file, found), unclear: [...names] }
   })

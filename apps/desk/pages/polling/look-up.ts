@@ -72,9 +72,11 @@ export function searchForm(
   uuid: string,
   errors?: FieldErrors,
   text = texts.voting.find,
+  more?: Html,
 ): Html {
   const { name: label, nameHint: hint } = texts.voting
   return electionForm(path, uuid, [
+    more,
     field({ name: 'name', label, hint, type: 'search', more: { autocomplete: 'off' } }, errors),
     actions(button(text, 'find', 'secondary')),
   ])

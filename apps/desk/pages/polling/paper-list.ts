@@ -12,8 +12,8 @@ import type { VoterList } from '../../../office/voters/voter-list.ts'
 import { recordsOf } from '../../model/members.ts'
 import { asKnown, copiesAmong, votingNow } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
+import { type RuledOut, ruledOutIn } from '../../model/paper/ruled-out.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
-import { inheritedAgain } from '../../model/paper/strike.ts'
 import { ticked, tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { storeList, viewList } from '../../model/voters/list.ts'
@@ -32,19 +32,29 @@ interface Matches {
   /** The matched voters, without duplicates. */
   readonly voters: readonly RegisteredVoter[]
   /** The lines that do not clearly identify one voter. `name` includes the voter number or address. */
-  readonly unclear: readonly { readonly name: string; readonly doubt: Doubt }[]
+  readonly unclear: readonly { readonly name: string; readonly doubt: Doubt | 'earlier' }[]
   readonly warnings: readonly Message[]
 }
 
-function matchesOf(electorate: DeskElectorate, list: VoterList | undefined): Matches {
+function matchesOf(
+  electorate: DeskElectorate,
+  list: VoterList | undefined,
+  paper: PaperFile,
+  { sure, maybe }: RuledOut,
+): Matches {
+  const isKnown = tickedIn(paper)
+  const mayBeEarlier = (voter: RegisteredVoter): boolean =>
+    maybe.has(voter.credential) && !sure.has(voter.credential) && !isKnown(voter)
   const voters = new Set<RegisteredVoter>()
   const unclear: Matches['unclear'][number][] = []
   const rows = list === undefined ? [] : matchPaperList(list, electorate)
   for (const row of rows) {
     // Treat a line as unclear if its voter number matches a voter but its name does not. The clerk might not
     // notice the mismatch, because the preview shows only a few names.
-    if ('voter' in row && !row.isRenamed) voters.add(row.voter)
-    else unclear.push({ name: labelOf(row.written), doubt: 'doubt' in row ? row.doubt : 'unknown' })
+    if ('doubt' in row || row.isRenamed)
+      unclear.push({ name: labelOf(row.written), doubt: 'doubt' in row ? row.doubt : 'unknown' })
+    else if (mayBeEarlier(row.voter)) unclear.push({ name: labelOf(row.written), doubt: 'earlier' })
+    else voters.add(row.voter)
   }
   return { voters: [...voters], unclear, warnings: readingDoubtsOf(rows) }
 }
@@ -56,6 +66,7 @@ function doubtText({ paper: t }: LocalTexts, { name, doubt }: Matches['unclear']
     differs: t.otherDetails,
     absent: t.absentPerson,
     note: t.likeHeading,
+    earlier: t.maybeEarlier,
   }
   return texts[doubt]({ name })
 }
@@ -92,10 +103,11 @@ export async function previewScreen(
   const t = texts.paper
   const view = await viewList(folder, offered!)
   const isTicked = tickedIn(paper, copiesAmong(recordsOf(situation)))
-  const { voters, unclear, warnings } = matchesOf(electorate, view.list.ok ? view.list.value : undefined)
+  const ruledOut = await ruledOutIn(request, election)
+  const list = view.list.ok ? view.list.value : undefined
+  const { voters, unclear, warnings } = matchesOf(electorate, list, paper, ruledOut)
   const isKnown = tickedIn(paper)
-  const inherited = await inheritedAgain(request, election)
-  const added = asKnown(paper, voters, inherited).filter((voter) => !isKnown(voter))
+  const added = asKnown(paper, voters, ruledOut.sure).filter((voter) => !isKnown(voter))
   const adds = new Set(added.map(({ credential }) => credential))
   const again = voters.filter((voter) => !isTicked(voter) && !adds.has(voter.credential))
   const count = voters.length - added.length - again.length
@@ -159,16 +171,16 @@ export async function takeList(
       if (offered === undefined || form.text('seen') !== versionOf(offered)) break
       const { list } = await viewList(folder, offered)
       if (!list.ok) break
-      const { voters, unclear } = matchesOf(electorate, list.value)
+      const ruledOut = await ruledOutIn(request, election)
+      const { voters, unclear } = matchesOf(electorate, list.value, await paper.read(), ruledOut)
       const names = unclear.map(({ name }) => name)
       const noted = ({ unclearOn = {}, unclear: old }: PaperFile) =>
         copiesAmong(recordsOf(situation)).map((id) => [
           id,
           [...new Set(names.filter((name) => !old.includes(name)).concat(unclearOn[id] ?? []))],
         ])
-      const inherited = await inheritedAgain(request, election)
       await paper.change((before) => ({
-        ...ticked(before, asKnown(before, votingNow(situation, voters), inherited)),
+        ...ticked(before, asKnown(before, votingNow(situation, voters), ruledOut.sure)),
         unclear: [...new Set([...before.unclear, ...names])],
         unclearOn: { ...before.unclearOn, ...Object.fromEntries(noted(before)) },
         offered: undefined,

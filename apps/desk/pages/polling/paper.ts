@@ -16,12 +16,12 @@ import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { asKnown, copiesAmong, dated, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'
+import { copiesAmong, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'
 import { doubtfulIn, lapsedIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, type PaperStatus, type PaperStep, paperStatus } from '../../model/paper/status.ts'
-import { carryOver, hasNoPaper, inheritedAgain, pollingRecord } from '../../model/paper/strike.ts'
+import { carryOver, hasNoPaper, pollingRecord } from '../../model/paper/strike.ts'
 import {
   sourcesIn,
   ticked,
@@ -74,6 +74,7 @@ import { hasNamelessCodes } from './paper-codes.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
 import { canRetract, lapsedHtml } from './retract.ts'
 import { rankingsHtml } from './strike.ts'
+import { questionScreen, searchScreen, settle, unclearHtml } from './unclear.ts'
 
 /**
  * How many minutes earlier than electronic voting the voting on paper should end. This leaves time to tick
@@ -262,36 +263,6 @@ async function noRegisterHtml({ texts }: PageRequest, election: DeskElection): P
   return stack([paragraph(texts.paper.noRegister), canKeep && compare])
 }
 
-/** Lists the unclear names from imported lists, so that the clerk can search for each name. */
-function unclearHtml({ texts }: PageRequest, uuid: string, { unclear }: PaperFile): Html | undefined {
-  if (unclear.length === 0) return undefined
-  const t = texts.paper
-  return stack([
-    heading(t.stillUnclear),
-    list(
-      unclear.map((name) =>
-        stack([
-          userText(name),
-          electionForm('paper#tick', uuid, [
-            hidden('name', bareName(name)),
-            hidden('unclear', name),
-            rowButton(texts.voting.find, t.lookFor({ name }), 'find'),
-            rowButton(t.dropShort, t.drop({ name }), 'drop'),
-          ]),
-        ]),
-      ),
-      'batches',
-    ),
-  ])
-}
-
-/**
- * Removes the voter number or address from a voter's label, so that a search finds all people with that name.
- */
-function bareName(label: string): string {
-  return label.replace(/ \([^()]*\)$/, '')
-}
-
 function waitingHtml(
   { texts }: PageRequest,
   uuid: string,
@@ -333,17 +304,23 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
       await request.work.begin(goTo, (reporter) => lookForTwice(request, election, reporter))
     return { goTo }
   }
+  const { texts } = request
+  const unclear = form.text('unclear')
   const paper = paperFileOf(folder)
   const electorate = (await paperElectorateOf(election)) ?? { people: [], absent: [] }
   const { people } = electorate
   // Once the desk has accepted a scanned code whose owner it does not know, the clerk can no longer tick
   // voters off by name. Unclear names from an imported list are an exception, because those voters have
   // already received a paper ballot and must be struck off.
-  const isBarred = (file: PaperFile): boolean => form.text('unclear') === '' && hasNamelessCodes(file, people)
-  const barred = { errors: { name: request.texts.paperCodes.afterCodes } }
+  const isBarred = (file: PaperFile): boolean => unclear === '' && hasNamelessCodes(file, people)
+  const barred = { errors: { name: texts.paperCodes.afterCodes } }
   if (does === 'find' && isBarred(await paper.read())) return screenOf(request, election, barred, 'tick')
-  if (does === 'find')
-    return screenOf(request, election, await find(request, election, electorate, form), 'tick')
+  if (does === 'find') {
+    const result = await find(request, election, electorate, form)
+    return unclear === ''
+      ? screenOf(request, election, result, 'tick')
+      : searchScreen(texts, uuid, unclear, result)
+  }
   if (does === 'handover') {
     const saved = await saveFile(request, election, form)
     return 'errors' in saved ? screenOf(request, election, saved, does) : saved
@@ -355,17 +332,16 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   else if (does === 'carry' || does === 'no-carry')
     await carryOver(request, election, does === 'carry', form.text('copy'))
   else if (does === 'dismiss') await paper.change((file) => ({ ...file, dismissed: form.text('counters') }))
-  else if (does === 'drop') await paper.change((file) => ticked(file, [], [form.text('unclear')]))
+  else if (does === 'drop') await paper.change((file) => ticked(file, [], [unclear]))
   else if (form.text('voter') !== '') {
-    const chosen = people.filter(({ credential }) => credential === form.text('voter'))
-    const name = form.text('unclear')
-    const inherited = name ? await inheritedAgain(request, election) : []
-    const ticksIn = (file: PaperFile) =>
-      name
-        ? asKnown(file, election.papers ? dated(file, name, chosen) : chosen, inherited)
-        : votingNow(election, chosen)
-    const after = await paper.change((file) => (isBarred(file) ? file : ticked(file, ticksIn(file), [name])))
-    if (isBarred(after)) return screenOf(request, election, barred, 'tick')
+    const voter = people.find(({ credential }) => credential === form.text('voter'))
+    const isAsked = voter && unclear !== '' && !(await settle(request, election, unclear, voter, does))
+    if (isAsked) return questionScreen(texts, uuid, unclear, voter)
+    if (voter && unclear === '') {
+      const ticks = votingNow(election, [voter])
+      const after = await paper.change((file) => (isBarred(file) ? file : ticked(file, ticks)))
+      if (isBarred(after)) return screenOf(request, election, barred, 'tick')
+    }
     // Focus the search field for the next voter.
     return { goTo: `${goTo}#name` }
   } else if (does === 'take-over') {

@@ -14,8 +14,9 @@ import {
   withPapers,
 } from '../../../support/desk/ballot-papers.ts'
 import { type Browser, PASSPHRASE as passphrase, type SceneOptions } from '../../../support/desk/desk.ts'
+import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
-import { LIST, withSpares } from '../../../support/desk/spares.ts'
+import { LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
 import { agreeOn, RELEASE } from '../../../support/ledger/endings.ts'
 import {
   aChain,
@@ -45,6 +46,24 @@ async function tickCy(scene: PapersScene, election: string, unclear = '', name =
   const browser = await scene.restart()
   const { text } = await browser.send('paper', { election, does: 'find', name })
   await browser.send('paper', { election, unclear, voter: /name="voter" value="(\w+)"/.exec(text)![1]! })
+  return browser
+}
+
+/** Picks a voter for an unclear name, and answers whether that voter has voted on paper again. */
+async function settle(
+  scene: PapersScene,
+  election: string,
+  unclear: string,
+  hasVoted: boolean,
+  name = 'Cy',
+): Promise<Browser> {
+  const browser = await scene.restart()
+  const found = await browser.send('paper', { election, does: 'find', name, unclear })
+  const voter = /name="voter" value="(\w+)"/.exec(found.text)![1]!
+  const { text } = await browser.send('paper', { ...formFields(found.text), election, voter })
+  assert.match(text, /Has this voter voted on paper since/)
+  assert.match((await browser.open(`paper?election=${election}&view=tick`)).text, /Still to be found/)
+  await browser.send('paper', { ...formFields(text), does: hasVoted ? 'voted-since' : 'not-since' })
   return browser
 }
 
@@ -248,10 +267,10 @@ describe('a paper voter from before a correction', () => {
       await bring(scene, election, 'Ben', 'Zed')
       const copy = await correctPaper(scene)
       await answer(scene, election, copy, 'no-carry')
-      assert.match(await strike(await tickCy(scene, election, 'Zed'), election), /signed for 2 voters/)
+      assert.match(await strike(await settle(scene, election, 'Zed', false), election), /signed for 2 voters/)
       assert.equal(namedIn(recordOf(chain, copy)), 0)
       await bring(scene, election, 'Ben', 'Zed', 'Yul')
-      await tickCy(scene, election, 'Zed')
+      await settle(scene, election, 'Zed', false)
       await strike(await tickCy(scene, election, 'Yul', 'Ada'), election)
       assert.equal(namedIn(recordOf(chain, copy)), 1)
     }))
@@ -363,6 +382,76 @@ describe('a paper voter from before a correction', () => {
       assert.equal(recordOf(chain, copy).paper, undefined)
       await strikeCy(scene, election)
       assert.equal(namedIn(recordOf(chain, copy)), 1)
+    }))
+})
+
+describe('a line of a list that can mean a ruled-out paper ballot', () => {
+  /** Rules out Cy's paper ballot, and returns the last copy. The copies have the voters of `list`. */
+  async function ruleOutCy(scene: SparesScene, copies: number, list = LIST): Promise<string> {
+    await makeCodes(scene, scene.uuid, LIST)
+    scene.open()
+    await strikeCy(scene, scene.uuid)
+    const first = await scene.correct()
+    await makeCodes(scene, first, list)
+    await answer(scene, first, first, 'no-carry')
+    if (copies === 1) return first
+    const second = await scene.correct({}, first)
+    await makeCodes(scene, second, list)
+    makeKey(scene, second)
+    return second
+  }
+
+  for (const [copies, hasVoted] of [
+    [1, true],
+    [1, false],
+    [2, true],
+  ] as const)
+    it(`is ${hasVoted ? 'struck off' : 'left on'} copy ${copies} as the clerk says if misspelt @long`, () =>
+      withSpares(async (scene) => {
+        const copy = await ruleOutCy(scene, copies)
+        await bring(scene, copy, 'Sy')
+        const browser = await settle(scene, copy, 'Sy', hasVoted)
+        assert.doesNotMatch((await browser.open(`paper?election=${copy}`)).text, /Still to be found/)
+        await strike(browser, copy)
+        assert.equal(namedIn(recordOf(scene.chain, copy)), Number(hasVoted))
+      }))
+
+  it("is struck off the copy of a ballot paper by the clerk's answer if it is misspelt @long", () =>
+    withOpenPapers(async (scene) => {
+      const { id: election, chain } = scene
+      await strikeCy(scene, election)
+      const copy = await correctPaper(scene)
+      await answer(scene, election, copy, 'no-carry')
+      await bring(scene, election, 'Sy')
+      await strike(await settle(scene, election, 'Sy', true), election)
+      assert.equal(namedIn(recordOf(chain, copy)), 1)
+    }))
+
+  for (const copies of [1, 2])
+    for (const [changed, row, name] of [
+      ['number', 'Cy,17', 'Cy'],
+      ['name', 'Cy Lee,13', 'Cy Lee'],
+    ] as const)
+      it(`is unclear if copy ${copies} has another ${changed} for the voter @long`, () =>
+        withSpares(async (scene) => {
+          const copy = await ruleOutCy(scene, copies, LIST.replace('Cy,13', row))
+          await bring(scene, copy, name, 'Ben')
+          await strike(await scene.restart(), copy)
+          assert.equal(namedIn(recordOf(scene.chain, copy)), 1)
+          await strike(await settle(scene, copy, name, true), copy)
+          assert.equal(namedIn(recordOf(scene.chain, copy)), 2)
+        }))
+
+  it('is asked about if only the line has the old name, also after a second search @long', () =>
+    withSpares(async (scene) => {
+      const election = await ruleOutCy(scene, 1, LIST.replace('Cy,13', 'Lee,17'))
+      await bring(scene, election, 'Cy')
+      const browser = await scene.restart()
+      const { text } = await browser.send('paper', { election, does: 'find', name: 'Cy', unclear: 'Cy' })
+      const search = text.match(/<form.*?<\/form>/gs)!.find((form) => form.includes('id="name"'))!
+      assert.match(search, /name="unclear" value="Cy"/)
+      await strike(await settle(scene, election, 'Cy', false, 'Lee'), election)
+      assert.equal(namedIn(recordOf(scene.chain, election)), 0)
     }))
 })
 

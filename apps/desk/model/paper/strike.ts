@@ -16,16 +16,16 @@ import {
   type Struck,
   signStrikes,
 } from '../../../office/voters/strike.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type Members, originalsOf, recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import { boxesOf } from './boxes.ts'
 import { uncheckedAmong } from './checked.ts'
-import { answered, copiesAmong, refusedIn, uncopiedVoters, undecidedIn } from './copies.ts'
+import { answered, copiesAmong, uncopiedVoters, undecidedIn } from './copies.ts'
 import { unfinishedIn } from './late.ts'
 import { paperPeopleOf } from './people.ts'
+import { byLabel, labelOf, splitLabel } from './ruled-out.ts'
 import { unlapsedIn } from './status.ts'
 import { struckOff, ticked, unsigned, waitingIn } from './ticks.ts'
 
@@ -33,6 +33,8 @@ export interface TicksPlan extends StrikePlan {
   readonly ticks: readonly KnownVoter[]
   /** The ticks whose names come only from another registrar. */
   readonly unchecked: ReadonlySet<KnownVoter>
+  /** Whether an unchecked tick is not signed yet, so that the clerk must decide on it. */
+  readonly needsTrust: boolean
 }
 
 /** Returns the record that says how far voting on paper is. A copy's draft holds up no other ballot paper. */
@@ -51,18 +53,29 @@ export function isStrikeable(situation: DeskElection['situation']): boolean {
   return situation.registrar !== undefined && !hasNoPaper(situation) && takesStrikes(pollingRecord(situation))
 }
 
-/** Plans the strikes; undefined if nobody can be struck off now. */
-export async function planTicks({ network }: Desk, election: DeskElection): Promise<TicksPlan | undefined> {
+/**
+ * Plans the strikes; undefined if nobody can be struck off now. With `isAgain`, the plan also has the signed
+ * strikes that are not made.
+ */
+export async function planTicks(
+  desk: Desk,
+  election: DeskElection,
+  isAgain = false,
+): Promise<TicksPlan | undefined> {
   const file = await paperFileOf(election.folder).read()
   if (election.papers && undecidedIn(file, recordsOf(election)).length > 0) return undefined
-  const ticks = waitingIn(file)
-  if (ticks.length === 0 || !isStrikeable(election.situation)) return undefined
-  const unchecked = new Set(uncheckedAmong(ticks, await paperPeopleOf(election)))
+  if (!isStrikeable(election.situation)) return undefined
+  const unfinished = isAgain ? await unfinishedIn(desk, election) : []
+  const ticks = waitingIn({ waiting: [...unfinished, ...file.waiting] })
+  if (ticks.length === 0) return undefined
+  const people = await paperPeopleOf(election)
+  const unchecked = new Set(uncheckedAmong(ticks, people))
+  const needsTrust = uncheckedAmong(waitingIn(file), people).length > 0
   const voters = ticks.map((tick) => paperVoterOf(tick, unchecked.has(tick)))
-  const plan = await planStrikes(await network!.connection(), await boxesOf(election), voters)
+  const plan = await planStrikes(await desk.network!.connection(), await boxesOf(election), voters)
   const problems = [...plan.problems]
   if (unchecked.size > 0) problems.push({ code: 'names-unchecked', message: (t) => t.uncheckedNames })
-  return { ...plan, problems, ticks, unchecked }
+  return { ...plan, problems, ticks, unchecked, needsTrust }
 }
 
 function paperVoterOf(tick: KnownVoter, isUnconfirmed = false): PaperVoter {
@@ -105,12 +118,6 @@ function struckIn(record: ElectionRecord): number {
   return reconciliationOf(record).struckOff
 }
 
-/** Ticks off again the voters whose strikes are not made, so that the registrar signs them anew. */
-export async function tickAgain(desk: Desk, election: DeskElection): Promise<void> {
-  const voters = await unfinishedIn(desk, election)
-  await paperFileOf(election.folder).change((before) => ticked(unsigned(before, voters), voters))
-}
-
 /** Signs the strikes. A voter who is on no roll stays ticked off. */
 export async function signTicks(
   election: DeskElection,
@@ -138,32 +145,6 @@ export async function untickUnchecked(election: DeskElection): Promise<void> {
   })
 }
 
-function labelOf({ name, about }: KnownVoter): string {
-  return about === '' ? name : `${name} (${about})`
-}
-
-/** A corrected election has other credentials. A label that fits several people identifies none. */
-async function peopleByLabel(election: DeskElection): Promise<ReadonlyMap<string, KnownVoter | undefined>> {
-  const people = new Map<string, KnownVoter | undefined>()
-  for (const one of (await paperPeopleOf(election)) ?? [])
-    people.set(labelOf(one), people.has(labelOf(one)) ? undefined : one)
-  return people
-}
-
-/** Returns the credentials of the voters whose paper ballots the clerk ruled out in an earlier copy. */
-export async function inheritedAgain(desk: Desk, election: DeskElection): Promise<readonly string[]> {
-  if (election.papers || election.slowest === undefined) return []
-  const originals = await originalsOf(desk.network!, election.slowest.record)
-  const files = await Promise.all(
-    originals.map(({ draft }) => paperFileOf(new ElectionFolder(desk.folder, draft.uuid)).read()),
-  )
-  const refusal = files.findIndex((file) => refusedIn(file).length > 0)
-  if (refusal < 0) return []
-  const people = await peopleByLabel(election)
-  const ticks = files.slice(refusal + 1).flatMap((file) => [...file.sent, ...file.waiting])
-  return ticks.flatMap((one) => people.get(labelOf(one))?.credential ?? [])
-}
-
 /** Decides on the paper voters from before a correction. If their ballots still count, ticks them off again. */
 export async function carryOver(
   desk: Desk,
@@ -175,14 +156,18 @@ export async function carryOver(
   const { ticks: earlier, ...uncopied } = await uncopiedVoters(desk, election.uuid, copies)
   const lineageOf = async (one: ElectionRecord) => [one, ...(await originalsOf(desk.network!, one))] as const
   const lineages = await Promise.all(copies.map(lineageOf))
-  const people = await peopleByLabel(election)
+  const people = byLabel((await paperPeopleOf(election)) ?? [])
   const found = earlier.flatMap((one) => people.get(labelOf(one)) ?? [])
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
+  const ruledOut = [
+    ...earlier.map(({ name, about }) => ({ name, about })),
+    ...uncopied.unclear.map(splitLabel),
+  ]
   await paperFileOf(election.folder).change((before) => {
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
     const file = stillCount ? { ...decided, carried: { ...before.carried, ...uncopied.named } } : decided
     if (election.papers) return answered(file, lineages, stillCount)
-    if (!stillCount) return { ...file, again: found.map(({ credential }) => credential) }
+    if (!stillCount) return { ...file, ruledOut: [...(before.ruledOut ?? []), ...ruledOut] }
     const names = new Set([...file.unclear, ...uncopied.unclear, ...unclear])
     return { ...ticked(file, found), unclear: [...names] }
   })

@@ -61,7 +61,7 @@ async function settle(
   const found = await browser.send('paper', { election, does: 'find', name, unclear })
   const voter = /name="voter" value="(\w+)"/.exec(found.text)![1]!
   const { text } = await browser.send('paper', { ...formFields(found.text), election, voter })
-  assert.match(text, /Has this voter voted on paper since/)
+  assert.match(text, /Has this voter cast a new paper ballot that counts/)
   assert.match((await browser.open(`paper?election=${election}&view=tick`)).text, /Still to be found/)
   await browser.send('paper', { ...formFields(text), does: hasVoted ? 'voted-since' : 'not-since' })
   return browser
@@ -441,6 +441,17 @@ describe('a line of a list that can mean a ruled-out paper ballot', () => {
           await strike(await settle(scene, copy, name, true), copy)
           assert.equal(namedIn(recordOf(scene.chain, copy)), 2)
         }))
+
+  it('is struck off for a new ballot that counts, even one from before the last correction @long', () =>
+    withSpares(async (scene) => {
+      const first = await ruleOutCy(scene, 1)
+      await strikeCy(scene, first)
+      const second = await scene.correct({}, first)
+      await makeCodes(scene, second, LIST.replaceAll('\n', ',North\n').replace('North', 'Street'))
+      assert.equal(await answer(scene, second, second, 'carry'), 0)
+      await strike(await settle(scene, second, 'Cy (13)', true), second)
+      assert.equal(namedIn(recordOf(scene.chain, second)), 1)
+    }))
 
   it('is asked about if only the line has the old name, also after a second search @long', () =>
     withSpares(async (scene) => {

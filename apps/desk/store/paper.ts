@@ -27,8 +27,6 @@ const VOTER = z.object({
 /** If there are several ballot papers, `papers` names those on which an electronic ballot counts. */
 const DOUBLE_VOTER = VOTER.extend({ papers: z.array(z.string()).optional() })
 
-const NAMED = VOTER.pick({ name: true, about: true })
-
 const PAPER_FILE = z.looseObject({
   version: z.literal(1),
   /** The voters that are not struck off yet, with a line from this desk and from each imported file. */
@@ -37,7 +35,7 @@ const PAPER_FILE = z.looseObject({
   sent: z.array(VOTER).readonly().default([]),
   /** The names from imported lists that could not be matched to exactly one voter. */
   unclear: z.array(z.string()).readonly().default([]),
-  /** For each corrected ballot paper, the unclear names of the lists that came while it took strikes. */
+  /** For each corrected ballot paper, the unclear names whose paper ballots count for it. */
   unclearOn: z.record(z.string(), z.array(z.string())).optional(),
   /** An imported list of people who voted on paper, until the clerk accepts it. */
   offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
@@ -47,14 +45,10 @@ const PAPER_FILE = z.looseObject({
   copies: z.array(z.string()).optional(),
   /** For each copy in which earlier paper ballots count, the number of voters that its original has named. */
   carried: z.record(z.string(), z.number()).optional(),
-  /** In the copy of a plain election, the voters who must vote again. The original's file can be deleted. */
-  ruledOut: z.array(NAMED).optional(),
   /** The network's counters of strikes when the clerk said that the undecided ones are mistakes. */
   dismissed: z.string().optional(),
 })
 
-/** A person's name and details, as a list or a tick has them. */
-export type Named = Readonly<Pick<KnownVoter, 'name' | 'about'>>
 /** A voter whose public credential is known. */
 export type KnownVoter = Readonly<z.infer<typeof VOTER>>
 export type DoubleVoter = Readonly<z.infer<typeof DOUBLE_VOTER>>

@@ -47,22 +47,6 @@ export function refusedIn({ copies = [], carried }: PaperFile): readonly (readon
   return copies.filter((uuid) => carried?.[uuid] === undefined).map((uuid) => [uuid, 'no'])
 }
 
-/**
- * Keeps the clerk's earlier answers about known voters, because a longer list repeats old lines.
- * Leaves out the voters with a credential in `again`, unless they are ticked off already.
- */
-export function asKnown(
-  file: PaperFile,
-  voters: readonly KnownVoter[],
-  again: ReadonlySet<string>,
-): readonly KnownVoter[] {
-  const lines = waitingIn({ waiting: [...file.sent, ...file.waiting] })
-  const known = new Map(lines.map((line) => [line.credential, line]))
-  return voters
-    .filter(({ credential }) => !again.has(credential) || known.has(credential))
-    .map((voter) => ({ ...voter, copies: (known.get(voter.credential) ?? voter).copies }))
-}
-
 /** Records in the ticks for an unclear name that their ballots are as old as the name's list. */
 export function dated(file: PaperFile, name: string, voters: readonly KnownVoter[]): readonly KnownVoter[] {
   const known = Object.entries(file.unclearOn ?? {}).filter(([, names]) => names.includes(name))
@@ -117,7 +101,11 @@ export async function uncopiedVoters(
       if (file.copies?.includes(original.draft.uuid)) break
     }
   }
-  if (isSeriesId(id)) return { ticks: undecidedIn(own, records), unclear: [], named }
+  if (isSeriesId(id)) {
+    const isEarlier = (name: string) =>
+      Object.keys(named).some((one) => !own.unclearOn?.[one]?.includes(name))
+    return { ticks: undecidedIn(own, records), unclear: own.unclear.filter(isEarlier), named }
+  }
   const ticks = earlier.flatMap((file) => [...file.sent, ...waitingIn(file)])
   return { ticks, unclear: earlier.flatMap((file) => file.unclear), named }
 }

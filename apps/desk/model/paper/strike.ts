@@ -25,7 +25,6 @@ import { uncheckedAmong } from './checked.ts'
 import { answered, copiesAmong, uncopiedVoters, undecidedIn } from './copies.ts'
 import { unfinishedIn } from './late.ts'
 import { paperPeopleOf } from './people.ts'
-import { byLabel, labelOf, splitLabel } from './ruled-out.ts'
 import { unlapsedIn } from './status.ts'
 import { struckOff, ticked, unsigned, waitingIn } from './ticks.ts'
 
@@ -145,6 +144,10 @@ export async function untickUnchecked(election: DeskElection): Promise<void> {
   })
 }
 
+function labelOf({ name, about }: KnownVoter): string {
+  return about === '' ? name : `${name} (${about})`
+}
+
 /** Decides on the paper voters from before a correction. If their ballots still count, ticks them off again. */
 export async function carryOver(
   desk: Desk,
@@ -156,18 +159,17 @@ export async function carryOver(
   const { ticks: earlier, ...uncopied } = await uncopiedVoters(desk, election.uuid, copies)
   const lineageOf = async (one: ElectionRecord) => [one, ...(await originalsOf(desk.network!, one))] as const
   const lineages = await Promise.all(copies.map(lineageOf))
-  const people = byLabel((await paperPeopleOf(election)) ?? [])
+  // A corrected election has other credentials. A label that fits several people identifies none.
+  const people = new Map<string, KnownVoter | undefined>()
+  for (const one of (await paperPeopleOf(election)) ?? [])
+    people.set(labelOf(one), people.has(labelOf(one)) ? undefined : one)
   const found = earlier.flatMap((one) => people.get(labelOf(one)) ?? [])
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
-  const ruledOut = [
-    ...earlier.map(({ name, about }) => ({ name, about })),
-    ...uncopied.unclear.map(splitLabel),
-  ]
   await paperFileOf(election.folder).change((before) => {
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
     const file = stillCount ? { ...decided, carried: { ...before.carried, ...uncopied.named } } : decided
     if (election.papers) return answered(file, lineages, stillCount)
-    if (!stillCount) return { ...file, ruledOut: [...(before.ruledOut ?? []), ...ruledOut] }
+    if (!stillCount) return file
     const names = new Set([...file.unclear, ...uncopied.unclear, ...unclear])
     return { ...ticked(file, found), unclear: [...names] }
   })

@@ -1,6 +1,6 @@
 /**
  * Imports a polling station's list and ticks off the voters on it. A preview first shows which names match a
- * voter, and which are unclear.
+ * voter, and which are unclear. If a correction has ruled out paper ballots, it asks when the voters voted.
  */
 
 import { utf8 } from '../../../../core/base/index.ts'
@@ -10,19 +10,28 @@ import { labelOf } from '../../../office/voters/compare.ts'
 import { type Doubt, matchPaperList, readingDoubtsOf } from '../../../office/voters/paper-list.ts'
 import type { VoterList } from '../../../office/voters/voter-list.ts'
 import { recordsOf } from '../../model/members.ts'
-import { asKnown, copiesAmong, votingNow } from '../../model/paper/copies.ts'
+import { copiesAmong } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
-import { type RuledOut, ruledOutIn } from '../../model/paper/ruled-out.ts'
+import { periodsOf, startsIn, withList } from '../../model/paper/periods.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
-import { ticked, tickedIn } from '../../model/paper/ticks.ts'
+import { tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { storeList, viewList } from '../../model/voters/list.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Form } from '../forms.ts'
-import { actions, countedLines, details, facts, paragraph, stack, withDetail } from '../frame/components.ts'
+import {
+  actions,
+  countedLines,
+  details,
+  facts,
+  heading,
+  paragraph,
+  stack,
+  withDetail,
+} from '../frame/components.ts'
 import { button, electionFileForm, electionForm, hidden } from '../frame/fields.ts'
-import type { LocalTexts } from '../frame/format.ts'
+import { formatOf, type LocalTexts } from '../frame/format.ts'
 import type { FieldErrors, PageRequest, Screen } from '../page.ts'
 import { optionsForm, optionsFrom } from '../voters/choices.ts'
 import { listFields, refused } from '../voters/page.ts'
@@ -32,29 +41,19 @@ interface Matches {
   /** The matched voters, without duplicates. */
   readonly voters: readonly RegisteredVoter[]
   /** The lines that do not clearly identify one voter. `name` includes the voter number or address. */
-  readonly unclear: readonly { readonly name: string; readonly doubt: Doubt | 'earlier' }[]
+  readonly unclear: readonly { readonly name: string; readonly doubt: Doubt }[]
   readonly warnings: readonly Message[]
 }
 
-function matchesOf(
-  electorate: DeskElectorate,
-  list: VoterList | undefined,
-  paper: PaperFile,
-  { sure, maybe }: RuledOut,
-): Matches {
-  const isKnown = tickedIn(paper)
-  const mayBeEarlier = (voter: RegisteredVoter): boolean =>
-    maybe.has(voter.credential) && !sure.has(voter.credential) && !isKnown(voter)
+function matchesOf(electorate: DeskElectorate, list: VoterList | undefined): Matches {
   const voters = new Set<RegisteredVoter>()
   const unclear: Matches['unclear'][number][] = []
   const rows = list === undefined ? [] : matchPaperList(list, electorate)
   for (const row of rows) {
     // Treat a line as unclear if its voter number matches a voter but its name does not. The clerk might not
     // notice the mismatch, because the preview shows only a few names.
-    if ('doubt' in row || row.isRenamed)
-      unclear.push({ name: labelOf(row.written), doubt: 'doubt' in row ? row.doubt : 'unknown' })
-    else if (mayBeEarlier(row.voter)) unclear.push({ name: labelOf(row.written), doubt: 'earlier' })
-    else voters.add(row.voter)
+    if ('voter' in row && !row.isRenamed) voters.add(row.voter)
+    else unclear.push({ name: labelOf(row.written), doubt: 'doubt' in row ? row.doubt : 'unknown' })
   }
   return { voters: [...voters], unclear, warnings: readingDoubtsOf(rows) }
 }
@@ -66,7 +65,6 @@ function doubtText({ paper: t }: LocalTexts, { name, doubt }: Matches['unclear']
     differs: t.otherDetails,
     absent: t.absentPerson,
     note: t.likeHeading,
-    earlier: t.maybeEarlier,
   }
   return texts[doubt]({ name })
 }
@@ -87,6 +85,24 @@ export function bringHtml({ texts }: PageRequest, uuid: string, errors: FieldErr
   )
 }
 
+/** Asks from which of the `periods` a list is. */
+function questionHtml(texts: LocalTexts, periods: readonly number[]): Html {
+  const t = texts.paper
+  const times = periods.map((start) => formatOf(texts).time(start))
+  const answer = (text: string, value: string): Html =>
+    button(text, undefined, 'secondary', { name: 'since', value })
+  const earlier = periods.slice(0, -1).map((start, i) => {
+    const [from, time] = [times[i]!, times[i + 1]!]
+    return answer(start === 0 ? t.allBefore({ time }) : t.allBetween({ from, time }), `${start}`)
+  })
+  return stack([
+    heading(t.whenQuestion({ time: times.at(-1)! })),
+    paragraph(t.whenStory),
+    hidden('does', 'take'),
+    actions(answer(t.allAfter, `${periods.at(-1)}`), ...earlier, answer(t.notAll, 'mixed')),
+  ])
+}
+
 /** Maximum number of matched names, and of unclear names, in the preview. */
 const NAMES_SHOWN = 12
 
@@ -103,29 +119,26 @@ export async function previewScreen(
   const t = texts.paper
   const view = await viewList(folder, offered!)
   const isTicked = tickedIn(paper, copiesAmong(recordsOf(situation)))
-  const ruledOut = await ruledOutIn(request, election)
-  const list = view.list.ok ? view.list.value : undefined
-  const { voters, unclear, warnings } = matchesOf(electorate, list, paper, ruledOut)
-  const isKnown = tickedIn(paper)
-  const added = asKnown(paper, voters, ruledOut.sure).filter((voter) => !isKnown(voter))
-  const adds = new Set(added.map(({ credential }) => credential))
-  const again = voters.filter((voter) => !isTicked(voter) && !adds.has(voter.credential))
-  const count = voters.length - added.length - again.length
+  const starts = await startsIn(request, election, paper)
+  const periods = periodsOf(election, starts)
+  const { voters, unclear, warnings } = matchesOf(electorate, view.list.ok ? view.list.value : undefined)
+  const added = voters.filter((voter) => !isTicked(voter))
+  const count = voters.length - added.length
   const some = (all: readonly Part[]): Html => countedLines(all, NAMES_SHOWN)
-  const named = (all: typeof added) =>
-    some(all.map((one) => withDetail(userText(one.name), userText(one.about))))
+  const names = added.map((one) => withDetail(userText(one.name), userText(one.about)))
   const found = stack([
     facts([
-      [t.matched, named(added)],
+      [t.matched, some(names)],
       count > 0 && [t.alreadyTicked, count],
-      again.length > 0 && [t.again, named(again)],
       unclear.length > 0 && [t.unclear, some(unclear.map((one) => doubtText(texts, one)))],
     ]),
     ...warnings.map((warning) => paragraph(textOf(warning, texts.tag))),
     unclear.length > 0 && paragraph(t.unclearStory),
     electionForm('paper', uuid, [
-      hidden('seen', versionOf(offered)),
-      actions(button(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take')),
+      hidden('seen', versionOf([offered, starts])),
+      periods.at(-1) === 0
+        ? actions(button(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take'))
+        : questionHtml(texts, periods),
     ]),
   ])
   return {
@@ -146,9 +159,10 @@ export async function takeList(
   form: Form,
 ): Promise<FieldErrors> {
   const { texts } = request
-  const { folder, situation } = election
+  const { folder } = election
   const paper = paperFileOf(folder)
-  const { offered } = await paper.read()
+  const current = await paper.read()
+  const { offered } = current
   const offer = (next: PaperFile['offered']): Promise<unknown> =>
     paper.change((before) => ({ ...before, offered: next }))
   switch (form.text('does')) {
@@ -167,22 +181,24 @@ export async function takeList(
       await offer(undefined)
       break
     case 'take': {
-      // If another window has changed the list meanwhile, show the preview again instead of accepting it.
-      if (offered === undefined || form.text('seen') !== versionOf(offered)) break
+      const starts = await startsIn(request, election, current)
+      // Show the preview again if the list or the corrections have changed meanwhile.
+      if (offered === undefined || form.text('seen') !== versionOf([offered, starts])) break
+      const periods = periodsOf(election, starts)
+      if (form.text('since') === 'mixed') {
+        await offer(undefined)
+        const time = formatOf(texts).time(periods.at(-1)!)
+        return {
+          list: periods.length > 1 ? texts.paper.splitList({ time }) : texts.paper.laterList({ time }),
+        }
+      }
+      const since = periods.at(-1) === 0 ? 0 : periods.find((start) => `${start}` === form.text('since'))
       const { list } = await viewList(folder, offered)
-      if (!list.ok) break
-      const ruledOut = await ruledOutIn(request, election)
-      const { voters, unclear } = matchesOf(electorate, list.value, await paper.read(), ruledOut)
+      if (!list.ok || since === undefined) break
+      const { voters, unclear } = matchesOf(electorate, list.value)
       const names = unclear.map(({ name }) => name)
-      const noted = ({ unclearOn = {}, unclear: old }: PaperFile) =>
-        copiesAmong(recordsOf(situation)).map((id) => [
-          id,
-          [...new Set(names.filter((name) => !old.includes(name)).concat(unclearOn[id] ?? []))],
-        ])
       await paper.change((before) => ({
-        ...ticked(before, asKnown(before, votingNow(situation, voters), ruledOut.sure)),
-        unclear: [...new Set([...before.unclear, ...names])],
-        unclearOn: { ...before.unclearOn, ...Object.fromEntries(noted(before)) },
+        ...withList(election, before, { voters, names }, starts, since),
         offered: undefined,
       }))
     }

@@ -16,7 +16,7 @@ import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { copiesAmong, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'
+import { copiesAmong, dated, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'
 import { doubtfulIn, lapsedIn, lateIn, lookForTwice } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
@@ -74,7 +74,7 @@ import { hasNamelessCodes } from './paper-codes.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
 import { canRetract, lapsedHtml } from './retract.ts'
 import { rankingsHtml } from './strike.ts'
-import { questionScreen, searchScreen, settle, unclearHtml } from './unclear.ts'
+import { searchScreen, unclearHtml } from './unclear.ts'
 
 /**
  * How many minutes earlier than electronic voting the voting on paper should end. This leaves time to tick
@@ -127,7 +127,8 @@ async function screenOf(
     }
   }
   const electorate = await paperElectorateOf(election)
-  if (electorate !== undefined && file.offered !== undefined && !hasCountBegun(record))
+  // The question about a list depends on whether the earlier paper ballots count.
+  if (electorate !== undefined && file.offered !== undefined && step !== 'uncopied')
     return previewScreen(request, election, electorate, file)
   const asOf =
     reading.problem && texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })
@@ -334,14 +335,13 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   else if (does === 'dismiss') await paper.change((file) => ({ ...file, dismissed: form.text('counters') }))
   else if (does === 'drop') await paper.change((file) => ticked(file, [], [unclear]))
   else if (form.text('voter') !== '') {
-    const voter = people.find(({ credential }) => credential === form.text('voter'))
-    const isAsked = voter && unclear !== '' && !(await settle(request, election, unclear, voter, does))
-    if (isAsked) return questionScreen(texts, uuid, unclear, voter)
-    if (voter && unclear === '') {
-      const ticks = votingNow(election, [voter])
-      const after = await paper.change((file) => (isBarred(file) ? file : ticked(file, ticks)))
-      if (isBarred(after)) return screenOf(request, election, barred, 'tick')
-    }
+    const chosen = people.filter(({ credential }) => credential === form.text('voter'))
+    const ticksIn = (file: PaperFile) =>
+      election.papers && unclear !== '' ? dated(file, unclear, chosen) : votingNow(election, chosen)
+    const after = await paper.change((file) =>
+      isBarred(file) || chosen.length === 0 ? file : ticked(file, ticksIn(file), [unclear]),
+    )
+    if (isBarred(after)) return screenOf(request, election, barred, 'tick')
     // Focus the search field for the next voter.
     return { goTo: `${goTo}#name` }
   } else if (does === 'take-over') {

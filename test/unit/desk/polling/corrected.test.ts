@@ -5,7 +5,12 @@ import { answered, namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
 import { isoTime } from '../../../../core/base/index.ts'
-import { type ElectionRecord, hasCountBegun, signTransaction } from '../../../../core/ledger/index.ts'
+import {
+  draftedAt,
+  type ElectionRecord,
+  hasCountBegun,
+  signTransaction,
+} from '../../../../core/ledger/index.ts'
 import {
   openPapers,
   type PapersScene,
@@ -49,31 +54,39 @@ async function tickCy(scene: PapersScene, election: string, unclear = '', name =
   return browser
 }
 
-/** Picks a voter for an unclear name, and answers whether that voter has voted on paper again. */
-async function settle(
-  scene: PapersScene,
-  election: string,
-  unclear: string,
-  hasVoted: boolean,
-  name = 'Cy',
-): Promise<Browser> {
-  const browser = await scene.restart()
-  const found = await browser.send('paper', { election, does: 'find', name, unclear })
-  const voter = /name="voter" value="(\w+)"/.exec(found.text)![1]!
-  const { text } = await browser.send('paper', { ...formFields(found.text), election, voter })
-  assert.match(text, /Has this voter cast a new paper ballot that counts/)
-  assert.match((await browser.open(`paper?election=${election}&view=tick`)).text, /Still to be found/)
-  await browser.send('paper', { ...formFields(text), does: hasVoted ? 'voted-since' : 'not-since' })
-  return browser
+/** Brings a station's list, and returns its preview. */
+async function preview(browser: Browser, election: string, ...names: readonly string[]): Promise<string> {
+  await browser.send('paper', { election, does: 'bring', list: Buffer.from(['Name', ...names].join('\n')) })
+  return (await browser.open(`paper?election=${election}`)).text
 }
 
-/** Imports a station's list, and returns its preview. */
-async function bring(scene: PapersScene, election: string, ...names: readonly string[]): Promise<string> {
+/** Presses the button of a preview whose text begins with `label`, and returns the next page. */
+async function press(browser: Browser, page: string, label: string): Promise<string> {
+  const form = page.match(/<form.*?<\/form>/gs)!.find((one) => one.includes('name="seen"'))!
+  const found = new RegExp(`name="(does|since)"[^>]*value="(\\w+)"[^>]*>${label}`).exec(form)
+  assert.ok(found, `the preview has no button "${label}"`)
+  return (await browser.send('paper', { ...formFields(form), [found[1]!]: found[2]! })).text
+}
+
+/** Brings a list, presses a button of its preview, and returns the next page. */
+async function bring(
+  scene: PapersScene,
+  election: string,
+  label: string,
+  ...names: readonly string[]
+): Promise<string> {
   const browser = await scene.restart()
-  await browser.send('paper', { election, does: 'bring', list: Buffer.from(['Name', ...names].join('\n')) })
-  const { text } = await browser.open(`paper?election=${election}`)
-  await browser.send('paper', { election, does: 'take', seen: /name="seen" value="([^"]+)"/.exec(text)![1]! })
-  return text
+  return press(browser, await preview(browser, election, ...names), label)
+}
+
+/** Signs the ticks, and returns how many voters are named in each of the elections `uuids`. */
+async function namedAfterSigning(
+  scene: PapersScene,
+  election: string,
+  uuids: readonly string[] = [election],
+): Promise<readonly number[]> {
+  await strike(await scene.restart(), election)
+  return uuids.map((uuid) => namedIn(recordOf(scene.chain, uuid)))
 }
 
 async function strikeCy(scene: PapersScene, election: string): Promise<void> {
@@ -104,8 +117,14 @@ async function strikeElsewhere(scene: PapersScene, election: string, name: strin
 }
 
 /** Corrects a ballot paper, and returns the uuid of the copy. That has its roll, but no key. */
-async function correctPaper(scene: PapersScene, place = 0, list = WARD_LIST): Promise<string> {
-  const { uuid: corrects, name, questions } = scene.records()[place]!.draft
+async function correctPaper(
+  scene: PapersScene,
+  place = 0,
+  list = WARD_LIST,
+  earlier?: string,
+): Promise<string> {
+  const { uuid, name, questions } = scene.records()[place]!.draft
+  const corrects = earlier ?? uuid
   await change(scene, 'cancel', corrects)
   const times = { opensAt: isoTime(Date.now() + 900_000), closesAt: isoTime(Date.now() + 1_500_000) }
   const file = await scene.save(
@@ -261,62 +280,6 @@ describe('a paper voter from before a correction', () => {
       )
     }))
 
-  it('whose name was unclear is struck off the copy only if the list came after it @long', () =>
-    withOpenPapers(async (scene) => {
-      const { id: election, chain } = scene
-      await bring(scene, election, 'Ben', 'Zed')
-      const copy = await correctPaper(scene)
-      await answer(scene, election, copy, 'no-carry')
-      assert.match(await strike(await settle(scene, election, 'Zed', false), election), /signed for 2 voters/)
-      assert.equal(namedIn(recordOf(chain, copy)), 0)
-      await bring(scene, election, 'Ben', 'Zed', 'Yul')
-      await settle(scene, election, 'Zed', false)
-      await strike(await tickCy(scene, election, 'Yul', 'Ada'), election)
-      assert.equal(namedIn(recordOf(chain, copy)), 1)
-    }))
-
-  it('who must vote again stays on the copy of a ballot paper if a longer list comes @long', () =>
-    withOpenPapers(async (scene) => {
-      const { id: election, chain } = scene
-      await strikeCy(scene, election)
-      const copy = await correctPaper(scene)
-      await answer(scene, election, copy, 'no-carry')
-      assert.match(await bring(scene, election, 'Cy', 'Ben'), /Ben.*Must vote again.*Cy/s)
-      await strike(await scene.restart(), election)
-      assert.equal(namedIn(recordOf(chain, copy)), 1)
-    }))
-
-  it('who must vote again stays on the copy of an election if a longer list comes @long', () =>
-    withSpares(async (scene) => {
-      await makeCodes(scene, scene.uuid, LIST)
-      scene.open()
-      await strikeCy(scene, scene.uuid)
-      const copy = await scene.correct()
-      await makeCodes(scene, copy, LIST)
-      await answer(scene, copy, copy, 'no-carry')
-      await bring(scene, copy, 'Cy', 'Ben')
-      await strike(await scene.restart(), copy)
-      assert.equal(namedIn(recordOf(scene.chain, copy)), 1)
-      await strike(await tickCy(scene, copy), copy)
-      assert.equal(namedIn(recordOf(scene.chain, copy)), 2)
-    }))
-
-  it('who must vote again stays on the second copy of an election, too @long', () =>
-    withSpares(async (scene) => {
-      await makeCodes(scene, scene.uuid, LIST)
-      scene.open()
-      await strikeCy(scene, scene.uuid)
-      const first = await scene.correct()
-      await makeCodes(scene, first, LIST)
-      await answer(scene, first, first, 'no-carry')
-      const second = await scene.correct({}, first)
-      await makeCodes(scene, second, LIST)
-      makeKey(scene, second)
-      assert.match(await bring(scene, second, 'Cy', 'Ben'), /Ben.*Must vote again.*Cy/s)
-      await strike(await scene.restart(), second)
-      assert.equal(namedIn(recordOf(scene.chain, second)), 1)
-    }))
-
   it('is still asked about during the count at a desk without ticks @long', () =>
     withSpares(async (scene) => {
       await makeCodes(scene, scene.uuid, LIST)
@@ -385,84 +348,145 @@ describe('a paper voter from before a correction', () => {
     }))
 })
 
-describe('a line of a list that can mean a ruled-out paper ballot', () => {
-  /** Rules out Cy's paper ballot, and returns the last copy. The copies have the voters of `list`. */
-  async function ruleOutCy(scene: SparesScene, copies: number, list = LIST): Promise<string> {
-    await makeCodes(scene, scene.uuid, LIST)
-    scene.open()
-    await strikeCy(scene, scene.uuid)
-    const first = await scene.correct()
-    await makeCodes(scene, first, list)
-    await answer(scene, first, first, 'no-carry')
-    if (copies === 1) return first
-    const second = await scene.correct({}, first)
-    await makeCodes(scene, second, list)
-    makeKey(scene, second)
-    return second
+describe('a list that comes after paper ballots were ruled out', () => {
+  /** Corrects an election or its copy, and returns the new copy, which has the voters of `list`. */
+  async function correct(scene: SparesScene, corrects: string, list = LIST): Promise<string> {
+    const copy = await scene.correct({}, corrects)
+    await makeCodes(scene, copy, list)
+    return copy
   }
 
-  for (const [copies, hasVoted] of [
-    [1, true],
-    [1, false],
-    [2, true],
-  ] as const)
-    it(`is ${hasVoted ? 'struck off' : 'left on'} copy ${copies} as the clerk says if misspelt @long`, () =>
-      withSpares(async (scene) => {
-        const copy = await ruleOutCy(scene, copies)
-        await bring(scene, copy, 'Sy')
-        const browser = await settle(scene, copy, 'Sy', hasVoted)
-        assert.doesNotMatch((await browser.open(`paper?election=${copy}`)).text, /Still to be found/)
-        await strike(browser, copy)
-        assert.equal(namedIn(recordOf(scene.chain, copy)), Number(hasVoted))
+  /** Rules out Cy's paper ballot in a copy with the voters of `list`. */
+  function withCopy(use: (scene: SparesScene, copy: string) => Promise<void>, list = LIST): Promise<void> {
+    return withSpares(async (scene) => {
+      await makeCodes(scene, scene.uuid, LIST)
+      scene.open()
+      await strikeCy(scene, scene.uuid)
+      const copy = await correct(scene, scene.uuid, list)
+      await answer(scene, copy, copy, 'no-carry')
+      await use(scene, copy)
+    })
+  }
+
+  /** Rules out Cy's paper ballot on the first ballot paper. */
+  function withCopyOfPaper(use: (scene: PapersScene, copy: string) => Promise<void>): Promise<void> {
+    return withOpenPapers(async (scene) => {
+      await strikeCy(scene, scene.id)
+      const copy = await correctPaper(scene)
+      await answer(scene, scene.id, copy, 'no-carry')
+      await use(scene, copy)
+    })
+  }
+
+  it('strikes off no earlier voter whose name has changed @long', () =>
+    withCopy(
+      async (scene, copy) => {
+        assert.match(
+          await bring(scene, copy, 'No', 'Cy Lee', 'Ben'),
+          /a list of only the people who voted after/,
+        )
+        await bring(scene, copy, 'Yes', 'Ben')
+        assert.deepEqual(await namedAfterSigning(scene, copy), [1])
+      },
+      LIST.replace('Cy,13', 'Cy Lee,13'),
+    ))
+
+  it('leaves an unclear name to search for only after the answer Yes @long', () =>
+    withCopy(async (scene, copy) => {
+      assert.doesNotMatch(await bring(scene, copy, 'No', 'Sy'), /Still to be found/)
+      assert.match(await bring(scene, copy, 'Yes', 'Sy'), /Still to be found/)
+      await tickCy(scene, copy, 'Sy')
+      assert.deepEqual(await namedAfterSigning(scene, copy), [1])
+    }))
+
+  it('needs its own answer, which holds only for the list in the preview @long', () =>
+    withCopy(async (scene, election) => {
+      await bring(scene, election, 'No', 'Cy', 'Ben')
+      const browser = await scene.restart()
+      const first = await preview(browser, election, 'Ben')
+      const second = await preview(browser, election, 'Cy', 'Ben', 'Ada')
+      assert.doesNotMatch(second, /All voted before/)
+      assert.match(await press(browser, first, 'Yes'), /Did everybody on this list vote after/)
+      await browser.send('paper', { election, does: 'take', seen: formFields(second).seen! })
+      await browser.send('paper', { election, does: 'take', seen: formFields(second).seen!, since: '0' })
+      assert.match(await press(browser, second, 'No'), /Nobody is ticked off now/)
+    }))
+
+  it('strikes off a voter who has voted on paper again, despite unknown fields in the file @long', () =>
+    withCopy(async (scene, copy) => {
+      const file = paperFileOf({ path: join(scene.folder, 'elections', copy) })
+      await file.change((all) => ({ ...all, again: ['00'], ruledOut: [{ name: 'Cy', about: '13' }] }))
+      await bring(scene, copy, 'Yes', 'Cy', 'Ben')
+      assert.deepEqual(await namedAfterSigning(scene, copy), [2])
+    }))
+
+  for (const does of ['carry', 'no-carry'])
+    it(`is dated by the last correction that ruled out ballots, after "${does}" in a second copy @long`, () =>
+      withCopy(async (scene, first) => {
+        await strikeCy(scene, first)
+        const second = await correct(scene, first)
+        await answer(scene, second, second, does)
+        const time = draftedAt(recordOf(scene.chain, does === 'carry' ? first : second))
+        const browser = await scene.restart()
+        const page = await preview(browser, second, 'Cy', 'Ben')
+        assert.match(page, new RegExp(`value="${time}"[^>]*>Yes`))
+        await press(browser, page, 'Yes')
+        assert.deepEqual(await namedAfterSigning(scene, second), [2])
       }))
 
-  it("is struck off the copy of a ballot paper by the clerk's answer if it is misspelt @long", () =>
+  it('strikes earlier voters off the other ballot papers, and later ones off the copy, too @long', () =>
+    withCopyOfPaper(async (scene, copy) => {
+      const { id } = scene
+      assert.match(await bring(scene, id, 'No', 'Cy', 'Ben'), /Nobody is ticked off now.*separate lists/s)
+      await bring(scene, id, 'All voted before', 'Cy', 'Ben')
+      assert.match(await strike(await scene.restart(), id), /signed for 2 voters/)
+      assert.equal(namedIn(recordOf(scene.chain, copy)), 0)
+      await bring(scene, id, 'Yes', 'Cy')
+      assert.deepEqual(await namedAfterSigning(scene, id, [copy]), [1])
+    }))
+
+  it('passes its answer on to its unclear names, and to no later list @long', () =>
+    withCopyOfPaper(async (scene, copy) => {
+      const { id } = scene
+      await bring(scene, id, 'All voted before', 'Zed')
+      await bring(scene, id, 'Yes', 'Zed')
+      await tickCy(scene, id, 'Zed')
+      assert.deepEqual(await namedAfterSigning(scene, id, [copy]), [1])
+      await bring(scene, id, 'All voted before', 'Zed')
+      assert.match(await strike(await tickCy(scene, id, 'Zed', 'Ben'), id), /signed for 2 voters/)
+      assert.equal(namedIn(recordOf(scene.chain, copy)), 1)
+    }))
+
+  it('waits for the decision on earlier ballots, even if these have only unclear names @long', () =>
     withOpenPapers(async (scene) => {
-      const { id: election, chain } = scene
-      await strikeCy(scene, election)
-      const copy = await correctPaper(scene)
-      await answer(scene, election, copy, 'no-carry')
-      await bring(scene, election, 'Sy')
-      await strike(await settle(scene, election, 'Sy', true), election)
-      assert.equal(namedIn(recordOf(chain, copy)), 1)
-    }))
-
-  for (const copies of [1, 2])
-    for (const [changed, row, name] of [
-      ['number', 'Cy,17', 'Cy'],
-      ['name', 'Cy Lee,13', 'Cy Lee'],
-    ] as const)
-      it(`is unclear if copy ${copies} has another ${changed} for the voter @long`, () =>
-        withSpares(async (scene) => {
-          const copy = await ruleOutCy(scene, copies, LIST.replace('Cy,13', row))
-          await bring(scene, copy, name, 'Ben')
-          await strike(await scene.restart(), copy)
-          assert.equal(namedIn(recordOf(scene.chain, copy)), 1)
-          await strike(await settle(scene, copy, name, true), copy)
-          assert.equal(namedIn(recordOf(scene.chain, copy)), 2)
-        }))
-
-  it('is struck off for a new ballot that counts, even one from before the last correction @long', () =>
-    withSpares(async (scene) => {
-      const first = await ruleOutCy(scene, 1)
-      await strikeCy(scene, first)
-      const second = await scene.correct({}, first)
-      await makeCodes(scene, second, LIST.replaceAll('\n', ',North\n').replace('North', 'Street'))
-      assert.equal(await answer(scene, second, second, 'carry'), 0)
-      await strike(await settle(scene, second, 'Cy (13)', true), second)
-      assert.equal(namedIn(recordOf(scene.chain, second)), 1)
-    }))
-
-  it('is asked about if only the line has the old name, also after a second search @long', () =>
-    withSpares(async (scene) => {
-      const election = await ruleOutCy(scene, 1, LIST.replace('Cy,13', 'Lee,17'))
-      await bring(scene, election, 'Cy')
+      const { id: election } = scene
+      await bring(scene, election, 'Continue', 'Zed')
+      const stale = await preview(await scene.restart(), election, 'Zed', 'Ben')
+      makeKey(scene, await correctPaper(scene))
       const browser = await scene.restart()
-      const { text } = await browser.send('paper', { election, does: 'find', name: 'Cy', unclear: 'Cy' })
-      const search = text.match(/<form.*?<\/form>/gs)!.find((form) => form.includes('id="name"'))!
-      assert.match(search, /name="unclear" value="Cy"/)
-      await strike(await settle(scene, election, 'Cy', false, 'Lee'), election)
-      assert.equal(namedIn(recordOf(scene.chain, election)), 0)
+      assert.match(await press(browser, stale, 'Tick off'), /value="carry"/)
+      const { text } = await browser.send('paper', { election, does: 'no-carry' })
+      assert.match(text, /Did everybody on this list vote after/)
+    }))
+
+  it('can be from between the corrections of two ballot papers @long', () =>
+    withCopyOfPaper(async (scene, first) => {
+      const { id } = scene
+      const second = await correctPaper(scene, 2, WARD_LIST.replace(/^.*(Ada|Ben).*\n/gm, ''))
+      await answer(scene, id, second, 'no-carry')
+      await bring(scene, id, 'All voted between', 'Cy')
+      assert.deepEqual(await namedAfterSigning(scene, id, [first, second]), [1, 0])
+    }))
+
+  it('keeps its answer if the second copy of a ballot paper is not ready yet @long', () =>
+    withCopyOfPaper(async (scene, first) => {
+      const { id } = scene
+      const second = await correctPaper(scene, 0, WARD_LIST, first)
+      await bring(scene, id, 'All voted before', 'Ben')
+      await bring(scene, id, 'Yes', 'Cy')
+      makeKey(scene, second)
+      await (await scene.restart()).send('paper', { election: id, does: 'carry' })
+      assert.deepEqual(await namedAfterSigning(scene, id, [second]), [1])
     }))
 })
 

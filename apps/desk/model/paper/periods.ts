@@ -1,0 +1,68 @@
+/**
+ * Dates the paper ballots on a polling station's list. A list does not say when its voters voted, so the clerk
+ * says that. Each correction that ruled out earlier paper ballots begins a new period.
+ */
+import { draftedAt } from '../../../../core/ledger/index.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import type { Desk } from '../desk.ts'
+import { originalsOf, recordsOf } from '../members.ts'
+import type { DeskElection } from '../situation.ts'
+import { copiesAmong, refusedIn } from './copies.ts'
+import { ticked } from './ticks.ts'
+
+/** For each corrected copy, the time from which paper ballots count for it; 0 if all of them count. */
+export type Starts = Readonly<Record<string, number>>
+
+/** Finds for each copy the last correction that ruled out paper ballots. Its time is that of its draft. */
+export async function startsIn(desk: Desk, election: DeskElection, own: PaperFile): Promise<Starts> {
+  const starts: Record<string, number> = {}
+  for (const record of recordsOf(election)) {
+    const lineage = [record, ...(await originalsOf(desk.network!, record))]
+    // A copy that is not ready inherits later from its predecessor, so the predecessor stands in for it.
+    const copy = lineage.find((one) => copiesAmong([one]).length > 0 || own.copies?.includes(one.draft.uuid))
+    if (copy === undefined) continue
+    let start = 0
+    for (const one of lineage) {
+      const { uuid } = one.draft
+      const file = election.papers ? own : await paperFileOf(new ElectionFolder(desk.folder, uuid)).read()
+      if (refusedIn(file).some(([id]) => id === uuid)) start ||= draftedAt(one)
+    }
+    starts[copy.draft.uuid] = start
+  }
+  return starts
+}
+
+/**
+ * Returns the starts of the periods from which a list can be, ascending. An earlier period is possible only with
+ * several ballot papers, because its ballots still count for the other papers.
+ */
+export function periodsOf({ papers }: DeskElection, starts: Starts): readonly number[] {
+  const all = [...new Set([0, ...Object.values(starts)])].sort((one, other) => one - other)
+  return papers ? all : all.slice(-1)
+}
+
+/** Ticks off a list's voters, and notes its unclear names. All voted in the period that begins at `since`. */
+export function withList(
+  { papers }: DeskElection,
+  file: PaperFile,
+  { voters, names }: { readonly voters: readonly KnownVoter[]; readonly names: readonly string[] },
+  starts: Starts,
+  since: number,
+): PaperFile {
+  const unclear = [...new Set([...file.unclear, ...names])]
+  if (!papers) return { ...ticked(file, voters), unclear }
+  const answers = Object.entries(starts).map(
+    ([uuid, start]) => [uuid, start <= since ? 'yes' : 'no'] as const,
+  )
+  const copies = Object.fromEntries([...refusedIn(file), ...answers])
+  const open = new Set(file.unclear)
+  const unclearOn = { ...file.unclearOn }
+  for (const [uuid, answer] of answers) {
+    // A settled name must not pass its answer on to the same name in a list from another period.
+    const kept = (unclearOn[uuid] ?? []).filter((name) => open.has(name))
+    unclearOn[uuid] = [...new Set([...kept, ...(answer === 'yes' ? names : [])])]
+  }
+  const lines = voters.map((voter) => ({ ...voter, copies }))
+  return { ...ticked(file, lines), unclear, unclearOn }
+}

@@ -11,47 +11,59 @@ import {
   type RequestHandler,
 } from '../../network/index.ts'
 import type { CommonParts } from '../chain/chain.ts'
+import type { Timer } from '../clock.ts'
 import type { Pool } from '../pool/pool.ts'
 import type { Submissions } from '../pool/submissions.ts'
 import { accepted, certified } from './answers.ts'
-import { CAST_LOOK_MS } from './limits.ts'
+import { CAST_LOOK_MS, PROOFS_AT_ONCE } from './limits.ts'
 
-export interface CastDependencies extends Pick<CommonParts, 'chain' | 'clock' | 'transport'> {
+export interface CastDependencies extends Pick<CommonParts, 'chain' | 'clock'> {
   readonly pool: Pick<Pool, 'find'>
   readonly submissions: Pick<Submissions, 'take'>
 }
 
 export function castAnswer(dependencies: CastDependencies): RequestHandler {
-  const { chain, clock, transport, pool, submissions } = dependencies
-  const nextLook = createLooks(dependencies)
+  const { chain, clock, pool, submissions } = dependencies
+  const waitUntil = createWaits(dependencies)
   return async function* (from, request, signal) {
     const cast = accepted(decodeCastRequest(request))
     const { uuid, ballotId, credential } = cast
     const until = clock.monotonic() + Math.min(cast.waitMs, MAX_CAST_WAIT_MS)
     const outcomes = await submissions.take([cast], from, signal)
     const id = toHex(ballotId)
-    while (pool.find(id) !== undefined && clock.monotonic() < until && !signal.aborted) await nextLook()
-    await transport.takeTurn?.(from, 'transactions', signal)
+    const isOver = (): boolean => pool.find(id) === undefined || clock.monotonic() >= until || signal.aborted
+    if (!isOver()) await waitUntil(isOver)
     yield encodeOutcomes(outcomes)
-    if (!isOnBoard(chain.state(), uuid, ballotId)) return
+    if (signal.aborted || !isOnBoard(chain.state(), uuid, ballotId)) return
     yield certified(chain, encodeBallotProof(proveBallot(chain.state(), { uuid, ballotId, credential })))
   }
 }
 
-/** Returns a function that waits for the next block, or `CAST_LOOK_MS`. All callers share one timer. */
-function createLooks({ chain, clock }: CastDependencies): () => Promise<void> {
-  let next: Promise<void> | undefined
-  let look = (): void => undefined
-  chain.onCommit(() => look())
-  return () => {
-    next ??= new Promise((resolve) => {
-      const timer = clock.setTimer(CAST_LOOK_MS, () => look())
-      look = () => {
-        timer.cancel()
-        next = undefined
-        resolve()
-      }
-    })
-    return next
+/**
+ * Returns a function that waits for a condition, which is checked after each block and every `CAST_LOOK_MS`.
+ * These voters take no further turn on the thread, so that ballots that were taken come before new visitors.
+ */
+function createWaits({ chain, clock }: CastDependencies): (isOver: () => boolean) => Promise<void> {
+  const waiting = new Map<() => boolean, () => void>()
+  let timer: Timer | undefined
+  const lookIn = (afterMs: number): void => {
+    timer?.cancel()
+    timer = waiting.size > 0 ? clock.setTimer(afterMs, look) : undefined
   }
+  const look = (): void => {
+    let left = PROOFS_AT_ONCE
+    for (const [isOver, resolve] of waiting) {
+      if (!isOver()) continue
+      waiting.delete(isOver)
+      resolve()
+      if (--left === 0) break
+    }
+    lookIn(left === 0 ? 0 : CAST_LOOK_MS)
+  }
+  chain.onCommit(() => lookIn(0))
+  return (isOver) =>
+    new Promise((resolve) => {
+      waiting.set(isOver, resolve)
+      if (timer === undefined) lookIn(CAST_LOOK_MS)
+    })
 }

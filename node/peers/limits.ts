@@ -61,6 +61,8 @@ export const LISTED_AT_ONCE = 64
 export const ELECTION_PROOFS_KEPT = 8
 /** How often the node checks whether an answer to `cast` has waited long enough, if no block comes. */
 export const CAST_LOOK_MS = 250
+/** Maximum number of final ballots that the node proves without a pause: about ten milliseconds of work. */
+export const PROOFS_AT_ONCE = 64
 /**
  * Bytes of each piece in which an election's archive is sent. Small pieces keep the stream's buffers small.
  */

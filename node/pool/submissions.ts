@@ -181,10 +181,11 @@ export class Submissions {
     const { clock } = this.#dependencies
     this.#timer ??= clock.setTimer(SUBMISSION_LOOK_MS, () => {
       this.#timer = undefined
-      const hasPlaces = this.#places() > 0
+      // Each request needs a place, so waking more of them would only cost turns.
+      let places = this.#places()
       const now = clock.monotonic()
       for (const [one, wake] of this.#sleeping)
-        if (hasPlaces || one.until <= now || this.#mayPass(one)) wake()
+        if (places-- > 0 || one.until <= now || this.#mayPass(one)) wake()
       if (this.#sleeping.size > 0) this.#lookSoon()
     })
   }

@@ -62,6 +62,11 @@ export const ELECTION_PROOFS_KEPT = 8
 /** How often the node checks whether an answer to `cast` has waited long enough, if no block comes. */
 export const CAST_LOOK_MS = 250
 /**
+ * Maximum number of elections whose last change the node remembers for `watch`, in each scope. A client that
+ * asks about older changes is told to read everything again.
+ */
+export const MAX_REMEMBERED_CHANGES = 1024
+/**
  * Bytes of each piece in which an election's archive is sent. Small pieces keep the stream's buffers small.
  */
 export const ARCHIVE_PIECE_BYTES: number = 64 * KIB

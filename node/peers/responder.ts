@@ -41,6 +41,7 @@ import { leftOutAnswer } from './left-out-answer.ts'
 import { lightAnswer } from './light-answer.ts'
 import { MAX_BLOCKS_ANSWER_BYTES } from './limits.ts'
 import { offeredAnswer } from './offered-answer.ts'
+import { watchAnswer } from './watch-answer.ts'
 
 export interface ResponderDependencies extends Omit<CommonParts, 'logger' | 'onFailure'> {
   readonly store: ChainStore
@@ -60,6 +61,7 @@ export function answerRequests(dependencies: ResponderDependencies): void {
   serveAnswers(transport, dependencies)
   serveChain(dependencies)
   serveNode(dependencies)
+  transport.handle('watch', watchAnswer(dependencies))
   const archive = createArchiveAnswers(dependencies)
   transport.handle('archive', (from, request, signal, host = from) => archive(request, signal, host))
   transport.handle('left-out', (_from, request, signal) => leftOutAnswer(request, dependencies, signal))

@@ -51,3 +51,23 @@ function replaced<T>(branch: Branch<T>, level: number, index: number, element: T
 export function* elementsOf<T>(vector: Vector<T>): IterableIterator<T> {
   for (let index = 0; index < vector.length; index++) yield elementAt(vector, index)
 }
+
+/**
+ * Returns the indexes at which `after` has another element than its earlier version `before`, or a new one.
+ * Skips the branches that both share, so the cost does not depend on the vector's length.
+ */
+export function changedIndexes<T>(before: Vector<T>, after: Vector<T>): number[] {
+  const indexes: number[] = []
+  const compare = (old: Branch<T> | undefined, branch: Branch<T>, level: number, first: number): void => {
+    if (old === branch) return
+    for (const [at, child] of branch.entries()) {
+      const index = first + at * WIDTH ** level
+      if (level > 0) compare(old?.[at] as Branch<T> | undefined, child as Branch<T>, level - 1, index)
+      else if (child !== old?.[at]) indexes.push(index)
+    }
+  }
+  let root = before.root
+  for (let levels = before.levels; levels < after.levels; levels++) root = [root]
+  compare(root, after.root, after.levels - 1, 0)
+  return indexes
+}

@@ -128,10 +128,25 @@ export const POLL_INTERVAL_MS = 250
 export const POLL_INTERVAL_MAX_MS = 2000
 /** Maximum number of reads for a record that is as new as a proof. They outlast a web server's cache. */
 export const RECORD_READS_MAX = 12
-/** How long a telephone in a meeting waits before it asks again about the current motion. */
+/** How long a telephone in a meeting waits at least before it asks again about the motions. */
 export const MEETING_PAUSE_MS = 800
-/** Maximum number of such pauses before it asks a second peer, and also about one other motion. */
+/** Maximum number of such pauses before a telephone that polls asks a second peer, and about other motions. */
 export const MEETING_ROUNDS_PER_SURVEY = 4
+/** Maximum number of motions that a telephone reads on a peer's word after one pause. If more, it polls. */
+export const MEETING_READS_MAX = 2
+/**
+ * Maximum number of a client's watches that hold requests at once. Further ones poll. A browser opens six
+ * connections to a host, and reads need some of them.
+ */
+export const WATCHES_MAX = 4
+/** Maximum number of changed elections that a watch tells apart: more than a meeting has. */
+export const WATCHED_NAMES_MAX = 512
+/** How long the answer to `watch` may be overdue before the client takes the connection to be dead. */
+export const WATCH_GRACE_MS = 3000
+/** How long a client polls before it tries again the peers that did not hold a `watch` request. */
+export const WATCH_RETRY_MS = 30_000
+/** How long a watch waits by default before the client reads anyway, in case both peers hide a change. */
+export const READ_ANYWAY_MS = 600_000
 /**
  * Maximum number of status checks for one ballot that may be pending at once. On a slow connection, such as
  * one to another continent, this many checks start before the first answer arrives.

@@ -92,6 +92,11 @@ export function isUnsettled(record: ElectionRecord): boolean {
   return record.ending !== undefined && hasEnded(record) && statusOf(record) !== 'declared'
 }
 
+/** Whether an election's record can still change. */
+export function canChange(record: ElectionRecord): boolean {
+  return !hasEnded(record) || isUnsettled(record)
+}
+
 /** Returns the earliest closing that changes after this read can give an election. */
 function earliestClosing({ record, time }: CertifiedElection): number {
   const { earliest = Number.POSITIVE_INFINITY } = provisionsOf(record).closing ?? {}

@@ -1,23 +1,27 @@
 /**
- * Follows a meeting from a voter's telephone. Hundreds of telephones do this at once. So each asks one peer
- * at a time for a small summary, which is the same for all voters and which web servers cache. It reads a
- * motion and the voter's status only after the summary has changed.
+ * Follows a meeting from a voter's telephone. Thousands of telephones do this at once. So each waits until a
+ * peer names a changed motion (`questions/watch.ts`), and then reads only that motion.
+ *
+ * If the peers cannot say what has changed, the telephone polls. It asks one peer at a time for a small
+ * summary, which is the same for all voters and which web servers cache. It then reads a motion only after
+ * its summary has changed.
  */
 import {
+  courseText,
   decodeSummaryProof,
   type ElectionStatus,
   type ElectionSummary,
   hasEnded,
-  statusOf,
   verifySummary,
 } from '../../core/ledger/index.ts'
 import { encodeUuid, type PeerName } from '../../network/index.ts'
-import type { Election, Following, OwnPaper } from '../api.ts'
+import type { Following, OwnPaper } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { MEETING_PAUSE_MS, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'
+import { MEETING_PAUSE_MS, MEETING_READS_MAX, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'
 import { recordBehind } from '../questions/shown-election.ts'
-import { isUnsettled } from '../questions/status.ts'
-import { askCertified, credible, provedQuestion, type Reader } from '../reads.ts'
+import { canChange } from '../questions/status.ts'
+import { Watch } from '../questions/watch.ts'
+import { askCertified, credible, type Proved, provedQuestion, type Reader } from '../reads.ts'
 import { meetingSoFar, membersOf, motionOf, motionsAmong } from './papers.ts'
 import { credentialOf } from './prepare.ts'
 
@@ -28,70 +32,148 @@ export async function followMeeting(reader: Reader, following: Following): Promi
   const { uuids, isMeeting } = await membersOf(reader, series)
   if (!isMeeting) throw new PsephosError('unknown-election', `series ${series} is not a meeting`)
   const members = await meetingSoFar(reader, uuids, credential)
-  const glance = createGlance(reader)
-  let hasNews = true
-  const update = async (number: number, peers: number): Promise<void> => {
-    const before = members[number]?.election
-    const uuid = before?.uuid ?? uuids[number]
-    if (uuid === undefined || !differs(await glance(uuid, peers), before)) return
-    const member = await motionOf(reader, uuid, credential)
-    if (member === undefined || member.election.height <= (before?.height ?? 0)) return
-    members[number] = member
-    hasNews = true
-    // A telephone that has slept can be several motions behind.
-    if (hasEnded(member.election)) await update(members.length, peers)
-  }
-  for (let round = 0; !signal.aborted; round++) {
-    try {
-      const isSurvey = round % MEETING_ROUNDS_PER_SURVEY === 0
-      const [urgent, others] = awaited(members, round)
-      for (const number of urgent) await update(number, isSurvey ? READ_PEERS : 1)
-      const unsettled = [...members.keys()].filter((i) => isUnsettled(recordBehind(members[i]!.election)!))
-      for (const numbers of isSurvey ? [others, unsettled] : []) {
-        const number = numbers[(round / MEETING_ROUNDS_PER_SURVEY) % numbers.length]
-        if (number !== undefined) await update(number, 1)
+  const heights = members.map(({ election }) => election.height)
+  const watch = new Watch(reader, 'course', heights.length > 0 ? Math.min(...heights) : 0)
+  const agenda = new Agenda({ uuids, members, credential }, { reader, watch })
+  let shown: string | undefined
+  try {
+    while (!signal.aborted) {
+      try {
+        await agenda.update()
+        const course = members.map((member) => [member.election.uuid, courseOf(member)]).join()
+        if (course !== shown && !signal.aborted) onChange(motionsAmong(members))
+        shown = course
+        if (members.length > 0 && members.every(({ election }) => hasEnded(election))) return
+        await watch.next({
+          subjects: [series, ...members.map(({ election }) => election.uuid)],
+          pauseMs: MEETING_PAUSE_MS,
+          isDue: () => signal.aborted || agenda.due().length > 0,
+        })
+      } catch (error) {
+        if (!(error instanceof PsephosError) || !['no-peer', 'untrusted-answer'].includes(error.code))
+          throw error
+        shown = undefined
+        if (!signal.aborted) onTrouble?.(error)
+        // The held requests may have died with the connection.
+        watch.release()
+        await reader.sleep(MEETING_PAUSE_MS)
       }
-      if (hasNews && !signal.aborted) onChange(motionsAmong(members))
-      hasNews = false
-      if (members.length > 0 && members.every(({ election }) => hasEnded(election))) return
-    } catch (error) {
-      if (!(error instanceof PsephosError) || !['no-peer', 'untrusted-answer'].includes(error.code))
-        throw error
-      hasNews = true
-      if (!signal.aborted) onTrouble?.(error)
     }
-    await reader.sleep(MEETING_PAUSE_MS)
+  } finally {
+    watch.release()
   }
 }
 
-/** Returns the numbers of the members that will probably change next, and of all others that can change. */
-function awaited(
-  members: readonly OwnPaper[],
-  round: number,
-): readonly [readonly number[], readonly number[]] {
-  const live = [...members.keys()].filter((number) => !hasEnded(members[number]!.election))
+interface Meeting {
+  /** The uuids of all members that the meeting can have. */
+  readonly uuids: readonly string[]
+  /** The roster and the motions so far. The agenda updates this list. */
+  readonly members: OwnPaper[]
+  readonly credential: string
+}
+
+/** Keeps the members of a meeting up to date. The number after the last member stands for the next motion. */
+class Agenda {
+  readonly #meeting: Meeting
+  readonly #reader: Reader
+  readonly #watch: Watch
+  readonly #glance: Glance
+  /** For each number, the greatest height at which the telephone's knowledge was proved to be current. */
+  readonly #heights: number[]
+  #round = 0
+
+  constructor(meeting: Meeting, { reader, watch }: { readonly reader: Reader; readonly watch: Watch }) {
+    this.#meeting = meeting
+    this.#reader = reader
+    this.#watch = watch
+    this.#glance = createGlance(reader)
+    this.#heights = [...meeting.members.map(({ election }) => election.height), 0]
+  }
+
+  /** Returns the numbers of the members that may have changed. */
+  due(): readonly number[] {
+    return [...this.#heights.keys()].filter((number) => {
+      const [member, uuid] = [this.#meeting.members[number], this.#uuidOf(number)]
+      if (uuid === undefined || this.#watch.changedAt(uuid) <= this.#heights[number]!) return false
+      return member === undefined || canChange(recordBehind(member.election)!)
+    })
+  }
+
+  /** Reads the members that may have changed. Polls if these are many, or to test the connection if none. */
+  async update(): Promise<void> {
+    const due = this.due()
+    if (this.#watch.isPolling || due.length === 0 || due.length > MEETING_READS_MAX) return this.#poll(due)
+    for (const number of due) {
+      const isNamed = this.#watch.namedAt(this.#uuidOf(number)!) > this.#heights[number]!
+      await (isNamed ? this.#read(number) : this.#check(number, READ_PEERS))
+    }
+  }
+
+  /** Checks the members that will probably change next. A survey also checks two others, each in its turn. */
+  async #poll(due: readonly number[]): Promise<void> {
+    const { members } = this.#meeting
+    const round = this.#round++
+    const isSurvey = round % MEETING_ROUNDS_PER_SURVEY === 0
+    const urgent = awaited(members, round)
+    for (const number of urgent) await this.#check(number, isSurvey ? READ_PEERS : 1)
+    const others = due.filter((number) => !urgent.includes(number))
+    others.sort((a, b) => this.#heights[a]! - this.#heights[b]!)
+    for (const isEnded of isSurvey ? [false, true] : []) {
+      const number = others.find((one) => hasEnded(members[one]?.election) === isEnded)
+      if (number !== undefined) await this.#check(number, 1)
+    }
+  }
+
+  /** Reads a member's summary, and the member itself if the summary has changed. */
+  async #check(number: number, peers: number): Promise<void> {
+    const uuid = this.#uuidOf(number)
+    if (uuid === undefined) return
+    const { head, value } = await this.#glance(uuid, peers)
+    const known = this.#meeting.members[number]
+    if (value !== undefined && courseText(value) !== (known && courseOf(known))) return this.#read(number)
+    this.#heights[number] = Math.max(this.#heights[number]!, head.header.height)
+  }
+
+  async #read(number: number): Promise<void> {
+    const { members, credential } = this.#meeting
+    const member = await motionOf(this.#reader, this.#uuidOf(number)!, credential)
+    if (member === undefined || member.election.height <= this.#heights[number]!) return
+    const isNew = number === members.length
+    if (isNew) this.#heights.push(this.#heights[number]!)
+    members[number] = member
+    this.#heights[number] = member.election.height
+    // A telephone that has slept can be several motions behind.
+    if ((isNew || hasEnded(member.election)) && this.due().includes(members.length))
+      await this.#check(members.length, 1)
+  }
+
+  #uuidOf(number: number): string | undefined {
+    return this.#meeting.members[number]?.election.uuid ?? this.#meeting.uuids[number]
+  }
+}
+
+function courseOf({ election }: OwnPaper): string {
+  return courseText(recordBehind(election)!)
+}
+
+/** Returns the numbers of the members that will probably change next. */
+function awaited(members: readonly OwnPaper[], round: number): readonly number[] {
   const motionsIn = (...statuses: readonly ElectionStatus[]): readonly number[] =>
     statuses.flatMap((status) =>
-      live.filter((number) => number > 0 && members[number]!.election.status === status),
+      [...members.keys()].filter((number) => number > 0 && members[number]!.election.status === status),
     )
   const [next = members.length] = motionsIn('open', 'frozen', 'draft')
   // The chair may open motions in any order, so also ask about each of the other waiting ones in turn.
   const waiting = motionsIn('open').length > 0 ? [] : motionsIn('frozen', 'draft').slice(1)
   const inTurn = waiting.filter((_, place) => place === round % waiting.length)
-  const urgent = [next, ...inTurn, ...motionsIn('on-hold', 'closed', 'sorting', 'decrypting').slice(-1)]
-  return [urgent, [...live, members.length].filter((number) => !urgent.includes(number))]
+  return [next, ...inTurn, ...motionsIn('on-hold', 'closed', 'sorting', 'decrypting').slice(-1)]
 }
 
-function differs(summary: ElectionSummary | undefined, known: Election | undefined): boolean {
-  if (summary === undefined) return false
-  const { heldUntil, successor } = summary.course ?? {}
-  const { awaits } = summary.ending ?? {}
-  if (statusOf(summary) !== known?.status) return true
-  return heldUntil !== known.heldUntil || successor !== known.successor || awaits !== known.awaits
-}
+/** Reads an election's summary from some peers, and returns the newest. */
+type Glance = (uuid: string, peers: number) => Promise<Proved<ElectionSummary | undefined>>
 
-/** Returns a function that reads an election's summary from some peers. It asks the peers in turn. */
-function createGlance(reader: Reader): (uuid: string, peers: number) => Promise<ElectionSummary | undefined> {
+/** Returns a {@link Glance} that asks the peers in turn. */
+function createGlance(reader: Reader): Glance {
   const askedLast = new Set<PeerName>()
   const onAsk = (peer: PeerName): void => {
     if (askedLast.has(peer)) askedLast.clear()
@@ -104,6 +186,6 @@ function createGlance(reader: Reader): (uuid: string, peers: number) => Promise<
       matters: () => false,
     })
     const found = credible(reader, await askCertified(reader, { ...question, askedLast, onAsk }, peers))
-    return found.sort((a, b) => b.head.header.height - a.head.header.height)[0]?.value
+    return found.sort((a, b) => b.head.header.height - a.head.header.height)[0]!
   }
 }

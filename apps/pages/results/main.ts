@@ -25,8 +25,10 @@ import { commonTexts, openTranslation } from '../parts/translation.ts'
 import type { Network } from './network.ts'
 import type { Words } from './words.ts'
 
-/** How long a page waits before it asks the network again for new figures and results. */
+/** How long a page waits at least before it asks the network again for new figures and results. */
 const REFRESH_MS = 20_000
+/** How long it waits if no election changes. It also shows the time of a block, and the network's offices. */
+const READ_ANYWAY_MS = 120_000
 
 const [site, translation] = await Promise.all([
   loadSite().catch(() => undefined),
@@ -102,16 +104,23 @@ async function show(): Promise<void> {
       (place === 'records' ? observeRecords : observe)(await network(), id, words)
     let observed = await read()
     await setOrganiser(own, observed.record)
+    const { watch: startWatch } = await network()
     if (own !== visit) return
     frame.show(() => observed.draw())
-    while (observed.canChange) {
-      await new Promise((resolve) => setTimeout(resolve, REFRESH_MS))
-      const next = document.hidden ? observed : await read().catch(() => observed)
+    const watch = startWatch(observed.live?.height ?? 0)
+    leave = watch.release
+    while (observed.live !== undefined) {
+      const { subjects, height } = observed.live
+      const isDue = (): boolean => own !== visit || watch.changedAt() > height
+      await watch.next({ subjects, pauseMs: REFRESH_MS, maxMs: READ_ANYWAY_MS, isDue })
       if (own !== visit) return
-      if (next === observed) continue
+      const next = await read().catch(watch.release)
+      if (own !== visit) return
+      if (next === undefined) continue
       observed = next
       frame.redraw()
     }
+    watch.release()
   } catch (error) {
     if (own === visit) frame.show(() => problemScreen(error))
   }

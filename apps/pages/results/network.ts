@@ -10,6 +10,7 @@ import {
   connect,
   PsephosError,
   type Trust,
+  Watch,
 } from '../../../client/index.ts'
 import type { Site } from '../../../client/site.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -25,6 +26,8 @@ import { loadTranslations } from '../parts/translations.ts'
 export interface Network {
   readonly client: Client
   readonly trust: Trust
+  /** Starts a watch for any change of elections above a height. */
+  readonly watch: (since: number) => Watch
 }
 
 /**
@@ -59,7 +62,11 @@ export async function openNetwork(site: Site): Promise<Network> {
     if (first !== undefined) await translate(first.read.record)
     return read
   }
-  return { client: { ...client, election, poll }, trust }
+  return {
+    client: { ...client, election, poll },
+    trust,
+    watch: (since) => new Watch(reader, 'record', since),
+  }
 }
 
 /** Returns the letterhead of an election, if its draft names an organiser. */

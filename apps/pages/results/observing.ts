@@ -42,8 +42,21 @@ export interface Observed {
   readonly draw: Draw
   /** The election whose organiser heads the page. */
   readonly record?: ElectionRecord | undefined
-  /** Whether the content can still change. If so, the page must keep refreshing it. */
-  readonly canChange: boolean
+  /** Present if the content can still change. The page must then keep refreshing it. */
+  readonly live?: Live | undefined
+}
+
+/** The elections that a screen shows, as subjects of a watch, and the height of its oldest read. */
+interface Live {
+  readonly subjects: readonly string[]
+  readonly height: number
+}
+
+function liveOf(id: string, reads: readonly CertifiedElection[]): Live {
+  return {
+    subjects: [id, ...reads.map(({ record }) => record.draft.uuid)],
+    height: Math.min(...reads.map(({ height }) => height)),
+  }
 }
 
 /** Reads an election, a poll or a series, or the list of all elections if the id is empty. */
@@ -61,7 +74,7 @@ export async function observe({ client }: Network, id: string, words: () => Word
       const screen = listScreen(words(), { ...listed, exchanges, series: knownSeries })
       return withLoneWarning(screen, words(), genesis)
     }
-    return { draw, canChange: true }
+    return { draw, live: { subjects: [''], height: listed.height } }
   }
   const read = (uuid: string): Promise<CertifiedElection> => client.election(uuid)
   // An election from before protocol version 4 can have a uuid that looks like the id of a series.
@@ -71,18 +84,15 @@ export async function observe({ client }: Network, id: string, words: () => Word
     const genesis = await client.genesis()
     const members = series.members.map((member) => member.read)
     const draw: Draw = () => withLoneWarning(seriesScreen(words(), series), words(), genesis, members)
-    return { draw, record: members[0]?.record, canChange: true }
+    return { draw, record: members[0]?.record, live: liveOf(id, members) }
   }
   const poll = isPollId(id) ? await asResult(client.poll(id)) : undefined
   if (poll?.ok) {
     const genesis = await client.genesis()
     const all = poll.value.electorates.map((one) => one.read)
     const draw: Draw = () => withLoneWarning(pollScreen(words(), poll.value, genesis), words(), genesis, all)
-    return {
-      draw,
-      record: all[0]?.record,
-      canChange: !poll.value.isComplete || all.some(({ record }) => record.ending && !isFinal(record)),
-    }
+    const canChange = !poll.value.isComplete || all.some(({ record }) => record.ending && !isFinal(record))
+    return { draw, record: all[0]?.record, live: canChange ? liveOf(id, all) : undefined }
   }
   // If the poll fails to load, throw, unless the reason is that no such poll exists. Falling back to an
   // ordinary election with this id could show the wrong election, because an administrator can draft an
@@ -96,7 +106,7 @@ export async function observe({ client }: Network, id: string, words: () => Word
   return {
     draw: () => electionScreen(words(), { read: election, genesis }),
     record: election.record,
-    canChange: !isOver,
+    live: isOver ? undefined : liveOf(id, [election]),
   }
 }
 
@@ -141,5 +151,5 @@ export async function observeRecords({ client }: Network, id: string, words: () 
   const records = await client.records(id)
   const draw: Draw = () =>
     withLoneWarning(recordsScreen(words(), records), words(), records.genesis, [records.read])
-  return { draw, record: records.read.record, canChange: false }
+  return { draw, record: records.read.record }
 }

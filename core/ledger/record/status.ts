@@ -136,3 +136,19 @@ export function isVoid(election: WithStatus | undefined): boolean {
 export function hasEnded(election: WithStatus | undefined): boolean {
   return has(election, 'ended')
 }
+
+/**
+ * Returns a text that changes with an election's status, times and successor, and when its roll is accepted.
+ * It leaves out the number of voters, because a whole hall would read again for each late arrival.
+ */
+export function courseText(election: Pick<ElectionRecord, 'phase' | 'course' | 'ending' | 'roll'>): string {
+  const { awaitsOpening, openedAt, closesAt, heldUntil, successor } = election.course ?? {}
+  const times = [awaitsOpening, openedAt, closesAt, heldUntil]
+  return [
+    statusOf(election),
+    election.roll !== undefined,
+    ...times,
+    successor,
+    election.ending?.awaits,
+  ].join()
+}

@@ -1,12 +1,11 @@
 /** Finds the elections that blocks have changed, for clients that wait for a change. No rule depends on it. */
-import { statusOf } from '../record/status.ts'
+import { courseText } from '../record/status.ts'
 import { changedIndexes, elementAt } from '../trees/vector.ts'
-import type { ElectionRecord } from '../types.ts'
 import type { State } from './state.ts'
 
 export interface ChangedElection {
   readonly uuid: string
-  /** Whether the election is new, or has another status, roll, successor or other times. */
+  /** Whether the election is new, or has another `courseText`. */
   readonly isCourseChanged: boolean
 }
 
@@ -19,11 +18,4 @@ export function changedElections(before: State, after: State): readonly ChangedE
     const isCourseChanged = isNew || courseText(elementAt(old, index).record) !== courseText(record)
     return { uuid: record.draft.uuid, isCourseChanged }
   })
-}
-
-/** Leaves out the number of voters, because a whole hall would read again for each late arrival. */
-function courseText(record: ElectionRecord): string {
-  const { awaitsOpening, openedAt, closesAt, heldUntil, successor } = record.course ?? {}
-  const times = [awaitsOpening, openedAt, closesAt, heldUntil]
-  return [statusOf(record), record.roll !== undefined, ...times, successor, record.ending?.awaits].join()
 }

@@ -4,6 +4,7 @@
  */
 import { failureLines, waitLines } from '../../../../client/changes/index.ts'
 import {
+  canChange,
   currentMotion,
   followMeeting,
   type Motion,
@@ -12,6 +13,7 @@ import {
   recordFigures,
   STALE_AFTER_MS,
   turnoutOf,
+  type Watch,
 } from '../../../../client/index.ts'
 import { cancellationOf, companionOf, hasEnded, isVoid, statusOf } from '../../../../core/ledger/index.ts'
 import { type Child, element, foreign } from '../../parts/element.ts'
@@ -24,8 +26,10 @@ import { quorumPart } from '../turnout.ts'
 import { drawnLater } from '../verdict/place.ts'
 import type { Words } from '../words.ts'
 
-/** How long the screen waits before it asks the network again. */
+/** How long the screen waits at least before it asks the network again. */
 const FOLLOW_MS = 300
+/** How long it waits at most. Only a certified block shows that the network still runs. */
+const READ_ANYWAY_MS = STALE_AFTER_MS / 3
 
 export interface Hall {
   readonly words: () => Words
@@ -43,7 +47,7 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
   const offices = await client.genesis()
   if (!isShown()) return
   const isStale = (): boolean =>
-    canChange(meeting) &&
+    isRunning(meeting) &&
     Date.now() - meeting.roster.time > trust.genesis.parameters.heartbeatMs + STALE_AFTER_MS
   const letterhead = letterheadIn(client, meeting.roster.record)
   const draw = (): Screen => {
@@ -70,17 +74,36 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
   }
   frame.show(draw)
   // The warning must also appear while a question to the network hangs.
-  const watch = setInterval(update, FOLLOW_MS)
+  const timer = setInterval(update, FOLLOW_MS)
+  const watch = network.watch(meeting.roster.height)
   while (isShown()) {
-    await new Promise((resolve) => setTimeout(resolve, FOLLOW_MS))
-    meeting = await followMeeting(client, id, meeting).catch(() => meeting)
+    await watch.next({
+      subjects: [id, ...meeting.motions.map(({ record }) => record.draft.uuid)],
+      pauseMs: FOLLOW_MS,
+      maxMs: READ_ANYWAY_MS,
+      isDue: () => !isShown() || hasNews(meeting, watch),
+    })
+    meeting = await followMeeting(client, id, meeting).catch(() => {
+      watch.release()
+      return meeting
+    })
     update()
   }
-  clearInterval(watch)
+  watch.release()
+  clearInterval(timer)
+}
+
+/** Whether a member of the meeting may have changed since it was read, or the next motion was drafted. */
+function hasNews({ roster, motions, uuids }: Proceedings, watch: Watch): boolean {
+  const next = uuids[motions.length]
+  if (next !== undefined && watch.changedAt(next) > roster.height) return true
+  return [roster, ...motions].some(
+    ({ record, height }) => canChange(record) && watch.changedAt(record.draft.uuid) > height,
+  )
 }
 
 /** Whether news can still come. After a meeting the network rests, so an old block is no cause for alarm. */
-function canChange({ roster, motions }: Proceedings): boolean {
+function isRunning({ roster, motions }: Proceedings): boolean {
   return [roster, ...motions].some(({ record }) => !hasEnded(record))
 }
 

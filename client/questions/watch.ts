@@ -1,0 +1,217 @@
+/**
+ * Tells a client when to read elections again, so that it need not poll. Two peers each hold a `watch`
+ * request until an election changes, so one silent or lying peer hides nothing. Their answers prove nothing,
+ * and only cause certified reads. A peer that invents changes makes the client poll, and so does a lack of
+ * peers that hold a request.
+ *
+ * All waiting is done by short calls of the reader's `sleep`, one after the other. So no timer outlives a
+ * wait, and a caller can end the wait by making `sleep` throw.
+ */
+import { ok, remembered } from '../../core/base/index.ts'
+import {
+  CHANGES,
+  type Changes,
+  decodeChanges,
+  encodeWatchRequest,
+  MAX_WATCHED_SUBJECTS,
+  type PeerName,
+  WATCH_MS,
+  type WatchScope,
+} from '../../network/index.ts'
+import {
+  POLL_INTERVAL_MS,
+  READ_ANYWAY_MS,
+  READ_PEERS,
+  WATCH_GRACE_MS,
+  WATCH_RETRY_MS,
+  WATCHED_NAMES_MAX,
+  WATCHES_MAX,
+} from '../limits.ts'
+import type { Peers } from '../peers.ts'
+import { oneChunk, type Reader } from '../reads.ts'
+
+export interface Wait {
+  /** The uuids of the elections. The id of a poll or a series stands for its members, and '' for all. */
+  readonly subjects: readonly string[]
+  /** Minimum length of the wait, and minimum time between two requests to a peer. */
+  readonly pauseMs: number
+  /** Maximum length of the wait. */
+  readonly maxMs?: number
+  /** Whether the wait is over, usually because `changedAt` is above the height of the caller's last read. */
+  readonly isDue: () => boolean
+}
+
+/** A peer that is asked for changes. */
+interface Lane {
+  /** The peer has told all changes up to this height. */
+  since: number
+  askedAt: number
+  /** Present while the peer holds a request. */
+  request: AbortController | undefined
+}
+
+/** The watches of a client that may hold requests now. */
+const holdersOf = remembered((_: Peers) => new Set<Watch>())
+
+/** The page, if the client runs in a browser. */
+interface Page extends EventTarget {
+  readonly hidden: boolean
+}
+
+/** A watch for changes above the height `since`. The caller must `release` it. */
+export class Watch {
+  readonly #reader: Reader
+  readonly #scope: WatchScope
+  readonly #since: number
+  readonly #page = (globalThis as { document?: Page }).document
+  readonly #lanes = new Map<PeerName, Lane>()
+  /** The peers that failed to hold a request. They get another chance when no other peer is left. */
+  readonly #failed = new Set<PeerName>()
+  /** The height of each election's last change, as far as peers have named it. */
+  readonly #named = new Map<string, number>()
+  /** Any election may have changed at this height. */
+  #unnamedAt: number
+  #subjects: readonly string[] = []
+  #lanesNeeded = READ_PEERS
+  #searchAt = Number.NEGATIVE_INFINITY
+  /** Whether the caller should read once, to find out if the connection works. */
+  #isInDoubt = false
+
+  constructor(reader: Reader, scope: WatchScope, since: number) {
+    this.#reader = reader
+    this.#scope = scope
+    this.#since = since
+    this.#unnamedAt = since
+  }
+
+  /** Whether too few peers hold a request, so that the caller must read after each pause. */
+  get isPolling(): boolean {
+    if (this.#page?.hidden) return false
+    return this.#lanes.size < this.#lanesNeeded || !holdersOf(this.#reader.peers).has(this)
+  }
+
+  /** Returns the greatest height at which this election, or else any election, may have changed. */
+  changedAt(uuid?: string): number {
+    if (this.isPolling) return Number.POSITIVE_INFINITY
+    return Math.max(this.#unnamedAt, ...(uuid === undefined ? this.#named.values() : [this.namedAt(uuid)]))
+  }
+
+  /** Returns the greatest height for which a peer has named this election as changed, or 0. */
+  namedAt(uuid: string): number {
+    return this.#named.get(uuid) ?? 0
+  }
+
+  /** Waits until the caller should read again. The peers go on holding their requests afterwards. */
+  async next({ subjects, pauseMs, maxMs = READ_ANYWAY_MS, isDue }: Wait): Promise<void> {
+    const { now, sleep } = this.#reader
+    const until = now() + maxMs
+    this.#setSubjects(subjects)
+    this.#renew(pauseMs)
+    await sleep(pauseMs)
+    while (!isDue() && (this.#page?.hidden || (!this.#isInDoubt && now() < until))) {
+      this.#renew(pauseMs)
+      await sleep(POLL_INTERVAL_MS)
+    }
+    this.#isInDoubt = false
+  }
+
+  /** Ends the requests. A further wait sends new ones, and misses no change. */
+  readonly release = (): void => {
+    holdersOf(this.#reader.peers).delete(this)
+    this.#page?.removeEventListener('visibilitychange', this.release)
+    for (const lane of this.#lanes.values()) {
+      lane.request?.abort()
+      lane.request = undefined
+      lane.askedAt = Number.NEGATIVE_INFINITY
+    }
+  }
+
+  #setSubjects(all: readonly string[]): void {
+    const distinct = [...new Set(all)]
+    const needed = distinct.filter((one) => !distinct.some((other) => other !== one && one.startsWith(other)))
+    const subjects = needed.length > MAX_WATCHED_SUBJECTS ? [''] : needed
+    if (JSON.stringify(subjects) === JSON.stringify(this.#subjects)) return
+    this.#subjects = subjects
+    this.release()
+    for (const lane of this.#lanes.values()) lane.since = this.#since
+  }
+
+  /** Sends the requests that are missing, and gives up those that are overdue. */
+  #renew(pauseMs: number): void {
+    // A hidden page holds no request, because all tabs share six connections to a host, and because the
+    // connections of a sleeping telephone die.
+    if (this.#page?.hidden) return
+    const holders = holdersOf(this.#reader.peers)
+    if (!holders.has(this) && holders.size >= WATCHES_MAX) return
+    holders.add(this)
+    this.#page?.addEventListener('visibilitychange', this.release)
+    const now = this.#reader.now()
+    for (const [peer, lane] of this.#lanes) {
+      if (lane.request === undefined && now - lane.askedAt >= pauseMs) void this.#ask(peer, lane)
+      else if (lane.request !== undefined && now - lane.askedAt > WATCH_MS + WATCH_GRACE_MS) this.#fail(peer)
+    }
+    if (this.#lanes.size < this.#lanesNeeded && now >= this.#searchAt) void this.#search()
+  }
+
+  /** Finds peers for the free lanes. */
+  async #search(): Promise<void> {
+    const { peers, now } = this.#reader
+    this.#searchAt = Number.POSITIVE_INFINITY
+    // This question only dials and sends nothing, because `ask` would count a peer that waits as late.
+    const { answers, silent } = await peers.ask(
+      {
+        protocol: 'watch',
+        request: new Uint8Array(0),
+        except: new Set([...this.#lanes.keys(), ...this.#failed]),
+        read: async () => ok(undefined),
+      },
+      READ_PEERS - this.#lanes.size,
+    )
+    for (const { peer } of answers) {
+      const lane: Lane = { since: this.#since, askedAt: Number.NEGATIVE_INFINITY, request: undefined }
+      this.#lanes.set(peer, lane)
+      if (holdersOf(peers).has(this)) void this.#ask(peer, lane)
+    }
+    const isOnlyPeer = this.#lanes.size === 1 && this.#failed.size + silent.length === 0
+    this.#lanesNeeded = isOnlyPeer ? 1 : READ_PEERS
+    this.#searchAt = now() + (answers.length > 0 ? 0 : WATCH_RETRY_MS)
+    if (answers.length === 0) this.#failed.clear()
+  }
+
+  async #ask(peer: PeerName, lane: Lane): Promise<void> {
+    const request = new AbortController()
+    lane.request = request
+    lane.askedAt = this.#reader.now()
+    const [chunk] = await this.#reader.peers
+      .collect(peer, {
+        protocol: 'watch',
+        request: encodeWatchRequest({ subjects: this.#subjects, since: lane.since, scope: this.#scope }),
+        chunksMax: 1,
+        bytesMax: CHANGES.maxBytes,
+        signal: request.signal,
+      })
+      .catch(() => [])
+    if (request.signal.aborted) return
+    const answer = oneChunk(chunk, decodeChanges)
+    // A peer that is still behind after a whole wait is of no use.
+    if (!answer.ok || answer.value.height < lane.since) return this.#fail(peer)
+    lane.request = undefined
+    lane.since = answer.value.height
+    this.#note(answer.value)
+  }
+
+  #note({ height, changed, isComplete }: Changes): void {
+    for (const one of changed) this.#named.set(one.uuid, Math.max(one.height, this.namedAt(one.uuid)))
+    if (!isComplete) this.#unnamedAt = Math.max(this.#unnamedAt, height)
+    if (this.#named.size <= WATCHED_NAMES_MAX) return
+    this.#unnamedAt = Math.max(this.#unnamedAt, ...this.#named.values())
+    this.#named.clear()
+  }
+
+  #fail(peer: PeerName): void {
+    this.#lanes.get(peer)?.request?.abort()
+    this.#lanes.delete(peer)
+    this.#failed.add(peer)
+    this.#isInDoubt = true
+  }
+}

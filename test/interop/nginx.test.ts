@@ -1,12 +1,25 @@
 /** nginx as the manual sets it up: before an enrolment desk, and before nodes. */
 import { strict as assert } from 'node:assert'
+import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
 import { freePorts } from '../../apps/cli/ports.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { genesisFile } from '../../core/ledger/index.ts'
+import { createHttpTransport } from '../../network/http/transport.ts'
+import { decodeChanges, encodeWatchRequest, WATCH_MS } from '../../network/index.ts'
+import { SILENT } from '../../node/index.ts'
+import { startThread } from '../../node/thread.ts'
+import { startWeb } from '../../node/web/index.ts'
+import { createManualClock } from '../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { aWatchedChain } from '../support/client/watching-peers.ts'
 import { anEnrolmentDesk } from '../support/enrolment/enrolment-desk.ts'
 import { forbiddenIn, type LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
 import { anIdentityProvider, logInByForm } from '../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
+import { aChain } from '../support/ledger/ledger-builders.ts'
+import { fill, numberedDrafts } from '../support/ledger/many-drafts.ts'
 import { skipWithout } from '../support/programs/needs.ts'
 import { NGINX, type Nginx, serverBlocks, startNginx } from '../support/programs/nginx.ts'
 
@@ -62,6 +75,52 @@ describe('nginx with the configuration of the manual', () => {
     enrolled(DESK_BLOCK.replace(/error_log .*;/, ''), (nginx, voter) => {
       assert.doesNotMatch(nginx.written(), /temporary file/)
       assert.deepEqual(forbiddenIn([nginx.written()], [voter]), ['127.0.0.1', 'entries', voter.nonce])
+    }))
+
+  it('holds a watch until an election changes, and ends it at the node if the client goes away', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [block = ''] = serverBlocks('pages.md')
+      assert.ok(60_000 * Number(/proxy_read_timeout (\d+)m;/.exec(block)?.[1]) > WATCH_MS)
+      const [chain, clock] = [aChain(), createManualClock(0)]
+      const node = aWatchedChain(chain, clock)
+      const [port = 0] = await freePorts(1)
+      await writeFile(join(directory, 'index.html'), '<!doctype html>')
+      const web = await startWeb({
+        directory,
+        pages: directory,
+        settings: { listen: `127.0.0.1:${port}`, address: 'https://vote.athens.example/' },
+        networkId: chain.networkId,
+        genesis: genesisFile(chain.genesis),
+        answer: (_protocol, ...request) => node.answer(...request),
+        logger: SILENT,
+        startThread,
+      })
+      const nginx = await startNginx(join(directory, 'nginx'), block, port)
+      const client = createHttpTransport(chain.networkId)
+      const watch = async (since: number, signal?: AbortSignal): Promise<number | undefined> => {
+        const request = encodeWatchRequest({ subjects: [''], since, scope: 'course' })
+        for await (const chunk of client.request(nginx.address, 'watch', request, signal))
+          return unwrap(decodeChanges(chunk)).changed[0]?.height
+      }
+      // The node has a timer for each request that it holds.
+      const untilHeld = async (isHeld: boolean): Promise<void> => {
+        while ((clock.nextTimer() !== undefined) !== isHeld) await wait(10)
+      }
+      try {
+        const first = watch(0)
+        await untilHeld(true)
+        fill(chain, numberedDrafts(1, 1))
+        node.commit()
+        assert.equal(await first, 1)
+        const gone = new AbortController()
+        const second = assert.rejects(watch(1, gone.signal))
+        await untilHeld(true)
+        gone.abort()
+        await Promise.all([second, untilHeld(false)])
+      } finally {
+        await web.stop()
+        await nginx.stop()
+      }
     }))
 
   for (const page of ['pages.md', 'library.md'])

@@ -34,7 +34,13 @@ import {
   zeroList,
 } from '../../../core/ledger/trees/list-tree.ts'
 import { isInList } from '../../../core/ledger/trees/merkle.ts'
-import { elementAt, elementsOf, emptyVector, withElement } from '../../../core/ledger/trees/vector.ts'
+import {
+  changedIndexes,
+  elementAt,
+  elementsOf,
+  emptyVector,
+  withElement,
+} from '../../../core/ledger/trees/vector.ts'
 import { aRoll } from '../../support/ledger/ledger-builders.ts'
 
 const BYTES32 = new ByteVectorType(32)
@@ -193,6 +199,17 @@ describe('an id trie', () => {
 })
 
 describe('a vector', () => {
+  it('finds its new and replaced elements, also after it has gained levels', () => {
+    const old = [emptyVector<number>()]
+    for (let i = 0; i < 1100; i++) old.push(withElement(old[i]!, i, i))
+    const changed = withElement(withElement(old[1100]!, 5, -1), 1030, -1)
+    for (const length of [0, 1, 32, 33, 1024, 1025, 1099, 1100]) {
+      const expected = [...Array(1100).keys()].filter((i) => i >= length || i === 5 || i === 1030)
+      assert.deepEqual(changedIndexes(old[length]!, changed), expected)
+    }
+    assert.deepEqual(changedIndexes(changed, changed), [])
+  })
+
   it('keeps every element in every version while it grows and changes', () => {
     let vector = emptyVector<number>()
     const old = [vector]

@@ -1,0 +1,118 @@
+/** Peers on virtual time that answer `watch` with the code of a node, from a {@link TestChain}. */
+import { createReader } from '../../../client/connect.ts'
+import type { VotingReader } from '../../../client/voting/cast.ts'
+import {
+  NetworkError,
+  PROTOCOL_LIMITS,
+  type Protocol,
+  type RequestHandler,
+  type Transport,
+} from '../../../network/index.ts'
+import { type Clock, sleep } from '../../../node/clock.ts'
+import { watchAnswer } from '../../../node/peers/watch-answer.ts'
+import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
+import type { TestChain } from '../ledger/ledger-builders.ts'
+import { createMemoryHub } from '../network/memory-hub.ts'
+import { startPeer, viewOf } from './certified-peers.ts'
+
+/** A node's answer to `watch`. It learns of the blocks of the test's chain through `commit`. */
+export interface WatchedChain {
+  readonly answer: RequestHandler
+  commit(state?: TestChain['state']): void
+}
+
+export function aWatchedChain(chain: TestChain, clock: Clock): WatchedChain {
+  let { state } = chain
+  const listeners: (() => void)[] = []
+  const onCommit = (listener: () => void): void => void listeners.push(listener)
+  return {
+    answer: watchAnswer({ chain: { state: () => state, onCommit }, clock }),
+    commit: (next = chain.state) => {
+      state = next
+      for (const listener of listeners) listener()
+    },
+  }
+}
+
+export interface Manner {
+  /** Replaces the honest answer to `watch`. An `older` node does not know the protocol. */
+  readonly watch?: RequestHandler | 'older'
+  /** How long a block takes to reach the peer. */
+  readonly lagMs?: number
+}
+
+export interface WatchingPeers {
+  readonly clock: ManualClock
+  readonly reader: VotingReader
+  /** The protocols of the client's requests. A test may empty the list. */
+  readonly requests: Protocol[]
+  /** Gives the chain's new blocks to the peers, and lets time pass. */
+  run(ms: number): Promise<void>
+  /** Restarts a peer with the chain's present state. It forgets earlier changes. */
+  restart(index: number): Promise<void>
+  /** Makes the client's connections drop all answers without an error, or work again for new requests. */
+  setDead(isDead: boolean): void
+}
+
+/** Starts a peer for each manner, and a client that asks them in this order. */
+export async function watchingPeers(chain: TestChain, manners: readonly Manner[]): Promise<WatchingPeers> {
+  const clock = createManualClock(0)
+  const time = { now: clock.monotonic, setTimer: clock.setTimer }
+  const hub = createMemoryHub(time)
+  const start = async ({ watch, lagMs = 0 }: Manner, index: number) => {
+    let view = viewOf(chain)
+    const watched = aWatchedChain(chain, clock)
+    const transport = hub.transport(`peer-${index + 1}`)
+    if (watch !== 'older') transport.handle('watch', watch ?? watched.answer)
+    const { address } = await startPeer(transport, () => view)
+    const deliver = (next = viewOf(chain)): unknown =>
+      clock.setTimer(lagMs, () => {
+        view = next
+        watched.commit(next.state)
+      })
+    return { address, transport, deliver }
+  }
+  const peers = await Promise.all(manners.map(start))
+  const requests: Protocol[] = []
+  let isDead = false
+  let deaths = 0
+  const transport = hub.transport('client')
+  const request = transport.request.bind(transport)
+  transport.request = async function* (...all: Parameters<Transport['request']>) {
+    const [, protocol, , signal] = all
+    requests.push(protocol)
+    const [until, before] = [clock.monotonic() + PROTOCOL_LIMITS[protocol].idleMs, deaths]
+    for await (const chunk of isDead ? [undefined] : request(...all)) {
+      if (chunk !== undefined && deaths === before) yield chunk
+      else {
+        await sleep(clock, until - clock.monotonic(), signal)
+        throw new NetworkError('timeout', `${protocol}: no answer in time`)
+      }
+    }
+  }
+  await transport.start()
+  const reader = createReader(
+    { trust: chain, peers: peers.map(({ address }) => address) },
+    { transport, ...time, sleep: (ms) => sleep(clock, ms) },
+  )
+  return {
+    clock,
+    reader,
+    requests,
+    run: (ms) => {
+      for (const peer of peers) peer.deliver()
+      return clock.advance(ms)
+    },
+    restart: async (index) => {
+      const name = peers[index]!.transport.self
+      hub.cut('client', name)
+      await peers[index]!.transport.stop()
+      peers[index] = await start(manners[index]!, index)
+      hub.heal('client', name)
+    },
+    setDead: (now) => {
+      isDead = now
+      if (now) deaths++
+    },
+  }
+}

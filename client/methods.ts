@@ -16,7 +16,7 @@ export {
 } from './questions/ballots.ts'
 export { readGrowth as extends, readTurnout as turnout } from './questions/boards.ts'
 export { askCustody as custody } from './questions/custody.ts'
-export { listElections as elections, waitFor } from './questions/elections.ts'
+export { listElections as elections } from './questions/elections.ts'
 export { readExchanges as exchanges } from './questions/exchanges.ts'
 export {
   fetchBooklet as booklet,
@@ -30,6 +30,7 @@ export {
   readValidators as validators,
 } from './questions/offices.ts'
 export { readPoll as poll, readResult as result } from './questions/results.ts'
+export { waitFor } from './questions/wait.ts'
 export { readTransaction as transaction } from './reads.ts'
 export { askWithExchanges as election, askWithoutVotes as electionWithoutVotes } from './records/awaited.ts'
 export { readMotionsLike as motionsLike } from './records/motions.ts'

@@ -11,7 +11,7 @@ import {
   WATCHED_NAMES_MAX,
   WATCHES_MAX,
 } from '../../../client/limits.ts'
-import { waitFor } from '../../../client/questions/elections.ts'
+import { waitFor } from '../../../client/questions/wait.ts'
 import { Watch } from '../../../client/questions/watch.ts'
 import { followMeeting } from '../../../client/voting/meeting.ts'
 import { motionOf } from '../../../client/voting/papers.ts'

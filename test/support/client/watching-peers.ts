@@ -21,7 +21,7 @@ export interface WatchedChain {
   commit(state?: TestChain['state']): void
 }
 
-export function aWatchedChain(chain: TestChain, clock: Clock): WatchedChain {
+export function aWatchedChain(chain: Pick<TestChain, 'state'>, clock: Clock): WatchedChain {
   let { state } = chain
   const listeners: (() => void)[] = []
   const onCommit = (listener: () => void): void => void listeners.push(listener)

@@ -4,17 +4,34 @@ import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { answerBody, WEB_PROTOCOLS, webPath, withAnswerer } from '../../../network/index.ts'
+import { systemClock } from '../../../node/clock.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
 import { type Lies, startPeer, type TestPeer, type View } from './certified-peers.ts'
+import { aWatchedChain, type WatchedChain } from './watching-peers.ts'
+
+/** How often a peer looks for new blocks while it holds a `watch`. */
+const LOOK_MS = 50
 
 /** A peer at a web address of this machine. */
 export interface WebPeer extends TestPeer {
   stop(): Promise<void>
 }
 
-/** Starts a peer like {@link startPeer}, on a free port. */
+/** Starts a peer like {@link startPeer}, on a free port. It also answers `watch`. */
 export async function aWebPeer(networkId: Uint8Array, view: () => View, lies?: Lies): Promise<WebPeer> {
   const { transport, answer } = withAnswerer(createMemoryHub().transport('web'))
+  let watched: WatchedChain | undefined
+  transport.handle('watch', async function* (...request) {
+    watched ??= aWatchedChain(view(), systemClock)
+    const look = (): void => watched?.commit(view().state)
+    const timer = setInterval(look, LOOK_MS)
+    try {
+      look()
+      yield* watched.answer(...request)
+    } finally {
+      clearInterval(timer)
+    }
+  })
   const peer = await startPeer(transport, view, lies)
   const protocols = new Map(WEB_PROTOCOLS.map((protocol) => [`/${webPath(networkId, protocol)}`, protocol]))
   const server = createServer(async (request, response) => {
@@ -23,7 +40,9 @@ export async function aWebPeer(networkId: Uint8Array, view: () => View, lies?: L
     response.setHeader('access-control-allow-origin', '*')
     const body = Buffer.concat(await request.toArray())
     const chunks = (signal: AbortSignal): AsyncIterable<Uint8Array> => answer(protocol, 'web', body, signal)
-    const options = { signal: new AbortController().signal, onFailure: () => undefined }
+    const closed = new AbortController()
+    response.once('close', () => closed.abort())
+    const options = { signal: closed.signal, onFailure: () => undefined }
     await pipeline(Readable.from(answerBody(protocol, chunks, options)), response).catch(() =>
       response.destroy(),
     )

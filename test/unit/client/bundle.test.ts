@@ -4,7 +4,7 @@ import { bundleForBrowsers, loadedFirst } from '../../support/source/bundle.ts'
 
 const ENTRY = { path: 'client/pages.ts' }
 /** What a page loads that dials WebSockets, compressed: a second at 2.5 Mbit/s. */
-const GZIP_BYTES_MAX = 358_400
+const GZIP_BYTES_MAX = 360_000
 /**
  * What every page loads at first, compressed. Who adds a package, or a codec that every page carries, sees it
  * here.

@@ -13,9 +13,15 @@ import {
 } from '../../../../network/index.ts'
 import { MAX_REMEMBERED_CHANGES } from '../../../../node/peers/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
-import { ADA, aMeetingWithCodes, change, replaceCode } from '../../../support/client/voters-with-codes.ts'
+import {
+  ADA,
+  aMeetingWithCodes,
+  change,
+  openWithCodes,
+  replaceCode,
+} from '../../../support/client/voters-with-codes.ts'
 import { aWatchedChain } from '../../../support/client/watching-peers.ts'
-import { RANGE } from '../../../support/ledger/changes.ts'
+import { atSecond, RANGE } from '../../../support/ledger/changes.ts'
 import { aChain, aGenesis, extend, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import { fill, numberedDrafts } from '../../../support/ledger/many-drafts.ts'
 import { anOpenElection, aRunningNetwork, castThrough } from '../../../support/node/node-network.ts'
@@ -61,7 +67,6 @@ describe('the answer to watch', () => {
     const steps = [
       () => meeting.word(1),
       () => change(chain, uuid, { kind: 'open' }),
-      () => change(chain, uuid, { kind: 'move', from: RANGE.latest, to: RANGE.latest - 60_000 }),
       () => change(chain, uuid, { kind: 'cancel' }),
     ]
     for (const [i, step] of steps.entries()) {
@@ -74,6 +79,15 @@ describe('the answer to watch', () => {
       assert.deepEqual(request.answer, { height, changed: [{ uuid, height }], isComplete: true })
     }
     assert.equal(node.clock.nextTimer(), undefined)
+  })
+
+  it('names an election whose closing has moved', async () => {
+    const chain = aChain()
+    const uuid = openWithCodes(chain, { provisions: { closing: RANGE } })
+    const node = aNode(chain)
+    const request = node.ask({ subjects: [uuid] })
+    await node.after(() => change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) }))
+    assert.deepEqual(named(request), [uuid])
   })
 
   it('comes at once if the change lies between a read and the request, and else after the longest wait', async () => {

@@ -149,6 +149,18 @@ export const HOPEFUL_LOOKS = 8
  */
 export const RESUBMIT_AFTER_MS = 5000
 /**
+ * How long to wait for a ballot's proof before more peers get the ballot. With the first two pauses, one peer
+ * that swallows ballots delays a voter by at most 2 s.
+ */
+export const FIRST_ROUND_PAUSES_MS: readonly number[] = [1500, 1800, 3000]
+/** How long a peer may hold back its answer while the client must soon learn whether it took the ballot. */
+export const SHORT_CAST_WAIT_MS = 1500
+/** How long before the closing a ballot goes to all peers at once. */
+export const LAST_MINUTE_MS = 60_000
+/** How long to pause, initially and at most, before asking busy peers again. */
+export const BACK_OFF_MS = 1000
+export const BACK_OFF_MAX_MS = 20_000
+/**
  * Maximum number of pending submissions of one ballot. Several are allowed, so that a silent peer does not
  * delay the submission to other peers.
  */

@@ -102,6 +102,7 @@ export function createReader(options: ClientOptions, dependencies: ClientDepende
     now: dependencies.now ?? (() => performance.now()),
     sleep: dependencies.sleep ?? ((ms) => new Promise((resolve) => setTimeout(resolve, ms))),
     onWarning,
+    onBusy: dependencies.onBusy,
   }
   return reader
 }

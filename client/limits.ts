@@ -133,17 +133,6 @@ export const MEETING_PAUSE_MS = 800
 /** Maximum number of such pauses before it asks a second peer, and also about one other motion. */
 export const MEETING_ROUNDS_PER_SURVEY = 4
 /**
- * Maximum number of status checks for one ballot that may be pending at once. On a slow connection, such as
- * one to another continent, this many checks start before the first answer arrives.
- */
-export const LOOKS_MAX = 4
-/**
- * Number of initial status checks for a ballot during which the client compares peers' heads in advance (see
- * `LightClient.expect`). A ballot usually becomes final during these first checks. Comparing heads in later
- * checks too would overload the peers when many voters are waiting.
- */
-export const HOPEFUL_LOOKS = 8
-/**
  * How long to wait before resubmitting a ballot that is not yet final. The peers may have restarted and lost
  * the ballot.
  */
@@ -161,15 +150,20 @@ export const LAST_MINUTE_MS = 60_000
 export const BACK_OFF_MS = 1000
 export const BACK_OFF_MAX_MS = 20_000
 /**
- * Maximum number of pending submissions of one ballot. Several are allowed, so that a silent peer does not
- * delay the submission to other peers.
- */
-export const DELIVERIES_MAX = 3
-/**
  * How long a voter waits by default for a ballot to become final. A ballot usually needs a tenth of a second,
  * or a few seconds if the proposer changes.
  */
 export const CAST_TIMEOUT_MS = 60_000
+/** How long that wait can become while peers are busy. */
+export const IN_LINE_MAX_MS = 600_000
+/** How long a voter's read is repeated while peers are busy. */
+export const READ_IN_LINE_MS = 180_000
+/** How long a look-up of a voter is used for preparing a ballot. It covers reading a long ballot paper. */
+export const LOOK_UP_KEPT_MS = 900_000
+/** How long before the closing a voter is looked up again, so that no ballot is signed too late. */
+export const CLOSING_NEAR_MS = 10_000
+/** Maximum number of elections for which a client keeps a look-up: more than the papers of one voter. */
+export const LOOK_UPS_KEPT = 32
 /** How long a voter waits by default for return codes. It outlasts the restart of a trustee's node. */
 export const DIGITS_TIMEOUT_MS = 60_000
 /** How long to pause, initially, before asking for envelopes again. A slow telephone has its answers by then. */
@@ -305,6 +299,8 @@ export const FORK_CHARACTERS_MAX: number = 512 * 1024
  * is this value or three heartbeat intervals, whichever is longer.
  */
 export const STALE_AFTER_MS = 30_000
+/** How long a peer's head serves to detect a fork. After this time, a look-up asks two peers again. */
+export const WITNESS_MS = 3_600_000
 /** Maximum number of pieces of decrypted votes that a client keeps: 16 MB. */
 export const VOTES_PIECES_KEPT = 64
 

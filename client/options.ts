@@ -61,4 +61,6 @@ export interface ClientDependencies {
   readonly shelf?: BallotShelf | undefined
   /** Receives a warning message about each peer that lied, or that did not answer while others did. */
   readonly onWarning?: ((warning: string) => void) | undefined
+  /** Called each time that a voter's read pauses because the peers are busy. */
+  readonly onBusy?: (() => void) | undefined
 }

@@ -6,7 +6,8 @@
  * does not answer goes to the back of the queue for the next question. If the peer also kept the client
  * waiting, it stays at the back for `LATE_FOR_MS`.
  */
-import { type PeerName, PROTOCOL_LIMITS, type Transport } from '../network/index.ts'
+import type { Refusal, Result } from '../core/base/index.ts'
+import { NetworkError, type PeerName, PROTOCOL_LIMITS, type Transport } from '../network/index.ts'
 import type { ClientError } from './error.ts'
 import { fewAtOnce } from './few-at-once.ts'
 import { ADDRESSES_MAX, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from './limits.ts'
@@ -27,6 +28,8 @@ export type { LongQuestion, Question }
 export interface Fault {
   readonly peer: string
   readonly detail: string
+  /** Set if the peer said that it has too much to do. */
+  readonly isBusy?: true
 }
 
 /** An answer that passed its check. */
@@ -57,6 +60,14 @@ export interface Peers {
    * remaining peer answers in time.
    */
   ask<T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>>
+  /** Returns the peers' addresses, in the order in which to ask them now. */
+  addresses(): readonly string[]
+  /** Asks the peer at one of these addresses, unless its name is in `asked`. Adds its name to `asked`. */
+  askAt<T>(address: string, question: Question<T>, asked: Set<PeerName>): Promise<PeerResult<T>>
+  /** Looks for further addresses, if the client may do so. Never fails. */
+  learn(): Promise<unknown>
+  /** Asks this peer first from now on, unless the client rotates through its peers. */
+  prefer(peer: PeerName): void
   /**
    * Collects the answer of one peer. Queues the request if too many requests to this peer are already
    * running.
@@ -106,7 +117,7 @@ export interface PeersOptions {
  * The outcome of asking one peer. `ahead` means that the peer's certified head has an unknown protocol
  * version. `again` means that the peer was already asked, at another address or before.
  */
-type PeerResult<T> =
+export type PeerResult<T> =
   | ({ readonly kind: 'answer' } & Answer<T>)
   | { readonly kind: 'lie' | 'silent' | 'ahead'; readonly fault: Fault }
   | { readonly kind: 'again' }
@@ -121,6 +132,8 @@ export function createPeers(
   const entries: KnownPeer[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
   const left = new Map<PeerName, string>()
   const doubted = new Map<PeerName, Set<string>>()
+  /** The peers that did not know a protocol of this release. */
+  const older = new Set<PeerName>()
   const inTurn = fewAtOnce()
   let turn = 0
   let hasLearned = false
@@ -167,6 +180,27 @@ export function createPeers(
     return inTurn(`${peer} ${protocol}`, most, () => collect(transport, peer, question, now), signal)
   }
 
+  const answerOf = async <T>(
+    peer: PeerName,
+    question: Question<T>,
+    onArrival: () => void,
+  ): Promise<Result<T, Refusal>> => {
+    const { ofOlderNode, signal } = question
+    if (ofOlderNode !== undefined && older.has(peer)) return ofOlderNode(peer, signal)
+    let chunks: readonly Uint8Array[]
+    try {
+      chunks = await collected(peer, question)
+    } catch (error) {
+      if (ofOlderNode === undefined || !(error instanceof NetworkError)) throw error
+      if (error.why === 'unsupported') older.add(peer)
+      // A browser hides the status 404 of another site, so an older node can also look unreachable.
+      else if (error.code !== 'unreachable') throw error
+      return ofOlderNode(peer, signal)
+    }
+    onArrival()
+    return question.check(chunks, peer)
+  }
+
   const askOne = async <T>(
     entry: KnownPeer,
     question: Question<T> | LongQuestion<T>,
@@ -182,15 +216,11 @@ export function createPeers(
       asked.add(peer)
       doubted.delete(peer)
       question.onAsk?.(peer)
-      const chunks = 'read' in question ? [] : await collected(peer, question)
-      onArrival()
+      if ('read' in question) onArrival()
       const checked = await ('read' in question
         ? askLong(transport, peer, question)
-        : question.check(chunks, peer))
-      if (checked.ok) {
-        question.onAnswer?.(peer, checked.value)
-        return { kind: 'answer', peer, value: checked.value }
-      }
+        : answerOf(peer, question, onArrival))
+      if (checked.ok) return { kind: 'answer', peer, value: checked.value }
       const { code, detail } = checked.error
       if (code === 'upgrade-needed') return { kind: 'ahead', fault: { peer, detail } }
       leaveOut(peer, detail)
@@ -203,12 +233,13 @@ export function createPeers(
         (text, name) => text.replace(`${name}: `, ''),
         reason,
       )
-      return { kind: 'silent', fault: { peer, detail } }
+      const isBusy = error instanceof NetworkError && error.why === 'busy'
+      return { kind: 'silent', fault: { peer, detail, ...(isBusy && { isBusy }) } }
     }
   }
 
   /**
-   * Finds and returns the addresses of further peers. The search itself asks only the peers that are already
+   * Finds, adds and returns further peers. The search itself asks only the peers that are already
    * known.
    */
   const learn = async (): Promise<readonly KnownPeer[]> => {
@@ -218,7 +249,9 @@ export function createPeers(
     try {
       const known = new Set(entries.map(({ address }) => address))
       const found = new Set((await more()).filter((address) => !known.has(address)))
-      return [...found].slice(0, ADDRESSES_MAX - entries.length).map((address) => ({ address }))
+      const learned = [...found].slice(0, ADDRESSES_MAX - entries.length).map((address) => ({ address }))
+      entries.push(...learned)
+      return learned
     } finally {
       isLearning = false
     }
@@ -229,9 +262,11 @@ export function createPeers(
     const outcomes = new Map<KnownPeer, PeerResult<T> | undefined>()
     const asked = new Set(question.except)
     const waiting = inOrder(question.askedLast)
-    const { settles = (values) => values.length > 0 } = question
+    const { settles = (values) => values.length > 0, suffices } = question
     const found = (): Answers<T> => summary([...outcomes.values()], left, doubted)
     const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
+    const wanted = (): number =>
+      suffices && found().answers.every(({ value }) => suffices(value)) ? 1 : enough
     const askedAt = new Map<KnownPeer, number>()
     /**
      * How long the first sufficient answer took. Another peer counts as late only if it takes longer than
@@ -242,14 +277,10 @@ export function createPeers(
       waiting,
       setTimer,
       isSerial: 'read' in question,
-      missing: () => (found().unknownVersion === undefined ? enough - found().answers.length : 0),
+      missing: () => (found().unknownVersion === undefined ? wanted() - found().answers.length : 0),
       isSettled,
       graceMs: (entry) => (wasLate(entry) ? SHORT_GRACE_MS : GRACE_MS) + 2 * (firstMs ?? 0),
-      learn: async () => {
-        const learned = await learn()
-        entries.push(...learned)
-        return waiting.push(...learned) > 0
-      },
+      learn: async () => waiting.push(...(await learn())) > 0,
       run: async (entry, stop, onArrival) => {
         const since = now()
         askedAt.set(entry, since)
@@ -261,7 +292,7 @@ export function createPeers(
         entry.isSilent = outcome.kind === 'silent'
         if (entry.isSilent && now() - since > GRACE_MS) entry.lateAt = now()
         if (outcome.kind !== 'answer' || firstMs !== undefined) return
-        if (!isSettled() && found().answers.length < enough) return
+        if (!isSettled() && found().answers.length < wanted()) return
         firstMs = now() - since
         if (!('read' in question)) paceMs = firstMs
       },
@@ -291,7 +322,28 @@ export function createPeers(
     return () => details.delete(detail)
   }
 
-  return { ask, collect: collected, greet, leaveOut, promptly, doubt }
+  const askAt: Peers['askAt'] = (address, question, asked) =>
+    askOne(entries.find((entry) => entry.address === address)!, question, asked, () => {})
+
+  const prefer = (peer: PeerName): void => {
+    const place = entries.findIndex(({ name }) => name === peer)
+    if (!rotates && place > 0) entries.unshift(...entries.splice(place, 1))
+  }
+
+  const ordered = (): readonly string[] => inOrder().map(({ address }) => address)
+
+  return {
+    ask,
+    askAt,
+    addresses: ordered,
+    learn,
+    prefer,
+    collect: collected,
+    greet,
+    leaveOut,
+    promptly,
+    doubt,
+  }
 }
 
 /**

@@ -49,12 +49,14 @@ import { forkError, type LightClient } from './light/client.ts'
 import {
   ANSWER_BYTES_MAX,
   POLL_INTERVAL_MS,
+  READ_IN_LINE_MS,
   READ_PEERS,
   RECORD_READS_MAX,
   VOTES_PIECES_KEPT,
 } from './limits.ts'
 import { type Answers, type Peers, type Question, unanswered } from './peers.ts'
 import type { CertifiedElection, ElectionWithCeremony, Trust } from './types.ts'
+import { backOffMs } from './voting/schedule.ts'
 
 /**
  * Everything needed to read from a network: its peers, and the light client that verifies the block headers
@@ -67,6 +69,7 @@ export interface Reader {
   /** Monotonic time in milliseconds. */
   readonly now: () => number
   readonly sleep: (ms: number) => Promise<void>
+  readonly onBusy?: (() => void) | undefined
 }
 
 /** The functions that decode a proof and verify it against a certified block header. */
@@ -117,6 +120,19 @@ export function provedQuestion<P, T>(
   }
 }
 
+/** Asks one given peer for a proof. Returns a refusal if the peer lies, and rejects if it is silent. */
+export async function askPeer<P, T>(
+  reader: Reader,
+  peer: PeerName,
+  protocol: Protocol,
+  request: Uint8Array,
+  check: ProofCheck<P, T>,
+  signal: AbortSignal | undefined,
+): Promise<Result<ProvedAnswer<P, T>, Refusal>> {
+  const question = provedQuestion(reader, protocol, request, check)
+  return question.check(await reader.peers.collect(peer, { ...question, signal }), peer)
+}
+
 /** Verifies a peer's answer: first its signed block header, then its proof. */
 export async function checkProof<P, T>(
   reader: Reader,
@@ -163,8 +179,27 @@ export async function askNewest<T extends Proved<unknown>>(
 export function credible<T>({ light }: Reader, found: Answers<T>): T[] {
   const fork = light.fork()
   if (fork !== undefined) throw errorOf(forkError(fork))
-  if (found.answers.length === 0) throw errorOf(unanswered(found))
-  return found.answers.map(({ value }) => value)
+  if (found.answers.length > 0) return found.answers.map(({ value }) => value)
+  const error = errorOf(unanswered(found))
+  if (found.silent.some(({ isBusy }) => isBusy)) busyErrors.add(error)
+  throw error
+}
+
+/** The errors of questions that a peer was too busy to answer. */
+const busyErrors = new WeakSet<object>()
+
+/** Repeats a read while it fails because peers are busy, for `READ_IN_LINE_MS` at most. */
+export async function inLine<T>(reader: Reader, read: () => Promise<T>): Promise<T> {
+  const until = reader.now() + READ_IN_LINE_MS
+  for (let pauses = 0; ; pauses++) {
+    try {
+      return await read()
+    } catch (error) {
+      if (!busyErrors.has(error as object) || reader.now() >= until) throw error
+    }
+    reader.onBusy?.()
+    await reader.sleep(backOffMs(pauses, Math.random))
+  }
 }
 
 /** Throws if the id is not well-formed. */
@@ -315,39 +350,18 @@ export function readBallot(reader: Reader, question: BallotQuestion): Promise<Pr
   return askProved(reader, 'ballot', encodeBallotRequest(question), ballotCheck(question))
 }
 
-function ballotCheck(question: BallotQuestion): ProofCheck<BallotProof, BallotStanding | undefined> {
+/** Returns the functions that decode and verify the proof about a ballot and a credential. */
+export function ballotCheck(question: BallotQuestion): ProofCheck<BallotProof, BallotStanding | undefined> {
   return {
     decode: decodeBallotProof,
     verify: ({ header }, proof) => verifyBallot(header.stateRoot, question, proof),
   }
 }
 
-/**
- * Asks one peer whether a ballot is on the board, and returns the proof if it is. Peers in `askedLast` are
- * tried last.
- */
-export async function readFinal(
-  reader: Reader,
-  question: Required<BallotQuestion>,
-  how: Pick<Question<unknown>, 'askedLast' | 'onAsk'>,
-): Promise<ProvedBallot | undefined> {
-  const check: ProofCheck<BallotProof, BallotStanding | undefined> = {
-    ...ballotCheck(question),
-    matters: ({ onBoard }) => onBoard !== undefined,
-  }
-  const found = await askCertified(
-    reader,
-    { ...provedQuestion(reader, 'ballot', encodeBallotRequest(question), check), ...how },
-    1,
-  )
-  const [proved] = credible(reader, found)
-  return proved?.value?.onBoard === undefined ? undefined : proved
-}
-
 /** Decodes the only chunk of an answer. */
-export function oneChunk<T>(
+export function oneChunk<T, Code extends string = 'malformed'>(
   chunk: Uint8Array | undefined,
-  decode: (bytes: Uint8Array) => Result<T, Refusal<'malformed'>>,
-): Result<T, Refusal<'malformed'>> {
+  decode: (bytes: Uint8Array) => Result<T, Refusal<Code>>,
+): Result<T, Refusal<Code | 'malformed'>> {
   return chunk === undefined ? refuse('malformed', 'an empty answer') : decode(chunk)
 }

@@ -11,13 +11,13 @@ interface AnyQuestion<T> {
   readonly request: Uint8Array
   /** Called for each peer just before it is asked. */
   readonly onAsk?: ((peer: PeerName) => void) | undefined
-  /** Called as soon as an answer has passed its check, without waiting for the other peers. */
-  readonly onAnswer?: ((peer: PeerName, value: T) => void) | undefined
   /**
    * Whether these answers are enough for the caller to stop waiting for late peers. By default, one answer is
    * enough.
    */
   readonly settles?: ((values: readonly T[]) => boolean) | undefined
+  /** If set, the client asks one peer first, and asks more only if this is false for that peer's answer. */
+  readonly suffices?: ((value: T) => boolean) | undefined
   /** Peers to ask after all others, only if they are still needed. */
   readonly askedLast?: ReadonlySet<PeerName> | undefined
   /** Peers not to ask. */
@@ -45,10 +45,12 @@ export interface Question<T> extends AnyQuestion<T> {
    * of bytes received.
    */
   readonly timeoutMs?: number | undefined
+  /** Gets the same answer with other requests, from a node that does not know the protocol. */
+  readonly ofOlderNode?: (peer: PeerName, signal: AbortSignal | undefined) => Promise<Result<T, Refusal>>
 }
 
 /** A request whose whole answer is kept in memory. */
-export type ShortQuestion = Omit<Question<unknown>, 'check' | 'onAnswer' | 'settles'>
+export type ShortQuestion = Omit<Question<unknown>, 'check' | 'settles' | 'suffices' | 'ofOlderNode'>
 
 /**
  * A request whose answer is too long to keep in memory. `read` checks the answer while it arrives, and must

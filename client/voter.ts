@@ -35,16 +35,17 @@ import {
   shownElection,
   votesOf,
 } from './questions/shown-election.ts'
-import { electionWithoutVotes, readElection, withVotes } from './reads.ts'
+import { electionWithoutVotes, inLine, readElection, withVotes } from './reads.ts'
 import type { CertifiedElection, ReceiptContent, Trust } from './types.ts'
 import { validatorAddresses } from './validator-addresses.ts'
 import { resumeBallot } from './voting/cast.ts'
+import { lookUpPaper } from './voting/look-up.ts'
 import { credentialOf, prepareBallot } from './voting/prepare.ts'
 import { verifyReceipt } from './voting/receipt.ts'
 
 /** The parts that differ between Node.js and web pages. */
 export interface Platform
-  extends Pick<ConnectDependencies, 'createTransport' | 'now' | 'sleep' | 'setTimer'> {
+  extends Pick<ConnectDependencies, 'createTransport' | 'now' | 'sleep' | 'setTimer' | 'wallClock'> {
   /** Opens the database of this name. */
   readonly openDatabase: (name: string) => Promise<Database>
   /** Whether this platform can dial an address. */
@@ -91,7 +92,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
   }
   const prepare: Voter['prepare'] = async ({ election, credential, answers }) => {
     await loadKernels()
-    return prepareBallot(reader(), election, credential, answers, known)
+    return prepareBallot(reader(), election, credential, answers)
   }
   const ballotOf: Voter['ballotOf'] = async ({ election, credential }) => {
     await platform.loadSecrets?.()
@@ -111,7 +112,8 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
       return listedElections(list.elections, exchanges)
     },
     election: async (uuid) => {
-      const bare = await electionWithoutVotes(reader(), isSeriesId(uuid) ? memberUuid(uuid, 0) : uuid)
+      const first = isSeriesId(uuid) ? memberUuid(uuid, 0) : uuid
+      const bare = await inLine(reader(), () => electionWithoutVotes(reader(), first))
       // The votes of an exchange mean nothing. A device finds its credential on the election's roll.
       const read = exchangeIn(bare.record.draft.questions) ? bare : await withVotes(reader(), bare)
       known = read
@@ -148,6 +150,10 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
       const credential = createCredential(randomBytes)
       const enrolment = createEnrolment(election, name.trim(), credential, randomBytes)
       return { credential, entry: JSON.stringify(enrolmentTexts(enrolment)) }
+    },
+    lookUp: async ({ election, credential }) => {
+      await platform.loadSecrets?.()
+      return lookUpPaper(reader(), election, credentialOf(election, credential).credential)
     },
     isOnRoll: async (voter) => (await ballotOf(voter)).isOnRoll,
     cast: async (order) => (await prepare(order)).cast(order.timeoutMs, order),
@@ -235,7 +241,7 @@ type Session = Awaited<ReturnType<typeof openSession>>
 
 /** Connects to the network that `options` describes. */
 async function openSession(options: OpenOptions, { canDial, openDatabase, dials, ...platform }: Platform) {
-  const { peers, store, trustingPeriodMs, onWarning, fetch: send } = options
+  const { peers, store, trustingPeriodMs, onWarning, onBusy, fetch: send } = options
   const trust = trustIn(options)
   const named = peers ?? validatorAddresses(trust.genesis.validators)
   const dialled = named.filter(canDial)
@@ -248,10 +254,11 @@ async function openSession(options: OpenOptions, { canDial, openDatabase, dials,
     // If the caller names peers, the client asks only those peers, and looks for no others.
     { trust, peers: dialled, canDial: peers === undefined ? canDial : undefined, trustingPeriodMs },
     {
+      wallClock: () => Date.now(),
       ...platform,
       openDatabase: store === undefined ? undefined : () => openDatabase(store),
-      wallClock: () => Date.now(),
       onWarning,
+      onBusy,
       send,
     },
   ).catch(rethrown)

@@ -125,9 +125,12 @@ export type NetworkErrorCode =
 export class NetworkError extends Error {
   override readonly name = 'NetworkError'
   readonly code: NetworkErrorCode
-  constructor(code: NetworkErrorCode, message: string, cause?: unknown) {
+  /** Set if a peer has `refused` a request because it has too much to do, or does not know the protocol. */
+  readonly why: 'busy' | 'unsupported' | undefined
+  constructor(code: NetworkErrorCode, message: string, cause?: unknown, why?: NetworkError['why']) {
     super(message, { cause })
     this.code = code
+    this.why = why
   }
 }
 

@@ -31,7 +31,7 @@ export interface Choice {
  */
 export type CastProgress =
   /**
-   * The ballot is being sent to several peers. From now on it may become final, even if `cast` fails.
+   * The ballot is being sent to one or more peers. From now on it may become final, even if `cast` fails.
    * `attempt` counts from 1. In an election with return codes, `cast` adds the `opening` for
    * `Voter.returnCodes`. The opening proves the vote: keep it from logs and disks, and drop it after its use.
    */
@@ -43,6 +43,8 @@ export type CastProgress =
    * sentence.
    */
   | { readonly step: 'refused'; readonly peer: string; readonly code: string; readonly detail: string }
+  /** The peers are busy, and the voter is in line. The client goes on sending the ballot. */
+  | { readonly step: 'in-line' }
   /**
    * An earlier ballot with the same credential is not final yet. The client sends that ballot first, because
    * otherwise it could arrive later and replace the new one.
@@ -66,7 +68,10 @@ export interface CastOptions {
 
 /** A voter's answers, to be encrypted and cast in one step. */
 export interface Order extends Choice, CastOptions {
-  /** How long to wait, in milliseconds, until the ballot is final. Default: one minute. */
+  /**
+   * How long to wait, in milliseconds, until the ballot is final. Default: one minute, and up to ten while the
+   * peers are busy.
+   */
   readonly timeoutMs?: number
 }
 
@@ -81,7 +86,7 @@ export interface PreparedBallot {
    */
   readonly commitment: string
   /**
-   * Signs the ballot, sends it to several peers and waits until it is final. If it fails, call it again to
+   * Signs the ballot, sends it and waits until it is final. If it fails, call it again to
    * resend the same ballot.
    */
   cast(timeoutMs?: number, options?: CastOptions): Promise<CastBallot>

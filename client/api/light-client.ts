@@ -35,6 +35,11 @@ export interface OpenOptions {
    */
   readonly onWarning?: (warning: string) => void
   /**
+   * Called each time that reading an election or looking a voter up pauses because the peers are busy. The
+   * client tries again for three minutes.
+   */
+  readonly onBusy?: () => void
+  /**
    * The function that sends requests to web addresses. Supply your own to use a proxy, for example. Default:
    * the platform's own `fetch`.
    */

@@ -18,7 +18,7 @@ import type {
 } from './ballots.ts'
 import type { Election, ListedElection, Poll, Votes } from './elections.ts'
 import type { LightClient } from './light-client.ts'
-import type { Following, OwnPapers, SeriesLetter } from './series.ts'
+import type { Following, OwnPaper, OwnPapers, SeriesLetter } from './series.ts'
 
 /** A voter's client. Its methods fail with a `PsephosError`, and none of them waits for ever. */
 export interface Voter extends LogInVoter {
@@ -75,9 +75,14 @@ export interface Voter extends LogInVoter {
    */
   isOnRoll(voter: { readonly election: string; readonly credential: string }): Promise<boolean>
   /**
-   * Encrypts the choices on this device, sends the ballot to several peers and waits until it is final. A
-   * voter can cast again: the new ballot replaces the old one. With `provisions.oneBallot`, a second ballot
-   * fails with `already-voted` instead.
+   * Reads an election and the status of a credential before the voter votes. After `election`, this usually
+   * takes one request, and `custody` and `prepare` then need none. To check a vote, use `ballotOf`.
+   */
+  lookUp(voter: { readonly election: string; readonly credential: string }): Promise<OwnPaper>
+  /**
+   * Encrypts the choices on this device, sends the ballot and waits until it is final. More peers get the
+   * ballot if the first one brings no proof. A voter can cast again: the new ballot replaces the old one. With
+   * `provisions.oneBallot`, a second ballot fails with `already-voted` instead.
    *
    * If the ballot is not final in time, `cast` fails with `not-final-in-time`, and the error message names
    * the peers that accepted the ballot. In that case, cast again through other peers.

@@ -18,11 +18,11 @@ import {
 } from '../../core/ledger/index.ts'
 import type { PreparedExchange } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { CAST_TIMEOUT_MS } from '../limits.ts'
 import { readExchanges } from '../questions/exchanges.ts'
 import { electionWithoutVotes, existing, readBallot } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
-import { castBallot, type SignedBallot, type VotingReader } from '../voting/cast.ts'
+import { castBallot, type VotingReader } from '../voting/cast.ts'
+import type { SignedBallot } from '../voting/delivery.ts'
 import { credentialOf } from '../voting/prepare.ts'
 
 /**
@@ -66,8 +66,12 @@ export async function prepareExchange(
     credential,
     closesAt,
     wasExchanged: ballotId !== undefined,
-    cast: (timeoutMs = CAST_TIMEOUT_MS, options = {}) =>
-      castBallot(reader, { credential: ticket, earlier: signed, sign, closesAt, time, timeoutMs }, options),
+    cast: (timeoutMs, options = {}) =>
+      castBallot(
+        reader,
+        { credential: ticket, earlier: signed, sign, closesAt, closing: closesAt, time, timeoutMs },
+        options,
+      ),
   }
 }
 

@@ -19,7 +19,14 @@ import { equalBytes, ok, type Refusal, type Result, refuse } from '../../core/ba
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { ClientError } from '../error.ts'
-import { HEADS_REMEMBERED, LIGHT_PEERS_MAX, LIGHT_TIMEOUT_MS, READ_PEERS, STALE_AFTER_MS } from '../limits.ts'
+import {
+  HEADS_REMEMBERED,
+  LIGHT_PEERS_MAX,
+  LIGHT_TIMEOUT_MS,
+  READ_PEERS,
+  STALE_AFTER_MS,
+  WITNESS_MS,
+} from '../limits.ts'
 import type { ClientDependencies, ClientOptions } from '../options.ts'
 import { type Answer, type Answers, createPeers, type Peers, type Question, unanswered } from '../peers.ts'
 import { within } from '../request.ts'
@@ -85,6 +92,9 @@ export class LightClient {
   /** Number of requests answered so far, and the total bytes of the answers. */
   #requests = 0
   #bytes = 0
+  /** The highest head of an answer, and the most that such a head's time was ahead of the monotonic clock. */
+  #highest = 0
+  #timeAhead = Number.NEGATIVE_INFINITY
 
   /**
    * Pass `peers` to share a `Peers` object with other code. By default, a new one is created from the
@@ -158,6 +168,32 @@ export class LightClient {
     const { heartbeatMs, roundTimeoutMs } = this.#options.trust.genesis.parameters
     const now = Math.max((wallClock ?? timeOfDay)?.() ?? 0, this.head().time, this.#witnesses.latest())
     return now - heartbeatMs - roundTimeoutMs
+  }
+
+  /** Estimates the network's time: by the clock, or by a verified head and the time since, if that is later. */
+  time(): number {
+    const { wallClock, timeOfDay } = this.#dependencies
+    return Math.max((wallClock ?? timeOfDay)?.() ?? 0, this.#now() + this.#timeAhead)
+  }
+
+  /**
+   * Returns a predicate that tells whether a verified head of one peer needs no second answer. Such a head is
+   * fresh, is not below a head that the client has seen before this call, and was compared with a recent head
+   * of another peer. Returns undefined if the client does not have recent heads of two peers.
+   */
+  reliesOn(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
+    const { heartbeatMs, roundTimeoutMs } = this.#options.trust.genesis.parameters
+    const [time, height] = [this.time(), this.#highest]
+    const witnesses = (): readonly PeerName[] => this.#witnesses.since(time - WITNESS_MS)
+    if (witnesses().length < READ_PEERS) return undefined
+    return ({ header }, peer) =>
+      header.time >= time - heartbeatMs - roundTimeoutMs &&
+      header.height >= height &&
+      witnesses().some((other) => other !== peer)
+  }
+
+  #now(): number {
+    return this.#dependencies.now?.() ?? performance.now()
   }
 
   /** The proof of a fork, if one was found. */
@@ -245,15 +281,11 @@ export class LightClient {
     }
     // Compare a cached head, too, because its peer may have evaded the first comparison.
     const held = await this.#witnesses.hold(whole.value, peer, isCompared)
-    return held.ok ? signed : held
-  }
-
-  /**
-   * Starts comparing this peer's chain with the heads of other peers, so that {@link verify} need not wait
-   * for the comparison. Call it when you send this peer a request and will rely on the answer.
-   */
-  expect(peer: PeerName): void {
-    this.#witnesses.expect(peer)
+    if (!held.ok) return held
+    const { height, time } = signed.value.header
+    this.#highest = Math.max(this.#highest, height)
+    this.#timeAhead = Math.max(this.#timeAhead, time - this.#now())
+    return signed
   }
 
   /** If a fork is known or the trusted head has expired, returns the error with which calls must fail. */

@@ -18,7 +18,7 @@ import {
   MAX_LIGHT_BLOCKS,
 } from '../../network/index.ts'
 import { LIGHT_ANSWER_BYTES_MAX, LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX, LIGHT_TIMEOUT_MS } from '../limits.ts'
-import type { Question } from '../peers.ts'
+import type { ShortQuestion } from '../request.ts'
 import { type LightBlock, type LightHead, lightBlockOf, trustedFrom } from './block.ts'
 import { type LightRefusal, type Overlap, type Timing, verifyStep } from './verify.ts'
 
@@ -26,10 +26,7 @@ import { type LightRefusal, type Overlap, type Timing, verifyStep } from './veri
 export type AskLight = (request: LightRequest) => Promise<readonly Uint8Array[]>
 
 /** Wraps a request for light blocks as a `Question` for peers. The caller adds the `check` function. */
-export function lightQuestion(
-  request: LightRequest,
-  signal?: AbortSignal,
-): Omit<Question<unknown>, 'check' | 'onAnswer' | 'settles'> {
+export function lightQuestion(request: LightRequest, signal?: AbortSignal): ShortQuestion {
   return {
     protocol: 'light',
     request: encodeLightRequest(request),

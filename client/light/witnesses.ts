@@ -28,11 +28,8 @@ export interface Witnesses {
   hold(head: SignedHeader, peer: PeerName, asks?: boolean): Promise<Result<void, Refusal>>
   /** Asks a peer for its block at the height of `known`, and compares that block with `known`. */
   compare(known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>>
-  /**
-   * Starts the comparison that {@link hold} will probably need for this peer's next head, before that head
-   * arrives. Returns at once and never fails.
-   */
-  expect(peer: PeerName): void
+  /** Returns the peers whose heads are compared with new ones, if these heads are from `time` or later. */
+  since(time: number): readonly PeerName[]
   /** Returns the time of the newest verified head. */
   latest(): number
 }
@@ -93,14 +90,8 @@ export function createWitnesses(
     return true
   }
 
-  /** Comparisons that `expect` started and that are still running, keyed by peer and block id. */
-  const expected = new Map<string, Promise<unknown>>()
   const compare = async (known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>> => {
-    const name = `${peer} ${known.id}`
-    // Wait for the comparison that `expect` started. If it failed, ask again: the peer may not have had the
-    // block yet.
-    await expected.get(name)
-    if (shown.has(name)) return ok(undefined)
+    if (shown.has(`${peer} ${known.id}`)) return ok(undefined)
     const answer = await show(peer, known)
     if (!answer.ok) return answer
     remember(answer.value, peer)
@@ -211,16 +202,8 @@ export function createWitnesses(
     }
   }
 
-  const expect = (peer: PeerName): void => {
-    const [other] = othersThan(peer)
-    const name = `${peer} ${other?.head.id}`
-    if (other === undefined || expected.has(name)) return
-    const comparison = compare(other.head, peer).catch(() => undefined)
-    expected.set(
-      name,
-      comparison.finally(() => expected.delete(name)),
-    )
-  }
+  const since = (time: number): readonly PeerName[] =>
+    [...newest].filter(([, { header }]) => header.time >= time).map(([peer]) => peer)
 
-  return { hold, compare, expect, latest: () => latest }
+  return { hold, compare, since, latest: () => latest }
 }

@@ -7,7 +7,14 @@ import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/elect
 import { countingIn, isVoid } from '../../core/ledger/index.ts'
 import type { ReadAt, Standing, VoterStatus } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { existing, type Reader, readBallot, readTransaction, requireUuid } from '../reads.ts'
+import {
+  existing,
+  type ProvedBallot,
+  type Reader,
+  readBallot,
+  readTransaction,
+  requireUuid,
+} from '../reads.ts'
 import type { CertifiedElection, VoterStanding } from '../types.ts'
 import { withoutBlanks } from '../voting/ballot-name.ts'
 import { knownOrRead, readElectionStatus, whyInvalidOf } from './status.ts'
@@ -24,7 +31,12 @@ export async function readVoter(
   requireUuid(uuid)
   if (credential.length !== 32)
     throw new PsephosError('unknown-credential', 'a public credential has 32 bytes')
-  const read = existing(uuid, await readBallot(reader, { uuid, credential }))
+  return standingIn(uuid, await readBallot(reader, { uuid, credential }))
+}
+
+/** Returns what a proof about a credential says. Throws if it proves that there is no such election. */
+export function standingIn(uuid: string, proved: ProvedBallot): VoterStanding {
+  const read = existing(uuid, proved)
   const { counting, height, time } = read
   const about = { election: uuid, phase: read.election.phase, height, time }
   if (counting === undefined) return { ...about, isOnRoll: false, isStruckOff: false }
@@ -41,9 +53,18 @@ export async function readStatus(
   credential: Uint8Array,
   known?: CertifiedElection,
 ): Promise<VoterStatus> {
-  const standing = await readVoter(reader, uuid, credential)
+  return statusFrom(reader, await readVoter(reader, uuid, credential), credential, known)
+}
+
+/** Like {@link readStatus}, for a credential whose standing is already proved. */
+export async function statusFrom(
+  reader: Reader,
+  standing: VoterStanding,
+  credential: Uint8Array,
+  known?: CertifiedElection,
+): Promise<VoterStatus> {
   const mayBeInvalid = standing.isOnRoll && standing.tracker === undefined
-  const read = mayBeInvalid ? await knownOrRead(reader, uuid, known) : known
+  const read = mayBeInvalid ? await knownOrRead(reader, standing.election, known) : known
   const status = await readElectionStatus(reader, standing, read)
   if (!standing.isOnRoll) return { ...standing, ...status }
   const { weight, place, tracker, ...voter } = { ...standing, ...status }

@@ -1,15 +1,31 @@
 /** Reads who can decrypt an election. Pages load this module on demand. */
 
+import { decodeGovernanceProof, verifyGovernance } from '../../core/ledger/index.ts'
 import type { Custody } from '../api.ts'
 import { custodyOf } from '../custody/holders.ts'
-import { electionWithoutVotes, type Reader } from '../reads.ts'
-import { readGenesis } from './offices.ts'
+import { electionWithoutVotes, oneChunk, type Reader } from '../reads.ts'
+import type { CertifiedGovernance } from '../types.ts'
+import { type LookUp, recentLookUp } from '../voting/look-up.ts'
+import { officesAfter, readGenesis } from './offices.ts'
 
 /**
  * Finds out who can decrypt an election. Compares the keys in the election's draft with the certified keys of
- * the network's trustees and other office holders.
+ * the network's trustees and other office holders. Asks no peer if a voter was looked up lately.
  */
 export async function askCustody(reader: Reader, uuid: string): Promise<Custody> {
-  const [read, offices] = await Promise.all([electionWithoutVotes(reader, uuid), readGenesis(reader)])
+  const recent = recentLookUp(reader, uuid)
+  const governance = recent && governanceIn(recent)
+  const [read, offices] = await Promise.all([
+    recent?.read ?? electionWithoutVotes(reader, uuid),
+    governance === undefined ? readGenesis(reader) : officesAfter(reader, governance),
+  ])
   return custodyOf(read, offices)
+}
+
+/** Verifies the offices that came with a look-up; undefined if they are missing or false. */
+function governanceIn({ voter, offices }: LookUp): CertifiedGovernance | undefined {
+  const { header } = voter.head
+  const proof = oneChunk(offices, decodeGovernanceProof)
+  const proved = proof.ok ? verifyGovernance(header, proof.value) : proof
+  return proved.ok ? { ...proved.value, height: header.height, time: header.time } : undefined
 }

@@ -46,7 +46,15 @@ export async function readGovernance(reader: Reader): Promise<CertifiedGovernanc
  * written.
  */
 export async function readGenesis(reader: Reader): Promise<CertifiedGenesis> {
-  const offices = certifiedGenesis(reader.trust.genesis, await readGovernance(reader))
+  return officesAfter(reader, await readGovernance(reader))
+}
+
+/** Like {@link readGenesis}, for amendments that are already proved. */
+export async function officesAfter(
+  reader: Reader,
+  governance: Parameters<typeof certifiedGenesis>[1],
+): Promise<CertifiedGenesis> {
+  const offices = certifiedGenesis(reader.trust.genesis, governance)
   const { lone } = offices
   if (lone?.endHeight === undefined) return offices
   const { value: block } = await readOldBlocks(reader, { from: lone.endHeight, count: 1 }).next()

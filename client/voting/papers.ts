@@ -12,9 +12,9 @@ import {
 } from '../../core/ledger/index.ts'
 import type { OwnPaper, OwnPapers, SeriesLetter } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { readStatus, readVoter } from '../questions/ballots.ts'
-import { correctionOf, shownElection } from '../questions/shown-election.ts'
+import { readVoter } from '../questions/ballots.ts'
 import { type Reader, readElection } from '../reads.ts'
+import { lookUpPaper } from './look-up.ts'
 import { credentialOf } from './prepare.ts'
 
 /** Reads the ballot papers of a voting code, or the motions of its meeting. */
@@ -69,19 +69,21 @@ async function findPaper(
   return election.voters === 0 ? 'unready' : 'other'
 }
 
-/** Reads an election, and the status of a voting code in it. */
-export async function paperOf(reader: Reader, uuid: string, code: string): Promise<OwnPaper> {
-  const { credential } = credentialOf(uuid, code)
-  const read = await readElection(reader, uuid)
-  const election = Object.assign(shownElection(read), await correctionOf(reader, read.record))
-  return { election, status: await readStatus(reader, uuid, credential, read) }
+/** Reads an election, and the status of a voting code in it. Asks a second peer if the first is below `since`. */
+export async function paperOf(reader: Reader, uuid: string, code: string, since = 0): Promise<OwnPaper> {
+  return lookUpPaper(reader, uuid, credentialOf(uuid, code).credential, since)
 }
 
 /** Reads a member of a meeting, or its latest corrected copy; undefined if it is not drafted. */
-export async function motionOf(reader: Reader, uuid: string, code: string): Promise<OwnPaper | undefined> {
-  const member = await paperOf(reader, uuid, code).catch(unlessMissing)
+export async function motionOf(
+  reader: Reader,
+  uuid: string,
+  code: string,
+  since?: number,
+): Promise<OwnPaper | undefined> {
+  const member = await paperOf(reader, uuid, code, since).catch(unlessMissing)
   const successor = member?.election.successor
-  return successor === undefined ? member : motionOf(reader, successor, code)
+  return successor === undefined ? member : motionOf(reader, successor, code, since)
 }
 
 /** Reads a meeting's roster and its motions, up to the first number that is not drafted yet. */

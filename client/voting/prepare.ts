@@ -6,7 +6,7 @@
  * device must commit to the encrypted ballot before it learns whether the voter will cast or challenge it.
  */
 
-import { assert, equalBytes, toBase64 } from '../../core/base/index.ts'
+import { assert, toBase64 } from '../../core/base/index.ts'
 import {
   type AnyElection,
   anyBallotCommitment,
@@ -20,19 +20,19 @@ import {
   companionOf,
   type ElectionRecord,
   electionOf,
-  isUnderWay,
   provisionsOf,
 } from '../../core/ledger/index.ts'
 import type { CastBallot, CastOptions, PreparedBallot } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
-import { CAST_TIMEOUT_MS, SUBMIT_PEERS_MAX } from '../limits.ts'
+import { SUBMIT_PEERS_MAX } from '../limits.ts'
 import { noVoteText } from '../questions/exchanges.ts'
-import { electionWithoutVotes, existing, type ProvedBallot, readBallot, requireUuid } from '../reads.ts'
-import type { CertifiedElection } from '../types.ts'
-import { castBallot, type SignedBallot, type VotingReader } from './cast.ts'
+import { existing } from '../reads.ts'
+import { castBallot, type VotingReader } from './cast.ts'
 import { certifiedPart } from './certified-part.ts'
 import { createChallenge } from './challenge.ts'
+import type { SignedBallot } from './delivery.ts'
 import { encryptAnswers } from './encrypt.ts'
+import { lookUp, recentLookUp } from './look-up.ts'
 import { openingText } from './opening-text.ts'
 import { notOpenText, voterRefusal } from './refusals.ts'
 
@@ -50,52 +50,20 @@ export function credentialOf(
   return { secret, credential: publicCredential(secret) }
 }
 
-/** Reads an election, and the status of a credential in that election. */
-async function readBoth(
-  reader: VotingReader,
-  uuid: string,
-  credential: Uint8Array,
-  known: CertifiedElection | undefined,
-): Promise<{ readonly read: CertifiedElection; readonly voter: ProvedBallot }> {
-  requireUuid(uuid)
-  const isKnown = known?.record.draft.uuid === uuid
-  const [voter, read] = await Promise.all([
-    readBallot(reader, { uuid, credential }),
-    isKnown ? undefined : electionWithoutVotes(reader, uuid),
-  ])
-  if (read !== undefined) return { read, voter }
-  // Reuse the election record in `known` if it is still current. To find out, check the election's hash and
-  // phase, which come with the voter's status.
-  const { electionHash } = voter.value?.election ?? {}
-  const hash = known?.record.electionHash
-  const isSame = hash !== undefined && electionHash !== undefined && equalBytes(hash, electionHash)
-  const isCurrent =
-    known !== undefined &&
-    isSame &&
-    isUnderWay(voter.value?.election) &&
-    !known.record.course?.awaitsOpening &&
-    voter.head.header.time < closingOf(known.record)
-  return isCurrent
-    ? { read: { ...known, record: { ...known.record, phase: 'open' } }, voter }
-    : { read: await electionWithoutVotes(reader, uuid), voter }
-}
-
 /**
  * Encrypts a ballot, which the voter can then cast or challenge. `answers` has a list for each question, as
- * `Choice.answers` describes. If you have already read the election, pass it as `known` to avoid a second
- * read.
+ * `Choice.answers` describes. Asks no peer if this credential was looked up lately.
  */
 export async function prepareBallot(
   reader: VotingReader,
   uuid: string,
   typed: string,
   answers: readonly (readonly number[])[],
-  known?: CertifiedElection,
 ): Promise<PreparedBallot> {
   const { secret, credential } = credentialOf(uuid, typed)
-  // Connect early to the peers that will get the ballot.
+  // Connect early to the peers that may get the ballot.
   reader.peers.greet(SUBMIT_PEERS_MAX)
-  const { read, voter } = await readBoth(reader, uuid, credential, known)
+  const { read, voter } = recentLookUp(reader, uuid, credential) ?? (await lookUp(reader, uuid, credential))
   const { record } = read
   const isNoVote = noVoteText(record.draft)
   if (isNoVote !== undefined) throw new PsephosError('answers-invalid', isNoVote)
@@ -121,13 +89,22 @@ export async function prepareBallot(
   let use: 'cast' | 'challenged' | undefined
   return {
     commitment: toBase64(anyBallotCommitment(unsigned)),
-    cast: (timeoutMs = CAST_TIMEOUT_MS, options: CastOptions = {}) => {
+    cast: (timeoutMs, options: CastOptions = {}) => {
       assert(use !== 'challenged', 'a challenged ballot is never cast')
       use = 'cast'
       const sign = (): SignedBallot => (signed ??= signWith(secret, reader.random))
       const closesAt = provisionsOf(record).closing?.latest ?? record.draft.closesAt
       const isOnly = provisionsOf(record).oneBallot === true
-      const order = { credential, earlier: signed, sign, closesAt, time, timeoutMs, isOnly }
+      const order = {
+        credential,
+        earlier: signed,
+        sign,
+        closesAt,
+        closing: closingOf(record),
+        time,
+        timeoutMs,
+        isOnly,
+      }
       const onProgress: CastOptions['onProgress'] = (progress) =>
         options.onProgress?.(
           progress.step === 'sent' && provisionsOf(record).returnCodes

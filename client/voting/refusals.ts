@@ -2,11 +2,14 @@
 import { isoTime } from '../../core/base/index.ts'
 import { tracker } from '../../core/election/index.ts'
 import {
+  type BallotQuestion,
   type CountingProof,
   cancellationOf,
   closingOf,
   countingIn,
   type ElectionRecord,
+  hasCountBegun,
+  isUnderWay,
   isUpcoming,
   isVoid,
   openingOf,
@@ -16,7 +19,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { invalidText, whyInvalidOf } from '../questions/status.ts'
-import type { Reader } from '../reads.ts'
+import { electionWithoutVotes, type Reader, readBallot } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 
 /** Returns why an election takes no ballots now; undefined if it takes them. */
@@ -79,4 +82,45 @@ export async function voterRefusal(
     `ballot ${tracker(ballotId)} counts for this credential, and this election allows one ballot only. ` +
       'If you did not cast it, tell the registrars at once',
   )
+}
+
+/** The refusal codes that certified state can prove. */
+export const PROVABLE: ReadonlySet<string> = new Set([
+  'not-open',
+  'wrong-phase',
+  'struck-off',
+  'unknown-credential',
+  'revoked',
+  'spare-unused',
+  'already-voted',
+])
+
+/**
+ * Returns the error to throw if certified state proves that the network refuses the ballot. A state in
+ * which the election has not yet opened proves nothing, because it might have opened since.
+ */
+export async function provedRefusal(
+  reader: Reader,
+  question: BallotQuestion,
+): Promise<PsephosError | undefined> {
+  const { uuid } = question
+  const { value, head } = await readBallot(reader, question)
+  if (value === undefined || value.onBoard !== undefined) return undefined
+  const { election, counting } = value
+  if (isUpcoming(election)) return undefined
+  if (hasCountBegun(election))
+    return new PsephosError(
+      'not-open',
+      `election ${uuid} takes no more ballots: it is in phase ${election.phase}`,
+    )
+  if (counting === undefined)
+    return new PsephosError('unknown-credential', `this credential is not on the roll of election ${uuid}`)
+  const read = await electionWithoutVotes(reader, uuid)
+  const { height, time } = head.header
+  // A waiting count proves nothing if it began after the proof about the ballot, or may have ended before
+  // that proof.
+  const isHeld = read.height >= height && time >= closingOf(read.record)
+  const closed = isHeld || isVoid(read.record) ? notOpenText(read.record) : undefined
+  if (closed !== undefined) return new PsephosError('not-open', closed)
+  return isUnderWay(election) ? voterRefusal(reader, read, counting, height) : undefined
 }

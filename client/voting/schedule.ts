@@ -68,11 +68,15 @@ export class CastSchedule {
     const free = this.#free(now)
     const untried = this.#untried()
     const isWave = now >= this.#waveDueAt() && free.length > 0
-    const chosen = free.slice(0, Math.max(isWave ? this.#waveSize() : 0, Math.min(this.#owed, untried)))
+    const size = Math.max(
+      isWave ? this.#waveSize() : 0,
+      Math.min(this.#isUrgent ? peers : this.#owed, untried),
+    )
+    // The peer whose refusal causes a wave is not asked again in that wave.
+    const chosen = free
+      .filter((peer) => this.#hasAskedAll || this.#attempts.get(peer)?.end !== 'refused')
+      .slice(0, size)
     this.#owed = 0
-    // A held answer hides that its peer has the ballot. The voter wants to know that soon, and a refusal is
-    // only believed if no peer has the ballot.
-    const isShort = this.#attempts.size === 0 || (this.#isRefused && !this.#isTaken)
     if (isWave) {
       if (untried === 0 && this.#lastEnd === 'busy') this.#busyPauses++
       this.#waves++
@@ -85,8 +89,11 @@ export class CastSchedule {
       const { end, waitMs } = this.#attempts.get(peer) ?? {}
       return end === 'taken' && waitMs === SHORT_CAST_WAIT_MS && (untried === 0 || this.#isUrgent)
     })
-    const waitMs = isShort ? SHORT_CAST_WAIT_MS : MAX_CAST_WAIT_MS
+    // A held answer hides that its peer has the ballot. The voter wants to know that soon, and a refusal is
+    // only believed if no peer has the ballot.
+    const isShort = (): boolean => this.#attempts.size === 0 || (this.#isRefused && !this.#isTaken)
     return [...new Set([...chosen, ...renewed])].map((peer) => {
+      const waitMs = isShort() ? SHORT_CAST_WAIT_MS : MAX_CAST_WAIT_MS
       this.#attempts.delete(peer)
       this.#attempts.set(peer, { at: now, waitMs })
       return { peer, waitMs }
@@ -111,7 +118,7 @@ export class CastSchedule {
 
   /** Whether all peers were asked at once, and each has answered or is overdue. */
   hasHeardAll(now: number): boolean {
-    return this.#hasAskedAll && this.#owed === 0 && this.#awaitedUntil(now).length === 0
+    return this.#hasAskedAll && this.#untried() === 0 && this.#awaitedUntil(now).length === 0
   }
 
   #waveDueAt(): number {

@@ -2,7 +2,7 @@
  * Submits transactions to several peers, so that no single peer can suppress them (T27). A peer's answer
  * proves nothing, so the client checks later, with proofs, whether a transaction is final.
  */
-import { refuse } from '../../core/base/index.ts'
+import { type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { encodeTransaction, type Transaction } from '../../core/ledger/index.ts'
 import {
   decodeOutcomes,
@@ -23,14 +23,11 @@ import type { Submission } from '../types.ts'
 const NO_ANSWER: SubmitOutcome = { code: 'busy', detail: 'the peer did not answer' }
 
 /**
- * Submits transactions to at most SUBMIT_PEERS_MAX peers. Fails only if no peer answers. Peers in `askedLast`
- * are asked last.
+ * Submits transactions to at most SUBMIT_PEERS_MAX peers. Fails only if no peer answers.
  */
 export async function submit(
   { peers }: Reader,
   transactions: readonly (Transaction | OfferedTransaction)[],
-  onAnswer?: (peer: string, outcomes: readonly SubmitOutcome[]) => void,
-  askedLast?: ReadonlySet<string>,
 ): Promise<readonly Submission[]> {
   const byPeer = new Map<string, SubmitOutcome[]>()
   let position = 0
@@ -41,14 +38,8 @@ export async function submit(
       request: encodeTransactionBatch(batch),
       chunksMax: 1,
       bytesMax: ANSWER_BYTES_MAX,
-      onAnswer,
-      askedLast,
       settles: (all) => all.length > 1 || all.some((outcomes) => outcomes.every(isTaken)),
-      check: ([chunk]) => {
-        const outcomes = oneChunk(chunk, decodeOutcomes)
-        if (!outcomes.ok || outcomes.value.length === batch.length) return outcomes
-        return refuse('malformed', `${outcomes.value.length} outcomes for ${batch.length} transactions`)
-      },
+      check: ([chunk]) => outcomesIn(chunk, batch.length),
     }
     const found = await peers.ask(question, SUBMIT_PEERS_MAX)
     // If no peer gave a valid answer, report `no-peer` as long as at least one was silent, even if another
@@ -64,6 +55,16 @@ export async function submit(
     position += batch.length
   }
   return [...byPeer].map(([peer, outcomes]) => (silent > 0 ? { peer, outcomes, silent } : { peer, outcomes }))
+}
+
+/** Decodes a peer's answer about `count` transactions. */
+export function outcomesIn(
+  chunk: Uint8Array | undefined,
+  count: number,
+): Result<readonly SubmitOutcome[], Refusal> {
+  const outcomes = oneChunk(chunk, decodeOutcomes)
+  if (!outcomes.ok || outcomes.value.length === count) return outcomes
+  return refuse('malformed', `${outcomes.value.length} outcomes for ${count} transactions`)
 }
 
 /** Whether a peer accepted the transaction, or already had it. */

@@ -82,11 +82,18 @@ async function* ask(
   try {
     const response = await send(url, { ...post(request), signal })
     if (response.status === TOO_BUSY)
-      throw new NetworkError('refused', `${protocol}: busy, the server has too many visitors`)
+      throw new NetworkError(
+        'refused',
+        `${protocol}: busy, the server has too many visitors`,
+        undefined,
+        'busy',
+      )
     if (response.status === NOT_FOUND)
       throw new NetworkError(
         'refused',
         `${protocol}: this server answers no such question about this network (HTTP status 404)`,
+        undefined,
+        'unsupported',
       )
     if (!response.ok || response.body === null)
       throw new NetworkError('refused', `${protocol}: the server answers with HTTP status ${response.status}`)

@@ -3,7 +3,7 @@
  * requester can tell a complete answer from a refusal or an interrupted answer. The kinds are:
  * - 0: a chunk follows
  * - 1: the answer is complete
- * - 2: the request is refused, and a human-readable reason follows
+ * - 2: the request is refused, and a human-readable reason follows. A busy peer's reason begins with "busy"
  */
 import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { type Deadline, untilAborted } from '../deadline.ts'
@@ -81,8 +81,10 @@ export async function* readAnswer(
       case END[0]:
         if (body.length > 0) throw new NetworkError('malformed', 'bytes after the end of an answer')
         return
-      case REFUSED[0]:
-        throw new NetworkError('refused', printable(body))
+      case REFUSED[0]: {
+        const reason = printable(body)
+        throw new NetworkError('refused', reason, undefined, reason.startsWith('busy') ? 'busy' : undefined)
+      }
       default:
         throw new NetworkError('malformed', 'a frame of no known kind')
     }

@@ -41,7 +41,12 @@ export async function* afterAgreement(
     const next = expected.shift()
     if (next === undefined) yield frame
     else if (fromUtf8(frame) !== `${next}\n`)
-      throw new NetworkError('refused', `${what}: the peer does not speak this protocol`)
+      throw new NetworkError(
+        'refused',
+        `${what}: the peer does not speak this protocol`,
+        undefined,
+        'unsupported',
+      )
     else if (expected.length === 0) await onAgreed()
   }
   if (expected.length > 0) throw new NetworkError('unreachable', `${what}: the connection failed`)

@@ -137,7 +137,12 @@ function asNetworkError(error: unknown, what: string, signal?: AbortSignal): Net
   if (signal?.aborted) return abortedBy(signal, what)
   switch (error instanceof Error ? error.name : '') {
     case 'UnsupportedProtocolError':
-      return new NetworkError('refused', `${what}: the peer does not speak this protocol`, error)
+      return new NetworkError(
+        'refused',
+        `${what}: the peer does not speak this protocol`,
+        error,
+        'unsupported',
+      )
     case 'TimeoutError':
       return new NetworkError('timeout', `${what}: no answer in time`, error)
     case 'AbortError':

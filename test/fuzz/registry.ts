@@ -72,7 +72,6 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/reads.ts readElection': 'electionCheck',
   'client/reads.ts readTransaction': 'decodeTransaction',
   'client/reads.ts readBallot': 'decodeBallotProof, verifyBallot',
-  'client/reads.ts readFinal': 'decodeBallotProof, verifyBallot',
   'client/questions/ballots.ts readVoter': 'readBallot',
   'client/questions/ballots.ts readStatus': 'readBallot, readElection',
   'client/questions/ballots.ts readPlace': 'readBallot',

@@ -1,12 +1,14 @@
 /** Defines the commands `vote`, `receipt verify`, `receipt check` and `challenge check`. */
+
 import type { Command } from '../command.ts'
+import { TIMEOUT_S_MAX } from '../limits.ts'
 
 export function defineVoting(program: Command): void {
   program
     .command('vote')
     .network()
     .summary('cast a ballot, and keep a receipt')
-    .description('encrypt a ballot on this machine, send it to several peers, and wait until it is final')
+    .description('encrypt a ballot on this machine, send it to the network, and wait until it is final')
     .argument('<uuid>')
     .requiredOption('--credential <file>', 'a file with the private credential, or - for standard input')
     .option(
@@ -23,7 +25,11 @@ export function defineVoting(program: Command): void {
     )
     .option('--keep <dir>', 'where the ballot is until it is final (default: ~/.local/state/psephos/ballots)')
     .option('--ignore-earlier', 'cast it although an earlier ballot is not final and may then override it')
-    .timeout()
+    .number(
+      '--timeout <seconds>',
+      'how long to wait until it is final (default: a minute, and up to ten while the peers are busy)',
+      { min: 1, max: TIMEOUT_S_MAX },
+    )
     .explain(`
 At a terminal, the command shows the questions, takes the numbers or names of your answers, and repeats your
 vote in words before it encrypts it. To rank answers, type them in your order, the best one first: 3, 1, 2.

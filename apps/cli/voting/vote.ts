@@ -1,5 +1,5 @@
 /**
- * `psephos vote UUID`: encrypts a ballot on this machine, sends it to several peers, waits until it is final,
+ * `psephos vote UUID`: encrypts a ballot on this machine, sends it to the network, waits until it is final,
  * and writes the receipt.
  *
  * With `--challenge`, the command first prints a commitment to the encrypted ballot. Only then does the voter
@@ -43,6 +43,7 @@ import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { Answers, Context, Terminal } from '../context.ts'
 import { readCredential } from '../credential.ts'
+import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { askAnswers, type Layout } from './ask.ts'
 import { ballotFiles } from './ballot-files.ts'
@@ -60,7 +61,7 @@ export interface VoteOptions extends NetworkOptions, Answers {
   readonly receipt?: string
   readonly challenge?: string
   readonly qr?: boolean
-  readonly timeout: number
+  readonly timeout?: number
   /** The directory that keeps the signed ballot until it is final. */
   readonly keep?: string
   readonly ignoreEarlier?: boolean
@@ -126,7 +127,7 @@ async function voteOnce(
   const check = {
     ...connection,
     uuid: vote.uuid,
-    timeoutMs: options.timeout * 1000,
+    timeoutMs: (options.timeout ?? FINALITY_TIMEOUT_S) * 1000,
     receipt: options.receipt,
     openings,
   }
@@ -216,7 +217,7 @@ async function castIt(
     context.progress(wordsOf(progress))
   }
   try {
-    const cast = await asResult(prepared.cast(timeout * 1000, { onProgress, ignoreEarlier }))
+    const cast = await asResult(prepared.cast(timeout && timeout * 1000, { onProgress, ignoreEarlier }))
     if (!cast.ok && cast.error.code === 'earlier-not-final')
       throw new OfficeError(
         cast.error.code,
@@ -320,12 +321,14 @@ function wordsOf(progress: CastProgress): string {
   switch (progress.step) {
     case 'sent':
       return progress.attempt === 1
-        ? `sent to several peers; its tracker is ${progress.tracker}`
+        ? `sent; its tracker is ${progress.tracker}`
         : `sent again (attempt ${progress.attempt})`
     case 'accepted':
       return `taken by ${progress.peer} (${progress.peers} so far)`
     case 'refused':
       return `not taken by ${progress.peer}: ${progress.code}: ${progress.detail}`
+    case 'in-line':
+      return 'the peers are busy; the ballot is in line, and is sent again shortly'
     case 'final':
       return `final at height ${progress.height}, certified by a quorum`
     case 'earlier':

@@ -38,6 +38,12 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
     return { ...draft, ...counts, ...HEAD, time: Date.now(), ...OPEN }
   }
   const find: VotersClient['find'] = async (ballot) => standingOf(own, ballot)
+  const ballotOf: VotersClient['ballotOf'] = async ({ election: uuid, credential }) => {
+    const tracker = own.of(uuid)?.arrived?.tracker
+    const isOnRoll = plain(credential) === plain(file().code)
+    const about = { election: uuid, ...OPEN, isStruckOff: false, isOnRoll } as const
+    return { ...about, ...HEAD, time: Date.now(), ...(tracker !== undefined && { tracker }) }
+  }
   return {
     ...TRIAL_FILES,
     election,
@@ -46,12 +52,8 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
     ownerOf: () => 'trial',
     methodOf: (question: TrialQuestion) => question.method,
     elections: async () => file().elections.map(({ uuid, name }) => ({ uuid, name, ...OPEN })),
-    ballotOf: async ({ election: uuid, credential }) => {
-      const tracker = own.of(uuid)?.arrived?.tracker
-      const isOnRoll = plain(credential) === plain(file().code)
-      const about = { election: uuid, ...OPEN, isStruckOff: false, isOnRoll } as const
-      return { ...about, ...HEAD, time: Date.now(), ...(tracker !== undefined && { tracker }) }
-    },
+    ballotOf,
+    lookUp: async (voter) => ({ election: await election(voter.election), status: await ballotOf(voter) }),
     prepare: async ({ election: uuid, answers }) => preparedBallot(uuid, JSON.stringify(answers)),
     returnCodes: async ({ election: uuid, opening }) =>
       sampleDigits(await election(uuid), JSON.parse(opening)),

@@ -57,18 +57,22 @@ export async function castNow(visit: Visit): Promise<void> {
   memory.casting = { kind: 'under-way', step: 'encrypting' }
   if (visit.step.name === 'casting') visit.replace({ name: 'casting' })
   else visit.go({ name: 'casting' })
+  let isInLine = false
   const timer = setInterval(
-    () => showProgress(visit, caster, navigator.onLine ? 'waiting' : 'offline'),
+    () => showProgress(visit, caster, !navigator.onLine ? 'offline' : isInLine ? 'inLine' : 'waiting'),
     PROGRESS_EVERY_MS,
   )
   const onProgress = (progress: CastProgress): void => {
     if (progress.step === 'sent') {
+      if (progress.attempt > 1) return
       memory.sent = progress.tracker
       if (progress.opening !== undefined) visit.digits?.keep(caster, progress.tracker, progress.opening)
       keepSent(visit, caster, progress.tracker)
     }
     const step = STEPS[progress.step]
-    if (step !== undefined) showProgress(visit, caster, step)
+    if (step === undefined) return
+    isInLine = step === 'inLine'
+    showProgress(visit, caster, step)
   }
   try {
     // The check screen might have failed to prepare the ballot because the device was offline, so try once
@@ -92,6 +96,7 @@ const STEPS: Readonly<Partial<Record<CastProgress['step'], CastingStep>>> = {
   sent: 'sent',
   accepted: 'accepted',
   earlier: 'earlier',
+  'in-line': 'inLine',
 }
 
 type CastingStep = Extract<Casting, { readonly kind: 'under-way' }>['step']

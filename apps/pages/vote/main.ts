@@ -55,10 +55,18 @@ const { language, texts } = translation
 // Formatting a date is slow the first time, so do it now, while the page is only waiting for the client.
 void isDrawn().then(() => writeTime(language(), Date.now()))
 
+/** Tells a waiting voter that the network is busy. */
+function onBusy(): void {
+  const line = document.querySelector('.waiting:not([hidden])')
+  if (line === null || line.textContent === texts().busy) return
+  line.textContent = texts().busy
+  visit.frame.say(texts().busy)
+}
+
 const open = async (): Promise<VotersClient> => {
   const options = clientOptions(site ?? (await loadSite()))
   const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loaded(), asking, options])
-  const voter = await openVoter({ ...(await options), ...(send && { fetch: send }) })
+  const voter = await openVoter({ ...(await options), onBusy, ...(send && { fetch: send }) })
   // The client accepts only answers that are certified under this genesis file.
   visit.isPractice = isPractice(genesis)
   if (visit.isPractice) visit.frame.markPractice()

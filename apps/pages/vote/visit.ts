@@ -80,6 +80,7 @@ export type VotersClient = Pick<
   | 'elections'
   | 'election'
   | 'ballotOf'
+  | 'lookUp'
   | 'prepare'
   | 'resume'
   | 'returnCodes'

@@ -27,6 +27,7 @@ import {
   encodeTransaction,
   encodeValidatorsProof,
   genesisAt,
+  isOnBoard,
   leftOutBallots,
   proveBallot,
   proveBoardGrowth,
@@ -52,6 +53,7 @@ import {
   decodeActsRequest,
   decodeBallotRequest,
   decodeBlocksRequest,
+  decodeCastRequest,
   decodeElectionsRequest,
   decodeGrowthRequest,
   decodeIds,
@@ -59,6 +61,7 @@ import {
   decodeLightRequest,
   decodeTransactionBatch,
   decodeUuid,
+  decodeVoterRequest,
   encodeCertifiedAnswer,
   encodeCertifiedBlock,
   encodeHeights,
@@ -68,6 +71,7 @@ import {
   type GrowthRequest,
   type LightRequest,
   NetworkError,
+  type OfferedTransaction,
   type PlacedBallot,
   type SentLightBlock,
   type SubmitOutcome,
@@ -152,6 +156,10 @@ export interface ListAnswer {
 
 /** The ways in which a peer falsifies its honest answers. */
 export interface Lies {
+  /** Whether the peer runs a release without `voter` and `cast`. */
+  readonly isOlder?: boolean
+  /** The clock on which the peer holds back its answer to `cast`, like a node. Without it, it answers at once. */
+  readonly holds?: SleepClock
   readonly elections?: (answer: ListAnswer, from: number) => ListAnswer
   readonly summary?: (answer: SummaryAnswer, uuid: string) => SummaryAnswer
   readonly growth?: (answer: GrowthAnswer, request: GrowthRequest) => GrowthAnswer
@@ -271,16 +279,58 @@ export async function startPeer(transport: Transport, view: () => View, lies: Li
     if (lies.envelopes === undefined) throw new NetworkError('refused', 'this peer is no trustee')
     yield await lies.envelopes(request)
   })
-  transport.handle('submit', async function* (_from, request) {
-    const batch = unwrap(decodeTransactionBatch(request)).map(({ bytes }) => unwrap(decodeTransaction(bytes)))
+  const take = async (offered: readonly OfferedTransaction[]): Promise<readonly SubmitOutcome[]> => {
+    const batch = offered.map(({ bytes }) => unwrap(decodeTransaction(bytes)))
     submitted.push(...batch)
-    const outcomes = await lies.submit?.(batch)
-    yield encodeOutcomes(outcomes ?? batch.map(() => ({ code: 'accepted', detail: '' })))
+    return (await lies.submit?.(batch)) ?? batch.map(() => ({ code: 'accepted', detail: '' }))
+  }
+  transport.handle('submit', async function* (_from, request) {
+    yield encodeOutcomes(await take(unwrap(decodeTransactionBatch(request))))
   })
+  if (!lies.isOlder) serveVoters(transport, view, lies, take)
   await transport.start()
   const name = transport.self
   return { name, transport, submitted, address: transport.addresses()[0] ?? name }
 }
+
+/** Serves `voter` and `cast`, with the lies about ballots, elections and submissions. */
+function serveVoters(
+  transport: Transport,
+  view: () => View,
+  lies: Lies,
+  take: (offered: readonly OfferedTransaction[]) => Promise<readonly SubmitOutcome[]>,
+): void {
+  const ballot = (now: View, request: BallotRequest): BallotAnswer => {
+    const answer = ballotAnswer(now, request)
+    return lies.ballot?.(answer, request) ?? answer
+  }
+  transport.handle('voter', async function* (_from, request) {
+    const { uuid, credential, wantsOffices } = unwrap(decodeVoterRequest(request))
+    const now = view()
+    const honest = electionAnswer(now, uuid)
+    const { head, ...election } = lies.election?.(honest, uuid) ?? honest
+    const standing = ballot(now, { uuid, credential })
+    // The answer has only one head, so a false head of either part stands for both.
+    yield sent(head === now.head ? standing : { ...standing, head }, encodeBallotProof)
+    yield encodeElectionProof(election)
+    if (wantsOffices) yield encodeGovernanceProof(proveGovernance(now.state))
+  })
+  transport.handle('cast', async function* (_from, request, signal) {
+    const cast = unwrap(decodeCastRequest(request))
+    const { uuid, ballotId, credential } = cast
+    const { now, sleep } = lies.holds ?? {}
+    const until = (now?.() ?? 0) + cast.waitMs
+    const outcomes = await take([cast])
+    const isPending = (): boolean =>
+      outcomes[0]?.code === 'accepted' && !isOnBoard(view().state, uuid, ballotId)
+    while (now && sleep && now() < until && !signal.aborted && isPending()) await sleep(HOLD_STEP_MS)
+    yield encodeOutcomes(outcomes)
+    const answer = ballot(view(), { uuid, ballotId, credential })
+    if (answer.onBoard !== undefined || lies.ballot !== undefined) yield sent(answer, encodeBallotProof)
+  })
+}
+
+const HOLD_STEP_MS = 10
 
 /** Returns the heights of the blocks with acts of an election, by searching all blocks. */
 function heightsOf({ blocks }: View, uuid: string): readonly number[] {
@@ -384,6 +434,11 @@ export function aSleepClock(onSleep: (now: number) => void = () => {}): SleepClo
       await new Promise((resolve) => setImmediate(resolve))
     },
   }
+}
+
+/** Makes a peer hold back its answers to `cast` while a client sleeps on this clock. */
+export function holding({ now }: SleepClock): Lies {
+  return { holds: { now, sleep: () => new Promise((resolve) => setImmediate(resolve)) } }
 }
 
 /** Creates a hub with a started transport for a client. */

@@ -202,7 +202,12 @@ export class MemoryTransport implements Transport {
     const limits = protocolLimits(this.#tuning, protocol)
     const served = this.#served.get(protocol)
     if (served === undefined) {
-      throw new NetworkError('refused', `${protocol}: the peer does not speak this protocol`)
+      throw new NetworkError(
+        'refused',
+        `${protocol}: the peer does not speak this protocol`,
+        undefined,
+        'unsupported',
+      )
     }
     const isAdmitted = served.admission.enter(from)
     const handler = isAdmitted ? served.handler : refuseBusy

@@ -66,9 +66,10 @@ export async function aSlowNetwork(
     }
     return batch.map(() => ({ code: 'accepted' as const, detail: '' }))
   }
+  const holds = { now: clock.monotonic, sleep: (ms: number) => sleepOn(clock, ms) }
   const peers = [
-    await aPeer(hub, 'peer-1', () => newest, { submit }),
-    await aPeer(hub, 'peer-2', () => behind, { submit }),
+    await aPeer(hub, 'peer-1', () => newest, { submit, holds }),
+    await aPeer(hub, 'peer-2', () => behind, { submit, holds }),
   ]
   let included = 0
   let blockAt = blockEveryMs ?? Number.POSITIVE_INFINITY

@@ -121,7 +121,7 @@ describe('psephos vote', () => {
         assert.equal(run.exitCode, 0, run.stderr)
         assert.match(
           run.stderr,
-          /encrypted; this ballot's commitment is [A-Za-z0-9+/]{43}\nsent to several peers; its tracker is [A-Za-z0-9+/]{43}\n/,
+          /encrypted; this ballot's commitment is [A-Za-z0-9+/]{43}\nsent; its tracker is [A-Za-z0-9+/]{43}\n/,
         )
         for (const { name } of peers) assert.ok(run.stderr.includes(`taken by ${name}`), run.stderr)
         assert.match(run.stderr, /final at height \d+, certified by a quorum/)

@@ -36,7 +36,7 @@ describe("the voters' commands when plans change", () => {
         path('kept'),
       ]
       const voted = await run('vote', uuid, ...options, '--receipt', path('receipt'))
-      assertRun(voted, 0, /“No”.*cannot elect.*only one ballot.*sent to several peers/)
+      assertRun(voted, 0, /“No”.*cannot elect.*only one ballot.*sent; its tracker/)
       assert.doesNotMatch(voted.stdout, /vote again/)
       assertRun(await run('vote', uuid, ...options), 1, /allows one ballot only/)
       replaceCode(chain, uuid, ADA)

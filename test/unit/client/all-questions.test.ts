@@ -6,7 +6,14 @@ import { memoryShelf } from '../../../client/voting/kept.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, tracker } from '../../../core/election/index.ts'
 import type { Transaction } from '../../../core/ledger/index.ts'
-import { aHub, aPeer, aSleepClock, type TestPeer, viewOf } from '../../support/client/certified-peers.ts'
+import {
+  aHub,
+  aPeer,
+  aSleepClock,
+  holding,
+  type TestPeer,
+  viewOf,
+} from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import {
   anyBeleniosOf,
@@ -39,7 +46,6 @@ interface Scene {
 async function aScene(blocksAfterMs = 0): Promise<Scene> {
   const chain = aVotersElectionOfAllTypes()
   const { hub, transport } = await aHub()
-  const peer = await aPeer(hub, 'peer-1', () => viewOf(chain), {})
   const clock = aSleepClock((now) => {
     const fresh = new Map<string, Transaction>()
     for (const transaction of now < blocksAfterMs ? [] : peer.submitted)
@@ -47,6 +53,7 @@ async function aScene(blocksAfterMs = 0): Promise<Scene> {
     for (const id of chain.ballots.keys()) fresh.delete(id)
     extend(chain, [...fresh.values()])
   })
+  const peer: TestPeer = await aPeer(hub, 'peer-1', () => viewOf(chain), holding(clock))
   const client = createClient(
     { trust: { genesis: chain.genesis, networkId: chain.networkId }, peers: [peer.address] },
     { transport, random: seededRandom('a device'), ...clock, shelf: memoryShelf() },

@@ -11,7 +11,14 @@ import {
   type RollEntry,
 } from '../../../core/election/index.ts'
 import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
-import { aHub, aPeer, aSleepClock, viewOf } from '../../support/client/certified-peers.ts'
+import {
+  aHub,
+  aPeer,
+  aSleepClock,
+  holding,
+  type TestPeer,
+  viewOf,
+} from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import {
   aChainWithExchanges,
@@ -43,12 +50,12 @@ function freeze(chain: TestChain, draft: ElectionDraft): void {
 async function withClient<T>(chain: TestChain, use: (client: Client) => Promise<T>): Promise<T> {
   const { hub, transport } = await aHub()
   const known = new Set<Transaction>()
-  const peer = await aPeer(hub, 'peer', () => viewOf(chain))
   const clock = aSleepClock(() => {
     const fresh = peer.submitted.filter((one) => !known.has(one)).slice(0, 1)
     for (const one of peer.submitted) known.add(one)
     if (fresh.length > 0) extend(chain, fresh)
   })
+  const peer: TestPeer = await aPeer(hub, 'peer', () => viewOf(chain), holding(clock))
   try {
     return await use(
       createClient(

@@ -283,7 +283,7 @@ describe('the freshest head: a quick peer with an old head', () => {
     const clock = createManualClock(0)
     const request = transport.request.bind(transport)
     transport.request = async function* (peer, protocol, bytes, signal) {
-      if (peer === 'honest' && protocol === 'submit') await sleep(clock, 3000)
+      if (peer === 'honest' && protocol === 'cast') await sleep(clock, 3000)
       yield* request(peer, protocol, bytes, signal)
     }
     const reader = createReader(

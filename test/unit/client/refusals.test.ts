@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { DoubtfulRefusal, send } from '../../../apps/office/transact.ts'
 import { asResult, type Client, RESUBMIT_AFTER_MS } from '../../../client/index.ts'
 import type { Transaction } from '../../../core/ledger/index.ts'
-import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { aHub, aPeer, aSleepClock, holding, type Lies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import {
   aBallot,
@@ -35,7 +35,9 @@ async function aScene(...answers: readonly (readonly string[])[]) {
       if (code === 'accepted' && i > 0) taken.push(...batch)
       return batch.map(() => ({ code, detail: 'so it says' }))
     }
-    peers.push((await aPeer(hub, `peer-${i + 1}`, () => viewOf(chain), { submit })).address)
+    peers.push(
+      (await aPeer(hub, `peer-${i + 1}`, () => viewOf(chain), { ...holding(clock), submit })).address,
+    )
   }
   const client: Client = createClient(
     { trust: { genesis: chain.genesis, networkId: chain.networkId }, peers },

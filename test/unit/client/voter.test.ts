@@ -22,6 +22,7 @@ import {
   aHub,
   aPeer,
   aSleepClock,
+  holding,
   type Lies,
   type SleepClock,
   type TestPeer,
@@ -81,7 +82,7 @@ async function aScene(options: {
     extend(chain, [...fresh.values()])
   })
   for (const [i, lies] of options.lies.entries())
-    peers.push(await aPeer(hub, `peer-${i + 1}`, () => viewOf(chain), lies))
+    peers.push(await aPeer(hub, `peer-${i + 1}`, () => viewOf(chain), { ...holding(clock), ...lies }))
   const warnings: string[] = []
   const shelf = options.shelf ?? memoryShelf()
   let runs = 0
@@ -111,7 +112,7 @@ const YES = [[1, 0]]
 const SILENCE = new Promise<never>(() => {})
 
 describe('casting a ballot', () => {
-  it('returns when the ballot is proved to be on the board, and hands it to all peers', async () => {
+  it('returns when the ballot is proved to be on the board, and hands it to all peers in the last minute', async () => {
     const { chain, client, peers } = await aScene({ lies: [{}, {}, {}] })
     const voted = await client.vote(uuid, CREDENTIALS[0]!, YES, 10_000)
     assert.equal(recordOf(chain, uuid).ballots, 1)

@@ -7,7 +7,7 @@ import { type Attributes, button, type Child, element, form } from '../../parts/
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorText, MISTAKES } from '../../parts/problem.ts'
 import { typoIn, typoText } from '../typing.ts'
-import { currentElection, electionOf, emptyMemory, forgetBallot, isOneBallot, type Visit } from '../visit.ts'
+import { electionOf, emptyMemory, forgetBallot, isOneBallot, type Visit } from '../visit.ts'
 import { askCustody } from './custody.ts'
 import { actions, folded, formActions, formScreen, lead, paragraph } from './parts.ts'
 
@@ -112,16 +112,13 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
       if (refusal !== undefined && !isGone()) refuse(() => refusal(texts()))
       return
     }
-    const { uuid: election, provisions, questions } = electionOf(visit)
+    const { uuid: election, provisions, questions, description } = electionOf(visit)
     const voter = await visit.voter()
-    const [status, current] = await Promise.all([
-      voter.ballotOf({ election, credential: typed }),
-      provisions && currentElection(visit, election),
-    ])
+    const { status, election: current } = await voter.lookUp({ election, credential: typed })
     if (isGone()) return
     const { isOnRoll, isStruckOff, tracker, whyInvalid } = status
-    if (isVoid(status) || (current && !takesBallots(current))) return await visit.restart()
-    if (current !== undefined) visit.election = { ...current, questions }
+    if (isVoid(status) || (provisions && !takesBallots(current))) return await visit.restart()
+    if (provisions) visit.election = Object.assign(current, { questions, description })
     if (whyInvalid !== undefined) return refuse(() => texts().invalid[whyInvalid])
     if (!isOnRoll) return await refuseUnknown(visit, isGone)
     const owner = voter.ownerOf(typed)

@@ -1,0 +1,379 @@
+/**
+ * Gets one ballot onto the board. `schedule.ts` says when which peer is asked. An attempt is one `cast`
+ * request, whose answer has the proof once the ballot is final. The first proof ends all other attempts.
+ * `cast.ts` says which refusals the client believes.
+ */
+import { ok, type Refusal, type Result } from '../../core/base/index.ts'
+import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
+import { type BallotQuestion, encodeTransaction } from '../../core/ledger/index.ts'
+import {
+  encodeBallotRequest,
+  encodeCastRequest,
+  encodeTransactionBatch,
+  type OfferedTransaction,
+  type PeerName,
+  type SubmitOutcome,
+} from '../../network/index.ts'
+import type { CastBallot, CastProgress } from '../api.ts'
+import { errorOf, PsephosError } from '../error.ts'
+import { forkError } from '../light/client.ts'
+import {
+  ANSWER_BYTES_MAX,
+  CAST_TIMEOUT_MS,
+  GRACE_MS,
+  IN_LINE_MAX_MS,
+  LAST_MINUTE_MS,
+  POLL_INTERVAL_MAX_MS,
+  POLL_INTERVAL_MS,
+  READ_PEERS,
+  SUBMIT_PEERS_MAX,
+} from '../limits.ts'
+import { type Fault, type Question, unanswered } from '../peers.ts'
+import { askPeer, ballotCheck, checkProof, type ProvedBallot, type Reader, readBallot } from '../reads.ts'
+import { forgetLookUp } from './look-up.ts'
+import { createReceipt } from './receipt.ts'
+import { PROVABLE, provedRefusal } from './refusals.ts'
+import { type AttemptEnd, CastSchedule } from './schedule.ts'
+import { fateOf, isTaken, outcomesIn, type PeerRefusal } from './submit.ts'
+
+/**
+ * A signed ballot. `accelerator` is extra data that lets nodes verify the ballot faster. It is present only
+ * if the election has no questions with lists, rankings or grades.
+ */
+export interface SignedBallot {
+  readonly ballot: AnyBallot
+  readonly accelerator?: Uint8Array
+}
+
+/** The time that a voter waits. The earlier ballots of the voter's credential share it. */
+export interface Patience {
+  readonly from: number
+  /** Grows up to `latest` while peers are busy. */
+  deadline: number
+  readonly latest: number
+}
+
+/** Starts the voter's wait. Only the default time limit is extended. */
+export function patienceOf({ now }: Reader, timeoutMs: number | undefined): Patience {
+  const from = now()
+  return {
+    from,
+    deadline: from + (timeoutMs ?? CAST_TIMEOUT_MS),
+    latest: from + (timeoutMs ?? IN_LINE_MAX_MS),
+  }
+}
+
+export interface Terms {
+  readonly patience: Patience
+  readonly onProgress: (progress: CastProgress) => void
+  /** The election's closing, if it is known. */
+  readonly closing?: number | undefined
+  /** Whether the election allows one ballot only. */
+  readonly isOnly?: boolean | undefined
+}
+
+/** Sends a ballot until a proof shows it on the board. Throws if it is refused or the deadline passes. */
+export function deliver(reader: Reader, signed: SignedBallot, terms: Terms): Promise<CastBallot> {
+  return new Delivery(reader, signed, terms).run()
+}
+
+/** Returns the receipt of a ballot; undefined if it is not on the board. Asks two peers. */
+export async function finalised(reader: Reader, ballot: AnyBallot): Promise<CastBallot | undefined> {
+  return provedCast(reader, ballot, await readBallot(reader, questionAbout(ballot)))
+}
+
+function questionAbout(ballot: AnyBallot): Required<BallotQuestion> {
+  return { uuid: ballot.uuid, ballotId: ballotId(ballot), credential: ballot.credential }
+}
+
+async function provedCast(
+  reader: Reader,
+  ballot: AnyBallot,
+  proved: ProvedBallot,
+): Promise<CastBallot | undefined> {
+  if (proved.proof.onBoard === undefined) return undefined
+  const way = await reader.light.verifiedWay(proved.head)
+  const receipt = way.ok ? createReceipt(ballot.uuid, proved, way.value, reader.trust) : undefined
+  if (receipt === undefined) return undefined
+  return { tracker: tracker(ballotId(ballot)), receipt, height: proved.head.header.height }
+}
+
+/** Returns the pause before a read is repeated. It grows with the time waited, to spare the peers. */
+function pauseAfter(waitedMs: number): number {
+  return Math.min(POLL_INTERVAL_MAX_MS, Math.max(POLL_INTERVAL_MS, waitedMs / 3))
+}
+
+const TOO_BUSY: SubmitOutcome = { code: 'busy', detail: 'the peer has too many requests' }
+
+/** A peer that was asked, with its latest answer or fault. It has neither before its first attempt ends. */
+interface Asked {
+  name?: PeerName
+  outcome?: SubmitOutcome | undefined
+  hasFailed?: boolean
+}
+
+class Delivery {
+  readonly #reader: Reader
+  readonly #terms: Terms
+  readonly #ballot: AnyBallot
+  readonly #about: Required<BallotQuestion>
+  readonly #offered: OfferedTransaction
+  readonly #from: number
+  readonly #schedule = new CastSchedule(Math.random)
+  readonly #stop = new AbortController()
+  readonly #addresses: string[]
+  /** The peers that were asked, by address. Liars and second addresses of a peer are removed. */
+  readonly #asked = new Map<string, Asked>()
+  readonly #names = new Set<PeerName>()
+  readonly #takenBy = new Set<PeerName>()
+  readonly #lies: Fault[] = []
+  #running = 0
+  #search: 'running' | 'done' | undefined
+  #isInLine = false
+  /** When a provable refusal is next checked against certified state. */
+  #checkAt = Number.POSITIVE_INFINITY
+  #isChecking = false
+  /** The latest refusal by a peer, and the latest other problem. The error after the deadline quotes them. */
+  #claim: PeerRefusal | undefined
+  #trouble: string | undefined
+  #cast: CastBallot | undefined
+  #failure: unknown
+  #wake = (): void => {}
+
+  constructor(reader: Reader, { ballot, accelerator }: SignedBallot, terms: Terms) {
+    this.#reader = reader
+    this.#terms = terms
+    this.#ballot = ballot
+    this.#about = questionAbout(ballot)
+    this.#offered = {
+      bytes: encodeTransaction({ kind: 'ballot', ballot }),
+      ...(accelerator && { accelerator }),
+    }
+    this.#from = reader.now()
+    this.#addresses = [...reader.peers.addresses()]
+  }
+
+  async run(): Promise<CastBallot> {
+    try {
+      const cast = (await this.#attemptUntilDeadline()) ?? (await this.#lookOnceMore())
+      this.#stop.abort()
+      this.#terms.onProgress({ step: 'final', height: cast.height })
+      return cast
+    } finally {
+      this.#stop.abort()
+      forgetLookUp(this.#reader, this.#ballot.uuid)
+    }
+  }
+
+  async #attemptUntilDeadline(): Promise<CastBallot | undefined> {
+    const { now, sleep, light } = this.#reader
+    const { patience, onProgress, closing = Number.POSITIVE_INFINITY } = this.#terms
+    for (let waves = 0; ; ) {
+      const fork = light.fork()
+      if (fork !== undefined) throw errorOf(forkError(fork))
+      if (this.#cast !== undefined) return this.#cast
+      if (this.#failure !== undefined) throw this.#failure
+      const leftMs = patience.deadline - now()
+      const isLate = leftMs <= 0 && waves > 0
+      if (isLate && (this.#running === 0 || leftMs <= -GRACE_MS)) return undefined
+      const isLastMinute = light.time() >= closing - LAST_MINUTE_MS
+      const attempts = isLate ? [] : this.#schedule.begin(now(), this.#addresses.length, isLastMinute)
+      if (attempts.length > 0 || waves === 0)
+        onProgress({ step: 'sent', attempt: ++waves, tracker: tracker(this.#about.ballotId) })
+      for (const { peer, waitMs } of attempts)
+        this.#inBackground(this.#attempt(peer, Math.max(0, Math.min(waitMs, Math.ceil(leftMs)))))
+      if (this.#search === undefined && (waves > 1 || this.#running === 0))
+        this.#inBackground(this.#findPeers())
+      if (now() >= this.#checkAt && !this.#isChecking) this.#inBackground(this.#checkClaim())
+      this.#requireHope()
+      // A sleep cannot be cancelled, so a long one would keep a program running after the cast.
+      const dueMs = isLate ? POLL_INTERVAL_MS : Math.min(leftMs, this.#schedule.nextAt(now()) - now())
+      const woken = new Promise<void>((resolve) => (this.#wake = resolve))
+      await Promise.race([woken, sleep(Math.max(1, Math.min(POLL_INTERVAL_MS, dueMs)))])
+    }
+  }
+
+  #inBackground(work: Promise<void>): void {
+    const onError = (error: unknown): void => {
+      if (error instanceof PsephosError) this.#trouble = error.message
+      else this.#failure ??= error
+    }
+    void work.catch(onError).then(() => this.#wake())
+  }
+
+  /** Asks two peers after the deadline, because the peers that hold the last attempts may all be faulty. */
+  async #lookOnceMore(): Promise<CastBallot> {
+    const cast = await finalised(this.#reader, this.#ballot).catch((error: unknown) => {
+      if (!(error instanceof PsephosError) || error.code === 'fork') throw error
+      this.#trouble = error.message
+    })
+    const found = cast ?? this.#cast
+    if (found !== undefined) return found
+    throw this.#failure ?? this.#notFinal()
+  }
+
+  async #attempt(index: number, waitMs: number): Promise<void> {
+    const { peers } = this.#reader
+    const address = this.#addresses[index]!
+    const asked = this.#asked.get(address) ?? {}
+    this.#asked.set(address, asked)
+    const question = { ...this.#question(asked, waitMs), onAsk: (name: PeerName) => (asked.name = name) }
+    this.#running++
+    try {
+      const result = await peers.askAt(address, question, asked.name === undefined ? this.#names : new Set())
+      if (this.#stop.signal.aborted) return
+      let end: AttemptEnd = 'useless'
+      if (result.kind === 'answer') {
+        const cast = result.value && (await provedCast(this.#reader, this.#ballot, result.value))
+        if (cast !== undefined) peers.prefer(result.peer)
+        this.#cast ??= cast
+        end = isTaken(asked.outcome!) ? 'taken' : asked.outcome!.code === 'busy' ? 'busy' : 'refused'
+      } else if (result.kind === 'again' || result.kind === 'lie') {
+        this.#asked.delete(address)
+        if (result.kind === 'lie') this.#lies.push(result.fault)
+      } else {
+        const { peer, detail, isBusy } = result.fault
+        this.#trouble = `${peer}: ${detail}`
+        asked.outcome = isBusy ? TOO_BUSY : undefined
+        end = isBusy ? 'busy' : 'failed'
+      }
+      asked.hasFailed = end === 'failed'
+      this.#schedule.end(index, end)
+      if (end === 'busy') this.#waitInLine()
+    } finally {
+      this.#running--
+    }
+  }
+
+  /** Returns the question whose answer is the ballot's proof, or undefined if the ballot is not final yet. */
+  #question(asked: Asked, waitMs: number): Question<ProvedBallot | undefined> {
+    const reader = this.#reader
+    const limits = { bytesMax: ANSWER_BYTES_MAX, signal: this.#stop.signal }
+    const check = { ...ballotCheck(this.#about), matters: (proof: ProvedBallot['proof']) => !!proof.onBoard }
+    const hear = (chunk: Uint8Array | undefined, peer: PeerName): Result<SubmitOutcome, Refusal> => {
+      const outcomes = outcomesIn(chunk, 1)
+      if (!outcomes.ok) return outcomes
+      asked.outcome = outcomes.value[0]!
+      this.#report(peer, asked.outcome)
+      return ok(asked.outcome)
+    }
+    return {
+      ...limits,
+      protocol: 'cast',
+      request: encodeCastRequest({ ...this.#offered, ...this.#about, waitMs }),
+      chunksMax: 2,
+      check: ([first, proof], peer) => {
+        const outcome = hear(first, peer)
+        if (!outcome.ok) return outcome
+        return proof === undefined ? ok(undefined) : checkProof(reader, proof, peer, check)
+      },
+      ofOlderNode: async (peer, signal) => {
+        const until = reader.now() + waitMs
+        const request = encodeTransactionBatch([this.#offered])
+        const [first] = await reader.peers.collect(peer, {
+          ...limits,
+          protocol: 'submit',
+          request,
+          chunksMax: 1,
+        })
+        const outcome = hear(first, peer)
+        if (!outcome.ok) return outcome
+        if (outcome.value.code === 'busy') return ok(undefined)
+        const isWaiting = (): boolean => isTaken(outcome.value) && reader.now() < until
+        for (;;) {
+          if (isWaiting())
+            await reader.sleep(Math.min(pauseAfter(reader.now() - this.#from), until - reader.now()))
+          const proved = await askPeer(
+            reader,
+            peer,
+            'ballot',
+            encodeBallotRequest(this.#about),
+            check,
+            signal,
+          )
+          if (!proved.ok || proved.value.proof.onBoard !== undefined || !isWaiting()) return proved
+        }
+      },
+    }
+  }
+
+  #report(peer: PeerName, outcome: SubmitOutcome): void {
+    if (this.#stop.signal.aborted) return
+    const { onProgress } = this.#terms
+    if (isTaken(outcome)) {
+      if (!this.#takenBy.has(peer))
+        onProgress({ step: 'accepted', peer, peers: this.#takenBy.add(peer).size })
+      return
+    }
+    if (outcome.code !== 'busy') this.#claim = { ...outcome, peer }
+    if (PROVABLE.has(outcome.code)) this.#checkAt = Math.min(this.#checkAt, this.#reader.now())
+    onProgress({ step: 'refused', peer, ...outcome })
+  }
+
+  /** Extends the voter's wait if two peers are busy, or the only one that works. */
+  #waitInLine(): void {
+    const asked = [...this.#asked.values()]
+    const busy = asked.filter(({ outcome }) => outcome?.code === 'busy').length
+    const working = this.#addresses.length - this.#lies.length - asked.filter((one) => one.hasFailed).length
+    if (busy < Math.min(READ_PEERS, working)) return
+    const { patience, onProgress } = this.#terms
+    patience.deadline = Math.min(patience.latest, this.#reader.now() + CAST_TIMEOUT_MS)
+    if (!this.#isInLine && this.#takenBy.size === 0) onProgress({ step: 'in-line' })
+    this.#isInLine = true
+  }
+
+  /** Looks for validators that joined later, if the client knows too few peers. */
+  async #findPeers(): Promise<void> {
+    this.#search = 'running'
+    if (this.#addresses.length < SUBMIT_PEERS_MAX) await this.#reader.peers.learn()
+    const known = new Set(this.#addresses)
+    this.#addresses.push(...this.#reader.peers.addresses().filter((address) => !known.has(address)))
+    this.#search = 'done'
+  }
+
+  /** Checks a peer's reason for refusing against certified state. */
+  async #checkClaim(): Promise<void> {
+    const now = this.#reader.now()
+    // Repeat the check unless a peer has the ballot. A true refusal might not be provable yet: peers go by
+    // their own clocks, so they start refusing ballots a moment before a block closes the election.
+    this.#checkAt = this.#takenBy.size === 0 ? now + pauseAfter(now - this.#from) : Number.POSITIVE_INFINITY
+    this.#isChecking = true
+    try {
+      const refusal = await provedRefusal(this.#reader, this.#about)
+      this.#failure ??= refusal
+    } finally {
+      this.#isChecking = false
+    }
+  }
+
+  /** Throws if no peer has the ballot, and all peers have lied or most give one reason that has no proof. */
+  #requireHope(): void {
+    if (this.#takenBy.size > 0 || this.#search !== 'done') return
+    if (this.#asked.size === 0) throw errorOf(unanswered({ answers: [], lies: this.#lies, silent: [] }))
+    if (!this.#schedule.hasHeardAll(this.#reader.now())) return
+    const asked = [...this.#asked.values()]
+    const silent = asked.filter(({ outcome }) => outcome === undefined).length
+    const answers = asked.flatMap(({ name = '', outcome }) =>
+      outcome === undefined ? [] : { peer: name, outcomes: [outcome], silent },
+    )
+    const { reason, isAgreed, isAnyBusy } = fateOf(answers, 0)
+    if (isAgreed && !isAnyBusy && reason !== undefined && !PROVABLE.has(reason.code))
+      throw new PsephosError('refused', `${reason.code}: ${reason.detail} (peer ${reason.peer})`)
+  }
+
+  #notFinal(): PsephosError {
+    const { patience, isOnly } = this.#terms
+    const [claim, trouble] = [this.#claim, this.#trouble]
+    const who =
+      this.#takenBy.size === 0 ? 'no peer accepted it' : `accepted by ${[...this.#takenBy].join(', ')}`
+    const said =
+      claim === undefined ? '' : `; peer ${claim.peer} says without proof: ${claim.code}: ${claim.detail}`
+    const last = trouble === undefined ? '' : `; last problem: ${trouble}`
+    const advice = isOnly
+      ? 'Try again, through other peers if you can: the first ballot that becomes final counts'
+      : 'Vote again, through other peers if you can: this ballot is then finished first, so that the new one counts'
+    const ms = Math.round(patience.deadline - patience.from)
+    const text = `ballot ${tracker(this.#about.ballotId)} was not final after ${ms} ms (${who})${said}${last}`
+    return new PsephosError('not-final-in-time', `${text}. It may still become final. ${advice}`)
+  }
+}

@@ -1,0 +1,178 @@
+/**
+ * Looks a voter up: reads the election and the status of a credential with one `voter` request.
+ *
+ * One peer's answer is enough if the light client relies on its head (`LightClient.reliesOn`) and the answer
+ * has no bad news for the voter. Otherwise a second peer is asked, and the newer proofs win. So a peer cannot
+ * keep a voter out with an old block. If it hides a recent change, the network refuses the ballot with a proof.
+ */
+import { ok, RecentMap, type Refusal, type Result, remembered, toHex } from '../../core/base/index.ts'
+import {
+  closingOf,
+  countingIn,
+  isDraft,
+  isUnusedSpare,
+  membershipOf,
+  provisionsOf,
+  takesBallots,
+} from '../../core/ledger/index.ts'
+import { encodeBallotRequest, encodeUuid, encodeVoterRequest, type PeerName } from '../../network/index.ts'
+import type { OwnPaper } from '../api.ts'
+import type { SignedHead } from '../light/block.ts'
+import { ANSWER_BYTES_MAX, CLOSING_NEAR_MS, LOOK_UP_KEPT_MS, LOOK_UPS_KEPT, READ_PEERS } from '../limits.ts'
+import type { Peers, Question } from '../peers.ts'
+import { standingIn, statusFrom } from '../questions/ballots.ts'
+import { correctionOf, shownElection } from '../questions/shown-election.ts'
+import {
+  askCertified,
+  askPeer,
+  ballotCheck,
+  checkProof,
+  credible,
+  electionCheck,
+  existing,
+  inLine,
+  oneChunk,
+  type Proved,
+  type ProvedBallot,
+  type Reader,
+  requireUuid,
+  withVotes,
+} from '../reads.ts'
+import type { CertifiedElection, ElectionWithCeremony } from '../types.ts'
+
+/** An election, and the status of a credential in it. */
+export interface LookUp {
+  readonly read: CertifiedElection
+  readonly voter: ProvedBallot
+  /** The encoded proof of the network's offices under the head of `voter`. It is not verified yet. */
+  readonly offices?: Uint8Array | undefined
+}
+
+/** One peer's answer. An older node proves its parts under two heads, and `head` is the lower one. */
+interface Shown extends Proved<undefined>, Omit<LookUp, 'read'> {
+  readonly peer: PeerName
+  readonly election: Proved<ElectionWithCeremony | undefined>
+}
+
+interface Kept {
+  readonly lookUp: LookUp
+  readonly credential: string
+  readonly at: number
+}
+
+/** The latest look-up in each election, if it allowed the voter to cast. */
+const keptBy = remembered((_: Peers) => new RecentMap<Kept>(LOOK_UPS_KEPT))
+
+/**
+ * Reads an election and the status of a public credential. Waits in line if peers are busy. An answer from
+ * below the height `since` is never enough by itself.
+ */
+export async function lookUp(
+  reader: Reader,
+  uuid: string,
+  credential: Uint8Array,
+  { wantsOffices = false, since = 0 } = {},
+): Promise<LookUp> {
+  requireUuid(uuid)
+  const question = voterQuestion(reader, uuid, credential, wantsOffices)
+  const answers = await inLine(reader, async () => {
+    const reliesOn = reader.light.reliesOn()
+    const suffices =
+      reliesOn &&
+      (({ head, peer, election, voter }: Shown): boolean =>
+        head.header.height >= since && reliesOn(head, peer) && !hasBadNews(election.value, voter))
+    return credible(reader, await askCertified(reader, { ...question, suffices }, READ_PEERS))
+  })
+  const { voter, offices, peer } = newest(answers, (one) => one.voter.head)
+  // The ballot goes to this peer first. Its chain is compared already, which saves a request.
+  reader.peers.prefer(peer)
+  const read = existing(uuid, newest(answers, (one) => one.election.head).election)
+  const found = { read, voter, offices }
+  forgetLookUp(reader, uuid)
+  if (takesBallots(read.record) && !hasBadNews(read, voter) && !hasUsedOnlyBallot(read, voter))
+    keptBy(reader.peers).set(uuid, { lookUp: found, credential: toHex(credential), at: reader.now() })
+  return found
+}
+
+/** Looks a voter up for a page, which also tells the voter who can decrypt. */
+export async function lookUpPaper(
+  reader: Reader,
+  uuid: string,
+  credential: Uint8Array,
+  since = 0,
+): Promise<OwnPaper> {
+  const { read: bare, voter } = await lookUp(reader, uuid, credential, { wantsOffices: true, since })
+  const read = await withVotes(reader, bare)
+  const election = Object.assign(shownElection(read), await correctionOf(reader, read.record))
+  return { election, status: await statusFrom(reader, standingIn(uuid, voter), credential, read) }
+}
+
+/** Returns the latest look-up in an election, if it still holds. Pass `credential` to need that voter's. */
+export function recentLookUp(reader: Reader, uuid: string, credential?: Uint8Array): LookUp | undefined {
+  const kept = keptBy(reader.peers).get(uuid)
+  if (kept === undefined || (credential !== undefined && toHex(credential) !== kept.credential)) return
+  const isNear = reader.light.time() >= closingOf(kept.lookUp.read.record) - CLOSING_NEAR_MS
+  return isNear || reader.now() - kept.at > LOOK_UP_KEPT_MS ? undefined : kept.lookUp
+}
+
+/** Drops the latest look-up in an election, for example because a ballot was sent since. */
+export function forgetLookUp(reader: Reader, uuid: string): void {
+  keptBy(reader.peers).delete(uuid)
+}
+
+/** Whether an answer would keep the voter from voting. */
+function hasBadNews(election: ElectionWithCeremony | undefined, voter: ProvedBallot): boolean {
+  if (election === undefined) return true
+  const { record } = election
+  const counting = voter.value?.counting
+  // Most motions of a meeting are not open, or have the voter's ballot already. That is no news.
+  const isMeeting = membershipOf(record)?.series.kind === 'meeting'
+  if (counting === undefined) return !isMeeting || !isDraft(record)
+  if (countingIn(counting).isStruckOff || isUnusedSpare(record, counting.place)) return true
+  return !isMeeting && (!takesBallots(record) || hasUsedOnlyBallot(election, voter))
+}
+
+function hasUsedOnlyBallot({ record }: ElectionWithCeremony, { value }: ProvedBallot): boolean {
+  const counting = value?.counting && countingIn(value.counting)
+  return counting?.ballotId !== undefined && provisionsOf(record).oneBallot === true
+}
+
+/** Returns the first of the answers with the highest head. */
+function newest(answers: readonly Shown[], headOf: (answer: Shown) => SignedHead): Shown {
+  return [...answers].sort((a, b) => headOf(b).header.height - headOf(a).header.height)[0]!
+}
+
+function voterQuestion(
+  reader: Reader,
+  uuid: string,
+  credential: Uint8Array,
+  wantsOffices: boolean,
+): Question<Shown> {
+  const [ofVoter, ofElection] = [ballotCheck({ uuid, credential }), electionCheck(uuid)]
+  return {
+    protocol: 'voter',
+    request: encodeVoterRequest({ uuid, credential, wantsOffices }),
+    chunksMax: 3,
+    bytesMax: ANSWER_BYTES_MAX,
+    check: async ([first, second, offices], peer) => {
+      const voter = await checkProof(reader, first, peer, ofVoter)
+      if (!voter.ok) return voter
+      const { head } = voter.value
+      const proof = oneChunk(second, ofElection.decode)
+      const election = proof.ok ? ofElection.verify(head, proof.value) : proof
+      if (!election.ok) return election
+      const shown = { peer, voter: voter.value, election: { head, value: election.value }, offices }
+      return ok({ ...shown, head, value: undefined })
+    },
+    ofOlderNode: async (peer, signal): Promise<Result<Shown, Refusal>> => {
+      const [voter, election] = await Promise.all([
+        askPeer(reader, peer, 'ballot', encodeBallotRequest({ uuid, credential }), ofVoter, signal),
+        askPeer(reader, peer, 'election', encodeUuid(uuid), ofElection, signal),
+      ])
+      if (!voter.ok) return voter
+      if (!election.ok) return election
+      const [head] = [voter.value.head, election.value.head].sort((a, b) => a.header.height - b.header.height)
+      return ok({ peer, voter: voter.value, election: election.value, head: head!, value: undefined })
+    },
+  }
+}

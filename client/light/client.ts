@@ -192,6 +192,15 @@ export class LightClient {
       witnesses().some((other) => other !== peer)
   }
 
+  /**
+   * Makes the client ask the peer with the highest head first. That peer has shown the other peers' heads, so
+   * its next head needs no request for a comparison.
+   */
+  preferLeader(): void {
+    const leader = this.#witnesses.leader()
+    if (leader !== undefined) this.#peers.prefer(leader)
+  }
+
   #now(): number {
     return this.#dependencies.now?.() ?? performance.now()
   }

@@ -30,6 +30,8 @@ export interface Witnesses {
   compare(known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>>
   /** Returns the peers whose heads are compared with new ones, if these heads are from `time` or later. */
   since(time: number): readonly PeerName[]
+  /** Returns the peer whose head is above those of all others, if there is one. */
+  leader(): PeerName | undefined
   /** Returns the time of the newest verified head. */
   latest(): number
 }
@@ -205,5 +207,10 @@ export function createWitnesses(
   const since = (time: number): readonly PeerName[] =>
     [...newest].filter(([, { header }]) => header.time >= time).map(([peer]) => peer)
 
-  return { hold, compare, since, latest: () => latest }
+  const leader = (): PeerName | undefined => {
+    const [first, second] = othersThan('')
+    return first?.head.header.height === second?.head.header.height ? undefined : first?.peer
+  }
+
+  return { hold, compare, since, leader, latest: () => latest }
 }

@@ -150,6 +150,7 @@ class Delivery {
       ...(accelerator && { accelerator }),
     }
     this.#from = reader.now()
+    reader.light.preferLeader()
     this.#addresses = [...reader.peers.addresses()]
   }
 
@@ -225,7 +226,6 @@ class Delivery {
       let end: AttemptEnd = 'useless'
       if (result.kind === 'answer') {
         const cast = result.value && (await provedCast(this.#reader, this.#ballot, result.value))
-        if (cast !== undefined) peers.prefer(result.peer)
         this.#cast ??= cast
         end = isTaken(asked.outcome!) ? 'taken' : asked.outcome!.code === 'busy' ? 'busy' : 'refused'
       } else if (result.kind === 'again' || result.kind === 'lie') {

@@ -76,6 +76,7 @@ export async function lookUp(
   requireUuid(uuid)
   const question = voterQuestion(reader, uuid, credential, wantsOffices)
   const answers = await inLine(reader, async () => {
+    reader.light.preferLeader()
     const reliesOn = reader.light.reliesOn()
     const suffices =
       reliesOn &&
@@ -83,9 +84,7 @@ export async function lookUp(
         head.header.height >= since && reliesOn(head, peer) && !hasBadNews(election.value, voter))
     return credible(reader, await askCertified(reader, { ...question, suffices }, READ_PEERS))
   })
-  const { voter, offices, peer } = newest(answers, (one) => one.voter.head)
-  // The ballot goes to this peer first. Its chain is compared already, which saves a request.
-  reader.peers.prefer(peer)
+  const { voter, offices } = newest(answers, (one) => one.voter.head)
   const read = existing(uuid, newest(answers, (one) => one.election.head).election)
   const found = { read, voter, offices }
   forgetLookUp(reader, uuid)

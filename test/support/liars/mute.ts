@@ -6,6 +6,8 @@ export const ASKED = [
   'elections',
   'summary',
   'ballot',
+  'voter',
+  'cast',
   'growth',
   'validators',
   'governance',

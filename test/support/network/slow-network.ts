@@ -4,111 +4,120 @@
  */
 import type { Voter } from '../../../client/api.ts'
 import { openVoter } from '../../../client/voter.ts'
-import { genesisFile, type Transaction } from '../../../core/ledger/index.ts'
-import type { Transport } from '../../../network/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { checkTransaction, genesisFile, type Transaction, transactionId } from '../../../core/ledger/index.ts'
+import { NetworkError, type Transport } from '../../../network/index.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
-import { aPeer, viewOf } from '../client/certified-peers.ts'
+import { aPeer, type Lies, viewOf } from '../client/certified-peers.ts'
 import { extend, type TestChain } from '../ledger/ledger-builders.ts'
 import { createMemoryHub } from './memory-hub.ts'
 
 const ROUND_TRIP_MS = 100
 const TICK_MS = 10
+const HEARTBEAT_MS = 1000
 
-/** A question to a peer, with the times at which it was sent and answered. */
+/** A question to a peer, with the times at which it was sent and answered. `to` is infinite without an answer. */
 export interface Asked {
   readonly protocol: string
   readonly peer: string
   readonly from: number
-  readonly to: number
+  to: number
+}
+
+export interface SlowPeer extends Lies {
+  /** Returns how many blocks the peer is behind. */
+  readonly lag?: () => number
+  /** Returns how the peer fails at a request, if it does. */
+  readonly fails?: (protocol: string) => 'busy' | 'silent' | 'unreachable' | undefined
 }
 
 export interface SlowNetworkOptions {
   /** How long a submitted ballot takes until it is in a block. */
   readonly finalAfterMs: number
-  /** Time between blocks of other voters. Without it, there are none, and both peers have the same head. */
+  /** Time between blocks. Default: a second. */
   readonly blockEveryMs?: number
   readonly roundTripMs?: number
+  /** Default: two honest peers. A peer with its own `submit` passes no ballot on. */
+  readonly peers?: readonly SlowPeer[]
+  /** How far the voter's clock is ahead. */
+  readonly clockAheadMs?: number
 }
 
 export interface SlowNetwork {
-  /**
-   * Lets a voter act until it is done. Returns how long that took, and all questions in the order of their
-   * answers.
-   */
-  run(
-    act: (voter: Voter) => Promise<void>,
-  ): Promise<{ readonly ms: number; readonly asked: readonly Asked[] }>
+  /** Returns the time since the start. */
+  now(): number
+  sleep(ms: number): Promise<void>
+  /** The questions so far, in the order in which they were sent. */
+  readonly asked: readonly Asked[]
+  /** The times at which the voter was told that a read waits in line. */
+  readonly busy: readonly number[]
+  /** Lets a voter act until it is done. Returns how long that took. */
+  run(act: (voter: Voter) => Promise<unknown>): Promise<number>
 }
 
-/**
- * Creates two peers of the chain. On a network with other voters, the second one is always a block behind.
- */
-export async function aSlowNetwork(
-  chain: TestChain,
-  { finalAfterMs, blockEveryMs, roundTripMs = ROUND_TRIP_MS }: SlowNetworkOptions,
-): Promise<SlowNetwork> {
+/** Creates peers of the chain, named `peer-1` and so on. The chain grows while a voter acts. */
+export async function aSlowNetwork(chain: TestChain, options: SlowNetworkOptions): Promise<SlowNetwork> {
+  const { finalAfterMs, blockEveryMs = HEARTBEAT_MS, peers = [{}, {}], clockAheadMs = 0 } = options
   const hub = createMemoryHub()
-  const clock = createManualClock(0)
-  const submitted = new Map<string, { readonly transaction: Transaction; readonly at: number }>()
-  let newest = viewOf(chain)
-  let behind = newest
-  const addBlock = (transactions: readonly Transaction[]): void => {
-    const before = newest
-    extend(chain, transactions)
-    newest = viewOf(chain)
-    behind = blockEveryMs === undefined ? newest : before
+  const clock = createManualClock(chain.state.head.time)
+  const sleep = (ms: number): Promise<void> => sleepOn(clock, ms)
+  const views = [viewOf(chain)]
+  const submitted = new Map<string, { readonly transaction: Transaction; dueAt: number }>()
+  const submit: Lies['submit'] = (batch) =>
+    batch.map((transaction) => {
+      const id = toHex(transactionId(transaction))
+      if (submitted.has(id)) return { code: 'accepted', detail: '' }
+      const checked = checkTransaction(chain.state, transaction, clock.now())
+      if (checked.ok) submitted.set(id, { transaction, dueAt: clock.monotonic() + finalAfterMs })
+      return checked.ok ? { code: 'accepted', detail: '' } : checked.error
+    })
+  const byName = new Map(peers.map((peer, i) => [`peer-${i + 1}`, peer]))
+  const addresses: string[] = []
+  for (const [name, peer] of byName) {
+    const view = () => views[Math.max(0, views.length - 1 - (peer.lag?.() ?? 0))]!
+    const holds = { now: clock.monotonic, sleep }
+    addresses.push((await aPeer(hub, name, view, { submit, holds, ...peer })).address)
   }
-  if (blockEveryMs !== undefined) addBlock([])
-  const submit = (batch: readonly Transaction[]) => {
-    for (const transaction of batch) {
-      const id = JSON.stringify(transaction, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
-      if (!submitted.has(id)) submitted.set(id, { transaction, at: clock.monotonic() })
-    }
-    return batch.map(() => ({ code: 'accepted' as const, detail: '' }))
-  }
-  const holds = { now: clock.monotonic, sleep: (ms: number) => sleepOn(clock, ms) }
-  const peers = [
-    await aPeer(hub, 'peer-1', () => newest, { submit, holds }),
-    await aPeer(hub, 'peer-2', () => behind, { submit, holds }),
-  ]
-  let included = 0
-  let blockAt = blockEveryMs ?? Number.POSITIVE_INFINITY
   const tick = async (): Promise<void> => {
     await clock.advance(TICK_MS)
-    const now = clock.monotonic()
-    const due = [...submitted.values()].slice(included).filter(({ at }) => now >= at + finalAfterMs)
-    if (due.length === 0 && now < blockAt) return
-    included += due.length
-    blockAt = now + (blockEveryMs ?? Number.POSITIVE_INFINITY)
-    addBlock(due.map(({ transaction }) => transaction))
+    const due = [...submitted.values()].filter(({ dueAt }) => clock.monotonic() >= dueAt)
+    for (const one of due) one.dueAt = Number.POSITIVE_INFINITY
+    const transactions = due.map(({ transaction }) => transaction)
+    if (due.length > 0 || clock.now() >= chain.state.head.time + blockEveryMs)
+      extend(chain, transactions, Math.max(clock.now(), chain.state.head.time + 1))
+    if (views.at(-1)!.state !== chain.state) views.push(viewOf(chain))
   }
-  return {
-    run: async (act) => {
-      const asked: Asked[] = []
-      const voter = await openVoter(
-        { genesis: genesisFile(chain.genesis), peers: peers.map(({ address }) => address) },
-        {
-          createTransport: async () => slowed(hub.transport('voter'), clock, asked, roundTripMs),
-          openDatabase: () => Promise.reject(new Error('no store was named')),
-          canDial: () => true,
-          dials: 'addresses in memory',
-          now: () => clock.monotonic(),
-          sleep: (ms) => sleepOn(clock, ms),
-          setTimer: clock.setTimer,
-        },
-      )
-      const from = clock.monotonic()
-      let isDone = false
-      const done = act(voter).finally(() => {
-        isDone = true
-      })
-      while (!isDone) await tick()
-      await done
-      const ms = clock.monotonic() - from
-      await voter.close()
-      return { ms, asked }
-    },
+  const [asked, busy]: [Asked[], number[]] = [[], []]
+  const run: SlowNetwork['run'] = async (act) => {
+    const voter = await openVoter(
+      {
+        genesis: genesisFile(chain.genesis),
+        peers: addresses,
+        onBusy: () => busy.push(clock.monotonic()),
+      },
+      {
+        createTransport: async () =>
+          slowed(hub.transport('voter'), clock, asked, byName, options.roundTripMs),
+        openDatabase: () => Promise.reject(new Error('no store was named')),
+        canDial: () => true,
+        dials: 'addresses in memory',
+        now: clock.monotonic,
+        wallClock: () => clock.now() + clockAheadMs,
+        sleep,
+        setTimer: clock.setTimer,
+      },
+    )
+    const from = clock.monotonic()
+    let ms: number | undefined
+    const done = act(voter).finally(() => {
+      ms = clock.monotonic() - from
+    })
+    done.catch(() => undefined)
+    while (ms === undefined) await tick()
+    await done.finally(voter.close)
+    return ms
   }
+  return { now: clock.monotonic, sleep, asked, busy, run }
 }
 
 function sleepOn(clock: ManualClock, ms: number): Promise<void> {
@@ -118,15 +127,29 @@ function sleepOn(clock: ManualClock, ms: number): Promise<void> {
 }
 
 /** Puts the distance between a transport and its peers. */
-function slowed(transport: Transport, clock: ManualClock, asked: Asked[], roundTripMs: number): Transport {
+function slowed(
+  transport: Transport,
+  clock: ManualClock,
+  asked: Asked[],
+  peers: ReadonlyMap<string, SlowPeer>,
+  roundTripMs = ROUND_TRIP_MS,
+): Transport {
   const slow: Pick<Transport, 'request'> = {
     request: async function* (peer, protocol, request, signal) {
-      const from = clock.monotonic()
+      const question = { protocol, peer, from: clock.monotonic(), to: Number.POSITIVE_INFINITY }
+      asked.push(question)
       await sleepOn(clock, roundTripMs / 2)
+      const failure = peers.get(peer)?.fails?.(protocol)
+      if (failure === 'silent') await new Promise(() => undefined)
       const chunks: Uint8Array[] = []
-      for await (const chunk of transport.request(peer, protocol, request, signal)) chunks.push(chunk)
-      await sleepOn(clock, roundTripMs / 2)
-      asked.push({ protocol, peer, from, to: clock.monotonic() })
+      try {
+        if (failure === 'busy') throw new NetworkError('refused', 'busy', undefined, 'busy')
+        if (failure === 'unreachable') throw new NetworkError('unreachable', 'no connection')
+        for await (const chunk of transport.request(peer, protocol, request, signal)) chunks.push(chunk)
+      } finally {
+        await sleepOn(clock, roundTripMs / 2)
+        question.to = clock.monotonic()
+      }
       yield* chunks
     },
   }
@@ -144,6 +167,7 @@ function slowed(transport: Transport, clock: ManualClock, asked: Asked[], roundT
  */
 export function oneAfterTheOther(asked: readonly Asked[]): readonly string[] {
   const row: Asked[] = []
-  for (const one of asked) if (one.from >= (row.at(-1)?.to ?? 0)) row.push(one)
+  for (const one of [...asked].sort((a, b) => a.to - b.to))
+    if (one.from >= (row.at(-1)?.to ?? 0)) row.push(one)
   return row.map(({ protocol }) => protocol)
 }

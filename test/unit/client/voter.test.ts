@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import {
   asResult,
   type Client,
+  GRACE_MS,
   POLL_INTERVAL_MS,
   RESUBMIT_AFTER_MS,
   SUBMIT_BATCH_MAX,
@@ -163,7 +164,7 @@ describe('casting a ballot', () => {
     assert.ok(!voted.ok)
     assert.equal(voted.error.code, 'not-final-in-time')
     assert.match(voted.error.detail, /accepted by peer-1, peer-3\)/)
-    assert.ok(clock.now() < 3000 + 2 * POLL_INTERVAL_MS)
+    assert.ok(clock.now() < 3000 + GRACE_MS)
   })
 
   it('hands the ballot in again when it is not final after a while', async () => {
@@ -342,7 +343,7 @@ describe('a prepared ballot', () => {
     const prepared = await client.prepare(uuid, CREDENTIALS[0]!, YES)
     const steps: string[] = []
     await prepared.cast(10_000, { onProgress: (progress) => steps.push(progress.step) })
-    assert.deepEqual(steps, ['sent', 'accepted', 'accepted', 'final'])
+    assert.deepEqual(steps, ['sent', 'accepted', 'final'])
     const [ballot] = chain.ballots.values()
     assert.equal(toBase64(ballotCommitment(ballot!)), prepared.commitment)
   })

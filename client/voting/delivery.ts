@@ -122,8 +122,9 @@ class Delivery {
   readonly #schedule = new CastSchedule(Math.random)
   readonly #stop = new AbortController()
   readonly #addresses: string[]
-  /** The peers that were asked, by address. Liars and second addresses of a peer are removed. */
+  /** The peers that were asked, by address. Liars and second addresses of a peer move to `#useless`. */
   readonly #asked = new Map<string, Asked>()
+  readonly #useless = new Set<string>()
   readonly #names = new Set<PeerName>()
   readonly #takenBy = new Set<PeerName>()
   readonly #lies: Fault[] = []
@@ -218,17 +219,23 @@ class Delivery {
     const address = this.#addresses[index]!
     const asked = this.#asked.get(address) ?? {}
     this.#asked.set(address, asked)
-    const question = { ...this.#question(asked, waitMs), onAsk: (name: PeerName) => (asked.name = name) }
+    let end: AttemptEnd = 'failed'
+    const onOutcome = (peer: PeerName, outcome: SubmitOutcome): void => {
+      asked.outcome = outcome
+      end = isTaken(outcome) ? 'taken' : outcome.code === 'busy' ? 'busy' : 'refused'
+      this.#report(peer, outcome)
+    }
+    const question = { ...this.#question(waitMs, onOutcome), onAsk: (name: PeerName) => (asked.name = name) }
     this.#running++
     try {
       const result = await peers.askAt(address, question, asked.name === undefined ? this.#names : new Set())
       if (this.#stop.signal.aborted) return
-      let end: AttemptEnd = 'useless'
       if (result.kind === 'answer') {
         const cast = result.value && (await provedCast(this.#reader, this.#ballot, result.value))
         this.#cast ??= cast
-        end = isTaken(asked.outcome!) ? 'taken' : asked.outcome!.code === 'busy' ? 'busy' : 'refused'
       } else if (result.kind === 'again' || result.kind === 'lie') {
+        end = 'useless'
+        this.#useless.add(address)
         this.#asked.delete(address)
         if (result.kind === 'lie') this.#lies.push(result.fault)
       } else {
@@ -237,25 +244,31 @@ class Delivery {
         asked.outcome = isBusy ? TOO_BUSY : undefined
         end = isBusy ? 'busy' : 'failed'
       }
-      asked.hasFailed = end === 'failed'
-      this.#schedule.end(index, end)
-      if (end === 'busy') this.#waitInLine()
+      this.#ended(index, asked, end)
     } finally {
       this.#running--
     }
   }
 
+  #ended(index: number, asked: Asked, end: AttemptEnd): void {
+    asked.hasFailed = end === 'failed'
+    this.#schedule.end(index, end)
+    if (end === 'busy') this.#waitInLine()
+  }
+
   /** Returns the question whose answer is the ballot's proof, or undefined if the ballot is not final yet. */
-  #question(asked: Asked, waitMs: number): Question<ProvedBallot | undefined> {
+  #question(
+    waitMs: number,
+    onOutcome: (peer: PeerName, outcome: SubmitOutcome) => void,
+  ): Question<ProvedBallot | undefined> {
     const reader = this.#reader
     const limits = { bytesMax: ANSWER_BYTES_MAX, signal: this.#stop.signal }
     const check = { ...ballotCheck(this.#about), matters: (proof: ProvedBallot['proof']) => !!proof.onBoard }
     const hear = (chunk: Uint8Array | undefined, peer: PeerName): Result<SubmitOutcome, Refusal> => {
       const outcomes = outcomesIn(chunk, 1)
       if (!outcomes.ok) return outcomes
-      asked.outcome = outcomes.value[0]!
-      this.#report(peer, asked.outcome)
-      return ok(asked.outcome)
+      onOutcome(peer, outcomes.value[0]!)
+      return ok(outcomes.value[0]!)
     }
     return {
       ...limits,
@@ -314,7 +327,7 @@ class Delivery {
   #waitInLine(): void {
     const asked = [...this.#asked.values()]
     const busy = asked.filter(({ outcome }) => outcome?.code === 'busy').length
-    const working = this.#addresses.length - this.#lies.length - asked.filter((one) => one.hasFailed).length
+    const working = this.#addresses.length - this.#useless.size - asked.filter((one) => one.hasFailed).length
     if (busy < Math.min(READ_PEERS, working)) return
     const { patience, onProgress } = this.#terms
     patience.deadline = Math.min(patience.latest, this.#reader.now() + CAST_TIMEOUT_MS)

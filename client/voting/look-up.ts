@@ -71,7 +71,7 @@ export async function lookUp(
   reader: Reader,
   uuid: string,
   credential: Uint8Array,
-  { wantsOffices = false, since = 0 } = {},
+  { wantsOffices = false, since = 0 }: { readonly wantsOffices?: boolean; readonly since?: number } = {},
 ): Promise<LookUp> {
   requireUuid(uuid)
   const question = voterQuestion(reader, uuid, credential, wantsOffices)

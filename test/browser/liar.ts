@@ -13,7 +13,7 @@ export interface Liar {
   close(): Promise<void>
 }
 
-const PROOFS = /\/(?:election|ballot|elections)\/\d+$/
+const PROOFS = /\/(?:election|ballot|elections|voter|cast)\/\d+$/
 
 /** Starts one before the node at `address`, which may start later. It lies if a path matches `about`. */
 export async function aLiar(address: string, about: RegExp = PROOFS): Promise<Liar> {

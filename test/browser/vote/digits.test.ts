@@ -30,7 +30,8 @@ const PLANS: readonly Plan[] = [
 const COMPARE = 'Compare these check numbers with your letter'
 const NONE = 'No check numbers have come'
 const CALL = /may count with other choices.*Call the telephone number in your letter before the vote ends/s
-const SUBMIT = /\/submit\//
+/** If `cast` gets no connection, the page tries the request of older nodes. */
+const SUBMIT = /\/(?:cast|submit)\//
 /** The lines of the letter for the choices of {@link toCheck}. */
 const MEANT = [['Yes'], ['Park', 'One cross in all']]
 

@@ -1,5 +1,6 @@
 /** What voters read when something is wrong: mistakes, lost connections, and votes that are not open. */
 import assert from 'node:assert/strict'
+import type { Page } from 'playwright-core'
 import { asResult, verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { press, tabTo } from './keyboard.ts'
@@ -16,6 +17,17 @@ import {
 
 const CAST = { name: 'Cast my ballot' }
 const CONTINUE = { name: 'Continue' }
+
+/** Lets a ballot reach the node, but no proof reach the page. */
+async function loseProofs(page: Page): Promise<void> {
+  await page.route(/\/cast\//, (route) =>
+    route
+      .fetch()
+      .finally(() => route.abort())
+      .catch(() => undefined),
+  )
+  await page.route(/\/ballot\//, (route) => route.abort())
+}
 
 describe("the voters' page in trouble", () => {
   let stage: Stage
@@ -130,7 +142,7 @@ describe("the voters' page in trouble", () => {
       await page.clock.install()
       await toCheck(page, stage, stage.code())
       const [ballots, voted] = await counted()
-      if (hasArrived) await page.route(/\/ballot\//, (route) => route.abort())
+      if (hasArrived) await loseProofs(page)
       else await town.kill(0)
       await page.getByRole('button', CAST).click()
       await atHeading(page, 'Your ballot is being cast')
@@ -178,7 +190,7 @@ describe("the voters' page in trouble", () => {
   it('finds a ballot that arrived after the page was closed', async () => {
     const { page } = await aBrowser(stage)
     await toCheck(page, stage, stage.code())
-    await page.route(/\/ballot\//, (route) => route.abort())
+    await loseProofs(page)
     await page.getByRole('button', CAST).click()
     await page.getByRole('status').filter({ hasText: 'reached the network' }).waitFor()
     await page.close()
@@ -194,7 +206,7 @@ describe("the voters' page in trouble", () => {
     const { page } = await aBrowser(stage)
     const code = stage.code()
     await toCheck(page, stage, code)
-    await page.route(/\/submit\//, (route) => route.abort())
+    await page.route(/\/(?:cast|submit)\//, (route) => route.abort())
     await page.getByRole('button', CAST).click()
     await page.waitForFunction(() => localStorage.getItem('psephos-receipts')?.includes('"sent"'))
     const next = await page.context().newPage()

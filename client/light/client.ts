@@ -196,9 +196,9 @@ export class LightClient {
    * Makes the client ask the peer with the highest head first. That peer has shown the other peers' heads, so
    * its next head needs no request for a comparison.
    */
-  preferLeader(): void {
-    const leader = this.#witnesses.leader()
-    if (leader !== undefined) this.#peers.prefer(leader)
+  preferFurthest(): void {
+    const furthest = this.#witnesses.furthest()
+    if (furthest !== undefined) this.#peers.prefer(furthest)
   }
 
   #now(): number {

@@ -31,7 +31,7 @@ export interface Witnesses {
   /** Returns the peers whose heads are compared with new ones, if these heads are from `time` or later. */
   since(time: number): readonly PeerName[]
   /** Returns the peer whose head is above those of all others, if there is one. */
-  leader(): PeerName | undefined
+  furthest(): PeerName | undefined
   /** Returns the time of the newest verified head. */
   latest(): number
 }
@@ -207,10 +207,10 @@ export function createWitnesses(
   const since = (time: number): readonly PeerName[] =>
     [...newest].filter(([, { header }]) => header.time >= time).map(([peer]) => peer)
 
-  const leader = (): PeerName | undefined => {
+  const furthest = (): PeerName | undefined => {
     const [first, second] = othersThan('')
     return first?.head.header.height === second?.head.header.height ? undefined : first?.peer
   }
 
-  return { hold, compare, since, leader, latest: () => latest }
+  return { hold, compare, since, furthest, latest: () => latest }
 }

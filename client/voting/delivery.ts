@@ -151,7 +151,7 @@ class Delivery {
       ...(accelerator && { accelerator }),
     }
     this.#from = reader.now()
-    reader.light.preferLeader()
+    reader.light.preferFurthest()
     this.#addresses = [...reader.peers.addresses()]
   }
 

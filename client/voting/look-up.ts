@@ -76,7 +76,7 @@ export async function lookUp(
   requireUuid(uuid)
   const question = voterQuestion(reader, uuid, credential, wantsOffices)
   const answers = await inLine(reader, async () => {
-    reader.light.preferLeader()
+    reader.light.preferFurthest()
     const reliesOn = reader.light.reliesOn()
     const suffices =
       reliesOn &&

@@ -80,6 +80,8 @@ class Agenda {
   readonly #glance: Glance
   /** For each number, the greatest height at which the telephone's knowledge was proved to be current. */
   readonly #heights: number[]
+  /** Whether no read has shown the block that a peer named. The peer may lie, so the telephone polls. */
+  #isUnconfirmed = false
   #round = 0
 
   constructor(meeting: Meeting, { reader, watch }: { readonly reader: Reader; readonly watch: Watch }) {
@@ -102,11 +104,19 @@ class Agenda {
   /** Reads the members that may have changed. Polls if these are many, or to test the connection if none. */
   async update(): Promise<void> {
     const due = this.due()
-    if (this.#watch.isPolling || due.length === 0 || due.length > MEETING_READS_MAX) return this.#poll(due)
-    for (const number of due) {
-      const isNamed = this.#watch.namedAt(this.#uuidOf(number)!) > this.#heights[number]!
-      await (isNamed ? this.#read(number) : this.#check(number, READ_PEERS))
-    }
+    const isTrusted = !this.#watch.isPolling && !this.#isUnconfirmed
+    if (isTrusted && due.length > 0 && due.length <= MEETING_READS_MAX)
+      for (const number of due) await this.#follow(number)
+    else await this.#poll(due)
+    if (this.due().length === 0) this.#isUnconfirmed = false
+  }
+
+  /** Reads a member at once if a peer has named it, and else its summary first. */
+  async #follow(number: number): Promise<void> {
+    const height = this.#watch.namedAt(this.#uuidOf(number)!)
+    if (height <= this.#heights[number]!) return this.#check(number, READ_PEERS)
+    await this.#read(number)
+    if (this.#heights[number]! < height) this.#isUnconfirmed = true
   }
 
   /** Checks the members that will probably change next. A survey also checks two others, each in its turn. */

@@ -134,19 +134,20 @@ describe('a telephone in a meeting', () => {
     'invents changes': (id) => ({
       watch: saying(() => ({ changed: [0, 2, 3].map((i) => ({ uuid: memberUuid(id, i), height: FAR })) })),
     }),
+    'invents one change': (id) => ({
+      watch: saying(() => ({ changed: [{ uuid: memberUuid(id, 1), height: FAR }] })),
+    }),
     'is an older node': () => ({ watch: 'older' }),
     'has no free slot': () => ({ watch: busy }),
     'gets its blocks late': () => ({ lagMs: 10_000 }),
   }
   for (const [what, manner] of Object.entries(faults))
-    it(`sees an opening in time, and asks a limited number of questions, if one of two peers ${what}`, async () => {
+    it(`sees an opening in time, and at worst polls, if one of two peers ${what}`, async () => {
       const hall = await aHall((id) => [manner(id), {}])
       await hall.run(10 * MEETING_PAUSE_MS)
-      const rounds = hall.requests.filter((protocol) => protocol === 'watch').length
-      const reads = hall.requests.length - rounds
-      hall.requests.length = 0
-      await motionOf(hall.reader, hall.uuid, ADA)
-      assert.ok(rounds <= 10 && reads <= 10 * 2 * hall.requests.length, `${rounds} watches, ${reads} reads`)
+      const count = (protocol: string): number => hall.requests.filter((one) => one === protocol).length
+      assert.equal(count('watch') + count('summary'), hall.requests.length)
+      assert.ok(count('watch') <= 10 && count('summary') <= 20, hall.requests.join())
       hall.open()
       await hall.shows('open')
     })

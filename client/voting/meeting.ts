@@ -115,7 +115,7 @@ class Agenda {
   async #follow(number: number): Promise<void> {
     const height = this.#watch.namedAt(this.#uuidOf(number)!)
     if (height <= this.#heights[number]!) return this.#check(number, READ_PEERS)
-    await this.#read(number)
+    await this.#read(number, height)
     if (this.#heights[number]! < height) this.#isUnconfirmed = true
   }
 
@@ -140,13 +140,15 @@ class Agenda {
     if (uuid === undefined) return
     const { head, value } = await this.#glance(uuid, peers)
     const known = this.#meeting.members[number]
-    if (value !== undefined && courseText(value) !== (known && courseOf(known))) return this.#read(number)
+    if (value !== undefined && courseText(value) !== (known && courseOf(known)))
+      return this.#read(number, head.header.height)
     this.#heights[number] = Math.max(this.#heights[number]!, head.header.height)
   }
 
-  async #read(number: number): Promise<void> {
+  /** Reads a member that has changed at the height `since`. */
+  async #read(number: number, since: number): Promise<void> {
     const { members, credential } = this.#meeting
-    const member = await motionOf(this.#reader, this.#uuidOf(number)!, credential)
+    const member = await motionOf(this.#reader, this.#uuidOf(number)!, credential, since)
     if (member === undefined || member.election.height <= this.#heights[number]!) return
     const isNew = number === members.length
     if (isNew) this.#heights.push(this.#heights[number]!)

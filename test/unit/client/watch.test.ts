@@ -14,7 +14,6 @@ import {
 import { waitFor } from '../../../client/questions/wait.ts'
 import { Watch } from '../../../client/questions/watch.ts'
 import { followMeeting } from '../../../client/voting/meeting.ts'
-import { motionOf } from '../../../client/voting/papers.ts'
 import { memberUuid, takesBallots } from '../../../core/ledger/index.ts'
 import {
   type Changes,
@@ -94,12 +93,12 @@ describe('a telephone in a meeting', () => {
     await hall.rests()
     await hall.run(5000)
     hall.requests.length = 0
+    // One peer's answer is enough only if its block is fresh.
+    extend(hall.chain, [], hall.chain.state.head.time + hall.clock.now())
     hall.open()
     await hall.shows('open', POLL_INTERVAL_MS)
     await hall.run(10_000)
-    const made = hall.requests.splice(0)
-    await motionOf(hall.reader, hall.uuid, ADA)
-    assert.deepEqual(made, [...hall.requests, 'watch', 'watch'])
+    assert.deepEqual(hall.requests, ['voter', 'watch', 'watch'])
   })
 
   it('ends its requests when its signal aborts', async () => {

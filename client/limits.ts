@@ -128,36 +128,57 @@ export const POLL_INTERVAL_MS = 250
 export const POLL_INTERVAL_MAX_MS = 2000
 /** Maximum number of reads for a record that is as new as a proof. They outlast a web server's cache. */
 export const RECORD_READS_MAX = 12
-/** How long a telephone in a meeting waits before it asks again about the current motion. */
+/** How long a telephone in a meeting waits at least before it asks again about the motions. */
 export const MEETING_PAUSE_MS = 800
-/** Maximum number of such pauses before it asks a second peer, and also about one other motion. */
+/** Maximum number of such pauses before a telephone that polls asks a second peer, and about other motions. */
 export const MEETING_ROUNDS_PER_SURVEY = 4
+/** Maximum number of motions that a telephone reads on a peer's word after one pause. If more, it polls. */
+export const MEETING_READS_MAX = 2
 /**
- * Maximum number of status checks for one ballot that may be pending at once. On a slow connection, such as
- * one to another continent, this many checks start before the first answer arrives.
+ * Maximum number of a client's watches that hold requests at once. Further ones poll. A browser opens six
+ * connections to a host, and reads need some of them.
  */
-export const LOOKS_MAX = 4
-/**
- * Number of initial status checks for a ballot during which the client compares peers' heads in advance (see
- * `LightClient.expect`). A ballot usually becomes final during these first checks. Comparing heads in later
- * checks too would overload the peers when many voters are waiting.
- */
-export const HOPEFUL_LOOKS = 8
+export const WATCHES_MAX = 4
+/** Maximum number of changed elections that a watch tells apart: more than a meeting has. */
+export const WATCHED_NAMES_MAX = 512
+/** How long the answer to `watch` may be overdue before the client takes the connection to be dead. */
+export const WATCH_GRACE_MS = 3000
+/** How long a client polls before it tries again the peers that did not hold a `watch` request. */
+export const WATCH_RETRY_MS = 30_000
+/** How long a watch waits by default before the client reads anyway, in case both peers hide a change. */
+export const READ_ANYWAY_MS = 600_000
 /**
  * How long to wait before resubmitting a ballot that is not yet final. The peers may have restarted and lost
  * the ballot.
  */
 export const RESUBMIT_AFTER_MS = 5000
 /**
- * Maximum number of pending submissions of one ballot. Several are allowed, so that a silent peer does not
- * delay the submission to other peers.
+ * How long to wait for a ballot's proof before more peers get the ballot. With the first two pauses, one peer
+ * that swallows ballots delays a voter by at most 2 s.
  */
-export const DELIVERIES_MAX = 3
+export const FIRST_ROUND_PAUSES_MS: readonly number[] = [1500, 1800, 3000]
+/** How long a peer may hold back its answer while the client must soon learn whether it took the ballot. */
+export const SHORT_CAST_WAIT_MS = 1500
+/** How long before the closing a ballot goes to all peers at once. */
+export const LAST_MINUTE_MS = 60_000
+/** How long to pause, initially and at most, before asking busy peers again. */
+export const BACK_OFF_MS = 1000
+export const BACK_OFF_MAX_MS = 20_000
 /**
  * How long a voter waits by default for a ballot to become final. A ballot usually needs a tenth of a second,
  * or a few seconds if the proposer changes.
  */
 export const CAST_TIMEOUT_MS = 60_000
+/** How long that wait can become while peers are busy. */
+export const IN_LINE_MAX_MS = 600_000
+/** How long a voter's read is repeated while peers are busy. */
+export const READ_IN_LINE_MS = 180_000
+/** How long a look-up of a voter is used for preparing a ballot. It covers reading a long ballot paper. */
+export const LOOK_UP_KEPT_MS = 900_000
+/** How long before the closing a voter is looked up again, so that no ballot is signed too late. */
+export const CLOSING_NEAR_MS = 10_000
+/** Maximum number of elections for which a client keeps a look-up: more than the papers of one voter. */
+export const LOOK_UPS_KEPT = 32
 /** How long a voter waits by default for return codes. It outlasts the restart of a trustee's node. */
 export const DIGITS_TIMEOUT_MS = 60_000
 /** How long to pause, initially, before asking for envelopes again. A slow telephone has its answers by then. */
@@ -293,6 +314,8 @@ export const FORK_CHARACTERS_MAX: number = 512 * 1024
  * is this value or three heartbeat intervals, whichever is longer.
  */
 export const STALE_AFTER_MS = 30_000
+/** How long a peer's head serves to detect a fork. After this time, a look-up asks two peers again. */
+export const WITNESS_MS = 3_600_000
 /** Maximum number of pieces of decrypted votes that a client keeps: 16 MB. */
 export const VOTES_PIECES_KEPT = 64
 

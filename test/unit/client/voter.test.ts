@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import {
   asResult,
   type Client,
+  GRACE_MS,
   POLL_INTERVAL_MS,
   RESUBMIT_AFTER_MS,
   SUBMIT_BATCH_MAX,
@@ -22,6 +23,7 @@ import {
   aHub,
   aPeer,
   aSleepClock,
+  holding,
   type Lies,
   type SleepClock,
   type TestPeer,
@@ -81,7 +83,7 @@ async function aScene(options: {
     extend(chain, [...fresh.values()])
   })
   for (const [i, lies] of options.lies.entries())
-    peers.push(await aPeer(hub, `peer-${i + 1}`, () => viewOf(chain), lies))
+    peers.push(await aPeer(hub, `peer-${i + 1}`, () => viewOf(chain), { ...holding(clock), ...lies }))
   const warnings: string[] = []
   const shelf = options.shelf ?? memoryShelf()
   let runs = 0
@@ -111,7 +113,7 @@ const YES = [[1, 0]]
 const SILENCE = new Promise<never>(() => {})
 
 describe('casting a ballot', () => {
-  it('returns when the ballot is proved to be on the board, and hands it to all peers', async () => {
+  it('returns when the ballot is proved to be on the board, and hands it to all peers in the last minute', async () => {
     const { chain, client, peers } = await aScene({ lies: [{}, {}, {}] })
     const voted = await client.vote(uuid, CREDENTIALS[0]!, YES, 10_000)
     assert.equal(recordOf(chain, uuid).ballots, 1)
@@ -162,7 +164,7 @@ describe('casting a ballot', () => {
     assert.ok(!voted.ok)
     assert.equal(voted.error.code, 'not-final-in-time')
     assert.match(voted.error.detail, /accepted by peer-1, peer-3\)/)
-    assert.ok(clock.now() < 3000 + 2 * POLL_INTERVAL_MS)
+    assert.ok(clock.now() < 3000 + GRACE_MS)
   })
 
   it('hands the ballot in again when it is not final after a while', async () => {
@@ -341,7 +343,7 @@ describe('a prepared ballot', () => {
     const prepared = await client.prepare(uuid, CREDENTIALS[0]!, YES)
     const steps: string[] = []
     await prepared.cast(10_000, { onProgress: (progress) => steps.push(progress.step) })
-    assert.deepEqual(steps, ['sent', 'accepted', 'accepted', 'final'])
+    assert.deepEqual(steps, ['sent', 'accepted', 'final'])
     const [ballot] = chain.ballots.values()
     assert.equal(toBase64(ballotCommitment(ballot!)), prepared.commitment)
   })

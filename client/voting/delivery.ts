@@ -120,7 +120,9 @@ class Delivery {
   readonly #offered: OfferedTransaction
   readonly #from: number
   readonly #schedule = new CastSchedule(Math.random)
-  readonly #stop = new AbortController()
+  /** Ends each running attempt. A shared signal would have so many listeners that Node.js warns of a leak. */
+  readonly #running = new Set<AbortController>()
+  #isOver = false
   readonly #addresses: string[]
   /** The peers that were asked, by address. Liars and second addresses of a peer move to `#useless`. */
   readonly #asked = new Map<string, Asked>()
@@ -128,7 +130,6 @@ class Delivery {
   readonly #names = new Set<PeerName>()
   readonly #takenBy = new Set<PeerName>()
   readonly #lies: Fault[] = []
-  #running = 0
   #search: 'running' | 'done' | undefined
   #isInLine = false
   /** When a provable refusal is next checked against certified state. */
@@ -158,11 +159,11 @@ class Delivery {
   async run(): Promise<CastBallot> {
     try {
       const cast = (await this.#attemptUntilDeadline()) ?? (await this.#lookOnceMore())
-      this.#stop.abort()
       this.#terms.onProgress({ step: 'final', height: cast.height })
       return cast
     } finally {
-      this.#stop.abort()
+      this.#isOver = true
+      for (const attempt of this.#running) attempt.abort()
       forgetLookUp(this.#reader, this.#ballot.uuid)
     }
   }
@@ -177,14 +178,14 @@ class Delivery {
       if (this.#failure !== undefined) throw this.#failure
       const leftMs = patience.deadline - now()
       const isLate = leftMs <= 0 && waves > 0
-      if (isLate && (this.#running === 0 || leftMs <= -GRACE_MS)) return undefined
+      if (isLate && (this.#running.size === 0 || leftMs <= -GRACE_MS)) return undefined
       const isLastMinute = light.time() >= closing - LAST_MINUTE_MS
       const attempts = isLate ? [] : this.#schedule.begin(now(), this.#addresses.length, isLastMinute)
       if (attempts.length > 0 || waves === 0)
         onProgress({ step: 'sent', attempt: ++waves, tracker: tracker(this.#about.ballotId) })
       for (const { peer, waitMs } of attempts)
         this.#inBackground(this.#attempt(peer, Math.max(0, Math.min(waitMs, Math.ceil(leftMs)))))
-      if (this.#search === undefined && (waves > 1 || this.#running === 0))
+      if (this.#search === undefined && (waves > 1 || this.#running.size === 0))
         this.#inBackground(this.#findPeers())
       if (now() >= this.#checkAt && !this.#isChecking) this.#inBackground(this.#checkClaim())
       this.#requireHope()
@@ -225,11 +226,15 @@ class Delivery {
       end = isTaken(outcome) ? 'taken' : outcome.code === 'busy' ? 'busy' : 'refused'
       this.#report(peer, outcome)
     }
-    const question = { ...this.#question(waitMs, onOutcome), onAsk: (name: PeerName) => (asked.name = name) }
-    this.#running++
+    const stop = new AbortController()
+    const question = {
+      ...this.#question(waitMs, stop.signal, onOutcome),
+      onAsk: (name: PeerName) => (asked.name = name),
+    }
+    this.#running.add(stop)
     try {
       const result = await peers.askAt(address, question, asked.name === undefined ? this.#names : new Set())
-      if (this.#stop.signal.aborted) return
+      if (this.#isOver) return
       if (result.kind === 'answer') {
         const cast = result.value && (await provedCast(this.#reader, this.#ballot, result.value))
         this.#cast ??= cast
@@ -246,7 +251,7 @@ class Delivery {
       }
       this.#ended(index, asked, end)
     } finally {
-      this.#running--
+      this.#running.delete(stop)
     }
   }
 
@@ -259,10 +264,11 @@ class Delivery {
   /** Returns the question whose answer is the ballot's proof, or undefined if the ballot is not final yet. */
   #question(
     waitMs: number,
+    signal: AbortSignal,
     onOutcome: (peer: PeerName, outcome: SubmitOutcome) => void,
   ): Question<ProvedBallot | undefined> {
     const reader = this.#reader
-    const limits = { bytesMax: ANSWER_BYTES_MAX, signal: this.#stop.signal }
+    const limits = { bytesMax: ANSWER_BYTES_MAX, signal }
     const check = { ...ballotCheck(this.#about), matters: (proof: ProvedBallot['proof']) => !!proof.onBoard }
     const hear = (chunk: Uint8Array | undefined, peer: PeerName): Result<SubmitOutcome, Refusal> => {
       const outcomes = outcomesIn(chunk, 1)
@@ -280,7 +286,7 @@ class Delivery {
         if (!outcome.ok) return outcome
         return proof === undefined ? ok(undefined) : checkProof(reader, proof, peer, check)
       },
-      ofOlderNode: async (peer, signal) => {
+      ofOlderNode: async (peer) => {
         const until = reader.now() + waitMs
         const request = encodeTransactionBatch([this.#offered])
         const [first] = await reader.peers.collect(peer, {
@@ -311,7 +317,7 @@ class Delivery {
   }
 
   #report(peer: PeerName, outcome: SubmitOutcome): void {
-    if (this.#stop.signal.aborted) return
+    if (this.#isOver) return
     const { onProgress } = this.#terms
     if (isTaken(outcome)) {
       if (!this.#takenBy.has(peer))

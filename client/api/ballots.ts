@@ -64,6 +64,8 @@ export interface CastOptions {
    * may then become final after this one and count in its place. Set this only if the voter accepts that.
    */
   readonly ignoreEarlier?: boolean
+  /** Abort it if the device may soon stop, as a hidden page does. All peers then get the ballot at once. */
+  readonly leaving?: AbortSignal | undefined
 }
 
 /** A voter's answers, to be encrypted and cast in one step. */

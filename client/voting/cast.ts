@@ -47,9 +47,9 @@ export interface CastOrder extends Pick<Terms, 'closing' | 'isOnly'> {
 export async function castBallot(
   reader: VotingReader,
   { credential, earlier, sign, closesAt, time, timeoutMs, closing, isOnly }: CastOrder,
-  { ignoreEarlier = false, onProgress = () => {} }: CastOptions,
+  { ignoreEarlier = false, onProgress = () => {}, leaving }: CastOptions,
 ): Promise<CastBallot> {
-  const terms: Terms = { patience: patienceOf(reader, timeoutMs), closing, isOnly, onProgress }
+  const terms: Terms = { patience: patienceOf(reader, timeoutMs), closing, isOnly, onProgress, leaving }
   const keeping = keepingWith(reader)
   const finishOthers = async (own: AnyBallot | undefined): Promise<void> => {
     // With one ballot only, an earlier ballot cannot replace a final one.

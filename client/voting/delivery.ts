@@ -70,6 +70,7 @@ export interface Terms {
   readonly closing?: number | undefined
   /** Whether the election allows one ballot only. */
   readonly isOnly?: boolean | undefined
+  readonly leaving?: AbortSignal | undefined
 }
 
 /** Sends a ballot until a proof shows it on the board. Throws if it is refused or the deadline passes. */
@@ -170,7 +171,9 @@ class Delivery {
 
   async #attemptUntilDeadline(): Promise<CastBallot | undefined> {
     const { now, sleep, light } = this.#reader
-    const { patience, onProgress, closing = Number.POSITIVE_INFINITY } = this.#terms
+    const { patience, onProgress, leaving, closing = Number.POSITIVE_INFINITY } = this.#terms
+    // Timers are slow in a hidden page.
+    leaving?.addEventListener('abort', () => this.#wake(), { once: true })
     for (let waves = 0; ; ) {
       const fork = light.fork()
       if (fork !== undefined) throw errorOf(forkError(fork))
@@ -179,8 +182,8 @@ class Delivery {
       const leftMs = patience.deadline - now()
       const isLate = leftMs <= 0 && waves > 0
       if (isLate && (this.#running.size === 0 || leftMs <= -GRACE_MS)) return undefined
-      const isLastMinute = light.time() >= closing - LAST_MINUTE_MS
-      const attempts = isLate ? [] : this.#schedule.begin(now(), this.#addresses.length, isLastMinute)
+      const isUrgent = light.time() >= closing - LAST_MINUTE_MS || leaving?.aborted === true
+      const attempts = isLate ? [] : this.#schedule.begin(now(), this.#addresses.length, isUrgent)
       if (attempts.length > 0 || waves === 0)
         onProgress({ step: 'sent', attempt: ++waves, tracker: tracker(this.#about.ballotId) })
       for (const { peer, waitMs } of attempts)

@@ -110,6 +110,8 @@ export async function lookUpPaper(
 export function recentLookUp(reader: Reader, uuid: string, credential?: Uint8Array): LookUp | undefined {
   const kept = keptBy(reader.peers).get(uuid)
   if (kept === undefined || (credential !== undefined && toHex(credential) !== kept.credential)) return
+  // The opening of a refused ballot would stay on the device, so return codes need the newest standing.
+  if (credential !== undefined && provisionsOf(kept.lookUp.read.record).returnCodes) return
   const isNear = reader.light.time() >= closingOf(kept.lookUp.read.record) - CLOSING_NEAR_MS
   return isNear || reader.now() - kept.at > LOOK_UP_KEPT_MS ? undefined : kept.lookUp
 }

@@ -62,6 +62,10 @@ export async function castNow(visit: Visit): Promise<void> {
     () => showProgress(visit, caster, !navigator.onLine ? 'offline' : isInLine ? 'inLine' : 'waiting'),
     PROGRESS_EVERY_MS,
   )
+  const leaving = new AbortController()
+  const onHidden = (): unknown => document.hidden && leaving.abort()
+  document.addEventListener('visibilitychange', onHidden)
+  onHidden()
   const onProgress = (progress: CastProgress): void => {
     if (progress.step === 'sent') {
       if (progress.attempt > 1) return
@@ -69,6 +73,8 @@ export async function castNow(visit: Visit): Promise<void> {
       if (progress.opening !== undefined) visit.digits?.keep(caster, progress.tracker, progress.opening)
       keepSent(visit, caster, progress.tracker)
     }
+    // One node's word must not send the voter away, because that node may drop the ballot.
+    if (progress.step === 'accepted' && progress.peers < 2) return
     const step = STEPS[progress.step]
     if (step === undefined) return
     isInLine = step === 'inLine'
@@ -82,13 +88,14 @@ export async function castNow(visit: Visit): Promise<void> {
       if (visit.memory !== memory) throw error
       return prepared(visit)
     })
-    const { tracker, receipt } = await ballot.cast(undefined, { onProgress })
+    const { tracker, receipt } = await ballot.cast(undefined, { onProgress, leaving: leaving.signal })
     const { time, counts } = (await visit.voter()).verify(receipt)
     arrived(visit, caster, { tracker, receipt, time }, counts)
   } catch (error) {
     await failed(visit, caster, error)
   } finally {
     clearInterval(timer)
+    document.removeEventListener('visibilitychange', onHidden)
   }
 }
 

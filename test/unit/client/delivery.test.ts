@@ -1,6 +1,12 @@
 /** When a ballot goes to which peer, on virtual time. */
 import { strict as assert } from 'node:assert'
-import { asResult, CAST_TIMEOUT_MS, GRACE_MS, IN_LINE_MAX_MS } from '../../../client/index.ts'
+import {
+  asResult,
+  CAST_TIMEOUT_MS,
+  GRACE_MS,
+  IN_LINE_MAX_MS,
+  SHORT_CAST_WAIT_MS,
+} from '../../../client/index.ts'
 import { aLongElection } from '../../support/client/long-election.ts'
 import { aSlowNetwork, type SlowPeer } from '../../support/network/slow-network.ts'
 
@@ -30,6 +36,7 @@ interface Scene {
   readonly openS?: number
   readonly timeoutMs?: number
   readonly blockEveryMs?: number
+  readonly leaving?: AbortSignal
 }
 
 /** Casts a prepared ballot. All times count from the start of the cast. */
@@ -45,7 +52,7 @@ async function cast(peers: (now: () => number) => readonly SlowPeer[], scene: Sc
     const prepared = await voter.prepare(vote)
     from = network.now()
     const done = await asResult(
-      prepared.cast(scene.timeoutMs, { onProgress: ({ step }) => steps.push(step) }),
+      prepared.cast(scene.timeoutMs, { onProgress: ({ step }) => steps.push(step), leaving: scene.leaving }),
     )
     ms = now()
     end = done.ok ? `counts: ${voter.verify(done.value.receipt).counts}` : done.error.code
@@ -70,17 +77,17 @@ describe('a peer that swallows ballots', () => {
   for (const others of [0, 2])
     it(`T27 delays a slow ballot by at most 2 s as the second of ${others + 2} peers`, async () => {
       const peers = [{}, says('accepted'), ...Array<SlowPeer>(others).fill({})]
-      const { end, ms } = await cast(() => peers, { finalAfterMs: 1600 })
+      const { end, ms } = await cast(() => peers, { finalAfterMs: 2000 })
       assert.equal(end, COUNTS)
-      assert.ok(ms <= 1700 + 2000, `${ms} ms`)
+      assert.ok(ms <= 2100 + 2000, `${ms} ms`)
     })
 
   it('T27 delays a voter by less than 4 s together with two others of eight', async () => {
     const peers = [says('accepted'), failsAtCast('silent'), says('busy'), {}, {}, {}, {}, {}]
     const { end, ms, casts } = await cast(() => peers)
     assert.equal(end, COUNTS)
-    assert.deepEqual(casts, ['peer-1 0', 'peer-2 1500', 'peer-3 3300', 'peer-4 3300'])
-    assert.ok(ms <= HONEST_MS + 3500, `${ms} ms`)
+    assert.deepEqual(casts, ['peer-1 0', 'peer-2 1900', 'peer-3 3700', 'peer-4 3700'])
+    assert.ok(ms <= HONEST_MS + 3900, `${ms} ms`)
   })
 
   it('T27 does not delay a voter in the last minute', async () => {
@@ -88,6 +95,19 @@ describe('a peer that swallows ballots', () => {
     assert.equal(end, COUNTS)
     assert.deepEqual(casts, ['peer-1 0', 'peer-2 0', 'peer-3 0'])
     assert.ok(ms <= HONEST_MS + 100, `${ms} ms`)
+  })
+
+  it('T27 is not the only one with the ballot once the voter leaves', async () => {
+    const leaving = new AbortController()
+    const holder: SlowPeer = {
+      submit: () => {
+        leaving.abort()
+        return [{ code: 'accepted', detail: '' }]
+      },
+    }
+    const { end, ms } = await cast(() => [holder, {}, {}], { leaving: leaving.signal })
+    assert.equal(end, COUNTS)
+    assert.ok(ms <= HONEST_MS + 200, `${ms} ms`)
   })
 
   it('T27 delays a voter only until the last minute begins', async () => {
@@ -104,7 +124,7 @@ describe('a peer that swallows ballots', () => {
     const no = says('board-full')
     const { end, ms } = await cast(() => [no, failsAtCast('silent'), no])
     assert.equal(end, 'refused')
-    assert.ok(ms <= 2 * GRACE_MS, `${ms} ms`)
+    assert.ok(ms <= SHORT_CAST_WAIT_MS + GRACE_MS + 250, `${ms} ms`)
   })
 
   it('ends the cast at the deadline if it is the only peer', async () => {

@@ -35,9 +35,9 @@ export interface CastRequest extends OfferedTransaction {
   readonly waitMs: number
 }
 
-export const CAST_REQUEST: Message<CastRequest> = message(
-  'cast request',
-  ssz.container<CastRequest>({
+export const CAST_REQUEST: Message<CastRequest> = message('cast request', {
+  reuseBytes: true,
+  ...ssz.container<CastRequest>({
     uuid: UUID_TEXT,
     ballotId: ssz.BYTES32,
     credential: ssz.BYTES32,
@@ -45,7 +45,7 @@ export const CAST_REQUEST: Message<CastRequest> = message(
     bytes: ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES),
     accelerator: ACCELERATOR,
   }),
-)
+})
 export const encodeCastRequest: ssz.Encode<CastRequest> = CAST_REQUEST.encode
 export const decodeCastRequest: ssz.Decode<CastRequest> = CAST_REQUEST.decode
 

@@ -25,6 +25,11 @@ export const CLOCK_LOOK_MS = 500
  * Processing one transaction takes about this long when four nodes share two CPU cores.
  */
 export const BLOCK_INTERVAL_TRANSACTION_MS = 1
+/**
+ * Further milliseconds for each ballot in the last block but the first. So from about 20 ballots a second on,
+ * blocks have the longest interval, and the processors are free for the voters' requests.
+ */
+export const BLOCK_INTERVAL_BALLOT_MS = 50
 /** Maximum interval between blocks under load, so that a ballot becomes final in well under two seconds. */
 export const BLOCK_INTERVAL_MAX_MS = 550
 /**

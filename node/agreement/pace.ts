@@ -21,6 +21,7 @@ import {
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
 import {
+  BLOCK_INTERVAL_BALLOT_MS,
   BLOCK_INTERVAL_MAX_MS,
   BLOCK_INTERVAL_TRANSACTION_MS,
   COMMIT_PAUSE_MS,
@@ -71,7 +72,9 @@ export class Pace {
     // After a full block, use the shortest interval, because waiting could not make the next block any
     // larger.
     const isFull = block.bytes.length >= FULL_BLOCK_SHARE * MAX_BLOCK_BYTES
-    this.#intervalMs = intervalAfter(isFull ? 0 : block.transactions.length, this.#parameters())
+    const transactions = isFull ? [] : block.transactions
+    const ballots = transactions.filter(({ transaction }) => transaction.kind === 'ballot').length
+    this.#intervalMs = intervalAfter(transactions.length, this.#parameters(), ballots)
   }
 
   begin(height: number): void {
@@ -120,15 +123,17 @@ export class Pace {
 }
 
 /**
- * Returns the milliseconds between the starts of two heights, after a block with this many transactions. The
- * result is never longer than `heartbeatMs`.
+ * Returns the milliseconds between the starts of two heights, after a block with this many transactions, of
+ * which `ballots` are ballots. The result is never longer than `heartbeatMs`.
  */
 export function intervalAfter(
   transactions: number,
   { blockIntervalMs, heartbeatMs }: Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>,
+  ballots = 0,
 ): number {
   const longest = Math.max(blockIntervalMs, Math.min(BLOCK_INTERVAL_MAX_MS, heartbeatMs))
-  return Math.min(longest, blockIntervalMs + transactions * BLOCK_INTERVAL_TRANSACTION_MS)
+  const crowdMs = Math.max(0, ballots - 1) * BLOCK_INTERVAL_BALLOT_MS
+  return Math.min(longest, blockIntervalMs + transactions * BLOCK_INTERVAL_TRANSACTION_MS + crowdMs)
 }
 
 /**

@@ -29,6 +29,9 @@ export const VERIFIER_BATCH_MS = 20
  * in about 10 ms.
  */
 export const ACCELERATED_BATCH_BYTES: number = 320 * KIB
+/** How long a single ballot waits for others if the previous one came at most `CROWD_GAP_MS` before it. */
+export const VERIFIER_GATHER_MS = 10
+export const CROWD_GAP_MS = 100
 /** Maximum number of ballots in one batch. Larger batches are no faster per ballot. */
 export const MAX_VERIFIER_BATCH = 256
 /**

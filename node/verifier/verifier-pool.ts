@@ -21,12 +21,14 @@ import { startThread } from '../thread.ts'
 import { KnownElections } from './known-elections.ts'
 import {
   ACCELERATED_BATCH_BYTES,
+  CROWD_GAP_MS,
   MAX_BALLOT_TRIES,
   MAX_OVERTAKING_BATCHES,
   MAX_THREAD_DEATHS,
   MAX_VERIFIER_BATCH,
   MAX_VERIFIER_JOBS,
   VERIFIER_BATCH_MS,
+  VERIFIER_GATHER_MS,
   WORKER_BATCHES,
   WORKER_YOUNG_MIB,
 } from './limits.ts'
@@ -113,6 +115,9 @@ class VerifierPool implements BallotVerifier {
   #deaths = 0
   /** Number of consecutive batches that have overtaken the ballots in the `background` queue. */
   #overtaken = 0
+  /** When a call last had a single ballot, and the timer that runs while such ballots are gathered. */
+  #singleAt = Number.NEGATIVE_INFINITY
+  #gathering: NodeJS.Timeout | undefined
   #isStopped = false
 
   constructor(options: VerifierPoolOptions) {
@@ -145,6 +150,7 @@ class VerifierPool implements BallotVerifier {
 
   async stop(): Promise<void> {
     this.#isStopped = true
+    clearTimeout(this.#gathering)
     const threads = [...this.#threads]
     this.#threads.clear()
     await Promise.all(threads.map(({ worker }) => worker.terminate()))
@@ -169,7 +175,15 @@ class VerifierPool implements BallotVerifier {
   #enqueueAll(jobs: readonly BallotJob[], urgency: Urgency, call: Call): void {
     const since = performance.now()
     for (const [index, job] of jobs.entries()) this.#enqueue(job, urgency, since, call, index)
-    this.#dispatch()
+    // Separate voters come one at a time. If they keep coming, wait a moment, because a batch costs less.
+    const isCrowd = urgency === 'normal' && jobs.length === 1 && since - this.#singleAt < CROWD_GAP_MS
+    if (jobs.length === 1) this.#singleAt = since
+    if (!isCrowd) this.#dispatch()
+    else
+      this.#gathering ??= setTimeout(() => {
+        this.#gathering = undefined
+        this.#dispatch()
+      }, VERIFIER_GATHER_MS)
   }
 
   #enqueue(job: BallotJob, urgency: Urgency, since: number, call: Call, index: number): void {

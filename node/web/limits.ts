@@ -88,7 +88,7 @@ export const QUESTION_LINES = {
    * server's share through `api/`.
    */
   own: { atOnce: 4, atOncePerHost: 4, waiting: 2048, waitingPerHost: 2048 },
-  voters: { atOnce: 128, atOncePerHost: 96, waiting: 4096, waitingPerHost: 2048 },
+  voters: { atOnce: 256, atOncePerHost: 192, waiting: 4096, waitingPerHost: 2048 },
   ballots: { atOnce: 1024, atOncePerHost: 768, waiting: 4096, waitingPerHost: 2048 },
   envelopes: { atOnce: 256, atOncePerHost: 32, waiting: 4096, waitingPerHost: 2048 },
   watch: { atOnce: 4096, atOncePerHost: 3072, waiting: 0, waitingPerHost: 0 },
@@ -103,7 +103,7 @@ export const SHARED_MS = 5000
 /** Maximum bytes of shared answers in memory. */
 export const MAX_SHARED_BYTES: number = 32 * 1024 * 1024
 /** How long voters' queries are gathered before they cross to the node, if they keep coming. */
-export const GATHER_MS = 40
+export const GATHER_MS = 80
 /** The node collects this many bytes of an answer before it sends them to the server's thread. */
 export const CROSSING_BYTES: number = 64 * 1024
 

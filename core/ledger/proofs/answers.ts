@@ -7,7 +7,7 @@
  * The verifiers are safe to call with hostile input. They return undefined if the proof shows that the
  * election does not exist.
  */
-import { equalBytes, ok, present, refuse } from '../../base/index.ts'
+import { equalBytes, ok, present, RecentMap, refuse, remembered } from '../../base/index.ts'
 import type { State } from '../state/state.ts'
 import type { AbsenceProof } from '../trees/id-trie.ts'
 import type { Verified } from '../trees/merkle.ts'
@@ -161,8 +161,14 @@ export interface BallotStanding {
   readonly counting?: CountingProof
 }
 
+/** Maximum number of elections whose outline for ballots is kept with a state. */
+const OUTLINES_KEPT = 8
+/** All voters of an election get the same outline, so it is proved once a block. */
+const outlinesOf = remembered((_: State) => new RecentMap<SummaryProof>(OUTLINES_KEPT))
+
 export function proveBallot(state: State, { uuid, ballotId, credential }: BallotQuestion): BallotProof {
-  const election = proveFields(state, uuid, BALLOT_FIELDS)
+  const election = outlinesOf(state).get(uuid) ?? proveFields(state, uuid, BALLOT_FIELDS)
+  outlinesOf(state).set(uuid, election)
   if (election.outline === undefined) return election
   const counting = credential && proveCounting(state, uuid, credential)
   return present({

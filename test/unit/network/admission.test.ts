@@ -3,7 +3,13 @@ import { strict as assert } from 'node:assert'
 import { once } from 'node:events'
 import { type AddressInfo, createConnection, createServer } from 'node:net'
 import { pipeline } from 'node:stream'
-import { MAX_CONNECTIONS, PROTOCOL_LIMITS, type Transport } from '../../../network/index.ts'
+import {
+  type Holder,
+  Holders,
+  MAX_CONNECTIONS,
+  PROTOCOL_LIMITS,
+  type Transport,
+} from '../../../network/index.ts'
 import { createAdmission } from '../../../network/requests/admission.ts'
 import { libp2p } from '../../contract/transport-libp2p.ts'
 import { eventually } from '../../contract/transport-suite.ts'
@@ -39,6 +45,22 @@ describe('admission', () => {
 })
 
 describe('a host that has all places for requests', () => {
+  it('is found after any order of arrivals and departures', () => {
+    const holders = new Holders()
+    const held: Holder[] = []
+    const countOf = (host: string): number => held.filter((one) => one.host === host).length
+    for (let step = 1, draw = 1; step <= 2000; step++) {
+      draw = (draw * 48_271) % 2_147_483_647
+      if (draw % 2 === 0 && held.length > 0) holders.delete(held.splice(draw % held.length, 1)[0]!)
+      else holders.add(held[held.push({ host: `host ${draw % 5}`, end: () => undefined }) - 1]!)
+      const most = Math.max(0, ...held.map(({ host }) => countOf(host)))
+      const lost = holders.displace('host 0')
+      assert.equal(holders.size, held.length)
+      assert.equal(lost && countOf(lost.host), most > countOf('host 0') + 1 ? most : undefined)
+      assert.equal(lost, lost && held.findLast(({ host }) => host === lost.host))
+    }
+  })
+
   const harness = libp2p('tcp', '/ip4/127.0.0.1/tcp/0')
   afterEach(() => harness.close())
 

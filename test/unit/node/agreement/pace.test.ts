@@ -163,6 +163,17 @@ describe('the pace of blocks', () => {
     assert.equal(intervalAfter(4096, { ...parameters, blockIntervalMs: 700 }), 700)
   })
 
+  it('lets blocks grow if ballots keep coming, but not after a lone ballot', () => {
+    const parameters = { blockIntervalMs: 100, heartbeatMs: 1000 }
+    assert.equal(intervalAfter(1, parameters, 1), intervalAfter(1, parameters))
+    let intervalMs = 100
+    for (let blocks = 0; blocks < 10; blocks++) {
+      const ballots = Math.round((30 * intervalMs) / 1000)
+      intervalMs = intervalAfter(ballots, parameters, ballots)
+    }
+    assert.equal(intervalMs, BLOCK_INTERVAL_MAX_MS)
+  })
+
   it('does not begin a height that is not the next one', async () => {
     const { on, pace, works } = await aPace()
     pace.begin(2)

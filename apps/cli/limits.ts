@@ -122,6 +122,8 @@ export const LOAD_QUIET_MS = 3000
 /** How long a peer may take to send new blocks before the load test asks another peer. */
 export const LOAD_ANSWER_MS = 10_000
 export const LOAD_PROGRESS_MS = 5000
+/** How often a load test of separate voters lets the next voters begin. */
+export const CROWD_LOOK_MS = 2
 /** How long `light watch` waits between two polls: half the default block interval of an idle network. */
 export const LIGHT_WATCH_MS = 500
 /** Maximum value of `--trusting-period`: ten years. Without that option, trust never expires. */

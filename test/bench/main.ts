@@ -13,6 +13,16 @@ interface Measurement {
 }
 
 const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
+  crowd: {
+    what: "separate voters who make the page's requests, beside 48e3addb and a bare server",
+    options: { rate: 460, seconds: 60 },
+    load: () => import('./crowd.ts'),
+  },
+  'crowd-overload': {
+    what: 'three times as many voters as that, beside the rate without overload',
+    options: { rate: 460, seconds: 60 },
+    load: async () => ({ run: (await import('./crowd.ts')).runOverload }),
+  },
   network: {
     what: 'ballots that four daemons finalise a second, and how soon',
     options: { ballots: 6000, rate: 0, seconds: 60 },

@@ -9,9 +9,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Fates, WindowFigures } from '../../apps/cli/load/book.ts'
 import type { Share } from '../../apps/cli/load/offer.ts'
+import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild } from './processes.ts'
-import { anOpenElection, aTown, type Prepared, type Town } from './town.ts'
+import { anOpenElection, type Prepared } from './town.ts'
 
 type Report = Fates & {
   readonly ok: boolean
@@ -19,10 +20,10 @@ type Report = Fates & {
   readonly peers: readonly Share[]
 }
 
-const VOTERS = 100
+const VOTERS = 110
 
 describe('a load on two validators @long', () => {
-  let town: Town
+  let town: PagesTown
   let election: Prepared
   let directory: string
   let home: string
@@ -31,7 +32,7 @@ describe('a load on two validators @long', () => {
   before(async () => {
     requireBuild()
     directory = await mkdtemp(join(tmpdir(), 'psephos-test-'))
-    town = await aTown(join(directory, 'town'), 2)
+    town = await aTownWithPages(join(directory, 'town'), 2)
     home = town.homes[0] ?? ''
     election = await anOpenElection(town, VOTERS)
     ballots = join(directory, 'load.ballots')
@@ -67,6 +68,20 @@ describe('a load on two validators @long', () => {
     assert.equal(record.ballots, 80)
   })
 
+  it('lets separate voters cast at the web addresses, and names an address that does not answer', async () => {
+    const load = ['--skip', '100', '--rate', '10', '--seconds', '1', '--warm-up', '0', '--settle', '600']
+    const crowd = (pages: string): readonly string[] => run(...load, '--pages', pages).with(1, 'crowd')
+    const wrong = `${town.pages[0]}elsewhere/`
+    await expectRefusal(crowd(wrong), 'no-peer', /elsewhere\/ does not answer a voter/)
+    await expectRefusal(crowd('town hall'), 'no-peer', /is not a web address/)
+    const report = await psephosJson<{ voters: number; receipts: number }>(crowd(town.pages.join()), {
+      limitMs: MAX_WAIT_MS,
+    })
+    assert.deepEqual([report.voters, report.receipts], [10, 10])
+    const { record } = await town.client.election(election.uuid)
+    assert.equal(record.ballots, 90)
+  })
+
   it('tells in words what it casts at the terminal, and calls known what was cast before', async () => {
     const again = await psephos(run('--skip', '70', '--rate', '15', '--seconds', '2', '--warm-up', '0'))
     assert.equal(again.exitCode, 0, again.stderr)
@@ -84,7 +99,7 @@ describe('a load on two validators @long', () => {
     await expectRefusal(
       run('--rate', '200'),
       'too-few-ballots',
-      /has 100 ballots, but 200 a second need 13000/,
+      /has 110 ballots, but 200 a second need 13000/,
     )
     const other = ['load', 'run', 'NoSuchElection1', '--ballots', ballots, '--rate', '1', '--home', home]
     await expectRefusal(other, 'wrong-election', new RegExp(election.uuid))
@@ -97,7 +112,7 @@ describe('a load on two validators @long', () => {
     const voters = join(town.directory, 'voters.csv')
     await expectRefusal([...prepare, voters], 'credentials-invalid', /line 1: there is no valid credential/)
     const credentials = join(town.directory, `letters-${election.uuid}`, 'credentials.csv')
-    await expectRefusal([...prepare, credentials, '--count', '101'], 'too-few-credentials', /has 100/)
+    await expectRefusal([...prepare, credentials, '--count', '111'], 'too-few-credentials', /has 110/)
     await expectRefusal([...prepare, credentials], 'file-exists', /load\.ballots/)
     assert.ok(readFileSync(ballots).length > 0)
   })

@@ -1,4 +1,4 @@
-/** Defines the commands `load prepare` and `load run`. */
+/** Defines the commands `load prepare`, `load run` and `load crowd`. */
 import type { Command } from '../command.ts'
 import { LOAD_RATE_MAX, LOAD_S_MAX, MAX_PREPARED_BALLOTS } from '../limits.ts'
 
@@ -27,10 +27,22 @@ The election must have its key and its roll (phase frozen or open). Anybody who 
     )
     .runs(async () => (await import('./prepare.ts')).runLoadPrepare)
 
-  load
-    .command('run')
+  withSchedule(load.command('run').description('cast prepared ballots at a fixed rate: EVERY BALLOT COUNTS'))
+    .explain(RUN_HELP)
+    .runs(async () => (await import('./load.ts')).runLoadRun)
+
+  withSchedule(
+    load.command('crowd').description('let separate voters cast prepared ballots: EVERY BALLOT COUNTS'),
+  )
+    .requiredOption('--pages <addresses>', "the nodes' web addresses, with commas between them")
+    .explain(CROWD_HELP)
+    .runs(async () => (await import('./separate-voters.ts')).runLoadCrowd)
+}
+
+/** Adds the options that say which ballots are cast, and when. */
+function withSchedule(command: Command): Command {
+  return command
     .network()
-    .description('cast prepared ballots at a fixed rate: EVERY BALLOT COUNTS')
     .argument('<uuid>')
     .requiredOption('--ballots <file>', 'the file of `load prepare`')
     .requiredNumber('--rate <n>', 'ballots per second, to all peers together', { min: 1, max: LOAD_RATE_MAX })
@@ -46,8 +58,6 @@ The election must have its key and its roll (phase frozen or open). Anybody who 
       max: MAX_PREPARED_BALLOTS,
       preset: 0,
     })
-    .explain(RUN_HELP)
-    .runs(async () => (await import('./load.ts')).runLoadRun)
 }
 
 const LOAD_HELP = `
@@ -77,3 +87,14 @@ all validators with known addresses take ballots. The exit code is 1 if ballots 
 Examples:
   $ psephos load run UUID --ballots load.ballots --rate 100 --seconds 30 --home ./town/node-1
   $ psephos load run UUID --ballots load.ballots --skip 3500 --rate 200 --seconds 10 --home ./town/node-1 --json`
+
+const CROWD_HELP = `
+Every ballot counts, so run this against a test network, in an election made for it.
+
+The batches of "load run" cost a network much less than voters do. Here each ballot comes from a voter with connections
+of its own, who makes the requests of the voters' page, without its files. These voters check no proofs. They all have
+this machine's IP address, so a node gives them only one address's share of its queues. The exit code is 1 if a voter
+got no receipt.
+
+Examples:
+  $ psephos load crowd UUID --ballots load.ballots --rate 50 --pages https://a.example/,https://b.example/ --home ./town/node-1`

@@ -52,7 +52,8 @@ export async function runLoadRun(uuid: string, options: LoadRunOptions, context:
   report(uuid, options, outcome, context)
 }
 
-async function readBallots(uuid: string, options: LoadRunOptions): Promise<PreparedBallots> {
+/** Reads as many prepared ballots as the load needs. */
+export async function readBallots(uuid: string, options: LoadRunOptions): Promise<PreparedBallots> {
   const { ballots: path, skip, rate } = options
   const read = ofFile(path, decodeBallotFile(await readInput(path, PREPARED_BYTES_MAX)))
   const { ballots, ...purpose } = read
@@ -69,7 +70,8 @@ async function readBallots(uuid: string, options: LoadRunOptions): Promise<Prepa
   return { ...purpose, ballots: ballots.slice(skip, skip + needed) }
 }
 
-function requirePurpose(
+/** Fails unless the ballots fit the election, and the election stays open during the load. */
+export function requirePurpose(
   purpose: Purpose,
   record: ElectionRecord,
   networkId: Uint8Array,

@@ -2,7 +2,13 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
+import { Device, type Reply } from '../../../apps/cli/load/device.ts'
+import { PageVisit } from '../../../apps/cli/load/page-visit.ts'
 import { letterLink } from '../../../client/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { networkIdOf } from '../../../core/ledger/index.ts'
+import { decodeCastRequest } from '../../../network/index.ts'
+import { type PageRequest, requestsOfVote } from '../../bench/crowd/browser.ts'
 import { HERE } from '../../e2e/processes.ts'
 import { DRAFT } from '../../e2e/town.ts'
 import { startChromium } from '../chromium.ts'
@@ -24,9 +30,27 @@ async function vote(page: Page, { town, open, code }: Stage): Promise<void> {
   await atHeading(page, 'You have voted')
 }
 
-/** Whether a slow machine has caused further requests: a block was late, or the ballot was. */
-const isDelayed = (asked: readonly string[]): boolean =>
-  ['voter', 'cast'].some((name) => asked.indexOf(name) !== asked.lastIndexOf(name))
+/**
+ * Returns each different request once, with its body. A slow machine repeats a request at further nodes, and
+ * compares more heads. `test/unit/client/round-trips.test.ts` counts the requests on virtual time.
+ */
+function distinct(requests: readonly PageRequest[]): readonly (readonly string[])[] {
+  const firsts = new Map<string, string>()
+  for (const { path, body } of requests) {
+    const protocol = path.split('/')[2]!
+    if (body !== undefined && protocol !== 'light' && !firsts.has(protocol)) firsts.set(protocol, toHex(body))
+  }
+  return [...firsts]
+}
+
+class NotingDevice extends Device {
+  readonly noted: PageRequest[] = []
+
+  override send(node: URL, path: string, body?: Uint8Array): Promise<Reply> {
+    this.noted.push({ node: node.origin, path, body })
+    return super.send(node, path, body)
+  }
+}
 
 for (const [kind, file] of [
   ['an ordinary election', DRAFT],
@@ -50,21 +74,25 @@ for (const [kind, file] of [
       }),
     )
 
-    it('are two for the election, one for the voter and one for the ballot', async () => {
-      let asked: string[] = []
-      for (let voters = 0; voters === 0 || (voters < 6 && isDelayed(asked)); voters++) {
-        const { page, complaints } = await aBrowser(stage)
-        asked = []
-        page.on('request', (request) => {
-          const [, protocol] = /\/psephos\/\w+\/([\w-]+)\//.exec(request.url()) ?? []
-          if (protocol !== undefined) asked.push(protocol)
-        })
-        await vote(page, stage)
-        assert.deepEqual(complaints, [])
-        await page.context().close()
-      }
-      // Two heads of different heights cost one request for their comparison.
-      assert.match(asked.join(), /^election,election,(light,)?voter,cast$/)
+    it('read the election and the voter, cast the ballot, and are those that a load test imitates', async () => {
+      const { town, open, code } = stage
+      const nodes = town.pages.map((address) => new URL(address))
+      const asked = await requestsOfVote(stage.browser, nodes[0]!, open.uuid, code())
+      assert.deepEqual(
+        distinct(asked).map(([protocol]) => protocol),
+        ['election', 'voter', 'cast'],
+      )
+      const ballot = unwrap(decodeCastRequest(asked.find(({ path }) => path.includes('/cast/'))!.body!))
+      const networkId = networkIdOf(
+        new Uint8Array(await (await fetch(`${nodes[0]}genesis.json`)).arrayBuffer()),
+      )
+      const device = new NotingDevice()
+      const end = await new PageVisit(device, { networkId, nodes }).vote(ballot).finally(() => device.close())
+      assert.equal(end, 'final')
+      assert.deepEqual(distinct(device.noted), distinct(asked))
+      const firstReads = (all: readonly PageRequest[]): readonly string[] =>
+        all.flatMap(({ node, path }) => (path.includes('/election/') ? [node] : [])).slice(0, 2)
+      assert.deepEqual(firstReads(device.noted), firstReads(asked))
     })
 
     if (file === DRAFT)

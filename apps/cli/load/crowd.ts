@@ -1,0 +1,96 @@
+/** Runs a load test of separate voters, who come at a fixed rate however slowly the network answers. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { assert, unwrap } from '../../../core/base/index.ts'
+import type { AnyElection } from '../../../core/election/index.ts'
+import { carried, decodeSparing } from '../../../core/ledger/index.ts'
+import type { OfferedTransaction } from '../../../network/index.ts'
+import { CROWD_LOOK_MS, LOAD_PROGRESS_MS } from '../limits.ts'
+import { evenly, type Percentiles, percentilesOf } from './book.ts'
+import { Device, type DeviceOptions } from './device.ts'
+import type { ReadyBallot, Site } from './page-visit.ts'
+import { ballotsNeeded, type Load } from './run.ts'
+
+export interface Crowd extends Omit<Load, 'ballots'>, Site {
+  readonly ballots: readonly ReadyBallot[]
+  /** Makes one voter's requests. Returns `final`, or the code of what went wrong. */
+  readonly vote: (device: Device, site: Site, ballot: ReadyBallot) => Promise<string>
+  readonly deviceOf?: (voter: number) => DeviceOptions
+}
+
+export interface CrowdOutcome {
+  readonly voters: number
+  /** The number of voters who got the proof that their ballot is final. */
+  readonly receipts: number
+  /** The number of other voters, by the code of what went wrong. */
+  readonly failed: Readonly<Record<string, number>>
+  /** The receipts that came in the measured period, divided by its length. */
+  readonly receiptsPerSecond: number
+  /** The time from a voter's arrival to the receipt, for the voters of the measured period. */
+  readonly fromDue: Percentiles
+  readonly requestsPerVoter: number
+  /** How long the whole load took. */
+  readonly seconds: number
+}
+
+/** Adds to a prepared ballot what the requests about it need. */
+export function readyBallot(election: AnyElection, offered: OfferedTransaction): ReadyBallot {
+  const transaction = unwrap(decodeSparing(offered.bytes, () => election))
+  assert(transaction.kind === 'ballot', 'a file of ballots has only ballots')
+  const { uuid, credential } = transaction.ballot
+  return { ...offered, uuid, credential, ballotId: carried(transaction, offered.bytes, () => election).hash }
+}
+
+/** Runs the load until all voters are done, or until `settle` seconds after the last one was due. */
+export async function runCrowd(
+  crowd: Crowd,
+  signal: AbortSignal,
+  onProgress: (due: number, done: number) => void,
+): Promise<CrowdOutcome> {
+  const { ballots, networkId, nodes, rate, warmUp, seconds, settle } = crowd
+  const start = performance.now()
+  const schedule = evenly(start, rate, Math.min(ballots.length, ballotsNeeded(crowd)))
+  const [from, to] = [start + 1000 * warmUp, start + 1000 * (warmUp + seconds)]
+  // The voters open the pages of all nodes in equal parts.
+  const sites = nodes.map((_, i) => ({ networkId, nodes: [...nodes.slice(i), ...nodes.slice(0, i)] }))
+  const devices = new Set<Device>()
+  const failed: Record<string, number> = {}
+  const times: number[] = []
+  let [due, receipts, inWindow, requests, toldAt] = [0, 0, 0, 0, start]
+  const visit = async (voter: number): Promise<void> => {
+    const device = new Device(crowd.deviceOf?.(voter))
+    devices.add(device)
+    const code = await crowd.vote(device, sites[voter % sites.length]!, ballots[voter]!)
+    if (!devices.delete(device)) return
+    device.close()
+    requests += device.requests
+    const now = performance.now()
+    if (code !== 'final') failed[code] = (failed[code] ?? 0) + 1
+    else receipts++
+    if (code === 'final' && now >= from && now < to) inWindow++
+    if (code === 'final' && schedule.dueAt(voter) >= from) times.push(now - schedule.dueAt(voter))
+  }
+  for (let now = start; !signal.aborted && now < to + 1000 * settle; now = performance.now()) {
+    while (due < schedule.dueBy(now)) void visit(due++)
+    if (due === schedule.total && devices.size === 0) break
+    if (now - toldAt >= LOAD_PROGRESS_MS) {
+      toldAt = now
+      onProgress(due, due - devices.size)
+    }
+    await sleep(CROWD_LOOK_MS)
+  }
+  if (devices.size > 0) failed['not-final-in-time'] = (failed['not-final-in-time'] ?? 0) + devices.size
+  for (const device of devices) {
+    requests += device.requests
+    device.close()
+  }
+  devices.clear()
+  return {
+    voters: due,
+    receipts,
+    failed,
+    receiptsPerSecond: inWindow / seconds,
+    fromDue: percentilesOf(times),
+    requestsPerVoter: requests / due,
+    seconds: (performance.now() - start) / 1000,
+  }
+}

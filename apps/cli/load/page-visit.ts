@@ -1,0 +1,155 @@
+/**
+ * Makes the requests that the voters' page makes for one vote, but verifies no answer, so that one machine can
+ * imitate a crowd. `test/browser/vote/requests.test.ts` compares these requests with those of a real browser.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type AttemptEnd, backOffMs, CastSchedule } from '../../../client/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { decodeHeader } from '../../../core/ledger/index.ts'
+import {
+  type CastRequest,
+  decodeOutcomes,
+  encodeCastRequest,
+  encodeLightRequest,
+  encodeUuid,
+  encodeVoterRequest,
+  type Protocol,
+  webPath,
+} from '../../../network/index.ts'
+import type { Device, Reply } from './device.ts'
+
+/** A ballot that is ready to be cast. */
+export type ReadyBallot = Omit<CastRequest, 'waitMs'>
+
+export interface Site {
+  readonly networkId: Uint8Array
+  /** The web addresses of the nodes. The first one serves the page. */
+  readonly nodes: readonly URL[]
+}
+
+/** One voter's page, on a device of its own. */
+export class PageVisit {
+  readonly #device: Device
+  readonly #site: Site
+  /** The newest height that each node has shown. */
+  readonly #newest = new Map<URL, number>()
+  readonly #shown = new Set<string>()
+
+  constructor(device: Device, site: Site) {
+    this.#device = device
+    this.#site = site
+  }
+
+  ask(node: URL, protocol: Protocol, request: Uint8Array): Promise<Reply> {
+    return this.#device.send(node, webPath(this.#site.networkId, protocol), request)
+  }
+
+  /** Asks for a certified answer, and compares its head with another node's. Returns whether it came. */
+  async read(node: URL, protocol: Protocol, request: Uint8Array): Promise<boolean> {
+    const [answer] = chunksOf(await this.ask(node, protocol, request))
+    if (answer !== undefined) await this.compare(node, answer)
+    return answer !== undefined
+  }
+
+  /** Makes the request of `client/light/witnesses.ts`: the higher node shows its block at the lower height. */
+  async compare(node: URL, answer: Buffer): Promise<void> {
+    const height = heightOf(answer)
+    this.#shown.add(`${node.host} ${height}`)
+    const [other] = [...this.#newest].filter(([one]) => one !== node).sort((a, b) => b[1] - a[1])
+    this.#newest.set(node, height)
+    if (other === undefined || other[1] === height) return
+    const [higher, to] = other[1] > height ? [other[0], height] : [node, other[1]]
+    if (this.#shown.has(`${higher.host} ${to}`)) return
+    this.#shown.add(`${higher.host} ${to}`)
+    await this.ask(higher, 'light', encodeLightRequest({ from: to - 1, to }))
+  }
+
+  /** Votes. Returns `final`, or the code of what went wrong. */
+  async vote(ballot: ReadyBallot): Promise<string> {
+    const { uuid, credential } = ballot
+    const isAdmitted =
+      (await this.readFrom(2, 'election', encodeUuid(uuid))) &&
+      (await this.readFrom(1, 'voter', encodeVoterRequest({ uuid, credential, wantsOffices: true })))
+    return isAdmitted ? this.cast(ballot) : 'no-peer'
+  }
+
+  /** Reads from this many nodes. Asks further ones if they fail, and backs off if all do. */
+  async readFrom(count: number, protocol: Protocol, request: Uint8Array): Promise<boolean> {
+    for (let pauses = 0; !this.#device.isClosed && pauses < READ_PAUSES_MAX; pauses++) {
+      const left = this.#inOrder()
+      const readNext = async (): Promise<boolean> =>
+        left.length > 0 && ((await this.read(left.shift()!, protocol, request)) || readNext())
+      if ((await Promise.all(Array.from({ length: count }, readNext))).includes(true)) return true
+      await sleep(backOffMs(pauses, Math.random))
+    }
+    return false
+  }
+
+  /** Casts a ballot by the client's own schedule. Returns `final`, or the code of the first refusal. */
+  cast(ballot: ReadyBallot): Promise<string> {
+    const nodes = this.#inOrder()
+    const schedule = new CastSchedule(Math.random)
+    return new Promise((resolve) => {
+      let timer: NodeJS.Timeout | undefined
+      let isOver = false
+      const attempt = async (peer: number, waitMs: number): Promise<void> => {
+        const reply = await this.ask(nodes[peer]!, 'cast', encodeCastRequest({ ...ballot, waitMs }))
+        if (isOver) return
+        const [outcomes, proof] = chunksOf(reply)
+        const code = proof === undefined ? codeOf(reply, outcomes) : 'final'
+        const end = ENDS[code]
+        clearTimeout(timer)
+        if (end !== undefined) {
+          schedule.end(peer, end)
+          return begin()
+        }
+        isOver = true
+        if (proof !== undefined) await this.compare(nodes[peer]!, proof)
+        resolve(code)
+      }
+      const begin = (): void => {
+        if (this.#device.isClosed) return
+        const now = performance.now()
+        for (const { peer, waitMs } of schedule.begin(now, nodes.length, false)) void attempt(peer, waitMs)
+        timer = setTimeout(begin, Math.ceil(schedule.nextAt(now) - now))
+      }
+      begin()
+    })
+  }
+
+  /** Returns the nodes as the client orders them: the one that has shown the highest block comes first. */
+  #inOrder(): URL[] {
+    const heightAt = (node: URL): number => this.#newest.get(node) ?? 0
+    return this.#site.nodes.toSorted((a, b) => heightAt(b) - heightAt(a))
+  }
+}
+
+/** Maximum number of pauses in a read: about the three minutes for which the page waits. */
+const READ_PAUSES_MAX = 13
+
+/** The answers after which a voter tries again. */
+const ENDS: Readonly<Partial<Record<string, AttemptEnd>>> = {
+  accepted: 'taken',
+  known: 'taken',
+  busy: 'busy',
+  failed: 'failed',
+}
+
+function codeOf({ status }: Reply, outcomes: Buffer | undefined): string {
+  const decoded = outcomes && decodeOutcomes(outcomes)
+  return (decoded?.ok && decoded.value[0]?.code) || (status === 503 ? 'busy' : 'failed')
+}
+
+/** Returns the chunks of an answer (`network/http/frames.ts`); none if the node refused or did not answer. */
+export function chunksOf({ body }: Reply): readonly Buffer[] {
+  const chunks: Buffer[] = []
+  for (let at = 0; at + 4 < body.length; at += 4 + body.readUInt32BE(at))
+    if (body[at + 4] === 0) chunks.push(body.subarray(at + 5, at + 4 + body.readUInt32BE(at)))
+  return chunks
+}
+
+/** Reads the height in a certified answer, by the offsets of its SSZ, without decoding the proof. */
+export function heightOf(answer: Buffer): number {
+  const head = answer.subarray(answer.readUInt32LE(0))
+  return unwrap(decodeHeader(head.subarray(head.readUInt32LE(0), head.readUInt32LE(4)))).height
+}

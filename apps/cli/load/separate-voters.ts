@@ -1,0 +1,83 @@
+/** `psephos load crowd UUID`: lets separate voters cast the ballots, and reports what they met. */
+import { electionOf } from '../../../core/ledger/index.ts'
+import { encodeVoterRequest, webAddress } from '../../../network/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { pairs } from '../../office/text.ts'
+import { withNetwork } from '../connect.ts'
+import type { Context } from '../context.ts'
+import { LOAD_ANSWER_MS } from '../limits.ts'
+import { type Crowd, readyBallot, runCrowd } from './crowd.ts'
+import { Device } from './device.ts'
+import { type LoadRunOptions, readBallots, requirePurpose } from './load.ts'
+import { PageVisit, type ReadyBallot, type Site } from './page-visit.ts'
+
+export interface LoadCrowdOptions extends LoadRunOptions {
+  /** The nodes' web addresses, with commas between them. */
+  readonly pages: string
+}
+
+/** Runs the load; fails with `ballots-lost` if a voter got no receipt. */
+export async function runLoadCrowd(uuid: string, load: LoadCrowdOptions, context: Context): Promise<void> {
+  const { rate, seconds, warmUp } = load
+  const signal = context.signal()
+  const nodes = load.pages.split(',').map(nodeAt)
+  const { ballots: prepared, ...purpose } = await readBallots(uuid, load)
+  const { networkId } = purpose
+  const election = await withNetwork(load, context, async ({ client, trust }) => {
+    const { record } = await client.election(uuid)
+    requirePurpose(purpose, record, trust.networkId, load)
+    return electionOf(record)!
+  })
+  const ballots = Array.from({ length: prepared.length }, (_, i) => readyBallot(election, prepared.at(i)!))
+  await requireAnswers({ networkId, nodes }, ballots[0]!)
+  context.progress(`load: ${ballots.length} voters, ${rate} a second, at ${nodes.length} nodes`)
+  const vote: Crowd['vote'] = (device, site, ballot) => new PageVisit(device, site).vote(ballot)
+  const outcome = await runCrowd({ ...load, networkId, nodes, ballots, vote }, signal, (due, done) =>
+    context.progress(`load: ${due} voters have come, ${done} are done`),
+  )
+  if (signal.aborted)
+    throw new OfficeError('interrupted', 'stopped on request; accepted ballots still become final')
+  const { voters, receipts, failed, receiptsPerSecond, fromDue, requestsPerVoter } = outcome
+  const failures = Object.entries(failed).map(([code, count]) => `${count} ${code}`)
+  const times = Object.entries(fromDue).map(([name, ms]) => `${name} ${ms === null ? '-' : Math.round(ms)}`)
+  context.say(
+    pairs([
+      ['voters', `${voters}, ${rate} a second, with ${requestsPerVoter.toFixed(1)} requests each`],
+      ['receipts', `${receipts}`],
+      ['failed', failures.join(', ') || '0'],
+      ['in the window', `${receiptsPerSecond.toFixed(1)} receipts a second over ${seconds} s`],
+      ['milliseconds to a receipt', times.join(', ')],
+    ]),
+  )
+  const window = { seconds, warmUp, receiptsPerSecond, fromDue }
+  const ok = receipts === voters
+  context.end({ ok, election: uuid, rate, voters, receipts, failed, requestsPerVoter, window })
+  if (!ok) throw new OfficeError('ballots-lost', `${voters - receipts} of ${voters} voters got no receipt`)
+}
+
+function nodeAt(text: string): URL {
+  const address = webAddress(text.trim())
+  if (address !== undefined) return new URL(address)
+  throw new OfficeError(
+    'no-peer',
+    `--pages: "${text}" is not a web address such as https://vote.town.example/`,
+  )
+}
+
+/** Fails before the first ballot is cast if a node does not answer a voter. */
+async function requireAnswers(site: Site, ballot: ReadyBallot): Promise<void> {
+  for (const node of site.nodes) {
+    const device = new Device()
+    const timer = setTimeout(() => device.close(), LOAD_ANSWER_MS)
+    const { uuid, credential } = ballot
+    const request = encodeVoterRequest({ uuid, credential, wantsOffices: false })
+    const isAnswered = await new PageVisit(device, site).read(node, 'voter', request)
+    clearTimeout(timer)
+    device.close()
+    if (!isAnswered)
+      throw new OfficeError(
+        'no-peer',
+        `${node.href} does not answer a voter; check that it serves this network's pages with this release`,
+      )
+  }
+}

@@ -1,0 +1,94 @@
+/** Four daemons that serve the pages, and what crowds of voters cost them. */
+import { readFileSync } from 'node:fs'
+import { appendFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { createSecureContext } from 'node:tls'
+import type { BallotList } from '../../../apps/cli/load/ballot-file.ts'
+import { type Crowd, type CrowdOutcome, readyBallot, runCrowd } from '../../../apps/cli/load/crowd.ts'
+import type { DeviceOptions } from '../../../apps/cli/load/device.ts'
+import type { ReadyBallot } from '../../../apps/cli/load/page-visit.ts'
+import { ballotsNeeded } from '../../../apps/cli/load/run.ts'
+import { freePorts } from '../../../apps/cli/ports.ts'
+import { electionOf } from '../../../core/ledger/index.ts'
+import { ROOT } from '../../support/source/source-files.ts'
+import { costsOf, type Daemons, PSEPHOS, withDaemons } from '../daemons.ts'
+import type { MadeNetwork } from '../made-network.ts'
+import { progress } from '../report.ts'
+
+export const TLS_FILES: { readonly certificate: string; readonly key: string } = {
+  certificate: join(ROOT, 'test/fixtures/certificates/local.pem'),
+  key: join(ROOT, 'test/fixtures/certificates/local.key'),
+}
+/** How long voters may wait after the last one has come: as long as the page does. */
+const SETTLE_S = 600
+
+/** Processes that answer voters. */
+export interface Servers {
+  readonly networkId: Uint8Array
+  readonly nodes: readonly URL[]
+  readonly pids: readonly number[]
+  /** Returns the next ballots that are not cast yet. */
+  readonly take: (count: number) => readonly ReadyBallot[]
+}
+
+export interface Serving {
+  readonly hasTls?: boolean
+  readonly program?: readonly string[]
+}
+
+/** Runs `use` while the daemons of a network serve their pages, each with the others as further hosts. */
+export async function withServedPages<T>(
+  network: MadeNetwork,
+  ballots: BallotList,
+  { hasTls = false, program = PSEPHOS }: Serving,
+  use: (servers: Servers, daemons: Daemons) => Promise<T>,
+): Promise<T> {
+  const ports = await freePorts(network.nodes.length)
+  const addresses = ports.map((port) => `${hasTls ? 'https' : 'http'}://127.0.0.1:${port}/`)
+  for (const [i, { home }] of network.nodes.entries()) {
+    const hosts = [...addresses.slice(i + 1), ...addresses.slice(0, i)]
+    const tls = hasTls && { address: addresses[i], ...TLS_FILES }
+    const pages = { listen: `127.0.0.1:${ports[i]}`, hosts, ...tls }
+    await appendFile(join(home, 'node.yaml'), `\npages: ${JSON.stringify(pages)}\n`)
+  }
+  const withElection = async (daemons: Daemons): Promise<T> => {
+    const election = electionOf((await daemons.client.election(network.uuid)).record)!
+    let used = 0
+    const take = (count: number): readonly ReadyBallot[] =>
+      Array.from({ length: count }, () => readyBallot(election, ballots.at(used++)!))
+    const nodes = addresses.map((address) => new URL(address))
+    return use({ networkId: network.trust.networkId, nodes, pids: daemons.pids, take }, daemons)
+  }
+  return withDaemons(network, withElection, program)
+}
+
+const secureContext = createSecureContext({ ca: readFileSync(TLS_FILES.certificate) })
+
+/** Gives each voter an IP address of its own. */
+export function deviceOf(voter: number): DeviceOptions {
+  return { localAddress: `127.${1 + (voter >> 16)}.${(voter >> 8) & 255}.${voter & 255}`, secureContext }
+}
+
+/** The outcome of a crowd, and the processor time for one voter: of all servers together, and of this process. */
+export interface CostedCrowd extends CrowdOutcome {
+  readonly serversMs: number
+  readonly ownMs: number
+}
+
+/** Lets a crowd vote, and measures the processor time until its last voter is done. */
+export async function costedCrowd(
+  servers: Servers,
+  vote: Crowd['vote'],
+  due: Pick<Crowd, 'rate' | 'seconds' | 'warmUp'>,
+): Promise<CostedCrowd> {
+  progress(`${due.rate} voters a second for ${due.warmUp + due.seconds} s`)
+  const ballots = servers.take(ballotsNeeded(due))
+  const crowd = { ...servers, ...due, ballots, vote, deviceOf, settle: SETTLE_S }
+  let outcome: CrowdOutcome | undefined
+  const { cpuMs } = await costsOf([process.pid, ...servers.pids], async () => {
+    const tell = (come: number, done: number): void => progress(`${come} voters have come, ${done} are done`)
+    outcome = await runCrowd(crowd, new AbortController().signal, tell)
+  })
+  const [ownMs = 0, ...others] = cpuMs.map((ms) => ms / outcome!.voters)
+  return { ...outcome!, ownMs, serversMs: others.reduce((sum, ms) => sum + ms) }
+}

@@ -193,8 +193,9 @@ export function createPeers(
     } catch (error) {
       if (ofOlderNode === undefined || !(error instanceof NetworkError)) throw error
       if (error.why === 'unsupported') older.add(peer)
-      // A browser hides the status 404 of another site, so an older node can also look unreachable.
-      else if (error.code !== 'unreachable') throw error
+      // A browser hides the status 404 of another site, so an older node can also look unreachable. A proxy may
+      // refuse what it does not know, and a node refuses `voter` if the election is large.
+      else if (error.why === 'busy' || !['unreachable', 'refused'].includes(error.code)) throw error
       return ofOlderNode(peer, signal)
     }
     onArrival()

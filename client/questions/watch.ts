@@ -63,7 +63,7 @@ export class Watch {
   readonly #reader: Reader
   readonly #scope: WatchScope
   readonly #since: number
-  readonly #page = (globalThis as { document?: Page }).document
+  readonly #page: Page | undefined
   readonly #lanes = new Map<PeerName, Lane>()
   /** The peers that failed to hold a request. They get another chance when no other peer is left. */
   readonly #failed = new Set<PeerName>()
@@ -77,7 +77,9 @@ export class Watch {
   /** Whether the caller should read once, to find out if the connection works. */
   #isInDoubt = false
 
-  constructor(reader: Reader, scope: WatchScope, since: number) {
+  /** A watch for a screen rests while its page is hidden. Others go on. */
+  constructor(reader: Reader, scope: WatchScope, since: number, { isForScreen = true } = {}) {
+    this.#page = isForScreen ? (globalThis as { document?: Page }).document : undefined
     this.#reader = reader
     this.#scope = scope
     this.#since = since

@@ -66,7 +66,7 @@ export function patienceOf({ now }: Reader, timeoutMs: number | undefined): Pati
 export interface Terms {
   readonly patience: Patience
   readonly onProgress: (progress: CastProgress) => void
-  /** The election's closing, if it is known. */
+  /** The election's closing. If it is unknown, it may be near, so all peers get the ballot at once. */
   readonly closing?: number | undefined
   /** Whether the election allows one ballot only. */
   readonly isOnly?: boolean | undefined
@@ -136,6 +136,7 @@ class Delivery {
   /** When a provable refusal is next checked against certified state. */
   #checkAt = Number.POSITIVE_INFINITY
   #isChecking = false
+  #isLooking = false
   /** The latest refusal by a peer, and the latest other problem. The error after the deadline quotes them. */
   #claim: PeerRefusal | undefined
   #trouble: string | undefined
@@ -171,7 +172,7 @@ class Delivery {
 
   async #attemptUntilDeadline(): Promise<CastBallot | undefined> {
     const { now, sleep, light } = this.#reader
-    const { patience, onProgress, leaving, closing = Number.POSITIVE_INFINITY } = this.#terms
+    const { patience, onProgress, leaving, closing = 0 } = this.#terms
     // Timers are slow in a hidden page.
     leaving?.addEventListener('abort', () => this.#wake(), { once: true })
     for (let waves = 0; ; ) {
@@ -261,7 +262,20 @@ class Delivery {
   #ended(index: number, asked: Asked, end: AttemptEnd): void {
     asked.hasFailed = end === 'failed'
     this.#schedule.end(index, end)
-    if (end === 'busy') this.#waitInLine()
+    if (end !== 'busy') return
+    this.#waitInLine()
+    if (this.#takenBy.size > 0 && !this.#isLooking) this.#inBackground(this.#lookForProof())
+  }
+
+  /** Reads the proof, because a ballot that was taken must not wait in line behind new ones. */
+  async #lookForProof(): Promise<void> {
+    this.#isLooking = true
+    try {
+      const cast = await finalised(this.#reader, this.#ballot)
+      this.#cast ??= cast
+    } finally {
+      this.#isLooking = false
+    }
   }
 
   /** Returns the question whose answer is the ballot's proof, or undefined if the ballot is not final yet. */
@@ -339,7 +353,8 @@ class Delivery {
     const working = this.#addresses.length - this.#useless.size - asked.filter((one) => one.hasFailed).length
     if (busy < Math.min(READ_PEERS, working)) return
     const { patience, onProgress } = this.#terms
-    patience.deadline = Math.min(patience.latest, this.#reader.now() + CAST_TIMEOUT_MS)
+    const extended = Math.min(patience.latest, this.#reader.now() + CAST_TIMEOUT_MS)
+    patience.deadline = Math.max(patience.deadline, extended)
     if (!this.#isInLine && this.#takenBy.size === 0) onProgress({ step: 'in-line' })
     this.#isInLine = true
   }

@@ -2,7 +2,7 @@
  * Answers `cast`: takes a voter's ballot, and holds the answer back until the ballot has left the pool. So a
  * voter needs one request for the ballot and its proof.
  */
-import { toHex } from '../../core/base/index.ts'
+import { equalBytes, toHex } from '../../core/base/index.ts'
 import { encodeBallotProof, isOnBoard, proveBallot } from '../../core/ledger/index.ts'
 import {
   decodeCastRequest,
@@ -18,7 +18,7 @@ import { accepted, certified } from './answers.ts'
 import { CAST_LOOK_MS, PROOFS_AT_ONCE } from './limits.ts'
 
 export interface CastDependencies extends Pick<CommonParts, 'chain' | 'clock'> {
-  readonly pool: Pick<Pool, 'find'>
+  readonly pool: Pick<Pool, 'get' | 'dueAt'>
   readonly submissions: Pick<Submissions, 'take'>
 }
 
@@ -31,8 +31,11 @@ export function castAnswer(dependencies: CastDependencies): RequestHandler {
     const until = clock.monotonic() + Math.min(cast.waitMs, MAX_CAST_WAIT_MS)
     const outcomes = await submissions.take([cast], from, signal)
     const id = toHex(ballotId)
-    const isOver = (): boolean => pool.find(id) === undefined || clock.monotonic() >= until || signal.aborted
-    if (!isOver()) await waitUntil(isOver)
+    const isOver = (): boolean => pool.get(id) === undefined || clock.monotonic() >= until || signal.aborted
+    // Hold only a request whose own ballot is due, so that nobody can occupy slots with an id or a deferred ballot.
+    const entry = pool.get(id)
+    const isDue = entry !== undefined && equalBytes(entry.bytes, cast.bytes) && pool.dueAt([entry]) === 0
+    if (isDue && !isOver()) await waitUntil(isOver)
     yield encodeOutcomes(outcomes)
     if (signal.aborted || !isOnBoard(chain.state(), uuid, ballotId)) return
     yield certified(chain, encodeBallotProof(proveBallot(chain.state(), { uuid, ballotId, credential })))

@@ -23,6 +23,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { rate: 460, seconds: 60 },
     load: async () => ({ run: (await import('./crowd.ts')).runOverload }),
   },
+  hall: {
+    what: 'telephones that wait for a vote to open, and then cast together',
+    options: { voters: 2000 },
+    load: () => import('./hall.ts'),
+  },
   network: {
     what: 'ballots that four daemons finalise a second, and how soon',
     options: { ballots: 6000, rate: 0, seconds: 60 },

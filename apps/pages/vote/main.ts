@@ -1,5 +1,6 @@
 /** The entry point of the voters' page. It draws the first screen at once, while the client loads. */
 
+import type { Fetch } from '../../../network/questions.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { askEarly } from '../parts/early.ts'
 import { createFrame } from '../parts/frame.ts'
@@ -63,10 +64,21 @@ function onBusy(): void {
   visit.frame.say(texts().busy)
 }
 
+/** Maximum bytes of a request that outlasts its page. Browsers allow 64 KiB for all such requests together. */
+const OUTLASTING_BYTES_MAX = 16_384
+
+/** Lets a ballot reach the nodes even if the voter closes the page. */
+function outlasting(send: Fetch): Fetch {
+  return (url, request) => {
+    const isSmall = request.body instanceof Uint8Array && request.body.length <= OUTLASTING_BYTES_MAX
+    return send(url, { ...request, keepalive: document.hidden && isSmall && url.includes('/cast/') })
+  }
+}
+
 const open = async (): Promise<VotersClient> => {
   const options = clientOptions(site ?? (await loadSite()))
   const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loaded(), asking, options])
-  const voter = await openVoter({ ...(await options), onBusy, ...(send && { fetch: send }) })
+  const voter = await openVoter({ ...(await options), onBusy, fetch: outlasting(send ?? fetch) })
   // The client accepts only answers that are certified under this genesis file.
   visit.isPractice = isPractice(genesis)
   if (visit.isPractice) visit.frame.markPractice()

@@ -28,7 +28,7 @@ export interface SlowPeer extends Lies {
   /** Returns how many blocks the peer is behind. */
   readonly lag?: () => number
   /** Returns how the peer fails at a request, if it does. */
-  readonly fails?: (protocol: string) => 'busy' | 'silent' | 'unreachable' | undefined
+  readonly fails?: (protocol: string) => 'busy' | 'silent' | 'unreachable' | 'refused' | undefined
 }
 
 export interface SlowNetworkOptions {
@@ -144,7 +144,7 @@ function slowed(
       const chunks: Uint8Array[] = []
       try {
         if (failure === 'busy') throw new NetworkError('refused', 'busy', undefined, 'busy')
-        if (failure === 'unreachable') throw new NetworkError('unreachable', 'no connection')
+        if (failure !== undefined && failure !== 'silent') throw new NetworkError(failure, 'it fails')
         for await (const chunk of transport.request(peer, protocol, request, signal)) chunks.push(chunk)
       } finally {
         await sleepOn(clock, roundTripMs / 2)

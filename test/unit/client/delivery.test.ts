@@ -124,7 +124,7 @@ describe('a peer that swallows ballots', () => {
     const no = says('board-full')
     const { end, ms } = await cast(() => [no, failsAtCast('silent'), no])
     assert.equal(end, 'refused')
-    assert.ok(ms <= SHORT_CAST_WAIT_MS + GRACE_MS + 250, `${ms} ms`)
+    assert.ok(ms <= SHORT_CAST_WAIT_MS + GRACE_MS + 500, `${ms} ms`)
   })
 
   it('ends the cast at the deadline if it is the only peer', async () => {
@@ -186,6 +186,19 @@ describe('casting at busy peers', () => {
     const { end, ms } = await cast(busyFor(2 * IN_LINE_MAX_MS), { blockEveryMs })
     assert.equal(end, 'not-final-in-time')
     assert.ok(ms >= IN_LINE_MAX_MS && ms <= IN_LINE_MAX_MS + 1000, `${ms} ms`)
+  })
+
+  it('reads the proof of a ballot that was taken before', async () => {
+    const peers = (now: () => number): readonly SlowPeer[] =>
+      Array<SlowPeer>(4).fill({ fails: (name) => (name === 'cast' && now() > 1000 ? 'busy' : undefined) })
+    const { end, ms } = await cast(peers, { finalAfterMs: 2500 })
+    assert.equal(end, COUNTS)
+    assert.ok(ms <= 5000, `${ms} ms`)
+  })
+
+  it('does not shorten a long time limit that the caller gave', async () => {
+    const scene = { blockEveryMs, timeoutMs: 300_000, finalAfterMs: 80_000 }
+    assert.equal((await cast(busyFor(3000), scene)).end, COUNTS)
   })
 
   it('keeps a time limit that the caller gave', async () => {

@@ -151,6 +151,13 @@ describe('looking a voter up', () => {
       assert.ok((await voter.custody(vote.election)).registrars.length > 0)
     }))
 
+  it('uses the older requests if the nodes refuse the new one, as they do for a large election', () => {
+    const refusing: SlowPeer = { fails: (name) => (name === 'voter' ? 'refused' : undefined) }
+    return afterFirstScreen({ peers: [refusing, refusing] }, async ({ voter, vote }) => {
+      assert.equal(voter.verify((await voter.cast(vote)).receipt).counts, true)
+    })
+  })
+
   it('T26 lets an older node correct a newer one', () => {
     let lag = 0
     return afterFirstScreen({ peers: [{ lag: () => lag }, OLDER] }, async ({ voter, vote, chain }) => {

@@ -25,13 +25,13 @@ async function aScene() {
   const client = network.hub.transport('client')
   await client.start()
   const { self } = network.running.get(0)!.transport
-  const cast = (voter: number, waitMs: number): Asked => {
+  const cast = (voter: number, waitMs: number, bytes?: Uint8Array): Asked => {
     const ballot = aBallot(electionAt(network, 0, uuid), voter)
     const about = { uuid, ballotId: ballotId(ballot), credential: ballot.credential }
     const request = encodeCastRequest({
       ...about,
       waitMs,
-      bytes: encodeTransaction({ kind: 'ballot', ballot }),
+      bytes: bytes ?? encodeTransaction({ kind: 'ballot', ballot }),
     })
     const isProof = (chunk: Uint8Array): boolean => {
       const { head, proof } = unwrap(decodeCertifiedAnswer(chunk))
@@ -73,8 +73,10 @@ describe('the answer to cast', () => {
     const [short, long] = [cast(0, 2000), cast(1, 20_000)]
     await network.run(1900)
     assert.equal(short.answer, undefined)
+    const onlyId = cast(1, 20_000, new Uint8Array(1))
     await network.run(200 + CAST_LOOK_MS)
     assert.deepEqual([short.answer, long.answer], [['accepted', false], undefined])
+    assert.deepEqual(onlyId.answer, ['malformed', false], 'the id of a waiting ballot holds no request')
     await stop()
     await network.run(CAST_LOOK_MS)
     assert.equal(network.clock.nextTimer(), undefined)

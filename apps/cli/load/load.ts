@@ -32,7 +32,7 @@ export const steadyClock: Clock = { ...systemClock, now: () => performance.timeO
 export async function runLoadRun(uuid: string, options: LoadRunOptions, context: Context): Promise<void> {
   const signal = context.signal()
   await spareProcessors()
-  const { ballots, ...purpose } = await readBallots(uuid, options)
+  const { ballots, ...purpose } = await ballotsFor(uuid, options)
   const { trust, peers } = await networkOf(options, context)
   const outcome = await withClient(trust, peers, context, async ({ client, transport }) => {
     const { record, height } = await client.election(uuid)
@@ -53,7 +53,7 @@ export async function runLoadRun(uuid: string, options: LoadRunOptions, context:
 }
 
 /** Reads as many prepared ballots as the load needs. */
-export async function readBallots(uuid: string, options: LoadRunOptions): Promise<PreparedBallots> {
+export async function ballotsFor(uuid: string, options: LoadRunOptions): Promise<PreparedBallots> {
   const { ballots: path, skip, rate } = options
   const read = ofFile(path, decodeBallotFile(await readInput(path, PREPARED_BYTES_MAX)))
   const { ballots, ...purpose } = read

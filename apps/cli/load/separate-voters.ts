@@ -8,7 +8,7 @@ import type { Context } from '../context.ts'
 import { LOAD_ANSWER_MS } from '../limits.ts'
 import { type Crowd, readyBallot, runCrowd } from './crowd.ts'
 import { Device } from './device.ts'
-import { type LoadRunOptions, readBallots, requirePurpose } from './load.ts'
+import { ballotsFor, type LoadRunOptions, requirePurpose } from './load.ts'
 import { PageVisit, type ReadyBallot, type Site } from './page-visit.ts'
 
 export interface LoadCrowdOptions extends LoadRunOptions {
@@ -21,7 +21,7 @@ export async function runLoadCrowd(uuid: string, load: LoadCrowdOptions, context
   const { rate, seconds, warmUp } = load
   const signal = context.signal()
   const nodes = load.pages.split(',').map(nodeAt)
-  const { ballots: prepared, ...purpose } = await readBallots(uuid, load)
+  const { ballots: prepared, ...purpose } = await ballotsFor(uuid, load)
   const { networkId } = purpose
   const election = await withNetwork(load, context, async ({ client, trust }) => {
     const { record } = await client.election(uuid)

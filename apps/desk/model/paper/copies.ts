@@ -22,6 +22,8 @@ export interface Uncopied {
   readonly unclear: readonly string[]
   /** For each copy, the number of voters that any registrar has named in its original. */
   readonly named: Readonly<Record<string, number>>
+  /** Whether an earlier copy had paper voters to decide on. A list of its own paper voters may then still come. */
+  readonly isRepeated: boolean
 }
 
 /** Counts the voters whose strike has at least one signature. */
@@ -91,6 +93,7 @@ export async function uncopiedVoters(
   const copies = copiesAmong(records).filter((uuid) => !own.copies?.includes(uuid))
   const named: Record<string, number> = {}
   const earlier: PaperFile[] = []
+  let isRepeated = false
   for (const copy of records.filter(({ draft }) => copies.includes(draft.uuid))) {
     const { uuid } = copy.draft
     if ((await votersHomeOf(desk, copy)) !== id) continue
@@ -98,14 +101,16 @@ export async function uncopiedVoters(
       const file = isSeriesId(id) ? own : await read(original.draft.uuid)
       named[uuid] = Math.max(named[uuid] ?? 0, namedIn(original), file.carried?.[original.draft.uuid] ?? 0)
       earlier.unshift(file)
-      if (file.copies?.includes(original.draft.uuid)) break
+      if (!file.copies?.includes(original.draft.uuid)) continue
+      isRepeated = true
+      break
     }
   }
   if (isSeriesId(id)) {
     const isEarlier = (name: string) =>
       Object.keys(named).some((one) => !own.unclearOn?.[one]?.includes(name))
-    return { ticks: undecidedIn(own, records), unclear: own.unclear.filter(isEarlier), named }
+    return { ticks: undecidedIn(own, records), unclear: own.unclear.filter(isEarlier), named, isRepeated }
   }
   const ticks = earlier.flatMap((file) => [...file.sent, ...waitingIn(file)])
-  return { ticks, unclear: earlier.flatMap((file) => file.unclear), named }
+  return { ticks, unclear: earlier.flatMap((file) => file.unclear), named, isRepeated }
 }

@@ -42,6 +42,13 @@ export function periodsOf({ papers }: DeskElection, starts: Starts): readonly nu
   return papers ? all : all.slice(-1)
 }
 
+/** Whether a name is still unclear on a list from another period than that which begins at `since`. */
+export function isOpenElsewhere(file: PaperFile, name: string, starts: Starts, since: number): boolean {
+  const differs = ([uuid, start]: readonly [string, number]): boolean =>
+    start <= since !== (file.unclearOn?.[uuid] ?? []).includes(name)
+  return file.unclear.includes(name) && Object.entries(starts).some(differs)
+}
+
 /** Ticks off a list's voters, and notes its unclear names. All voted in the period that begins at `since`. */
 export function withList(
   { papers }: DeskElection,

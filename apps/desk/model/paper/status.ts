@@ -72,9 +72,9 @@ export async function paperStatus(
   const open = records.filter(takesStrikes)
   const [waiting, sent] = [waitingIn(file).length, file.sent.length]
   const own = { waiting, sent, isChecked: file.twice !== undefined }
-  const { ticks, unclear, named } = await uncopiedVoters(desk, id, records)
+  const { ticks, unclear, named, isRepeated } = await uncopiedVoters(desk, id, records)
   const uncopied = Math.max(ticks.length + unclear.length, ...Object.values(named))
-  const doubt = uncopied > 0 ? 'uncopied' : file.unclear.length > 0 ? 'unclear' : undefined
+  const doubt = uncopied > 0 || isRepeated ? 'uncopied' : file.unclear.length > 0 ? 'unclear' : undefined
   const isSettled = own.isChecked || (await afterwardsFile(folder).read()).destroyed.paper !== undefined
   if (open.length === 0)
     return { ...own, step: isSettled ? undefined : doubt, atRisk: 0, deadline: undefined }
@@ -88,7 +88,7 @@ export async function paperStatus(
   const recent = file.sent.filter((line) => !isOverdue(line, time)).length
   const lapsed = isDismissed ? 0 : lapsedAmong(records, sent, Math.min(unlapsed, recent))
   const counts: readonly (readonly [PaperStep, number])[] = [
-    ['uncopied', uncopied],
+    ['uncopied', uncopied + Number(isRepeated)],
     ['unsent', waiting],
     ['lapsed', lapsed],
     [isAwaited ? 'awaits-me' : 'awaits-others', undecided],

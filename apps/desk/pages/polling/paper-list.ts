@@ -12,7 +12,7 @@ import type { VoterList } from '../../../office/voters/voter-list.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
-import { periodsOf, startsIn, withList } from '../../model/paper/periods.ts'
+import { isOpenElsewhere, periodsOf, startsIn, withList } from '../../model/paper/periods.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
@@ -196,7 +196,15 @@ export async function takeList(
       const { list } = await viewList(folder, offered)
       if (!list.ok || since === undefined) break
       const { voters, unclear } = matchesOf(electorate, list.value)
-      const names = unclear.map(({ name }) => name)
+      // Namesakes from two periods must stay two tasks, so the second one is marked with its period.
+      const period = [since, periods.find((start) => start > since)].map((at) =>
+        at ? formatOf(texts).time(at) : '…',
+      )
+      const names = unclear.map(({ name }) =>
+        election.papers && isOpenElsewhere(current, name, starts, since)
+          ? `${name} (${period.join(' – ')})`
+          : name,
+      )
       await paper.change((before) => ({
         ...withList(election, before, { voters, names }, starts, since),
         offered: undefined,

@@ -18,7 +18,7 @@ export function unclearHtml({ texts }: PageRequest, uuid: string, { unclear }: P
         stack([
           userText(name),
           electionForm('paper', uuid, [
-            hidden('name', name.replace(/ \([^()]*\)$/, '')),
+            hidden('name', name.replace(/ \(.*\)$/, '')),
             hidden('unclear', name),
             rowButton(texts.voting.find, t.lookFor({ name }), 'find'),
             rowButton(t.dropShort, t.drop({ name }), 'drop'),

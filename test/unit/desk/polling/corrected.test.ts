@@ -434,6 +434,16 @@ describe('a list that comes after paper ballots were ruled out', () => {
         assert.deepEqual(await namedAfterSigning(scene, second), [2])
       }))
 
+  it('is not read before the clerk has decided on a second copy, although no voter of the first is known @long', () =>
+    withCopy(async (scene, first) => {
+      const second = await correct(scene, first)
+      makeKey(scene, second)
+      const browser = await scene.restart()
+      assert.match(await preview(browser, second, 'Ben'), /value="no-carry"/)
+      const { text } = await browser.send('paper', { election: second, does: 'no-carry' })
+      assert.match(text, new RegExp(`value="${draftedAt(recordOf(scene.chain, second))}"[^>]*>Yes`))
+    }))
+
   it('strikes earlier voters off the other ballot papers, and later ones off the copy, too @long', () =>
     withCopyOfPaper(async (scene, copy) => {
       const { id } = scene
@@ -450,7 +460,11 @@ describe('a list that comes after paper ballots were ruled out', () => {
       const { id } = scene
       await bring(scene, id, 'All voted before', 'Zed')
       await bring(scene, id, 'Yes', 'Zed')
+      const [, later = ''] = (await paperFileOf({ path: join(scene.folder, 'elections', id) }).read()).unclear
+      assert.match(later, /^Zed \(.* – …\)$/)
       await tickCy(scene, id, 'Zed')
+      assert.deepEqual(await namedAfterSigning(scene, id, [copy]), [0])
+      await tickCy(scene, id, later)
       assert.deepEqual(await namedAfterSigning(scene, id, [copy]), [1])
       await bring(scene, id, 'All voted before', 'Zed')
       assert.match(await strike(await tickCy(scene, id, 'Zed', 'Ben'), id), /signed for 2 voters/)

@@ -172,7 +172,7 @@ class Delivery {
 
   async #attemptUntilDeadline(): Promise<CastBallot | undefined> {
     const { now, sleep, light } = this.#reader
-    const { patience, onProgress, leaving, closing = 0 } = this.#terms
+    const { patience, onProgress, leaving, closing } = this.#terms
     // Timers are slow in a hidden page.
     leaving?.addEventListener('abort', () => this.#wake(), { once: true })
     for (let waves = 0; ; ) {
@@ -183,8 +183,11 @@ class Delivery {
       const leftMs = patience.deadline - now()
       const isLate = leftMs <= 0 && waves > 0
       if (isLate && (this.#running.size === 0 || leftMs <= -GRACE_MS)) return undefined
-      const isUrgent = light.time() >= closing - LAST_MINUTE_MS || leaving?.aborted === true
-      const attempts = isLate ? [] : this.#schedule.begin(now(), this.#addresses.length, isUrgent)
+      const isLastMinute = closing !== undefined && light.time() >= closing - LAST_MINUTE_MS
+      const isLeaving = closing === undefined || leaving?.aborted === true
+      const attempts = isLate
+        ? []
+        : this.#schedule.begin(now(), this.#addresses.length, isLastMinute, isLeaving)
       if (attempts.length > 0 || waves === 0)
         onProgress({ step: 'sent', attempt: ++waves, tracker: tracker(this.#about.ballotId) })
       for (const { peer, waitMs } of attempts)

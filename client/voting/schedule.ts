@@ -5,7 +5,7 @@
  * An *attempt* sends the ballot to one peer and waits for the proof. Attempts begin in *waves*:
  * - The first round asks one peer, then another, then two more, then four more. No answer postpones it.
  * - Afterwards a wave asks one peer, in turn. The pause grows while peers are busy.
- * - In the last minute, if the voter leaves, and after a refusal, a wave asks all peers.
+ * - In the last minute, and after a refusal, each wave asks all peers. If the voter leaves, one wave does.
  */
 import { MAX_CAST_WAIT_MS } from '../../network/index.ts'
 import {
@@ -62,9 +62,9 @@ export class CastSchedule {
   }
 
   /** Returns the attempts that begin now. `peers` is the number of known peers, and may grow. */
-  begin(now: number, peers: number, isUrgent: boolean): readonly CastAttempt[] {
+  begin(now: number, peers: number, isLastMinute: boolean, isLeaving = false): readonly CastAttempt[] {
     this.#peers = peers
-    this.#isUrgent = isUrgent || this.#isRefused
+    this.#isUrgent = isLastMinute || this.#isRefused || (isLeaving && !this.#hasAskedAll)
     const free = this.#free(now)
     const untried = this.#untried()
     const isWave = now >= this.#waveDueAt() && free.length > 0

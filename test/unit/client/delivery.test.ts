@@ -171,8 +171,11 @@ describe('casting at busy peers', () => {
     Array<SlowPeer>(4).fill({ fails: () => (now() >= 0 && now() < ms ? 'busy' : undefined) })
   const blockEveryMs = 30_000
 
-  it('keeps the voter in line for three minutes, with few requests, and then gives a receipt', async () => {
-    const { end, ms, steps, asked } = await cast(busyFor(180_000), { blockEveryMs })
+  it('keeps a voter who has left in line for three minutes, with few requests, and gives a receipt', async () => {
+    const { end, ms, steps, asked } = await cast(busyFor(180_000), {
+      blockEveryMs,
+      leaving: AbortSignal.abort(),
+    })
     assert.equal(end, COUNTS)
     assert.deepEqual(
       steps.filter((step) => step !== 'sent'),

@@ -46,7 +46,7 @@ export async function waitFor(
         await reader.sleep(pauseMs)
         continue
       }
-      watch ??= new Watch(reader, 'record', read.height, { isForScreen: false })
+      watch ??= new Watch(reader, 'record', read.height, false)
       const isDue = (): boolean => watch!.changedAt() > read.height || condition(read.record, read.ceremony)
       await watch.next({ subjects: [uuid], pauseMs, maxMs: Math.min(maxMs, READ_ANYWAY_MS), isDue })
     }

@@ -78,7 +78,7 @@ export class Watch {
   #isInDoubt = false
 
   /** A watch for a screen rests while its page is hidden. Others go on. */
-  constructor(reader: Reader, scope: WatchScope, since: number, { isForScreen = true } = {}) {
+  constructor(reader: Reader, scope: WatchScope, since: number, isForScreen = true) {
     this.#page = isForScreen ? (globalThis as { document?: Page }).document : undefined
     this.#reader = reader
     this.#scope = scope

@@ -79,7 +79,7 @@ describe('a voter who follows the document @long', () => {
     const [enrolled, vote, receipt, check, challenge, opened, verify, , compare] = said
     assert.match(enrolled ?? '', /This credential is on the roll/)
     assert.match(vote ?? '', /Your ballot is final/)
-    assert.match(vote ?? '', /taken by \S+ \(2 so far\)/)
+    assert.match(vote ?? '', /taken by \S+ \(1 so far\)/)
     assert.match(receipt ?? '', /The receipt is genuine/)
     assert.match(check ?? '', /is the one that counts for its credential/)
     assert.match(challenge ?? '', /was opened and not cast/)

@@ -75,6 +75,9 @@ async function castWithout(page: Page, path: RegExp): Promise<string> {
   return JSON.parse((await inTab(page))!).at(-1).opening
 }
 
+/** Keeps a page from sending its ballot when it is left, because those requests pass the routes of a test. */
+const UNAWARE_OF_LEAVING = "addEventListener('visibilitychange', (event) => event.stopPropagation(), true)"
+
 const inTab = (page: Page): Promise<string | null> =>
   page.evaluate(() => sessionStorage.getItem('psephos-digits'))
 
@@ -246,6 +249,7 @@ describe('check numbers', () => {
 
     it('shows the numbers of the ballot that counts if two were sent', () =>
       voting(async (page, letter) => {
+        await page.addInitScript(UNAWARE_OF_LEAVING)
         await toCheck(page, letter, 'No')
         const [first = ''] = (await castWithout(page, SUBMIT)).split('.')
         // The page would send the first ballot again if it remembered it.
@@ -325,6 +329,7 @@ describe('check numbers', () => {
     it('gets no numbers if it casts nothing', () =>
       voting(async (page, letter) => {
         await page.clock.install()
+        await page.addInitScript(UNAWARE_OF_LEAVING)
         await toCheck(page, letter)
         const opening = await castWithout(page, SUBMIT)
         await page.context().route(SUBMIT, (route) => route.abort())

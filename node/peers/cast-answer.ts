@@ -32,7 +32,8 @@ export function castAnswer(dependencies: CastDependencies): RequestHandler {
     const outcomes = await submissions.take([cast], from, signal)
     const id = toHex(ballotId)
     const isOver = (): boolean => pool.get(id) === undefined || clock.monotonic() >= until || signal.aborted
-    // Hold only a request whose own ballot is due, so that nobody can occupy slots with an id or a deferred ballot.
+    // Wait only if this request's ballot can go into the next block. Otherwise a stranger could occupy slots
+    // by naming a ballot that stays in the pool.
     const entry = pool.get(id)
     const isDue = entry !== undefined && equalBytes(entry.bytes, cast.bytes) && pool.dueAt([entry]) === 0
     if (isDue && !isOver()) await waitUntil(isOver)

@@ -105,9 +105,9 @@ function ticketsText({ election, name, closedAt, reason, successors = [] }: Wait
     )
   if (successors.length > 0)
     lines.push(
-      '  The validators state that these registrars have joined the election as successors. Ask a ' +
-        'registrar whom you know to confirm their keys. If the validators have invented these registrars, ' +
-        "they could find out each voter's credential.",
+      '  The validators state that these registrars have joined the election as successors. Check their ' +
+        'keys with a registrar that you know. If the validators have invented these registrars, the ' +
+        "validators could find out each voter's credential.",
       ...successors.map((one) => `    ${oneLine(one.name)}: ${one.publicKey}`),
     )
   return lines.join('\n')

@@ -53,8 +53,8 @@ export function isStrikeable(situation: DeskElection['situation']): boolean {
 }
 
 /**
- * Plans the strikes; undefined if nobody can be struck off now. With `isAgain`, the plan also has the signed
- * strikes that are not made.
+ * Plans the strikes. Returns undefined if no voter can be struck off now. With `isAgain`, the plan also has
+ * the strikes that this registrar has signed and that still lack other signatures.
  */
 export async function planTicks(
   desk: Desk,

@@ -143,6 +143,8 @@ export const WATCHES_MAX = 4
 export const WATCHED_NAMES_MAX = 512
 /** How long the answer to `watch` may be overdue before the client takes the connection to be dead. */
 export const WATCH_GRACE_MS = 3000
+/** How long a client that has heard of a change waits for the peer that is to send its proofs. */
+export const WATCHED_PROOFS_MS = 1000
 /** How long a client polls before it tries again the peers that did not hold a `watch` request. */
 export const WATCH_RETRY_MS = 30_000
 /** How long a watch waits by default before the client reads anyway, in case both peers hide a change. */

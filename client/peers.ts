@@ -185,11 +185,11 @@ export function createPeers(
     question: Question<T>,
     onArrival: () => void,
   ): Promise<Result<T, Refusal>> => {
-    const { ofOlderNode, signal } = question
+    const { ofOlderNode, received, signal } = question
     if (ofOlderNode !== undefined && older.has(peer)) return ofOlderNode(peer, signal)
     let chunks: readonly Uint8Array[]
     try {
-      chunks = await collected(peer, question)
+      chunks = received?.peer === peer ? received.chunks : await collected(peer, question)
     } catch (error) {
       if (ofOlderNode === undefined || !(error instanceof NetworkError)) throw error
       if (error.why === 'unsupported') older.add(peer)
@@ -262,7 +262,9 @@ export function createPeers(
     /** The outcome for each peer, in the order of asking; undefined until the peer has answered. */
     const outcomes = new Map<KnownPeer, PeerResult<T> | undefined>()
     const asked = new Set(question.except)
-    const waiting = inOrder(question.askedLast)
+    const sender = 'read' in question ? undefined : question.received?.peer
+    const isSender = ({ name }: KnownPeer): number => Number(sender !== undefined && name === sender)
+    const waiting = inOrder(question.askedLast).sort((a, b) => isSender(b) - isSender(a))
     const { settles = (values) => values.length > 0, suffices } = question
     const found = (): Answers<T> => summary([...outcomes.values()], left, doubted)
     const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))

@@ -45,12 +45,23 @@ export interface Question<T> extends AnyQuestion<T> {
    * of bytes received.
    */
   readonly timeoutMs?: number | undefined
+  /** An answer that has come already. Its peer counts as asked first, and its chunks are checked as usual. */
+  readonly received?: Received | undefined
   /** Gets the same answer with other requests, from a node that does not know the protocol. */
   readonly ofOlderNode?: (peer: PeerName, signal: AbortSignal | undefined) => Promise<Result<T, Refusal>>
 }
 
+/** The chunks of one peer's answer, not checked yet. */
+export interface Received {
+  readonly peer: PeerName
+  readonly chunks: readonly Uint8Array[]
+}
+
 /** A request whose whole answer is kept in memory. */
-export type ShortQuestion = Omit<Question<unknown>, 'check' | 'settles' | 'suffices' | 'ofOlderNode'>
+export type ShortQuestion = Omit<
+  Question<unknown>,
+  'check' | 'settles' | 'suffices' | 'ofOlderNode' | 'received'
+>
 
 /**
  * A request whose answer is too long to keep in memory. `read` checks the answer while it arrives, and must

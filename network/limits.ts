@@ -69,6 +69,8 @@ export const WATCH_MS = 50_000
 export const MAX_WATCHED_SUBJECTS = 16
 /** Maximum number of elections that one answer to `watch` names. */
 export const MAX_WATCHED_CHANGES = 64
+/** Maximum bytes of the proofs that follow an answer to `watch`. Thousands of these are sent at once. */
+export const MAX_WATCHED_VOTER_BYTES: number = 48 * KIB
 /** Maximum bytes of the code in a submission's outcome, such as `accepted`. */
 export const MAX_CODE_BYTES = 64
 /**
@@ -262,7 +264,7 @@ export const FLOOD_PUBLISH_PEERS = 16
  * How long a validator collects the ids of messages before it offers them to other validators
  * (patches/direct-gossip.ts). Gossipsub reads at most ten offers of a peer each second.
  */
-export const OFFER_DELAY_MS = 250
+export const OFFER_DELAY_MS = 500
 /**
  * Maximum number of validators that get each offer. If two thirds of the validators have a vote, another
  * validator gets an offer of it in more than 99 of 100 cases.
@@ -272,8 +274,11 @@ export const OFFER_PEERS = 8
 export const REPEATED_OFFER_PEERS = 1
 /** Maximum number of ids of one topic in an offer. Gossipsub reads 5,000 for all topics together. */
 export const MAX_OFFERED_IDS = 2500
-/** Maximum bytes of a batch that validators offer to each other instead of forwarding it: a few ballots. */
-export const MAX_OFFERED_BATCH_BYTES: number = 8 * KIB
+/**
+ * Maximum bytes of a message that counts as small between validators: about 50 ballots. They offer such a
+ * batch instead of forwarding it, and decline no copy of it.
+ */
+export const MAX_SMALL_GOSSIP_BYTES: number = 64 * KIB
 /**
  * How long a peer that was removed from a mesh must wait to rejoin. The wait is short, so that a validator is
  * back after about one consensus round.

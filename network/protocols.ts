@@ -112,7 +112,12 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     idleMs: 60_000,
     streams: 256,
   }),
-  watch: one(WATCH_REQUEST.maxBytes, CHANGES.maxBytes, { idleMs: limits.WATCH_MS + 10_000, streams: 256 }),
+  watch: one(WATCH_REQUEST.maxBytes, limits.MAX_WATCHED_VOTER_BYTES, {
+    chunks: 4,
+    answerBytes: CHANGES.maxBytes + limits.MAX_WATCHED_VOTER_BYTES,
+    idleMs: limits.WATCH_MS + 10_000,
+    streams: 256,
+  }),
   // Enough for 64 lines of 128 bytes each. Requests wait for the trustee's thread in queues of their own.
   envelopes: one(questions.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
   // Heights are read from an index on disk, a limited number at a time.

@@ -149,5 +149,6 @@ export function shareThread(isKept: IsKept, now: () => number = monotonic): Take
  * Resolves when the microtask queue is empty. Node.js runs a `nextTick` callback only after all microtasks.
  */
 function promisesSettled(): Promise<void> {
-  return new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)))
+  // Node.js' `queueMicrotask` would cost several times as much as this promise.
+  return new Promise((resolve) => void Promise.resolve().then(() => process.nextTick(resolve)))
 }

@@ -2,19 +2,20 @@
  * Tells a client when to read elections again, so that it need not poll. Two peers each hold a `watch`
  * request until an election changes, so one silent or lying peer hides nothing. Their answers prove nothing,
  * and only cause certified reads. A peer that invents changes makes the client poll, and so does a lack of
- * peers that hold a request.
+ * peers that hold a request. The first peer can send a voter's proofs with its answer, which saves that read.
  *
  * All waiting is done by short calls of the reader's `sleep`, one after the other. So no timer outlives a
  * wait, and a caller can end the wait by making `sleep` throw.
  */
 import { ok, remembered } from '../../core/base/index.ts'
 import {
-  CHANGES,
   type Changes,
   decodeChanges,
   encodeWatchRequest,
   MAX_WATCHED_SUBJECTS,
   type PeerName,
+  PROTOCOL_LIMITS,
+  type VoterRequest,
   WATCH_MS,
   type WatchScope,
 } from '../../network/index.ts'
@@ -25,14 +26,18 @@ import {
   WATCH_GRACE_MS,
   WATCH_RETRY_MS,
   WATCHED_NAMES_MAX,
+  WATCHED_PROOFS_MS,
   WATCHES_MAX,
 } from '../limits.ts'
 import type { Peers } from '../peers.ts'
 import { oneChunk, type Reader } from '../reads.ts'
+import type { Received } from '../request.ts'
 
 export interface Wait {
   /** The uuids of the elections. The id of a poll or a series stands for its members, and '' for all. */
   readonly subjects: readonly string[]
+  /** The look-up that the caller will make if its election changes. See {@link Watch.takeProofs}. */
+  readonly voter?: VoterRequest | undefined
   /** Minimum length of the wait, and minimum time between two requests to a peer. */
   readonly pauseMs: number
   /** Maximum length of the wait. */
@@ -45,9 +50,12 @@ export interface Wait {
 interface Lane {
   /** The peer has told all changes up to this height. */
   since: number
+  /** The time from which the pause before the next request counts. */
   askedAt: number
   /** Present while the peer holds a request. */
   request: AbortController | undefined
+  /** The election whose proofs the last request asked for. */
+  proofsOf?: string | undefined
 }
 
 /** The watches of a client that may hold requests now. */
@@ -72,6 +80,8 @@ export class Watch {
   /** Any election may have changed at this height. */
   #unnamedAt: number
   #subjects: readonly string[] = []
+  #voter: VoterRequest | undefined
+  #proofs: (Received & { readonly uuid: string }) | undefined
   #lanesNeeded = READ_PEERS
   #searchAt = Number.NEGATIVE_INFINITY
   /** Whether the caller should read once, to find out if the connection works. */
@@ -103,10 +113,19 @@ export class Watch {
     return this.#named.get(uuid) ?? 0
   }
 
+  /** Returns the answer to `voter` that came with the news of this election. It is returned only once. */
+  takeProofs(uuid: string): Received | undefined {
+    const proofs = this.#proofs
+    if (proofs?.uuid !== uuid) return undefined
+    this.#proofs = undefined
+    return proofs
+  }
+
   /** Waits until the caller should read again. The peers go on holding their requests afterwards. */
-  async next({ subjects, pauseMs, maxMs = READ_ANYWAY_MS, isDue }: Wait): Promise<void> {
+  async next({ subjects, voter, pauseMs, maxMs = READ_ANYWAY_MS, isDue }: Wait): Promise<void> {
     const { now, sleep } = this.#reader
     const until = now() + maxMs
+    this.#voter = voter
     this.#setSubjects(subjects)
     this.#renew(pauseMs)
     await sleep(pauseMs)
@@ -115,11 +134,21 @@ export class Watch {
       await sleep(POLL_INTERVAL_MS)
     }
     this.#isInDoubt = false
+    const proofsUntil = now() + WATCHED_PROOFS_MS
+    while (this.#awaitsProofs() && now() < proofsUntil) await sleep(POLL_INTERVAL_MS)
+  }
+
+  /** Whether one peer has named a change, and the other is about to send its proofs. */
+  #awaitsProofs(): boolean {
+    return [...this.#lanes.values()].some(
+      ({ request, proofsOf, since }) => request !== undefined && this.namedAt(proofsOf ?? '') > since,
+    )
   }
 
   /** Ends the requests. A further wait sends new ones, and misses no change. */
   readonly release = (): void => {
     holdersOf(this.#reader.peers).delete(this)
+    this.#proofs = undefined
     this.#page?.removeEventListener('visibilitychange', this.release)
     for (const lane of this.#lanes.values()) {
       lane.request?.abort()
@@ -184,12 +213,19 @@ export class Watch {
     const request = new AbortController()
     lane.request = request
     lane.askedAt = this.#reader.now()
-    const [chunk] = await this.#reader.peers
+    const voter = this.#lanes.keys().next().value === peer ? this.#voter : undefined
+    lane.proofsOf = voter?.uuid
+    const [chunk, ...chunks] = await this.#reader.peers
       .collect(peer, {
         protocol: 'watch',
-        request: encodeWatchRequest({ subjects: this.#subjects, since: lane.since, scope: this.#scope }),
-        chunksMax: 1,
-        bytesMax: CHANGES.maxBytes,
+        request: encodeWatchRequest({
+          subjects: this.#subjects,
+          since: lane.since,
+          scope: this.#scope,
+          voter,
+        }),
+        chunksMax: PROTOCOL_LIMITS.watch.chunks,
+        bytesMax: PROTOCOL_LIMITS.watch.answerBytes,
         signal: request.signal,
       })
       .catch(() => [])
@@ -199,6 +235,9 @@ export class Watch {
     if (!answer.ok || answer.value.height < lane.since) return this.#fail(peer)
     lane.request = undefined
     lane.since = answer.value.height
+    if (voter !== undefined && chunks.length > 0) this.#proofs = { uuid: voter.uuid, peer, chunks }
+    // After a change, leave the nodes to the telephones that have not heard of it yet.
+    if (this.#voter !== undefined && answer.value.changed.length > 0) lane.askedAt = this.#reader.now()
     this.#note(answer.value)
   }
 

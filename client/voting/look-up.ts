@@ -38,6 +38,7 @@ import {
   requireUuid,
   withVotes,
 } from '../reads.ts'
+import type { Received } from '../request.ts'
 import type { CertifiedElection, ElectionWithCeremony } from '../types.ts'
 
 /** An election, and the status of a credential in it. */
@@ -63,15 +64,20 @@ interface Kept {
 /** The latest look-up in each election, if it allowed the voter to cast. */
 const keptBy = remembered((_: Peers) => new RecentMap<Kept>(LOOK_UPS_KEPT))
 
-/**
- * Reads an election and the status of a public credential. Waits in line if peers are busy. An answer from
- * below the height `since` is never enough by itself.
- */
+/** What a client has heard of a change in an election. */
+export interface News {
+  /** An answer from below this height is never enough by itself. */
+  readonly since?: number
+  /** An answer to `voter` that a peer has sent with the news. */
+  readonly received?: Received | undefined
+}
+
+/** Reads an election and the status of a public credential. Waits in line if peers are busy. */
 export async function lookUp(
   reader: Reader,
   uuid: string,
   credential: Uint8Array,
-  { wantsOffices = false, since = 0 }: { readonly wantsOffices?: boolean; readonly since?: number } = {},
+  { wantsOffices = false, since = 0, received }: News & { readonly wantsOffices?: boolean } = {},
 ): Promise<LookUp> {
   requireUuid(uuid)
   const question = voterQuestion(reader, uuid, credential, wantsOffices)
@@ -82,7 +88,7 @@ export async function lookUp(
       reliesOn &&
       (({ head, peer, election, voter }: Shown): boolean =>
         head.header.height >= since && reliesOn(head, peer) && !hasBadNews(election.value, voter))
-    return credible(reader, await askCertified(reader, { ...question, suffices }, READ_PEERS))
+    return credible(reader, await askCertified(reader, { ...question, suffices, received }, READ_PEERS))
   })
   const { voter, offices } = newest(answers, (one) => one.voter.head)
   const read = existing(uuid, newest(answers, (one) => one.election.head).election)
@@ -98,9 +104,9 @@ export async function lookUpPaper(
   reader: Reader,
   uuid: string,
   credential: Uint8Array,
-  since = 0,
+  news: News = {},
 ): Promise<OwnPaper> {
-  const { read: bare, voter } = await lookUp(reader, uuid, credential, { wantsOffices: true, since })
+  const { read: bare, voter } = await lookUp(reader, uuid, credential, { ...news, wantsOffices: true })
   const read = await withVotes(reader, bare)
   const election = Object.assign(shownElection(read), await correctionOf(reader, read.record))
   return { election, status: await statusFrom(reader, standingIn(uuid, voter), credential, read) }

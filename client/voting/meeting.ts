@@ -1,6 +1,7 @@
 /**
  * Follows a meeting from a voter's telephone. Thousands of telephones do this at once. So each waits until a
- * peer names a changed motion (`questions/watch.ts`), and then reads only that motion.
+ * peer names a changed motion (`questions/watch.ts`), and then reads only that motion. If it is the motion that
+ * the telephone expected, the proofs come with the peer's answer.
  *
  * If the peers cannot say what has changed, the telephone polls. It asks one peer at a time for a small
  * summary, which is the same for all voters and which web servers cache. It then reads a motion only after
@@ -14,7 +15,7 @@ import {
   hasEnded,
   verifySummary,
 } from '../../core/ledger/index.ts'
-import { encodeUuid, type PeerName } from '../../network/index.ts'
+import { encodeUuid, type PeerName, type VoterRequest } from '../../network/index.ts'
 import type { Following, OwnPaper } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { MEETING_PAUSE_MS, MEETING_READS_MAX, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'
@@ -46,6 +47,7 @@ export async function followMeeting(reader: Reader, following: Following): Promi
         if (members.length > 0 && members.every(({ election }) => hasEnded(election))) return
         await watch.next({
           subjects: [series, ...members.map(({ election }) => election.uuid)],
+          voter: agenda.expected(),
           pauseMs: MEETING_PAUSE_MS,
           isDue: () => signal.aborted || agenda.due().length > 0,
         })
@@ -83,6 +85,7 @@ class Agenda {
   /** Whether no read has shown the block that a peer named. The peer may lie, so the telephone polls. */
   #isUnconfirmed = false
   #round = 0
+  #expected: VoterRequest | undefined
 
   constructor(meeting: Meeting, { reader, watch }: { readonly reader: Reader; readonly watch: Watch }) {
     this.#meeting = meeting
@@ -99,6 +102,19 @@ class Agenda {
       if (uuid === undefined || this.#watch.changedAt(uuid) <= this.#heights[number]!) return false
       return member === undefined || canChange(recordBehind(member.election)!)
     })
+  }
+
+  /** Returns the look-up that the telephone will probably need next. */
+  expected(): VoterRequest | undefined {
+    const uuid = this.#uuidOf(awaited(this.#meeting.members, 0)[0]!)
+    if (uuid === undefined) return undefined
+    if (this.#expected?.uuid !== uuid)
+      this.#expected = {
+        uuid,
+        credential: credentialOf(uuid, this.#meeting.credential).credential,
+        wantsOffices: true,
+      }
+    return this.#expected
   }
 
   /** Reads the members that may have changed. Polls if these are many, or to test the connection if none. */
@@ -148,7 +164,11 @@ class Agenda {
   /** Reads a member that has changed at the height `since`. */
   async #read(number: number, since: number): Promise<void> {
     const { members, credential } = this.#meeting
-    const member = await motionOf(this.#reader, this.#uuidOf(number)!, credential, since)
+    const uuid = this.#uuidOf(number)!
+    const member = await motionOf(this.#reader, uuid, credential, {
+      since,
+      received: this.#watch.takeProofs(uuid),
+    })
     if (member === undefined || member.election.height <= this.#heights[number]!) return
     const isNew = number === members.length
     if (isNew) this.#heights.push(this.#heights[number]!)

@@ -14,7 +14,7 @@ import type { OwnPaper, OwnPapers, SeriesLetter } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { readVoter } from '../questions/ballots.ts'
 import { type Reader, readElection } from '../reads.ts'
-import { lookUpPaper } from './look-up.ts'
+import { lookUpPaper, type News } from './look-up.ts'
 import { credentialOf } from './prepare.ts'
 
 /** Reads the ballot papers of a voting code, or the motions of its meeting. */
@@ -69,9 +69,9 @@ async function findPaper(
   return election.voters === 0 ? 'unready' : 'other'
 }
 
-/** Reads an election, and the status of a voting code in it. Asks a second peer if the first is below `since`. */
-export async function paperOf(reader: Reader, uuid: string, code: string, since = 0): Promise<OwnPaper> {
-  return lookUpPaper(reader, uuid, credentialOf(uuid, code).credential, since)
+/** Reads an election, and the status of a voting code in it. */
+export async function paperOf(reader: Reader, uuid: string, code: string, news?: News): Promise<OwnPaper> {
+  return lookUpPaper(reader, uuid, credentialOf(uuid, code).credential, news)
 }
 
 /** Reads a member of a meeting, or its latest corrected copy; undefined if it is not drafted. */
@@ -79,11 +79,13 @@ export async function motionOf(
   reader: Reader,
   uuid: string,
   code: string,
-  since?: number,
+  news: News = {},
 ): Promise<OwnPaper | undefined> {
-  const member = await paperOf(reader, uuid, code, since).catch(unlessMissing)
+  const member = await paperOf(reader, uuid, code, news).catch(unlessMissing)
   const successor = member?.election.successor
-  return successor === undefined ? member : motionOf(reader, successor, code, since)
+  return successor === undefined
+    ? member
+    : motionOf(reader, successor, code, { ...news, received: undefined })
 }
 
 /** Reads a meeting's roster and its motions, up to the first number that is not drafted yet. */

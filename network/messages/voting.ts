@@ -16,10 +16,12 @@ export interface VoterRequest {
   readonly wantsOffices: boolean
 }
 
-export const VOTER_REQUEST: Message<VoterRequest> = message(
-  'voter request',
-  ssz.container({ uuid: UUID_TEXT, credential: ssz.BYTES32, wantsOffices: ssz.BOOLEAN }),
-)
+const VOTER = ssz.container<VoterRequest>({
+  uuid: UUID_TEXT,
+  credential: ssz.BYTES32,
+  wantsOffices: ssz.BOOLEAN,
+})
+export const VOTER_REQUEST: Message<VoterRequest> = message('voter request', VOTER)
 export const encodeVoterRequest: ssz.Encode<VoterRequest> = VOTER_REQUEST.encode
 export const decodeVoterRequest: ssz.Decode<VoterRequest> = VOTER_REQUEST.decode
 
@@ -63,6 +65,8 @@ export interface WatchRequest {
   readonly subjects: readonly string[]
   readonly since: number
   readonly scope: WatchScope
+  /** If the answer names this voter's election, the answer to `voter` follows, unless it is large. */
+  readonly voter?: VoterRequest | undefined
 }
 
 export const WATCH_REQUEST: Message<WatchRequest> = message(
@@ -71,12 +75,13 @@ export const WATCH_REQUEST: Message<WatchRequest> = message(
     subjects: ssz.listOf(ssz.textUpTo(limits.MAX_UUID_BYTES), limits.MAX_WATCHED_SUBJECTS),
     since: ssz.SAFE_UINT64,
     scope: ssz.oneOf<WatchScope>('scope', ['course', 'record']),
+    voter: ssz.optional(VOTER),
   }),
 )
 export const encodeWatchRequest: ssz.Encode<WatchRequest> = WATCH_REQUEST.encode
 export const decodeWatchRequest: ssz.Decode<WatchRequest> = WATCH_REQUEST.decode
 
-/** Response of `watch`. It proves nothing, and only tells a client when to read. */
+/** First chunk of the answer to `watch`. It proves nothing, and only tells a client when to read. */
 export interface Changes {
   /** The height up to which the answer is valid. */
   readonly height: number

@@ -81,9 +81,7 @@ export function gossipDirectly(service: object, networkId: Uint8Array, validator
    * must go through the outboxes, which the answer to an IWANT does not.
    */
   const isOffered = ({ topic, data }: Message): boolean =>
-    topic === votes
-      ? !validators().isProposal(data)
-      : topic !== blocks && data.length <= limits.MAX_OFFERED_BATCH_BYTES
+    topic === votes ? !validators().isProposal(data) : topic !== blocks && isSmall(data)
 
   pubsub.addEventListener('gossipsub:heartbeat', () => {
     const others = validatorsOn(votes).length
@@ -106,15 +104,16 @@ export function gossipDirectly(service: object, networkId: Uint8Array, validator
     offer(message.topic, id)
   }
 
-  // Decline copies (IDONTWANT) only if a mesh peer would send one. This is decided when gossipsub hands over
-  // the message, because gossipsub does not pass the message to `sendIDontWants`.
+  // Among direct validators, decline copies (IDONTWANT) only of large messages. A small one is offered, or is
+  // forwarded before the notice arrives. This is decided when gossipsub hands over the message, because
+  // gossipsub does not pass the message to `sendIDontWants`.
   const decline = pubsub.sendIDontWants.bind(pubsub)
   pubsub.sendIDontWants = () => undefined
   pubsub.addEventListener('gossipsub:message', ({ detail: { msg, msgId, propagationSource } }) => {
     if (msg.data.length < limits.ANNOUNCED_BYTES) return
     const from = String(propagationSource)
     const areDirect = [from, ...(pubsub.mesh.get(msg.topic) ?? [])].every(isDirect)
-    if (!areDirect || !isOffered(msg)) decline(fromHex(msgId)!, msg.topic, from)
+    if (!areDirect || !isSmall(msg.data)) decline(fromHex(msgId)!, msg.topic, from)
   })
 
   // Offering all ids to a quarter of the validators would cost the square of their number.
@@ -129,6 +128,10 @@ export function gossipDirectly(service: object, networkId: Uint8Array, validator
   pubsub.gossipTracer.addPromise = (peer, ids) => {
     if (!validators().peers.has(peer)) expect(peer, ids)
   }
+}
+
+function isSmall(data: Uint8Array): boolean {
+  return data.length <= limits.MAX_SMALL_GOSSIP_BYTES
 }
 
 /** Subscribes or unsubscribes. Unlike gossipsub's `subscribe`, it builds no mesh for the topic. */

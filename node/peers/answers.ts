@@ -21,7 +21,7 @@ import {
   proveValidators,
   type State,
 } from '../../core/ledger/index.ts'
-import type { Protocol, Transport } from '../../network/index.ts'
+import type { Protocol, Transport, VoterRequest } from '../../network/index.ts'
 import {
   decodeBallotRequest,
   decodeElectionsRequest,
@@ -60,13 +60,18 @@ export function serveAnswers(transport: Pick<Transport, 'handle'>, source: Answe
   serve('governance', () => governanceProof(state()))
   transport.handle('elections', (_from, request) => electionsAnswer(source, request))
   transport.handle('voter', async function* (_from, request) {
-    const { uuid, credential, wantsOffices } = accepted(decodeVoterRequest(request))
-    // A block can become final between two chunks, so all proofs come from this state.
-    const now = state()
-    yield certified(source.chain, encodeBallotProof(proveBallot(now, { uuid, credential })))
-    yield electionProof(now, uuid)
-    if (wantsOffices) yield governanceProof(now)
+    yield* voterAnswer(source.chain, accepted(decodeVoterRequest(request)))
   })
+}
+
+/** Returns the chunks of the answer to `voter`. They all come from one state. */
+export function voterAnswer(
+  chain: AnswerSource['chain'],
+  { uuid, credential, wantsOffices }: VoterRequest,
+): readonly Uint8Array[] {
+  const state = chain.state()
+  const standing = certified(chain, encodeBallotProof(proveBallot(state, { uuid, credential })))
+  return [standing, electionProof(state, uuid), ...(wantsOffices ? [governanceProof(state)] : [])]
 }
 
 // All voters get the following alike, so each is computed once a block.

@@ -9,8 +9,8 @@ import { MAX_POOL_BYTES, PEER_TRANSACTIONS_BURST } from '../pool/limits.ts'
  * fixed cost of a batch.
  */
 export const GOSSIP_BATCH_TRANSACTION_MS = 40
-/** Maximum time that a node collects transactions before it gossips a batch that is not full. */
-export const GOSSIP_BATCH_INTERVAL_MS = 200
+/** Maximum time that a node collects transactions for a batch: half of the longest interval of blocks. */
+export const GOSSIP_BATCH_INTERVAL_MS = 275
 /**
  * Maximum bytes of a gossiped batch. The limit is low enough that a node verifies a whole batch before the
  * gossip layer forgets the message. It is high enough for `MAX_GOSSIP_BATCH_TRANSACTIONS` yes/no ballots,
@@ -61,7 +61,7 @@ export const LISTED_AT_ONCE = 64
 export const ELECTION_PROOFS_KEPT = 8
 /** How often the node checks whether an answer to `cast` has waited long enough, if no block comes. */
 export const CAST_LOOK_MS = 250
-/** Maximum number of final ballots that the node proves without a pause: about ten milliseconds of work. */
+/** Maximum number of held answers that the node proves without a pause: about ten milliseconds of work. */
 export const PROOFS_AT_ONCE = 64
 /**
  * Maximum number of elections whose last change the node remembers for `watch`, in each scope. A client that

@@ -34,7 +34,7 @@ import { Submissions } from '../pool/submissions.ts'
 import { mayTellHeight } from '../repair/recovery.ts'
 import type { Sync } from '../sync/sync.ts'
 import type { EnvelopeAnswers } from '../trustee/envelopes.ts'
-import { accepted, serveAnswers } from './answers.ts'
+import { accepted, serveAnswers, voterAnswer } from './answers.ts'
 import { createArchiveAnswers } from './archive-answer.ts'
 import { castAnswer } from './cast-answer.ts'
 import { leftOutAnswer } from './left-out-answer.ts'
@@ -57,11 +57,11 @@ export interface ResponderDependencies extends Omit<CommonParts, 'logger' | 'onF
 
 /** Registers the handlers of all protocols. */
 export function answerRequests(dependencies: ResponderDependencies): void {
-  const { transport } = dependencies
+  const { transport, chain } = dependencies
   serveAnswers(transport, dependencies)
   serveChain(dependencies)
   serveNode(dependencies)
-  transport.handle('watch', watchAnswer(dependencies))
+  transport.handle('watch', watchAnswer({ ...dependencies, lookUp: (voter) => voterAnswer(chain, voter) }))
   const archive = createArchiveAnswers(dependencies)
   transport.handle('archive', (from, request, signal, host = from) => archive(request, signal, host))
   transport.handle('left-out', (_from, request, signal) => leftOutAnswer(request, dependencies, signal))

@@ -1,7 +1,7 @@
 /**
  * Answers `watch`: holds the answer back until a block changes an election that the client waits for.
  * Thousands of requests wait at once. They are indexed by subject, so a block touches only those that it
- * answers.
+ * answers. It answers a few at a time, and first those with a voter, whose telephones then need no other answer.
  */
 import { changedElections, type State } from '../../core/ledger/index.ts'
 import {
@@ -9,20 +9,24 @@ import {
   decodeWatchRequest,
   encodeChanges,
   MAX_WATCHED_CHANGES,
+  MAX_WATCHED_VOTER_BYTES,
   type RequestHandler,
+  type VoterRequest,
   WATCH_MS,
   type WatchRequest,
 } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
 import { accepted } from './answers.ts'
-import { MAX_REMEMBERED_CHANGES } from './limits.ts'
+import { MAX_REMEMBERED_CHANGES, PROOFS_AT_ONCE } from './limits.ts'
 
 export interface WatchDependencies {
   readonly chain: { state(): State; onCommit(listener: () => void): void }
   readonly clock: Clock
+  /** Returns the chunks of the answer to `voter`. */
+  readonly lookUp: (voter: VoterRequest) => readonly Uint8Array[]
 }
 
-export function watchAnswer({ chain, clock }: WatchDependencies): RequestHandler {
+export function watchAnswer({ chain, clock, lookUp }: WatchDependencies): RequestHandler {
   let state = chain.state()
   const scopes = {
     course: new RecentChanges(state.head.height),
@@ -31,23 +35,41 @@ export function watchAnswer({ chain, clock }: WatchDependencies): RequestHandler
   chain.onCommit(() => {
     const before = state
     state = chain.state()
-    for (const { uuid, isCourseChanged } of changedElections(before, state)) {
-      scopes.record.note(uuid, state.head.height)
-      if (isCourseChanged) scopes.course.note(uuid, state.head.height)
-    }
+    const due = changedElections(before, state).flatMap(({ uuid, isCourseChanged }) => [
+      ...scopes.record.note(uuid, state.head.height),
+      ...(isCourseChanged ? scopes.course.note(uuid, state.head.height) : []),
+    ])
+    wakeInTurn(
+      [...new Set(due)].sort((a, b) => Number(b.hasVoter) - Number(a.hasVoter)),
+      clock,
+    )
   })
   return async function* (_from, bytes, signal) {
     const request = accepted(decodeWatchRequest(bytes))
     const recent = scopes[request.scope]
     const { changed, isComplete } = recent.since(request)
     if (changed.length === 0 && isComplete) await recent.next(request, clock, signal)
-    yield encodeChanges({ height: state.head.height, ...recent.since(request) })
+    const changes = { height: state.head.height, ...recent.since(request) }
+    yield encodeChanges(changes)
+    const { voter } = request
+    if (signal.aborted || voter === undefined || !changes.changed.some(({ uuid }) => uuid === voter.uuid))
+      return
+    const proofs = lookUp(voter)
+    if (proofs.reduce((sum, { length }) => sum + length, 0) <= MAX_WATCHED_VOTER_BYTES) yield* proofs
   }
 }
 
 interface Waiter {
   readonly since: number
+  readonly hasVoter: boolean
+  /** Ends the wait. A further call does nothing. */
   readonly wake: () => void
+}
+
+/** Wakes `PROOFS_AT_ONCE` requests at a time, so that the thread stays free for consensus. */
+function wakeInTurn(waiters: Waiter[], clock: Clock): void {
+  for (const { wake } of waiters.splice(0, PROOFS_AT_ONCE)) wake()
+  if (waiters.length > 0) clock.setTimer(0, () => wakeInTurn(waiters, clock))
 }
 
 /** The latest changes in one scope, and the requests that wait for the next one. */
@@ -62,7 +84,8 @@ class RecentChanges {
     this.#completeAbove = height
   }
 
-  note(uuid: string, height: number): void {
+  /** Records a change, and returns the requests that wait for it. */
+  note(uuid: string, height: number): readonly Waiter[] {
     this.#heights.delete(uuid)
     this.#heights.set(uuid, height)
     if (this.#heights.size > MAX_REMEMBERED_CHANGES) {
@@ -70,8 +93,10 @@ class RecentChanges {
       this.#heights.delete(oldest)
       this.#completeAbove = itsHeight
     }
+    const due: Waiter[] = []
     for (let length = 0; length <= uuid.length && this.#waiters.size > 0; length++)
-      for (const { since, wake } of this.#waiters.get(uuid.slice(0, length)) ?? []) if (height > since) wake()
+      for (const one of this.#waiters.get(uuid.slice(0, length)) ?? []) if (height > one.since) due.push(one)
+    return due
   }
 
   since({ subjects, since }: WatchRequest): Omit<Changes, 'height'> {
@@ -85,7 +110,7 @@ class RecentChanges {
   }
 
   /** Waits for a change that the request asks for, but at most `WATCH_MS`, or until the signal aborts. */
-  next({ subjects, since }: WatchRequest, clock: Clock, signal: AbortSignal): Promise<void> {
+  next({ subjects, since, voter }: WatchRequest, clock: Clock, signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       if (signal.aborted) return resolve()
       const wake = (): void => {
@@ -98,7 +123,7 @@ class RecentChanges {
         }
         resolve()
       }
-      const waiter = { since, wake }
+      const waiter = { since, hasVoter: voter !== undefined, wake }
       const timer = clock.setTimer(WATCH_MS, wake)
       signal.addEventListener('abort', wake)
       for (const subject of subjects)

@@ -2,7 +2,7 @@
  * Routes each request to its handler: a static file of the pages, a query to the node, or the HTTP API
  * (`api/`).
  */
-import { createHmac } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { isIP, type Socket } from 'node:net'
 import { hostOfIp, WEB_PROTOCOLS, webPath } from '../../network/index.ts'
@@ -37,7 +37,7 @@ export interface Site {
    * The secret key used to derive a pseudonym for each client host, so that a pseudonym does not reveal the
    * IP address.
    */
-  readonly secret: Uint8Array
+  readonly secret: string
   readonly count: (kind: RequestKind, outcome: Outcome) => void
 }
 
@@ -107,7 +107,8 @@ function nameOf({ secret, isProxied }: Site, request: IncomingMessage): string {
   const host = hostOf(request, isProxied)
   const known = names.get(request.socket)
   if (known?.host === host) return known.name
-  const name = `web-${createHmac('sha256', secret).update(host).digest('hex').slice(0, 16)}`
+  // A shortened hash needs no HMAC, which would cost a twentieth of this thread's time in a crowd.
+  const name = `web-${hash('sha256', `${secret} ${host}`).slice(0, 16)}`
   names.set(request.socket, { host, name })
   return name
 }

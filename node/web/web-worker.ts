@@ -60,7 +60,7 @@ async function start({ directory, settings, networkId, genesis, pages }: ThreadO
     questions,
     home: directory,
     api: createApi(await openReading({ genesis, networkId }, questions.ask)),
-    secret: randomBytes(32),
+    secret: randomBytes(32).toString('hex'),
     count: (kind, outcome) => {
       const key = `${kind} ${outcome}`
       counted.set(key, (counted.get(key) ?? 0) + 1)

@@ -1,7 +1,7 @@
 /**
  * Telephones in a hall (`--voters`), which wait for a vote to open and then all cast together. They share one
  * IP address, and have opened the pages of the four daemons in equal parts. Each holds a `watch` request at two
- * nodes, reads its standing when one of them names a change, and casts a prepared ballot, as the voters' page
+ * nodes, gets its standing from the first one when the vote opens, and casts a prepared ballot, as the voters' page
  * does in a meeting (`client/voting/meeting.ts`). Here the vote is an election that opens at a set time. The
  * daemons are warmed up by a crowd of other voters, and share this machine with the imitated telephones.
  */
@@ -11,7 +11,7 @@ import { readyBallot } from '../../apps/cli/load/crowd.ts'
 import { Device } from '../../apps/cli/load/device.ts'
 import { chunksOf, PageVisit, type ReadyBallot, type Site } from '../../apps/cli/load/page-visit.ts'
 import { sendAndWait } from '../../apps/office/transact.ts'
-import { MEETING_PAUSE_MS, POLL_INTERVAL_MS } from '../../client/index.ts'
+import { MEETING_PAUSE_MS, POLL_INTERVAL_MS, WATCHED_PROOFS_MS } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { choiceElectionOf, isDraft } from '../../core/ledger/index.ts'
 import {
@@ -20,6 +20,7 @@ import {
   encodeVoterRequest,
   encodeWatchRequest,
   WATCH_MS,
+  type WatchRequest,
 } from '../../network/index.ts'
 import { systemRandom } from '../../node/index.ts'
 import { quickBallots } from '../support/election/quick-ballots.ts'
@@ -148,12 +149,18 @@ class Telephone {
   async follow(since: number): Promise<number> {
     const { uuid, credential } = this.#ballot
     await this.#visit.readFrom(2, 'election', encodeUuid(uuid))
-    await new Promise<void>((resolve) => {
-      for (const node of this.#site.nodes.slice(0, 2)) void this.#watch(node, since, resolve)
-    })
+    const voter = { uuid, credential, wantsOffices: true }
+    const [first, second] = this.#site.nodes
+    const proofs = await Promise.race([
+      new Promise<Buffer | undefined>((resolve) => this.#watch(first!, { since, voter }, resolve)),
+      new Promise((resolve) => this.#watch(second!, { since }, resolve)).then(() =>
+        sleep(WATCHED_PROOFS_MS, undefined),
+      ),
+    ])
     // The client looks for news a few times a second.
     await sleep(Math.random() * POLL_INTERVAL_MS)
-    await this.#visit.readFrom(1, 'voter', encodeVoterRequest({ uuid, credential, wantsOffices: true }))
+    if (proofs === undefined) await this.#visit.readFrom(1, 'voter', encodeVoterRequest(voter))
+    else await this.#visit.compare(first!, proofs)
     return Date.now()
   }
 
@@ -161,15 +168,20 @@ class Telephone {
     return this.#visit.cast(this.#ballot)
   }
 
-  async #watch(node: URL, from: number, onChange: () => void): Promise<void> {
+  async #watch(
+    node: URL,
+    { since: from, voter }: Pick<WatchRequest, 'since' | 'voter'>,
+    onChange: (proofs: Buffer | undefined) => void,
+  ): Promise<void> {
     for (let since = from; !this.device.isClosed; ) {
-      const paused = sleep(MEETING_PAUSE_MS)
-      const request = encodeWatchRequest({ subjects: [this.#ballot.uuid], since, scope: 'course' })
-      const [chunk] = chunksOf(await this.#visit.ask(node, 'watch', request))
+      const askedAt = Date.now()
+      const request = encodeWatchRequest({ subjects: [this.#ballot.uuid], since, scope: 'course', voter })
+      const [chunk, proofs] = chunksOf(await this.#visit.ask(node, 'watch', request))
       const changes = chunk && unwrap(decodeChanges(chunk))
       since = changes?.height ?? since
-      if (changes?.changed.length) onChange()
-      await paused
+      const hasChanged = Boolean(changes?.changed.length)
+      if (hasChanged) onChange(proofs)
+      await sleep(hasChanged ? MEETING_PAUSE_MS : Math.max(0, askedAt + MEETING_PAUSE_MS - Date.now()))
     }
   }
 }

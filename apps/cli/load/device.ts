@@ -33,6 +33,8 @@ const HEADERS = [
 ].join('\r\n')
 const FAILED: Reply = { status: 0, body: Buffer.alloc(0) }
 const LAST_CHUNK = '0\r\n\r\n'
+/** All sockets read into this buffer, which costs less than a stream's events. */
+const READ_BUFFER = Buffer.alloc(65_536)
 
 interface Connection {
   readonly node: URL
@@ -93,17 +95,21 @@ export class Device {
     const { localAddress, secureContext } = this.#options
     const hasTls = node.protocol === 'https:'
     const host = node.hostname.replace(/^\[|\]$/g, '')
+    const onRead = (length: number): boolean => {
+      connection.take?.(Buffer.copyBytesFrom(READ_BUFFER, 0, length))
+      return true
+    }
     const place = {
       host,
       port: Number(node.port || (hasTls ? 443 : 80)),
       ...(localAddress && { localAddress }),
+      onread: { buffer: READ_BUFFER, callback: onRead },
     }
     const socket = hasTls
       ? connectTls({ ...place, secureContext, ...(/[a-z]$/i.test(host) && { servername: host }) })
       : connect(place)
     const connection: Connection = { node, socket, take: undefined }
     socket.setNoDelay(true)
-    socket.on('data', (bytes: Buffer) => connection.take?.(bytes))
     socket.on('error', () => undefined)
     socket.on('close', () => {
       this.#connections.delete(connection)

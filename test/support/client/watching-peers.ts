@@ -1,19 +1,23 @@
 /** Peers on virtual time that answer `watch` with the code of a node, from a {@link TestChain}. */
 import { createReader } from '../../../client/connect.ts'
 import type { VotingReader } from '../../../client/voting/cast.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { decodeHeader } from '../../../core/ledger/index.ts'
 import {
   NetworkError,
   PROTOCOL_LIMITS,
   type Protocol,
   type RequestHandler,
   type Transport,
+  type VoterRequest,
 } from '../../../network/index.ts'
 import { type Clock, sleep } from '../../../node/clock.ts'
-import { watchAnswer } from '../../../node/peers/watch-answer.ts'
+import { voterAnswer } from '../../../node/peers/answers.ts'
+import { type WatchDependencies, watchAnswer } from '../../../node/peers/watch-answer.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
-import { startPeer, viewOf } from './certified-peers.ts'
+import { startPeer, type View, viewOf } from './certified-peers.ts'
 
 /** A node's answer to `watch`. It learns of the blocks of the test's chain through `commit`. */
 export interface WatchedChain {
@@ -21,12 +25,16 @@ export interface WatchedChain {
   commit(state?: TestChain['state']): void
 }
 
-export function aWatchedChain(chain: Pick<TestChain, 'state'>, clock: Clock): WatchedChain {
+export function aWatchedChain(
+  chain: Pick<TestChain, 'state'>,
+  clock: Clock,
+  lookUp: WatchDependencies['lookUp'] = () => [],
+): WatchedChain {
   let { state } = chain
   const listeners: (() => void)[] = []
   const onCommit = (listener: () => void): void => void listeners.push(listener)
   return {
-    answer: watchAnswer({ chain: { state: () => state, onCommit }, clock }),
+    answer: watchAnswer({ chain: { state: () => state, onCommit }, clock, lookUp }),
     commit: (next = chain.state) => {
       state = next
       for (const listener of listeners) listener()
@@ -34,9 +42,16 @@ export function aWatchedChain(chain: Pick<TestChain, 'state'>, clock: Clock): Wa
   }
 }
 
+function voterChunks({ state, head }: View, voter: VoterRequest): readonly Uint8Array[] {
+  const certified = { header: unwrap(decodeHeader(head.header)), certificate: head.certificate }
+  return voterAnswer({ state: () => state, head: () => certified }, voter)
+}
+
 export interface Manner {
   /** Replaces the honest answer to `watch`. An `older` node does not know the protocol. */
   readonly watch?: RequestHandler | 'older'
+  /** Changes the proofs that follow an honest answer to `watch`. */
+  readonly proofs?: (honest: readonly Uint8Array[]) => readonly Uint8Array[]
   /** How long a block takes to reach the peer. */
   readonly lagMs?: number
 }
@@ -59,9 +74,9 @@ export async function watchingPeers(chain: TestChain, manners: readonly Manner[]
   const clock = createManualClock(0)
   const time = { now: clock.monotonic, setTimer: clock.setTimer }
   const hub = createMemoryHub(time)
-  const start = async ({ watch, lagMs = 0 }: Manner, index: number) => {
+  const start = async ({ watch, proofs = (honest) => honest, lagMs = 0 }: Manner, index: number) => {
     let view = viewOf(chain)
-    const watched = aWatchedChain(chain, clock)
+    const watched = aWatchedChain(chain, clock, (voter) => proofs(voterChunks(view, voter)))
     const transport = hub.transport(`peer-${index + 1}`)
     if (watch !== 'older') transport.handle('watch', watch ?? watched.answer)
     const { address } = await startPeer(transport, () => view)

@@ -87,7 +87,7 @@ async function aHall(manners?: Parameters<typeof aMeeting>[0]) {
 }
 
 describe('a telephone in a meeting', () => {
-  it('only renews two watches while it waits, and reads nothing but the motion that opens', async () => {
+  it('only renews two watches while it waits, and needs no request to see the next motion open', async () => {
     const hall = await aHall(() => [{}, {}, {}])
     extend(hall.chain, [])
     await hall.rests()
@@ -98,7 +98,18 @@ describe('a telephone in a meeting', () => {
     hall.open()
     await hall.shows('open', POLL_INTERVAL_MS)
     await hall.run(10_000)
-    assert.deepEqual(hall.requests, ['voter', 'watch', 'watch'])
+    assert.deepEqual(hall.requests, ['watch', 'watch'])
+  })
+
+  it('reads a motion that opens out of turn with one request', async () => {
+    const hall = await aHall()
+    const second = hall.meeting.word(2)
+    await hall.shows('frozen,frozen', 10_000)
+    hall.requests.length = 0
+    extend(hall.chain, [], hall.chain.state.head.time + hall.clock.now())
+    hall.open(second)
+    await hall.shows('frozen,open', POLL_INTERVAL_MS)
+    assert.deepEqual(hall.requests, ['voter'])
   })
 
   it('ends its requests when its signal aborts', async () => {
@@ -136,6 +147,8 @@ describe('a telephone in a meeting', () => {
     'invents one change': (id) => ({
       watch: saying(() => ({ changed: [{ uuid: memberUuid(id, 1), height: FAR }] })),
     }),
+    'sends no proofs': () => ({ proofs: () => [] }),
+    'sends false proofs': () => ({ proofs: (honest) => honest.map((chunk) => chunk.toReversed()) }),
     'is an older node': () => ({ watch: 'older' }),
     'has no free slot': () => ({ watch: busy }),
     'gets its blocks late': () => ({ lagMs: 10_000 }),

@@ -8,10 +8,12 @@ import {
   decodeChanges,
   encodeWatchRequest,
   MAX_WATCHED_CHANGES,
+  MAX_WATCHED_VOTER_BYTES,
+  type VoterRequest,
   WATCH_MS,
   type WatchRequest,
 } from '../../../../network/index.ts'
-import { MAX_REMEMBERED_CHANGES } from '../../../../node/peers/limits.ts'
+import { MAX_REMEMBERED_CHANGES, PROOFS_AT_ONCE } from '../../../../node/peers/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import {
   ADA,
@@ -59,6 +61,41 @@ function aNode(chain: TestChain) {
 const named = ({ answer }: Asked): readonly string[] | undefined => answer?.changed.map(({ uuid }) => uuid)
 
 describe('the answer to watch', () => {
+  it("adds a voter's proofs if they are small, and answers such requests first, a few at a time", async () => {
+    const chain = aChain()
+    const uuid = aMeetingWithCodes(chain).word(1)
+    const clock = createManualClock(0)
+    const lookUp = ({ wantsOffices }: VoterRequest) => [
+      new Uint8Array(MAX_WATCHED_VOTER_BYTES + Number(wantsOffices)),
+    ]
+    const node = aWatchedChain(chain, clock, lookUp)
+    const voter = { uuid, credential: new Uint8Array(32), wantsOffices: false }
+    const voters = [undefined, { ...voter, uuid: 'other' }, { ...voter, wantsOffices: true }]
+    const chunks = [...voters, ...Array<VoterRequest>(PROOFS_AT_ONCE - 2).fill(voter)].map((one) => {
+      const request = { subjects: [''], since: chain.state.head.height, scope: 'course', voter: one } as const
+      const found: Uint8Array[] = []
+      void (async () => {
+        for await (const chunk of node.answer(
+          'client',
+          encodeWatchRequest(request),
+          new AbortController().signal,
+        ))
+          found.push(chunk)
+      })()
+      return found
+    })
+    await clock.settle()
+    change(chain, uuid, { kind: 'open' })
+    node.commit()
+    await new Promise(setImmediate)
+    assert.deepEqual(
+      chunks.slice(0, 4).map(({ length }) => length),
+      [0, 1, 1, 2],
+    )
+    await clock.advance(1)
+    assert.equal(chunks[0]!.length, 1)
+  })
+
   it('names each step of a motion, but not a replaced code or another election', async () => {
     const chain = aChain()
     const meeting = aMeetingWithCodes(chain)

@@ -12,6 +12,8 @@ import type { Daemon } from './daemon.ts'
 const BUDGET_BYTES = { default: 67_584, daemon: 400_000, audit: 1_000_000 } as const
 /** Number of transactions after which a daemon's busiest functions are compiled. */
 const FIRST_TRANSACTIONS = 6000
+/** Minimum number of transactions that a block of a crowd counts as, because separate voters run more code. */
+const CROWD_BLOCK = { from: 16, countsAs: 200 } as const
 /**
  * These flags make V8 copy less code into each function that it optimises. That saves a third of the
  * compiler's work, and about a tenth of a daemon's processor time in its first half minute under load.
@@ -34,7 +36,7 @@ export function endDelayInTime(daemon: Pick<Daemon, 'onBlock'>): void {
   let left = FIRST_TRANSACTIONS
   daemon.onBlock(({ transactions }) => {
     if (left <= 0) return
-    left -= transactions
+    left -= transactions < CROWD_BLOCK.from ? transactions : Math.max(transactions, CROWD_BLOCK.countsAs)
     if (left <= 0) setBudget(BUDGET_BYTES.default)
   })
 }

@@ -26,12 +26,13 @@ export const CLOCK_LOOK_MS = 500
  */
 export const BLOCK_INTERVAL_TRANSACTION_MS = 1
 /**
- * Further milliseconds for each ballot in the last block but the first. So from about 20 ballots a second on,
- * blocks have the longest interval, and the processors are free for the voters' requests.
+ * Further milliseconds for each ballot in the last block but the first, up to `BLOCK_INTERVAL_CROWD_MS`. So from
+ * about 20 ballots a second on, blocks are rare, and the processors are free for the voters' requests.
  */
 export const BLOCK_INTERVAL_BALLOT_MS = 50
-/** Maximum interval between blocks under load, so that a ballot becomes final in well under two seconds. */
-export const BLOCK_INTERVAL_MAX_MS = 550
+export const BLOCK_INTERVAL_CROWD_MS = 450
+/** Maximum interval between blocks under load, so that a ballot becomes final in under two seconds. */
+export const BLOCK_INTERVAL_MAX_MS = 750
 /**
  * A block counts as full once it reaches this fraction of the maximum block size. The remaining space would
  * hold fewer than ten ordinary ballots.

@@ -22,6 +22,7 @@ import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
 import {
   BLOCK_INTERVAL_BALLOT_MS,
+  BLOCK_INTERVAL_CROWD_MS,
   BLOCK_INTERVAL_MAX_MS,
   BLOCK_INTERVAL_TRANSACTION_MS,
   COMMIT_PAUSE_MS,
@@ -132,7 +133,7 @@ export function intervalAfter(
   ballots = 0,
 ): number {
   const longest = Math.max(blockIntervalMs, Math.min(BLOCK_INTERVAL_MAX_MS, heartbeatMs))
-  const crowdMs = Math.max(0, ballots - 1) * BLOCK_INTERVAL_BALLOT_MS
+  const crowdMs = Math.min(Math.max(0, ballots - 1) * BLOCK_INTERVAL_BALLOT_MS, BLOCK_INTERVAL_CROWD_MS)
   return Math.min(longest, blockIntervalMs + transactions * BLOCK_INTERVAL_TRANSACTION_MS + crowdMs)
 }
 

@@ -9,8 +9,8 @@ import { MAX_POOL_BYTES, PEER_TRANSACTIONS_BURST } from '../pool/limits.ts'
  * fixed cost of a batch.
  */
 export const GOSSIP_BATCH_TRANSACTION_MS = 40
-/** Maximum time that a node collects transactions for a batch: half of the longest interval of blocks. */
-export const GOSSIP_BATCH_INTERVAL_MS = 275
+/** Maximum time that a node collects transactions before it gossips a batch that is not full. */
+export const GOSSIP_BATCH_INTERVAL_MS = 350
 /**
  * Maximum bytes of a gossiped batch. The limit is low enough that a node verifies a whole batch before the
  * gossip layer forgets the message. It is high enough for `MAX_GOSSIP_BATCH_TRANSACTIONS` yes/no ballots,

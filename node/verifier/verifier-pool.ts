@@ -22,6 +22,7 @@ import { KnownElections } from './known-elections.ts'
 import {
   ACCELERATED_BATCH_BYTES,
   CROWD_GAP_MS,
+  FEW_BALLOTS,
   MAX_BALLOT_TRIES,
   MAX_OVERTAKING_BATCHES,
   MAX_THREAD_DEATHS,
@@ -115,8 +116,8 @@ class VerifierPool implements BallotVerifier {
   #deaths = 0
   /** Number of consecutive batches that have overtaken the ballots in the `background` queue. */
   #overtaken = 0
-  /** When a call last had a single ballot, and the timer that runs while such ballots are gathered. */
-  #singleAt = Number.NEGATIVE_INFINITY
+  /** When a call last had few ballots, and the timer that runs while such ballots are gathered. */
+  #fewAt = Number.NEGATIVE_INFINITY
   #gathering: NodeJS.Timeout | undefined
   #isStopped = false
 
@@ -175,9 +176,10 @@ class VerifierPool implements BallotVerifier {
   #enqueueAll(jobs: readonly BallotJob[], urgency: Urgency, call: Call): void {
     const since = performance.now()
     for (const [index, job] of jobs.entries()) this.#enqueue(job, urgency, since, call, index)
-    // Separate voters come one at a time. If they keep coming, wait a moment, because a batch costs less.
-    const isCrowd = urgency === 'normal' && jobs.length === 1 && since - this.#singleAt < CROWD_GAP_MS
-    if (jobs.length === 1) this.#singleAt = since
+    // Separate voters come a few at a time. If they keep coming, wait a moment, because a batch costs less.
+    const areFew = urgency === 'normal' && this.#queues.normal.length <= FEW_BALLOTS
+    const isCrowd = areFew && since - this.#fewAt < CROWD_GAP_MS
+    if (areFew) this.#fewAt = since
     if (!isCrowd) this.#dispatch()
     else
       this.#gathering ??= setTimeout(() => {

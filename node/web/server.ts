@@ -3,11 +3,11 @@
  * chain. If the thread dies, the node keeps running and starts a new thread.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Worker } from 'node:worker_threads'
 import type { Registry } from 'prom-client'
 import type { Answerer } from '../../network/index.ts'
+import type { startThread } from '../thread.ts'
 import { WebError } from './error.ts'
-import { RESTART_MAX_MS, RESTART_MS } from './limits.ts'
+import { RESTART_MAX_MS, RESTART_MS, THREAD_YOUNG_MIB } from './limits.ts'
 import type { Figures, Level, ThreadOptions, ToNode, ToThread } from './messages.ts'
 import { Outbox } from './outbox.ts'
 import { answerThread } from './thread-bridge.ts'
@@ -19,7 +19,7 @@ export interface WebOptions extends ThreadOptions {
     Record<Level, (message: string, fields?: Readonly<Record<string, unknown>>) => void>
   >
   /** Starts a thread (`node/thread.ts`). */
-  readonly startThread: (program: string, from: string, data: unknown) => Worker
+  readonly startThread: typeof startThread
   /** The metrics registry, if metrics are enabled. */
   readonly registry?: Registry | undefined
 }
@@ -107,7 +107,9 @@ function serve(
   figures: (figures: Figures) => void,
 ): Promise<Thread> {
   const data: ThreadOptions = { directory, networkId, genesis, pages, settings: { ...settings, listen } }
-  const worker = startThread('web-worker', import.meta.url, data)
+  const worker = startThread('web-worker', import.meta.url, data, {
+    resourceLimits: { maxYoungGenerationSizeMb: THREAD_YOUNG_MIB },
+  })
   const outbox = new Outbox<ToThread>((messages, buffers) => worker.postMessage(messages, buffers))
   const questions = answerThread(outbox, answer, (protocol, error) =>
     logger.error('a question of a web page failed', { protocol, reason: String(error) }),

@@ -5,9 +5,10 @@
  * has one yes-or-no question, and the network runs protocol version 4, which 48e3addb knows, too.
  *
  * `crowd` measures, in this order:
- * 1. the voters without TLS and files, and a bare Node.js server that gives the same answers;
- * 2. daemons of 48e3addb with the requests of its client, at a quarter of the rate;
- * 3. a quarter of the rate with TLS and all files that Chromium loads for a vote, and the bare server again.
+ * 1. the voters without TLS and files, a bare Node.js server that gives the same answers, and lone voters;
+ * 2. daemons of 48e3addb with the requests of its client, at a quarter of the rate, and lone voters again;
+ * 3. a tenth of the rate with TLS and all files that Chromium loads for a vote, and the bare server again.
+ *    `crowd-tls` measures only this.
  *
  * `crowd-overload` offers `--rate`, and then three times as much.
  */
@@ -17,6 +18,7 @@ import { fileURLToPath } from 'node:url'
 import type { Crowd } from '../../apps/cli/load/crowd.ts'
 import { Device, type Reply } from '../../apps/cli/load/device.ts'
 import { PageVisit } from '../../apps/cli/load/page-visit.ts'
+import { ballotsNeeded } from '../../apps/cli/load/run.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { wholeRelease } from '../support/releases/released.ts'
 import type { BarePlan } from './crowd/bare-server.ts'
@@ -37,11 +39,13 @@ import type { Options, Report } from './report.ts'
 
 const VERSION = 4
 /** Seconds in which V8 compiles the daemons' code, at half of the rate. */
-const WARM_UP_S = 30
+const WARM_UP_S = 90
 /** Seconds at the whole rate before the measurement, until blocks have their size. */
 const LEAD_S = 3
 /** How long the shorter measurements last. */
 const SHORT_S = 15
+/** Voters who come one after the other to an idle network. */
+const LONE = { rate: 1, seconds: SHORT_S, warmUp: LEAD_S } as const
 /** Connections over which a browser loads files. */
 const CONNECTIONS = 6
 
@@ -54,18 +58,25 @@ const voteByPage: Vote = (device, site, ballot) => new PageVisit(device, site).v
 export async function run(report: Report, { rate, seconds }: Options): Promise<void> {
   const released = wholeRelease('48e3addb')
   const less = { rate: Math.ceil(rate / 4), seconds: Math.min(seconds, SHORT_S) }
-  const [own, bare, memory] = await onNewDaemons(
+  const [own, bare, lone, memory] = await onNewDaemons(
     { rate, seconds },
     {},
     async (servers, { pids }) =>
       [
         await measure(servers, voteByPage, { rate, seconds }),
         await measureBare(servers, voteByPage, { ...less, rate }),
+        await costedCrowd(servers, voteByPage, LONE),
         Math.max(...(await Promise.all(pids.map(residentMemory))).map(({ peak }) => peak)),
       ] as const,
   )
-  const old = await onNewDaemons(less, { program: [process.execPath, released] }, (servers) =>
-    measure(servers, voteAsReleased, less),
+  const [old, oldLone] = await onNewDaemons(
+    less,
+    { program: [process.execPath, released] },
+    async (servers) =>
+      [
+        await measure(servers, voteAsReleased, less),
+        await costedCrowd(servers, voteAsReleased, LONE),
+      ] as const,
   )
   const beside = (value: number) => ({ against: ['48e3addb', value] as const })
   report('crowd.rate', own.receiptsPerSecond, 'a second', {
@@ -83,14 +94,24 @@ export async function run(report: Report, { rate, seconds }: Options): Promise<v
     note: `imitating a voter took ${own.ownMs.toFixed(2)} ms`,
   })
   report('crowd.memory', memory, 'MB', { note: 'the highest peak of a daemon' })
+  report('crowd.lone', lone.fromDue.p50 ?? Number.NaN, 'ms', {
+    ...beside(oldLone.fromDue.p50 ?? Number.NaN),
+    note: "from a lone voter's first request to the receipt, p50",
+  })
   reportFailed(report, 'crowd', own)
+  await runWithTls(report, { rate, seconds })
+}
+
+/** Prints `crowd.tls.*`. */
+export async function runWithTls(report: Report, { rate, seconds }: Due): Promise<void> {
+  const less = { rate: Math.ceil(rate / 10), seconds: Math.min(seconds, SHORT_S) }
   await onNewDaemons(less, { hasTls: true }, async (servers, { network }) => {
     const browser = await startChromium()
     const requests = await requestsOfVote(browser, servers.nodes[0]!, network.uuid, network.code).finally(
       () => browser.close(),
     )
     const files = requests.flatMap(({ path, body }) => (body === undefined ? [path] : []))
-    const whole = await measure(servers, withFiles(files), less)
+    const whole = await measure(servers, withFiles(files), less, 2 * SHORT_S)
     const { serversMs } = await measureBare(servers, withFiles(files), less)
     report('crowd.tls.cpu', whole.serversMs, 'ms', {
       against: ['a bare server', serversMs],
@@ -130,7 +151,7 @@ function onNewDaemons<T>(
   serving: Serving,
   use: (servers: Servers, daemons: Daemons) => Promise<T>,
 ): Promise<T> {
-  const ballots = (rate + 1) * (WARM_UP_S / 2 + LEAD_S + seconds) + 1
+  const ballots = (rate + 1) * (WARM_UP_S / 2 + LEAD_S + seconds) + ballotsNeeded(LONE) + 1
   return withKeptNetwork(ballots, (network, all) => withServedPages(network, all, serving, use), VERSION)
 }
 

@@ -32,7 +32,7 @@ import { fillingCredentials, offer } from './made-network.ts'
 import { type Options, progress, type Report } from './report.ts'
 
 const VERSION = 4
-const WARM_UP = { rate: 100, seconds: 30, warmUp: 0 } as const
+const WARM_UP = { rate: 100, seconds: 45, warmUp: 0 } as const
 /** How long the telephones take to arrive. */
 const ARRIVAL_MS = 20_000
 /** How long key, roll and ballots may take. */

@@ -18,8 +18,13 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { rate: 460, seconds: 60 },
     load: () => import('./crowd.ts'),
   },
+  'crowd-tls': {
+    what: 'a tenth as many voters with TLS and all files, beside a bare server',
+    options: { rate: 460, seconds: 60 },
+    load: async () => ({ run: (await import('./crowd.ts')).runWithTls }),
+  },
   'crowd-overload': {
-    what: 'three times as many voters as that, beside the rate without overload',
+    what: 'three times as many voters as in crowd, beside the rate without overload',
     options: { rate: 460, seconds: 60 },
     load: async () => ({ run: (await import('./crowd.ts')).runOverload }),
   },

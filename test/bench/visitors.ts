@@ -5,8 +5,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { parentPort, workerData } from 'node:worker_threads'
 import {
   encodeBallotRequest,
-  encodeElectionsRequest,
   encodeUuid,
+  encodeVoterRequest,
   type Protocol,
   webPath,
 } from '../../network/index.ts'
@@ -77,9 +77,8 @@ async function visit({ url, network, uuid, seconds }: VisitPlan, browser: number
   headers['accept-encoding'] = 'gzip, deflate, br'
   for (const [, name = ''] of page.matchAll(/(?:href|src)="([^"]+)"/g)) await get(name)
   for (const name of ['site.json', 'genesis.json']) await get(name)
-  await ask('elections', encodeElectionsRequest({ from: 0 }))
   await ask('election', encodeUuid(uuid))
-  await ask('ballot', encodeBallotRequest({ uuid, credential }))
+  await ask('voter', encodeVoterRequest({ uuid, credential, wantsOffices: true }))
   const loadedMs = performance.now() - start
 
   const answersMs: number[] = []

@@ -148,8 +148,13 @@ export function chunksOf({ body }: Reply): readonly Buffer[] {
   return chunks
 }
 
+/** The header that was decoded last. Most answers have the same. */
+let latest: { readonly header: Buffer; readonly height: number } = { header: Buffer.alloc(0), height: 0 }
+
 /** Reads the height in a certified answer, by the offsets of its SSZ, without decoding the proof. */
 export function heightOf(answer: Buffer): number {
   const head = answer.subarray(answer.readUInt32LE(0))
-  return unwrap(decodeHeader(head.subarray(head.readUInt32LE(0), head.readUInt32LE(4)))).height
+  const header = head.subarray(head.readUInt32LE(0), head.readUInt32LE(4))
+  if (!header.equals(latest.header)) latest = { header, height: unwrap(decodeHeader(header)).height }
+  return latest.height
 }

@@ -57,6 +57,12 @@ export interface Received {
   readonly chunks: readonly Uint8Array[]
 }
 
+/** What a client has heard of a change in an election. */
+export interface News extends Pick<Question<unknown>, 'received' | 'askedLast'> {
+  /** An answer from below this height is never enough by itself. */
+  readonly since?: number
+}
+
 /** A request whose whole answer is kept in memory. */
 export type ShortQuestion = Omit<
   Question<unknown>,

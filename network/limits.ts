@@ -291,7 +291,8 @@ export const PRUNE_BACKOFF_MS = 5_000
 export const GRAFT_FLOOD_MS = 1_000
 /**
  * When a host receives a message of at least this size, it tells its peers not to send it further copies
- * (IDONTWANT). For smaller messages, the notice would cost more than the copies.
+ * (IDONTWANT). For smaller messages, the notice would cost more than the copies. Among validators,
+ * `MAX_SMALL_GOSSIP_BYTES` applies instead.
  */
 export const ANNOUNCED_BYTES = 1024
 /**

@@ -12,7 +12,10 @@ import type { Daemon } from './daemon.ts'
 const BUDGET_BYTES = { default: 67_584, daemon: 400_000, audit: 1_000_000 } as const
 /** Number of transactions after which a daemon's busiest functions are compiled. */
 const FIRST_TRANSACTIONS = 6000
-/** Minimum number of transactions that a block of a crowd counts as, because separate voters run more code. */
+/**
+ * A block with at least `from` transactions counts as at least `countsAs`. Such blocks come from separate
+ * voters, and each of these runs much more code than a ballot in a batch.
+ */
 const CROWD_BLOCK = { from: 16, countsAs: 200 } as const
 /**
  * These flags make V8 copy less code into each function that it optimises. That saves a third of the

@@ -31,12 +31,12 @@ import {
 } from '../limits.ts'
 import type { Peers } from '../peers.ts'
 import { oneChunk, type Reader } from '../reads.ts'
-import type { Received } from '../request.ts'
+import type { News, Received } from '../request.ts'
 
 export interface Wait {
   /** The uuids of the elections. The id of a poll or a series stands for its members, and '' for all. */
   readonly subjects: readonly string[]
-  /** The look-up that the caller will make if its election changes. See {@link Watch.takeProofs}. */
+  /** The look-up that the caller will make if its election changes. See {@link Watch.newsOf}. */
   readonly voter?: VoterRequest | undefined
   /** Minimum length of the wait, and minimum time between two requests to a peer. */
   readonly pauseMs: number
@@ -56,6 +56,8 @@ interface Lane {
   request: AbortController | undefined
   /** The election whose proofs the last request asked for. */
   proofsOf?: string | undefined
+  /** Whether the client has waited in vain for this peer's proofs. */
+  isLate?: boolean
 }
 
 /** The watches of a client that may hold requests now. */
@@ -81,7 +83,7 @@ export class Watch {
   #unnamedAt: number
   #subjects: readonly string[] = []
   #voter: VoterRequest | undefined
-  #proofs: (Received & { readonly uuid: string }) | undefined
+  #proofs: (Received & { readonly uuid: string; readonly height: number }) | undefined
   #lanesNeeded = READ_PEERS
   #searchAt = Number.NEGATIVE_INFINITY
   /** Whether the caller should read once, to find out if the connection works. */
@@ -113,12 +115,12 @@ export class Watch {
     return this.#named.get(uuid) ?? 0
   }
 
-  /** Returns the answer to `voter` that came with the news of this election. It is returned only once. */
-  takeProofs(uuid: string): Received | undefined {
-    const proofs = this.#proofs
-    if (proofs?.uuid !== uuid) return undefined
-    this.#proofs = undefined
-    return proofs
+  /** Returns what helps to look the voter up in an election that has changed at the height `since`. */
+  newsOf(uuid: string, since: number): News {
+    const proofs = this.#proofs?.uuid === uuid && this.#proofs.height >= since ? this.#proofs : undefined
+    if (proofs !== undefined) this.#proofs = undefined
+    const late = [...this.#lanes].filter(([, { isLate }]) => isLate)
+    return { since, received: proofs, askedLast: new Set(late.map(([peer]) => peer)) }
   }
 
   /** Waits until the caller should read again. The peers go on holding their requests afterwards. */
@@ -134,15 +136,23 @@ export class Watch {
       await sleep(POLL_INTERVAL_MS)
     }
     this.#isInDoubt = false
-    const proofsUntil = now() + WATCHED_PROOFS_MS
-    while (this.#awaitsProofs() && now() < proofsUntil) await sleep(POLL_INTERVAL_MS)
+    await this.#waitForProofs()
   }
 
-  /** Whether one peer has named a change, and the other is about to send its proofs. */
-  #awaitsProofs(): boolean {
-    return [...this.#lanes.values()].some(
-      ({ request, proofsOf, since }) => request !== undefined && this.namedAt(proofsOf ?? '') > since,
-    )
+  /** Waits a moment if one peer has named a change, and the other has not sent its proofs yet. */
+  async #waitForProofs(): Promise<void> {
+    const { now, sleep } = this.#reader
+    const until = now() + WATCHED_PROOFS_MS
+    for (const [peer, lane] of [...this.#lanes]) {
+      const isAwaited = (): boolean =>
+        lane.request !== undefined && !lane.isLate && this.namedAt(lane.proofsOf ?? '') > lane.since
+      while (isAwaited() && now() < until) await sleep(POLL_INTERVAL_MS)
+      if (!isAwaited()) continue
+      // The first lane asks for proofs, so the other peer gets that task.
+      lane.isLate = true
+      this.#lanes.delete(peer)
+      this.#lanes.set(peer, lane)
+    }
   }
 
   /** Ends the requests. A further wait sends new ones, and misses no change. */
@@ -215,6 +225,7 @@ export class Watch {
     lane.askedAt = this.#reader.now()
     const voter = this.#lanes.keys().next().value === peer ? this.#voter : undefined
     lane.proofsOf = voter?.uuid
+    if (voter !== undefined) lane.isLate = false
     const [chunk, ...chunks] = await this.#reader.peers
       .collect(peer, {
         protocol: 'watch',
@@ -235,8 +246,9 @@ export class Watch {
     if (!answer.ok || answer.value.height < lane.since) return this.#fail(peer)
     lane.request = undefined
     lane.since = answer.value.height
-    if (voter !== undefined && chunks.length > 0) this.#proofs = { uuid: voter.uuid, peer, chunks }
-    // After a change, leave the nodes to the telephones that have not heard of it yet.
+    if (voter !== undefined && chunks.length > 0)
+      this.#proofs = { uuid: voter.uuid, height: lane.since, peer, chunks }
+    // Pause before the next request, so that the nodes first answer other telephones.
     if (this.#voter !== undefined && answer.value.changed.length > 0) lane.askedAt = this.#reader.now()
     this.#note(answer.value)
   }

@@ -38,7 +38,7 @@ import {
   requireUuid,
   withVotes,
 } from '../reads.ts'
-import type { Received } from '../request.ts'
+import type { News } from '../request.ts'
 import type { CertifiedElection, ElectionWithCeremony } from '../types.ts'
 
 /** An election, and the status of a credential in it. */
@@ -64,20 +64,12 @@ interface Kept {
 /** The latest look-up in each election, if it allowed the voter to cast. */
 const keptBy = remembered((_: Peers) => new RecentMap<Kept>(LOOK_UPS_KEPT))
 
-/** What a client has heard of a change in an election. */
-export interface News {
-  /** An answer from below this height is never enough by itself. */
-  readonly since?: number
-  /** An answer to `voter` that a peer has sent with the news. */
-  readonly received?: Received | undefined
-}
-
 /** Reads an election and the status of a public credential. Waits in line if peers are busy. */
 export async function lookUp(
   reader: Reader,
   uuid: string,
   credential: Uint8Array,
-  { wantsOffices = false, since = 0, received }: News & { readonly wantsOffices?: boolean } = {},
+  { wantsOffices = false, since = 0, ...hints }: News & { readonly wantsOffices?: boolean } = {},
 ): Promise<LookUp> {
   requireUuid(uuid)
   const question = voterQuestion(reader, uuid, credential, wantsOffices)
@@ -88,7 +80,7 @@ export async function lookUp(
       reliesOn &&
       (({ head, peer, election, voter }: Shown): boolean =>
         head.header.height >= since && reliesOn(head, peer) && !hasBadNews(election.value, voter))
-    return credible(reader, await askCertified(reader, { ...question, suffices, received }, READ_PEERS))
+    return credible(reader, await askCertified(reader, { ...question, ...hints, suffices }, READ_PEERS))
   })
   const { voter, offices } = newest(answers, (one) => one.voter.head)
   const read = existing(uuid, newest(answers, (one) => one.election.head).election)

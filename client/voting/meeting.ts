@@ -165,10 +165,7 @@ class Agenda {
   async #read(number: number, since: number): Promise<void> {
     const { members, credential } = this.#meeting
     const uuid = this.#uuidOf(number)!
-    const member = await motionOf(this.#reader, uuid, credential, {
-      since,
-      received: this.#watch.takeProofs(uuid),
-    })
+    const member = await motionOf(this.#reader, uuid, credential, this.#watch.newsOf(uuid, since))
     if (member === undefined || member.election.height <= this.#heights[number]!) return
     const isNew = number === members.length
     if (isNew) this.#heights.push(this.#heights[number]!)

@@ -14,7 +14,8 @@ import type { OwnPaper, OwnPapers, SeriesLetter } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { readVoter } from '../questions/ballots.ts'
 import { type Reader, readElection } from '../reads.ts'
-import { lookUpPaper, type News } from './look-up.ts'
+import type { News } from '../request.ts'
+import { lookUpPaper } from './look-up.ts'
 import { credentialOf } from './prepare.ts'
 
 /** Reads the ballot papers of a voting code, or the motions of its meeting. */

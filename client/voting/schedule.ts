@@ -135,8 +135,6 @@ export class CastSchedule {
         : jittered(RESUBMIT_AFTER_MS, this.#chance)
     // One peer alone must not hold the ballot for longer than its request runs.
     if (this.#waves === 1 && this.#attempts.size === 1 && this.#lastEnd !== undefined) return 0
-    // One peer has taken the ballot and a second one holds it, so the network is probably only slow.
-    if (this.#isTaken && !isBusy) return RESUBMIT_AFTER_MS
     return FIRST_ROUND_PAUSES_MS[this.#waves - 1] ?? RESUBMIT_AFTER_MS
   }
 

@@ -65,7 +65,7 @@ export interface WatchRequest {
   readonly subjects: readonly string[]
   readonly since: number
   readonly scope: WatchScope
-  /** If the answer names this voter's election, the answer to `voter` follows, unless it is large. */
+  /** If the node has waited for a change in the course of this election, the answer to `voter` may follow. */
   readonly voter?: VoterRequest | undefined
 }
 

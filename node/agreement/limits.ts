@@ -30,9 +30,13 @@ export const BLOCK_INTERVAL_TRANSACTION_MS = 1
  * about 20 ballots a second on, blocks are rare, and the processors are free for the voters' requests.
  */
 export const BLOCK_INTERVAL_BALLOT_MS = 50
+/** Maximum sum of these further milliseconds. */
 export const BLOCK_INTERVAL_CROWD_MS = 450
 /** Maximum interval between blocks under load, so that a ballot becomes final in under two seconds. */
 export const BLOCK_INTERVAL_MAX_MS = 750
+/** Maximum interval in the last `CLOSING_HURRY_MS` before a closing, so that late ballots still get a block. */
+export const BLOCK_INTERVAL_CLOSING_MS = 300
+export const CLOSING_HURRY_MS = 2000
 /**
  * A block counts as full once it reaches this fraction of the maximum block size. The remaining space would
  * hold fewer than ten ordinary ballots.

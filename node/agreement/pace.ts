@@ -22,9 +22,11 @@ import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
 import {
   BLOCK_INTERVAL_BALLOT_MS,
+  BLOCK_INTERVAL_CLOSING_MS,
   BLOCK_INTERVAL_CROWD_MS,
   BLOCK_INTERVAL_MAX_MS,
   BLOCK_INTERVAL_TRANSACTION_MS,
+  CLOSING_HURRY_MS,
   COMMIT_PAUSE_MS,
   FULL_BLOCK_SHARE,
 } from './limits.ts'
@@ -106,7 +108,7 @@ export class Pace {
     const idleMs = Math.min(this.#parameters().heartbeatMs - passedMs, dueMs)
     // Always pause briefly after a commit, so that a slow validator can import the blocks that it has missed.
     const leastMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - passedMs
-    const earliest = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalMs
+    const earliest = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalAt(blockTime)
     const waitMs = Math.max(leastMs, earliest - clock.monotonic(), idleMs)
     if (waitMs > 0) {
       this.#timer = clock.setTimer(waitMs, () => this.reconsider())
@@ -115,6 +117,12 @@ export class Pace {
     const height = this.#height
     this.#height = 0
     onWork(height)
+  }
+
+  #intervalAt(blockTime: number): number {
+    const isNear = this.#dueAt > blockTime && this.#dueAt - blockTime <= CLOSING_HURRY_MS
+    const longest = Math.max(BLOCK_INTERVAL_CLOSING_MS, this.#parameters().blockIntervalMs)
+    return isNear ? Math.min(this.#intervalMs, longest) : this.#intervalMs
   }
 
   stop(): void {

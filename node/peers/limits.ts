@@ -63,6 +63,8 @@ export const ELECTION_PROOFS_KEPT = 8
 export const CAST_LOOK_MS = 250
 /** Maximum number of held answers that the node proves without a pause: about ten milliseconds of work. */
 export const PROOFS_AT_ONCE = 64
+/** How long other answers to `watch` wait if many telephones get their proofs. */
+export const HALL_LEAD_MS = 700
 /**
  * Maximum number of elections whose last change the node remembers for `watch`, in each scope. A client that
  * asks about older changes is told to read everything again.

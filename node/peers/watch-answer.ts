@@ -1,7 +1,7 @@
 /**
  * Answers `watch`: holds the answer back until a block changes an election that the client waits for.
  * Thousands of requests wait at once. They are indexed by subject, so a block touches only those that it
- * answers. It answers a few at a time, and first those with a voter, whose telephones then need no other answer.
+ * answers. The node answers a few at a time. Requests that ask for a voter's proofs go first.
  */
 import { changedElections, type State } from '../../core/ledger/index.ts'
 import {
@@ -17,7 +17,7 @@ import {
 } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
 import { accepted } from './answers.ts'
-import { MAX_REMEMBERED_CHANGES, PROOFS_AT_ONCE } from './limits.ts'
+import { HALL_LEAD_MS, MAX_REMEMBERED_CHANGES, PROOFS_AT_ONCE } from './limits.ts'
 
 export interface WatchDependencies {
   readonly chain: { state(): State; onCommit(listener: () => void): void }
@@ -39,19 +39,18 @@ export function watchAnswer({ chain, clock, lookUp }: WatchDependencies): Reques
       ...scopes.record.note(uuid, state.head.height),
       ...(isCourseChanged ? scopes.course.note(uuid, state.head.height) : []),
     ])
-    wakeInTurn(
-      [...new Set(due)].sort((a, b) => Number(b.hasVoter) - Number(a.hasVoter)),
-      clock,
-    )
+    wakeAll([...new Set(due)], clock)
   })
   return async function* (_from, bytes, signal) {
     const request = accepted(decodeWatchRequest(bytes))
     const recent = scopes[request.scope]
     const { changed, isComplete } = recent.since(request)
-    if (changed.length === 0 && isComplete) await recent.next(request, clock, signal)
+    const isHeld = changed.length === 0 && isComplete
+    // Proofs follow only rare changes. Otherwise a client could get more of them than its queue for `voter` allows.
+    const voter = isHeld && request.scope === 'course' ? request.voter : undefined
+    if (isHeld) await recent.next({ ...request, voter }, clock, signal)
     const changes = { height: state.head.height, ...recent.since(request) }
     yield encodeChanges(changes)
-    const { voter } = request
     if (signal.aborted || voter === undefined || !changes.changed.some(({ uuid }) => uuid === voter.uuid))
       return
     const proofs = lookUp(voter)
@@ -64,6 +63,15 @@ interface Waiter {
   readonly hasVoter: boolean
   /** Ends the wait. A further call does nothing. */
   readonly wake: () => void
+}
+
+/** Wakes the requests with a voter first. In a hall, the others are the same telephones' second requests. */
+function wakeAll(waiters: readonly Waiter[], clock: Clock): void {
+  const first = waiters.filter(({ hasVoter }) => hasVoter)
+  const others = waiters.filter(({ hasVoter }) => !hasVoter)
+  const isHall = first.length > PROOFS_AT_ONCE
+  wakeInTurn(isHall ? first : [...first, ...others], clock)
+  if (isHall) clock.setTimer(HALL_LEAD_MS, () => wakeInTurn(others, clock))
 }
 
 /** Wakes `PROOFS_AT_ONCE` requests at a time, so that the thread stays free for consensus. */

@@ -107,7 +107,7 @@ function nameOf({ secret, isProxied }: Site, request: IncomingMessage): string {
   const host = hostOf(request, isProxied)
   const known = names.get(request.socket)
   if (known?.host === host) return known.name
-  // A shortened hash needs no HMAC, which would cost a twentieth of this thread's time in a crowd.
+  // A shortened hash cannot be extended, so it needs no HMAC, which costs several times as much.
   const name = `web-${hash('sha256', `${secret} ${host}`).slice(0, 16)}`
   names.set(request.socket, { host, name })
   return name

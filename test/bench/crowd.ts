@@ -7,7 +7,7 @@
  * `crowd` measures, in this order:
  * 1. the voters without TLS and files, a bare Node.js server that gives the same answers, and lone voters;
  * 2. daemons of 48e3addb with the requests of its client, at a quarter of the rate, and lone voters again;
- * 3. a tenth of the rate with TLS and all files that Chromium loads for a vote, and the bare server again.
+ * 3. a twentieth of the rate with TLS and all files that Chromium loads for a vote, and the bare server again.
  *    `crowd-tls` measures only this.
  *
  * `crowd-overload` offers `--rate`, and then three times as much.
@@ -104,7 +104,7 @@ export async function run(report: Report, { rate, seconds }: Options): Promise<v
 
 /** Prints `crowd.tls.*`. */
 export async function runWithTls(report: Report, { rate, seconds }: Due): Promise<void> {
-  const less = { rate: Math.ceil(rate / 10), seconds: Math.min(seconds, SHORT_S) }
+  const less = { rate: Math.ceil(rate / 20), seconds: Math.min(seconds, SHORT_S) }
   await onNewDaemons(less, { hasTls: true }, async (servers, { network }) => {
     const browser = await startChromium()
     const requests = await requestsOfVote(browser, servers.nodes[0]!, network.uuid, network.code).finally(

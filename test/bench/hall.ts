@@ -95,7 +95,7 @@ export async function run(report: Report, { voters }: Options): Promise<void> {
 }
 
 function tell(report: Report, bench: string, times: readonly number[], goalMs: number): void {
-  const note = `for the last telephone; ${Math.round(percentile(times, 0.5))} ms for half of them`
+  const note = `for the last telephone; ${Math.round(percentile(times, 0.5))} ms for half of them, ${Math.round(Math.min(...times))} ms for the first`
   report(bench, percentile(times, 1), 'ms', { against: ['the goal', goalMs], note })
 }
 

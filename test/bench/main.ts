@@ -19,7 +19,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     load: () => import('./crowd.ts'),
   },
   'crowd-tls': {
-    what: 'a tenth as many voters with TLS and all files, beside a bare server',
+    what: 'a twentieth as many voters with TLS and all files, beside a bare server',
     options: { rate: 460, seconds: 60 },
     load: async () => ({ run: (await import('./crowd.ts')).runWithTls }),
   },

@@ -40,13 +40,24 @@ export function readyBallot(election: AnyElection, offered: OfferedTransaction):
   return { ...offered, uuid, credential, ballotId: carried(transaction, offered.bytes, () => election).hash }
 }
 
-/** Runs the load until all voters are done, or until `settle` seconds after the last one was due. */
+/** Returns how many files and sockets this process may open. */
+function openFilesMax(): number {
+  const { userLimits } = process.report.getReport() as { userLimits?: { open_files?: { soft: unknown } } }
+  const most = userLimits?.open_files?.soft
+  return typeof most === 'number' ? most : Number.POSITIVE_INFINITY
+}
+
+/**
+ * Runs the load until all voters are done, or until `settle` seconds after the last one was due. If this process
+ * cannot open more sockets, further voters begin later. Their time still counts from when they were due.
+ */
 export async function runCrowd(
   crowd: Crowd,
   signal: AbortSignal,
   onProgress: (due: number, done: number) => void,
 ): Promise<CrowdOutcome> {
   const { ballots, networkId, nodes, rate, warmUp, seconds, settle } = crowd
+  const atOnce = openFilesMax() / (nodes.length + 1)
   const start = performance.now()
   const schedule = evenly(start, rate, Math.min(ballots.length, ballotsNeeded(crowd)))
   const [from, to] = [start + 1000 * warmUp, start + 1000 * (warmUp + seconds)]
@@ -70,7 +81,7 @@ export async function runCrowd(
     if (code === 'final' && schedule.dueAt(voter) >= from) times.push(now - schedule.dueAt(voter))
   }
   for (let now = start; !signal.aborted && now < to + 1000 * settle; now = performance.now()) {
-    while (due < schedule.dueBy(now)) void visit(due++)
+    while (due < schedule.dueBy(now) && devices.size < atOnce) void visit(due++)
     if (due === schedule.total && devices.size === 0) break
     if (now - toldAt >= LOAD_PROGRESS_MS) {
       toldAt = now
@@ -78,7 +89,10 @@ export async function runCrowd(
     }
     await sleep(CROWD_LOOK_MS)
   }
-  if (devices.size > 0) failed['not-final-in-time'] = (failed['not-final-in-time'] ?? 0) + devices.size
+  const unbegun = signal.aborted ? 0 : schedule.total - due
+  due += unbegun
+  if (devices.size + unbegun > 0)
+    failed['not-final-in-time'] = (failed['not-final-in-time'] ?? 0) + devices.size + unbegun
   for (const device of devices) {
     requests += device.requests
     device.close()

@@ -164,6 +164,24 @@ describe('a telephone in a meeting', () => {
       await hall.shows('open')
     })
 
+  it('waits only once for the proofs of a silent peer, and then gets them from the other', async () => {
+    const hall = await aHall(() => [{ watch: silent }, {}])
+    hall.open()
+    await hall.shows('open')
+    await hall.run(5000)
+    change(hall.chain, hall.uuid, { kind: 'cancel' })
+    await hall.shows('cancelled', POLL_INTERVAL_MS)
+  })
+
+  it('drops proofs that came late, and reads the next change anew', async () => {
+    const hall = await aHall(() => [{ lagMs: 3000 }, {}])
+    hall.open()
+    await hall.shows('open')
+    await hall.run(5000)
+    change(hall.chain, hall.uuid, { kind: 'cancel' })
+    await hall.shows('cancelled')
+  })
+
   it('passes over older nodes and full ones, and watches two others', async () => {
     const hall = await aHall(() => [{ watch: 'older' }, { watch: busy }, {}, {}])
     await hall.rests()

@@ -29,4 +29,10 @@ describe("the delay of a daemon's compiler", () => {
     assert.deepEqual(flagsAfter([5000, 0, 999, 1]), ended)
     assert.deepEqual(flagsAfter([7000, 0, 7000]), ended)
   })
+
+  it('ends after 30 blocks of a crowd, but not after as many smaller ones', () => {
+    assert.deepEqual(flagsAfter(Array(30).fill(16)), flagsAfter([6000]))
+    assert.deepEqual(flagsAfter(Array(29).fill(16)), [])
+    assert.deepEqual(flagsAfter(Array(30).fill(15)), [])
+  })
 })

@@ -1,7 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { elections, MAX_BLOCK_BYTES } from '../../../../core/ledger/index.ts'
 import {
+  BLOCK_INTERVAL_CLOSING_MS,
+  BLOCK_INTERVAL_CROWD_MS,
   BLOCK_INTERVAL_MAX_MS,
+  CLOSING_HURRY_MS,
   COMMIT_PAUSE_MS,
   FULL_BLOCK_SHARE,
 } from '../../../../node/agreement/limits.ts'
@@ -132,6 +135,26 @@ describe('the pace of blocks', () => {
     assert.equal(dueAt([{ ...counting!, phase: 'tallied' }]), Number.POSITIVE_INFINITY)
   })
 
+  it('hurries after a large block if an election is about to close', async () => {
+    for (const [leftMs, waitMs] of [
+      [CLOSING_HURRY_MS, BLOCK_INTERVAL_CLOSING_MS],
+      [2 * CLOSING_HURRY_MS, BLOCK_INTERVAL_MAX_MS],
+    ] as const) {
+      const { on, pace, works, waiting } = await aPace()
+      const draft = aDraft({ opensAt: on.clock.now() + 3400, closesAt: on.clock.now() + 9000 })
+      const { draft: first, keys, chunks, signatures } = aPreparation(on.networkId, draft, aRoll(1))
+      await on.extend([first])
+      await on.extend([...keys, ...chunks, ...signatures])
+      await on.extend([], draft.closesAt - leftMs)
+      waiting.isThere = true
+      const transactions = Array(2000).fill({ transaction: { kind: 'ballot' } })
+      pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions } })
+      pace.begin(4)
+      await on.clock.advance(waitMs)
+      assert.deepEqual(works, [[4, waitMs]])
+    }
+  })
+
   it('does not rest while ballots are sorted', async () => {
     const { on } = await aPace()
     const { draft } = aPreparation(on.networkId, aDraft(), aRoll(1))
@@ -160,7 +183,7 @@ describe('the pace of blocks', () => {
     assert.equal(intervalAfter(0, parameters), 100)
     assert.equal(intervalAfter(4096, parameters), BLOCK_INTERVAL_MAX_MS)
     assert.equal(intervalAfter(4096, { ...parameters, heartbeatMs: 300 }), 300)
-    assert.equal(intervalAfter(4096, { ...parameters, blockIntervalMs: 700 }), 700)
+    assert.equal(intervalAfter(4096, { ...parameters, blockIntervalMs: 900 }), 900)
   })
 
   it('lets blocks grow if ballots keep coming, but not after a lone ballot', () => {
@@ -171,7 +194,7 @@ describe('the pace of blocks', () => {
       const ballots = Math.round((30 * intervalMs) / 1000)
       intervalMs = intervalAfter(ballots, parameters, ballots)
     }
-    assert.equal(intervalMs, BLOCK_INTERVAL_MAX_MS)
+    assert.equal(intervalMs, 100 + BLOCK_INTERVAL_CROWD_MS + 17)
   })
 
   it('does not begin a height that is not the next one', async () => {

@@ -269,7 +269,7 @@ export function createPeers(
     const found = (): Answers<T> => summary([...outcomes.values()], left, doubted)
     const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
     const wanted = (): number =>
-      suffices && found().answers.every(({ value }) => suffices(value)) ? 1 : enough
+      suffices && found().answers.every(({ value, peer }) => suffices(value, peer)) ? 1 : enough
     const askedAt = new Map<KnownPeer, number>()
     /**
      * How long the first sufficient answer took. Another peer counts as late only if it takes longer than

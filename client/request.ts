@@ -17,7 +17,7 @@ interface AnyQuestion<T> {
    */
   readonly settles?: ((values: readonly T[]) => boolean) | undefined
   /** If set, the client asks one peer first, and asks more only if this is false for that peer's answer. */
-  readonly suffices?: ((value: T) => boolean) | undefined
+  readonly suffices?: ((value: T, peer: PeerName) => boolean) | undefined
   /** Peers to ask after all others, only if they are still needed. */
   readonly askedLast?: ReadonlySet<PeerName> | undefined
   /** Peers not to ask. */

@@ -32,6 +32,9 @@ export interface Site {
   readonly enrolment?: readonly string[] | undefined
 }
 
+/** The entry of `hosts` for the node that serves the pages. Exported pages have none. */
+export const OWN_HOST = './'
+
 /** Reads the settings. Returns undefined if they do not have the right form. */
 export function parseSite(value: unknown): Site | undefined {
   const { network, hosts, office, enrolment } = (value ?? {}) as Partial<Record<keyof Site, unknown>>

@@ -18,6 +18,7 @@ import {
   parseGenesis,
   provisionsOf,
 } from '../core/ledger/index.ts'
+import { webAddress } from '../network/index.ts'
 import type { Database } from '../storage/index.ts'
 import type { Election, Head, LightClient, OpenOptions, Voter } from './api.ts'
 import { type ConnectDependencies, connect } from './connect.ts'
@@ -35,11 +36,11 @@ import {
   shownElection,
   votesOf,
 } from './questions/shown-election.ts'
-import { electionWithoutVotes, inLine, readElection, withVotes } from './reads.ts'
+import { electionWithoutVotes, readElection, withVotes } from './reads.ts'
 import type { CertifiedElection, ReceiptContent, Trust } from './types.ts'
 import { validatorAddresses } from './validator-addresses.ts'
 import { resumeBallot } from './voting/cast.ts'
-import { lookUpPaper } from './voting/look-up.ts'
+import { lookUpElection, lookUpPaper } from './voting/look-up.ts'
 import { credentialOf, prepareBallot } from './voting/prepare.ts'
 import { verifyReceipt } from './voting/receipt.ts'
 
@@ -113,7 +114,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     },
     election: async (uuid) => {
       const first = isSeriesId(uuid) ? memberUuid(uuid, 0) : uuid
-      const bare = await inLine(reader(), () => electionWithoutVotes(reader(), first))
+      const bare = await lookUpElection(reader(), first)
       // The votes of an exchange mean nothing. A device finds its credential on the election's roll.
       const read = exchangeIn(bare.record.draft.questions) ? bare : await withVotes(reader(), bare)
       known = read
@@ -241,7 +242,7 @@ type Session = Awaited<ReturnType<typeof openSession>>
 
 /** Connects to the network that `options` describes. */
 async function openSession(options: OpenOptions, { canDial, openDatabase, dials, ...platform }: Platform) {
-  const { peers, store, trustingPeriodMs, onWarning, onBusy, fetch: send } = options
+  const { peers, ownNode, store, trustingPeriodMs, onWarning, onBusy, fetch: send } = options
   const trust = trustIn(options)
   const named = peers ?? validatorAddresses(trust.genesis.validators)
   const dialled = named.filter(canDial)
@@ -252,7 +253,13 @@ async function openSession(options: OpenOptions, { canDial, openDatabase, dials,
     )
   const connection = await connect(
     // If the caller names peers, the client asks only those peers, and looks for no others.
-    { trust, peers: dialled, canDial: peers === undefined ? canDial : undefined, trustingPeriodMs },
+    {
+      trust,
+      peers: dialled,
+      canDial: peers === undefined ? canDial : undefined,
+      trustingPeriodMs,
+      ownNode: ownNode && (webAddress(ownNode) ?? ownNode),
+    },
     {
       wallClock: () => Date.now(),
       ...platform,

@@ -19,6 +19,11 @@ export interface OpenOptions {
    */
   readonly peers?: readonly string[]
   /**
+   * The first of `peers`, if that node has served the running code, and so is trusted anyway. Its recent answer
+   * that a voter can vote is then not compared with another peer's. It is verified as usual.
+   */
+  readonly ownNode?: string
+  /**
    * Where the client stores the block headers that it trusts, and ballots that are not final yet. This is the
    * name of an IndexedDB database in a web page, or the directory of a LevelDB database in Node.js. Several
    * tabs can share a store, but only one Node.js program can have it open at a time. Without a store, each

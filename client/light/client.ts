@@ -178,18 +178,20 @@ export class LightClient {
 
   /**
    * Returns a predicate that tells whether a verified head of one peer needs no second answer. Such a head is
-   * fresh, is not below a head that the client has seen before this call, and was compared with a recent head
-   * of another peer. Returns undefined if the client does not have recent heads of two peers.
+   * fresh, and is not below a head that the client has seen before this call. It was also compared with a
+   * recent head of another peer, or comes from the node that has served the client's code. Returns undefined
+   * if no peer's head can be enough.
    */
   reliesOn(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
-    const { heartbeatMs, roundTimeoutMs } = this.#options.trust.genesis.parameters
+    const { trust, ownNode } = this.#options
+    const { heartbeatMs, roundTimeoutMs } = trust.genesis.parameters
     const [time, height] = [this.time(), this.#highest]
     const witnesses = (): readonly PeerName[] => this.#witnesses.since(time - WITNESS_MS)
-    if (witnesses().length < READ_PEERS) return undefined
+    if (ownNode === undefined && witnesses().length < READ_PEERS) return undefined
     return ({ header }, peer) =>
       header.time >= time - heartbeatMs - roundTimeoutMs &&
       header.height >= height &&
-      witnesses().some((other) => other !== peer)
+      (peer === ownNode || witnesses().some((other) => other !== peer))
   }
 
   /**

@@ -1,5 +1,6 @@
 /**
- * Looks a voter up: reads the election and the status of a credential with one `voter` request.
+ * Looks a voter up: reads the election, and later the election and the status of a credential with one `voter`
+ * request.
  *
  * One peer's answer is enough if the light client relies on its head (`LightClient.reliesOn`) and the answer
  * has no bad news for the voter. Otherwise a second peer is asked, and the newer proofs win. So a peer cannot
@@ -24,6 +25,7 @@ import { standingIn, statusFrom } from '../questions/ballots.ts'
 import { correctionOf, shownElection } from '../questions/shown-election.ts'
 import {
   askCertified,
+  askNewest,
   askPeer,
   ballotCheck,
   checkProof,
@@ -34,6 +36,7 @@ import {
   oneChunk,
   type Proved,
   type ProvedBallot,
+  provedQuestion,
   type Reader,
   requireUuid,
   withVotes,
@@ -51,7 +54,6 @@ export interface LookUp {
 
 /** One peer's answer. An older node proves its parts under two heads, and `head` is the lower one. */
 interface Shown extends Proved<undefined>, Omit<LookUp, 'read'> {
-  readonly peer: PeerName
   readonly election: Proved<ElectionWithCeremony | undefined>
 }
 
@@ -78,7 +80,7 @@ export async function lookUp(
     const reliesOn = reader.light.reliesOn()
     const suffices =
       reliesOn &&
-      (({ head, peer, election, voter }: Shown): boolean =>
+      (({ head, election, voter }: Shown, peer: PeerName): boolean =>
         head.header.height >= since && reliesOn(head, peer) && !hasBadNews(election.value, voter))
     return credible(reader, await askCertified(reader, { ...question, ...hints, suffices }, READ_PEERS))
   })
@@ -89,6 +91,23 @@ export async function lookUp(
   if (takesBallots(read.record) && !hasBadNews(read, voter) && !hasUsedOnlyBallot(read, voter))
     keptBy(reader.peers).set(uuid, { lookUp: found, credential: toHex(credential), at: reader.now() })
   return found
+}
+
+/** Reads the election that a voter has come for. Waits in line if peers are busy. */
+export async function lookUpElection(reader: Reader, uuid: string): Promise<CertifiedElection> {
+  requireUuid(uuid)
+  const question = provedQuestion(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
+  const found = await inLine(reader, () => {
+    const reliesOn = reader.light.reliesOn()
+    return askNewest(reader, {
+      ...question,
+      suffices:
+        reliesOn &&
+        (({ head, value }, peer) =>
+          reliesOn(head, peer) && value !== undefined && takesBallots(value.record)),
+    })
+  })
+  return existing(uuid, found)
 }
 
 /** Looks a voter up for a page, which also tells the voter who can decrypt. */
@@ -160,7 +179,7 @@ function voterQuestion(
       const proof = oneChunk(second, ofElection.decode)
       const election = proof.ok ? ofElection.verify(head, proof.value) : proof
       if (!election.ok) return election
-      const shown = { peer, voter: voter.value, election: { head, value: election.value }, offices }
+      const shown = { voter: voter.value, election: { head, value: election.value }, offices }
       return ok({ ...shown, head, value: undefined })
     },
     ofOlderNode: async (peer, signal): Promise<Result<Shown, Refusal>> => {
@@ -171,7 +190,7 @@ function voterQuestion(
       if (!voter.ok) return voter
       if (!election.ok) return election
       const [head] = [voter.value.head, election.value.head].sort((a, b) => a.header.height - b.header.height)
-      return ok({ peer, voter: voter.value, election: election.value, head: head!, value: undefined })
+      return ok({ voter: voter.value, election: election.value, head: head!, value: undefined })
     },
   }
 }

@@ -27,9 +27,9 @@ export const CLOCK_LOOK_MS = 500
 export const BLOCK_INTERVAL_TRANSACTION_MS = 1
 /**
  * Further milliseconds for each ballot in the last block but the first, up to `BLOCK_INTERVAL_CROWD_MS`. So from
- * about 20 ballots a second on, blocks are rare, and the processors are free for the voters' requests.
+ * about ten ballots a second on, blocks are rare, and the processors are free for the voters' requests.
  */
-export const BLOCK_INTERVAL_BALLOT_MS = 50
+export const BLOCK_INTERVAL_BALLOT_MS = 150
 /** Maximum sum of these further milliseconds. */
 export const BLOCK_INTERVAL_CROWD_MS = 450
 /** Maximum interval between blocks under load, so that a ballot becomes final in under two seconds. */

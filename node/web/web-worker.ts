@@ -6,7 +6,7 @@
 import { randomBytes } from 'node:crypto'
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
-import type { Site } from '../../client/site.ts'
+import { OWN_HOST, type Site } from '../../client/site.ts'
 import { reasonOf, toHex } from '../../core/base/index.ts'
 import { systemClock } from '../clock.ts'
 import { Renewal } from './acme/renewal.ts'
@@ -38,7 +38,7 @@ async function start({ directory, settings, networkId, genesis, pages }: ThreadO
   const pagesFor = async (others: readonly string[]): Promise<Pick<Served, 'files' | 'headers'>> => {
     const site: Site = {
       network: toHex(networkId),
-      hosts: ['./', ...others],
+      hosts: [OWN_HOST, ...others],
       ...(office && { office }),
       ...(enrolment && { enrolment }),
     }

@@ -31,8 +31,8 @@ async function vote(page: Page, { town, open, code }: Stage): Promise<void> {
 }
 
 /**
- * Returns each different request once, with its body. A slow machine repeats a request at further nodes, and
- * compares more heads. `test/unit/client/round-trips.test.ts` counts the requests on virtual time.
+ * Returns each different request once, with its body. A slow machine or a resting network makes the page ask
+ * further nodes. `test/unit/client/round-trips.test.ts` counts the requests on virtual time.
  */
 function distinct(requests: readonly PageRequest[]): readonly (readonly string[])[] {
   const firsts = new Map<string, string>()
@@ -90,9 +90,7 @@ for (const [kind, file] of [
       const end = await new PageVisit(device, { networkId, nodes }).vote(ballot).finally(() => device.close())
       assert.equal(end, 'final')
       assert.deepEqual(distinct(device.noted), distinct(asked))
-      const firstReads = (all: readonly PageRequest[]): readonly string[] =>
-        all.flatMap(({ node, path }) => (path.includes('/election/') ? [node] : [])).slice(0, 2)
-      assert.deepEqual(firstReads(device.noted), firstReads(asked))
+      assert.equal(device.noted[0]!.node, asked.find(({ body }) => body !== undefined)!.node)
     })
 
     if (file === DRAFT)

@@ -39,6 +39,8 @@ export interface SlowNetworkOptions {
   readonly roundTripMs?: number
   /** Default: two honest peers. A peer with its own `submit` passes no ballot on. */
   readonly peers?: readonly SlowPeer[]
+  /** The name of the peer that has served the voter's page. */
+  readonly ownNode?: string
   /** How far the voter's clock is ahead. */
   readonly clockAheadMs?: number
 }
@@ -93,6 +95,7 @@ export async function aSlowNetwork(chain: TestChain, options: SlowNetworkOptions
       {
         genesis: genesisFile(chain.genesis),
         peers: addresses,
+        ...(options.ownNode && { ownNode: options.ownNode }),
         onBusy: () => busy.push(clock.monotonic()),
       },
       {

@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { aLongElection } from '../../support/client/long-election.ts'
 import {
+  type Asked,
   aSlowNetwork,
   oneAfterTheOther,
   type SlowNetworkOptions,
@@ -24,6 +25,36 @@ async function vote(options: SlowNetworkOptions) {
   })
   return { ms: ms - 500 - loadingMs, asked, protocols: asked.map(({ protocol }) => protocol) }
 }
+
+describe("a voters' page that a node has served", () => {
+  const served = { finalAfterMs: 300, ownNode: 'peer-1' }
+  const peersOf = ({ asked }: { readonly asked: readonly Asked[] }, wanted: string): readonly string[] =>
+    asked.flatMap(({ protocol, peer }) => (protocol === wanted ? [peer] : []))
+
+  it('makes three requests, all to that node', async () => {
+    const { asked } = await vote(served)
+    assert.deepEqual(
+      asked.map(({ protocol, peer }) => `${protocol} ${peer}`),
+      ['election peer-1', 'voter peer-1', 'cast peer-1'],
+    )
+  })
+
+  it("T26 asks a second node if its own node's head is old", async () => {
+    const voted = await vote({ ...served, clockAheadMs: 60_000 })
+    assert.deepEqual(peersOf(voted, 'election'), ['peer-1', 'peer-2'])
+  })
+
+  it('T26 asks two other nodes if its own node is down', async () => {
+    const voted = await vote({ ...served, peers: [{ fails: () => 'unreachable' }, {}, {}] })
+    assert.deepEqual(peersOf(voted, 'election'), ['peer-1', 'peer-2', 'peer-3'])
+  })
+
+  it('T26 asks a second node before it says that there is no such election', async () => {
+    const { run, asked } = await aSlowNetwork(aLongElection().chain, served)
+    await run((voter) => assert.rejects(voter.election('H7NL1HR2n26Waw'), { code: 'unknown-election' }))
+    assert.deepEqual(peersOf({ asked }, 'election'), ['peer-1', 'peer-2'])
+  })
+})
 
 describe('a voter who is far from all peers', () => {
   it('makes four requests, and waits for three, if both peers have the same head', async () => {

@@ -144,7 +144,7 @@ export const WATCHED_NAMES_MAX = 512
 /** How long the answer to `watch` may be overdue before the client takes the connection to be dead. */
 export const WATCH_GRACE_MS = 3000
 /** How long a client that has heard of a change waits for the peer that is to send its proofs. */
-export const WATCHED_PROOFS_MS = 1000
+export const WATCHED_PROOFS_MS = 500
 /** How long a client polls before it tries again the peers that did not hold a `watch` request. */
 export const WATCH_RETRY_MS = 30_000
 /** How long a watch waits by default before the client reads anyway, in case both peers hide a change. */
@@ -316,6 +316,8 @@ export const FORK_CHARACTERS_MAX: number = 512 * 1024
  * is this value or three heartbeat intervals, whichever is longer.
  */
 export const STALE_AFTER_MS = 30_000
+/** Minimum number of founders of whom none holds more than a third of the keys. */
+export const SAFE_FOUNDERS = 3
 /** How long a peer's head serves to detect a fork. After this time, a look-up asks two peers again. */
 export const WITNESS_MS = 3_600_000
 /** Maximum number of pieces of decrypted votes that a client keeps: 16 MB. */

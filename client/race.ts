@@ -39,6 +39,8 @@ interface Runner<P> {
   timer?: ReturnType<SetTimer>
   isLate?: boolean
   hasArrived?: boolean
+  /** Whether another peer was asked because this one was late. */
+  isReplaced?: boolean
 }
 
 /**
@@ -64,6 +66,7 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
   }
   const start = (peer: P): void => {
     const runner: Runner<P> = { peer, stop: new AbortController() }
+    for (const other of running) if (other.isLate) other.isReplaced = true
     running.add(runner)
     wind(runner)
     const onArrival = (): void => {
@@ -83,6 +86,8 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
     if (isSettled !== rules.isSettled()) {
       isSettled = !isSettled
       for (const runner of running) {
+        // A peer that a later one has overtaken gets no more time, if a further peer can be asked.
+        if (runner.isReplaced && !runner.hasArrived && waiting.length > 0) continue
         runner.isLate = false
         wind(runner)
       }

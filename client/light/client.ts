@@ -24,6 +24,7 @@ import {
   LIGHT_PEERS_MAX,
   LIGHT_TIMEOUT_MS,
   READ_PEERS,
+  SAFE_FOUNDERS,
   STALE_AFTER_MS,
   WITNESS_MS,
 } from '../limits.ts'
@@ -85,6 +86,8 @@ export class LightClient {
   readonly #witnesses: Witnesses
   /** A head is stale if it lags behind the clock or another peer's head by more than this time. */
   readonly #staleAfterMs: number
+  /** Maximum age of a fresh head: a heartbeat and a round. */
+  readonly #freshMs: number
   /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
   readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
   /** The peer whose answer to a read brought a block into the store. */
@@ -114,6 +117,7 @@ export class LightClient {
     this.#store = dependencies.store ?? memoryLightStore(trust)
     this.#peers = peers
     this.#staleAfterMs = Math.max(STALE_AFTER_MS, 3 * trust.genesis.parameters.heartbeatMs)
+    this.#freshMs = trust.genesis.parameters.heartbeatMs + trust.genesis.parameters.roundTimeoutMs
     this.#witnesses = createWitnesses(
       this.#store,
       peers,
@@ -165,9 +169,8 @@ export class LightClient {
    */
   #freshFrom(): number {
     const { wallClock, timeOfDay } = this.#dependencies
-    const { heartbeatMs, roundTimeoutMs } = this.#options.trust.genesis.parameters
     const now = Math.max((wallClock ?? timeOfDay)?.() ?? 0, this.head().time, this.#witnesses.latest())
-    return now - heartbeatMs - roundTimeoutMs
+    return now - this.#freshMs
   }
 
   /** Estimates the network's time: by the clock, or by a verified head and the time since, if that is later. */
@@ -179,19 +182,31 @@ export class LightClient {
   /**
    * Returns a predicate that tells whether a verified head of one peer needs no second answer. Such a head is
    * fresh, and is not below a head that the client has seen before this call. It was also compared with a
-   * recent head of another peer, or comes from the node that has served the client's code. Returns undefined
+   * recent head of another peer, or {@link isOwnHead} holds. Returns undefined
    * if no peer's head can be enough.
    */
   reliesOn(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
-    const { trust, ownNode } = this.#options
-    const { heartbeatMs, roundTimeoutMs } = trust.genesis.parameters
-    const [time, height] = [this.time(), this.#highest]
+    const [time, height] = [this.time(), Math.max(this.#highest, this.head().height)]
     const witnesses = (): readonly PeerName[] => this.#witnesses.since(time - WITNESS_MS)
-    if (ownNode === undefined && witnesses().length < READ_PEERS) return undefined
-    return ({ header }, peer) =>
-      header.time >= time - heartbeatMs - roundTimeoutMs &&
-      header.height >= height &&
-      (peer === ownNode || witnesses().some((other) => other !== peer))
+    const hasTwo = witnesses().length >= READ_PEERS
+    if (!hasTwo && !this.hasOwnNode) return undefined
+    return (head, peer) =>
+      head.header.time >= time - this.#freshMs &&
+      head.header.height >= height &&
+      (this.isOwnHead(head, peer) || (hasTwo && witnesses().some((other) => other !== peer)))
+  }
+
+  /** Whether a node has served the client's code, and no founder's key alone can sign a second chain. */
+  get hasOwnNode(): boolean {
+    const { trust, ownNode } = this.#options
+    return ownNode !== undefined && trust.genesis.validators.length >= SAFE_FOUNDERS
+  }
+
+  /** Whether a head comes from that node, and the device's clock agrees with its time. */
+  isOwnHead({ header }: SignedHead, peer: PeerName): boolean {
+    const { wallClock, timeOfDay } = this.#dependencies
+    const isOnTime = Math.abs(header.time - ((wallClock ?? timeOfDay)?.() ?? 0)) <= this.#freshMs
+    return this.hasOwnNode && peer === this.#options.ownNode && isOnTime
   }
 
   /**

@@ -93,19 +93,21 @@ export async function lookUp(
   return found
 }
 
-/** Reads the election that a voter has come for. Waits in line if peers are busy. */
+/**
+ * Reads the election that a voter has come for. Asks two peers, unless a page's own node is enough. Waits in
+ * line if peers are busy.
+ */
 export async function lookUpElection(reader: Reader, uuid: string): Promise<CertifiedElection> {
   requireUuid(uuid)
   const question = provedQuestion(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
   const found = await inLine(reader, () => {
-    const reliesOn = reader.light.reliesOn()
-    return askNewest(reader, {
-      ...question,
-      suffices:
-        reliesOn &&
-        (({ head, value }, peer) =>
-          reliesOn(head, peer) && value !== undefined && takesBallots(value.record)),
-    })
+    const reliesOn = reader.light.hasOwnNode ? reader.light.reliesOn() : undefined
+    const suffices: typeof question.suffices = ({ head, value }, peer) =>
+      reader.light.isOwnHead(head, peer) &&
+      reliesOn!(head, peer) &&
+      value !== undefined &&
+      takesBallots(value.record)
+    return askNewest(reader, { ...question, suffices: reliesOn && suffices })
   })
   return existing(uuid, found)
 }

@@ -4,10 +4,10 @@
  * time keeps advancing, or when a rest ends (`../rest/rest.ts`). At most one height begins in each block
  * interval.
  *
- * The interval grows with the size of the last block. Every height costs each validator tens of messages,
+ * The interval grows with the size of the last blocks. Every height costs each validator tens of messages,
  * signatures and durable writes. This overhead is negligible for a large block, but is most of the cost of a
  * small one. Because the interval grows, a busy network makes fewer, larger blocks, and an idle network does
- * not delay a ballot. All validators have the same last block, so they begin a height at about the same time.
+ * not delay a ballot. All validators have the same last blocks, so they begin a height at about the same time.
  */
 import {
   type ElectionRecord,
@@ -26,9 +26,11 @@ import {
   BLOCK_INTERVAL_CROWD_MS,
   BLOCK_INTERVAL_MAX_MS,
   BLOCK_INTERVAL_TRANSACTION_MS,
+  CALM_BALLOTS,
   CLOSING_HURRY_MS,
   COMMIT_PAUSE_MS,
   FULL_BLOCK_SHARE,
+  RECENT_BALLOTS_MS,
 } from './limits.ts'
 
 export interface PaceDependencies {
@@ -50,6 +52,8 @@ export class Pace {
   #workDueAt = 0
   #timer: Timer | undefined
   #intervalMs: number
+  /** The number of ballots in each recent block, and when it became final by the monotonic clock. */
+  #recent: readonly { readonly at: number; readonly ballots: number }[] = []
   /**
    * When the last height began on this node, on the monotonic clock. Undefined if the node did not take part
    * in that height.
@@ -77,7 +81,10 @@ export class Pace {
     const isFull = block.bytes.length >= FULL_BLOCK_SHARE * MAX_BLOCK_BYTES
     const transactions = isFull ? [] : block.transactions
     const ballots = transactions.filter(({ transaction }) => transaction.kind === 'ballot').length
-    this.#intervalMs = intervalAfter(transactions.length, this.#parameters(), ballots)
+    const now = this.#dependencies.clock.monotonic()
+    this.#recent = [...this.#recent.filter(({ at }) => at > now - RECENT_BALLOTS_MS), { at: now, ballots }]
+    const recent = isFull ? 0 : this.#recent.reduce((sum, one) => sum + one.ballots, 0)
+    this.#intervalMs = intervalAfter(transactions.length, this.#parameters(), recent)
   }
 
   begin(height: number): void {
@@ -132,8 +139,8 @@ export class Pace {
 }
 
 /**
- * Returns the milliseconds between the starts of two heights, after a block with this many transactions, of
- * which `ballots` are ballots. The result is never longer than `heartbeatMs`.
+ * Returns the milliseconds between the starts of two heights, after a block with this many transactions.
+ * `ballots` counts the ballots of recent blocks. The result is never longer than `heartbeatMs`.
  */
 export function intervalAfter(
   transactions: number,
@@ -141,7 +148,10 @@ export function intervalAfter(
   ballots = 0,
 ): number {
   const longest = Math.max(blockIntervalMs, Math.min(BLOCK_INTERVAL_MAX_MS, heartbeatMs))
-  const crowdMs = Math.min(Math.max(0, ballots - 1) * BLOCK_INTERVAL_BALLOT_MS, BLOCK_INTERVAL_CROWD_MS)
+  const crowdMs = Math.min(
+    Math.max(0, ballots - CALM_BALLOTS) * BLOCK_INTERVAL_BALLOT_MS,
+    BLOCK_INTERVAL_CROWD_MS,
+  )
   return Math.min(longest, blockIntervalMs + transactions * BLOCK_INTERVAL_TRANSACTION_MS + crowdMs)
 }
 

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type AttemptEnd, backOffMs, CastSchedule } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import { decodeHeader } from '../../../core/ledger/index.ts'
+import { type BlockHeader, decodeHeader } from '../../../core/ledger/index.ts'
 import {
   type CastRequest,
   decodeOutcomes,
@@ -34,6 +34,8 @@ export class PageVisit {
   /** The newest height that each node has shown. */
   readonly #newest = new Map<URL, number>()
   readonly #shown = new Set<string>()
+  /** The time of the newest head. */
+  #headAt = 0
 
   constructor(device: Device, site: Site) {
     this.#device = device
@@ -53,7 +55,8 @@ export class PageVisit {
 
   /** Makes the request of `client/light/witnesses.ts`: the higher node shows its block at the lower height. */
   async compare(node: URL, answer: Buffer): Promise<void> {
-    const height = heightOf(answer)
+    const { height, time } = headerIn(answer)
+    this.#headAt = Math.max(this.#headAt, time)
     this.#shown.add(`${node.host} ${height}`)
     const [other] = [...this.#newest].filter(([one]) => one !== node).sort((a, b) => b[1] - a[1])
     this.#newest.set(node, height)
@@ -73,13 +76,16 @@ export class PageVisit {
     return isAdmitted ? this.cast(ballot) : 'no-peer'
   }
 
-  /** Reads from this many nodes. Asks further ones if they fail, and backs off if all do. */
+  /** Reads from this many nodes. Asks further ones if they fail or have an old head. Backs off if all fail. */
   async readFrom(count: number, protocol: Protocol, request: Uint8Array): Promise<boolean> {
     for (let pauses = 0; !this.#device.isClosed && pauses < READ_PAUSES_MAX; pauses++) {
-      const left = this.#inOrder()
+      const [left, askedAt] = [this.#inOrder(), Date.now()]
       const readNext = async (): Promise<boolean> =>
         left.length > 0 && ((await this.read(left.shift()!, protocol, request)) || readNext())
-      if ((await Promise.all(Array.from({ length: count }, readNext))).includes(true)) return true
+      if ((await Promise.all(Array.from({ length: count }, readNext))).includes(true)) {
+        if (count === 1 && this.#headAt < askedAt - FRESH_MS) await readNext()
+        return true
+      }
       await sleep(backOffMs(pauses, Math.random))
     }
     return false
@@ -124,6 +130,8 @@ export class PageVisit {
   }
 }
 
+/** Maximum age of a head for which the page asks no second node, with the default genesis file. */
+const FRESH_MS = 4000
 /** Maximum number of pauses in a read: about the three minutes for which the page waits. */
 const READ_PAUSES_MAX = 13
 
@@ -149,12 +157,12 @@ export function chunksOf({ body }: Reply): readonly Buffer[] {
 }
 
 /** The header that was decoded last. Most answers have the same. */
-let latest: { readonly header: Buffer; readonly height: number } = { header: Buffer.alloc(0), height: 0 }
+let latest: { readonly bytes: Buffer; readonly header: BlockHeader } | undefined
 
-/** Reads the height in a certified answer, by the offsets of its SSZ, without decoding the proof. */
-export function heightOf(answer: Buffer): number {
+/** Reads the header in a certified answer, by the offsets of its SSZ, without decoding the proof. */
+function headerIn(answer: Buffer): BlockHeader {
   const head = answer.subarray(answer.readUInt32LE(0))
-  const header = head.subarray(head.readUInt32LE(0), head.readUInt32LE(4))
-  if (!header.equals(latest.header)) latest = { header, height: unwrap(decodeHeader(header)).height }
-  return latest.height
+  const bytes = head.subarray(head.readUInt32LE(0), head.readUInt32LE(4))
+  if (!latest?.bytes.equals(bytes)) latest = { bytes, header: unwrap(decodeHeader(bytes)) }
+  return latest.header
 }

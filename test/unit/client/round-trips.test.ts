@@ -44,6 +44,19 @@ describe("a voters' page that a node has served", () => {
     assert.deepEqual(peersOf(voted, 'election'), ['peer-1', 'peer-2'])
   })
 
+  it("T26 asks a second node if the device's clock is behind", async () => {
+    const voted = await vote({ ...served, clockAheadMs: -8000 })
+    assert.deepEqual(peersOf(voted, 'election'), ['peer-1', 'peer-2'])
+  })
+
+  it('loses two seconds for the election if its own node hangs', async () => {
+    const peers = [{ fails: () => 'silent' as const }, {}, {}]
+    const { chain, vote } = aLongElection()
+    const { run } = await aSlowNetwork(chain, { ...served, peers })
+    const ms = await run((voter) => voter.election(vote.election))
+    assert.ok(ms <= 2500, `${ms} ms`)
+  })
+
   it('T26 asks two other nodes if its own node is down', async () => {
     const voted = await vote({ ...served, peers: [{ fails: () => 'unreachable' }, {}, {}] })
     assert.deepEqual(peersOf(voted, 'election'), ['peer-1', 'peer-2', 'peer-3'])

@@ -75,7 +75,7 @@ describe('an early question', () => {
   it('does not answer another question', async () => {
     const network = aNetwork()
     const send = askEarly(SITE, 'H7NL1HR2n26Waw', network.send, PAGE)
-    assert.equal(await answerTo(send, 'https://b.example/', 'election', encodeUuid('THzPh')), 2)
+    assert.equal(await answerTo(send, PAGE, 'election', encodeUuid('THzPh')), 2)
   })
 
   it('is asked again if it failed', async () => {
@@ -84,6 +84,6 @@ describe('an early question', () => {
     const send = askEarly(SITE, 'H7NL1HR2n26Waw', network.send, PAGE)
     await new Promise(setImmediate)
     network.isDown = false
-    assert.equal(await answerTo(send, 'https://b.example/', 'election', encodeUuid('H7NL1HR2n26Waw')), 2)
+    assert.equal(await answerTo(send, PAGE, 'election', encodeUuid('H7NL1HR2n26Waw')), 2)
   })
 })

@@ -2,11 +2,11 @@ import { strict as assert } from 'node:assert'
 import { elections, MAX_BLOCK_BYTES } from '../../../../core/ledger/index.ts'
 import {
   BLOCK_INTERVAL_CLOSING_MS,
-  BLOCK_INTERVAL_CROWD_MS,
   BLOCK_INTERVAL_MAX_MS,
   CLOSING_HURRY_MS,
   COMMIT_PAUSE_MS,
   FULL_BLOCK_SHARE,
+  RECENT_BALLOTS_MS,
 } from '../../../../node/agreement/limits.ts'
 import { dueAt, intervalAfter, Pace } from '../../../../node/agreement/pace.ts'
 import type { ExecutedBlock } from '../../../../node/chain/chain.ts'
@@ -186,15 +186,23 @@ describe('the pace of blocks', () => {
     assert.equal(intervalAfter(4096, { ...parameters, blockIntervalMs: 900 }), 900)
   })
 
-  it('lets blocks grow if ballots keep coming, but not after a lone ballot', () => {
-    const parameters = { blockIntervalMs: 100, heartbeatMs: 1000 }
-    assert.equal(intervalAfter(1, parameters, 1), intervalAfter(1, parameters))
-    let intervalMs = 100
-    for (let blocks = 0; blocks < 10; blocks++) {
-      const ballots = Math.round((30 * intervalMs) / 1000)
-      intervalMs = intervalAfter(ballots, parameters, ballots)
+  it('lets blocks grow if single ballots keep coming, but not after a lone ballot', async () => {
+    const { on, pace, works, waiting } = await aPace()
+    waiting.isThere = true
+    const block = { ...aBlockOf(0, 1), transactions: Array(1).fill({ transaction: { kind: 'ballot' } }) }
+    const waitAfterBallot = async (): Promise<number> => {
+      await on.extend([])
+      pace.afterCommit({ block })
+      works.length = 0
+      pace.begin(on.chain.height() + 1)
+      while (works.length === 0) await on.clock.advance(1)
+      return works[0]![1]
     }
-    assert.equal(intervalMs, 100 + BLOCK_INTERVAL_CROWD_MS + 17)
+    const waits: number[] = []
+    for (let blocks = 0; blocks < 5; blocks++) waits.push(await waitAfterBallot())
+    assert.deepEqual(waits, [101, 101, 101, 176, 251])
+    await on.clock.advance(RECENT_BALLOTS_MS)
+    assert.equal(await waitAfterBallot(), 101)
   })
 
   it('does not begin a height that is not the next one', async () => {

@@ -13,7 +13,7 @@ import {
   WATCH_MS,
   type WatchRequest,
 } from '../../../../network/index.ts'
-import { MAX_REMEMBERED_CHANGES, PROOFS_AT_ONCE } from '../../../../node/peers/limits.ts'
+import { HALL_LEAD_MS, MAX_REMEMBERED_CHANGES, PROOFS_AT_ONCE } from '../../../../node/peers/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import {
   ADA,
@@ -71,7 +71,7 @@ describe('the answer to watch', () => {
     const node = aWatchedChain(chain, clock, lookUp)
     const voter = { uuid, credential: new Uint8Array(32), wantsOffices: false }
     const voters = [undefined, { ...voter, uuid: 'other' }, { ...voter, wantsOffices: true }]
-    const chunks = [...voters, ...Array<VoterRequest>(PROOFS_AT_ONCE - 2).fill(voter)].map((one) => {
+    const chunks = [...voters, ...Array<VoterRequest>(PROOFS_AT_ONCE).fill(voter)].map((one) => {
       const request = { subjects: [''], since: chain.state.head.height, scope: 'course', voter: one } as const
       const found: Uint8Array[] = []
       void (async () => {
@@ -92,6 +92,8 @@ describe('the answer to watch', () => {
       chunks.slice(0, 4).map(({ length }) => length),
       [0, 1, 1, 2],
     )
+    await clock.advance(HALL_LEAD_MS - 1)
+    assert.deepEqual([chunks[0]!.length, chunks.at(-1)!.length], [0, 2])
     await clock.advance(1)
     assert.equal(chunks[0]!.length, 1)
   })

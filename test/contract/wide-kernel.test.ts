@@ -5,12 +5,13 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { bigEndian, concatAll, sha256Hex, toBigEndian } from '../../core/base/index.ts'
-import { writeCoordinates } from '../../core/crypto/group.ts'
+import { bigEndian, concatAll, fromHex, sha256Hex, toBigEndian, unwrap } from '../../core/base/index.ts'
+import { decodeCurvePoint, IDENTITY, type Point, writeCoordinates } from '../../core/crypto/group.ts'
 import { encodePoint, GENERATOR, modOrder, ORDER } from '../../core/crypto/index.ts'
 import { createKernel } from '../../core/crypto/kernel/fastest.ts'
 import type { WideFunctions } from '../../core/crypto/kernel/kinds.ts'
 import { createKernelMemory } from '../../core/crypto/kernel/memory.ts'
+import { createTables } from '../../core/crypto/kernel/tables.ts'
 import { combine } from '../../core/crypto/kernel/wide-commitments.ts'
 import { loadWideKernel } from '../../core/crypto/kernel/wide-kernel.ts'
 import { COMBINATIONS, RIGHT_COMBINATIONS, SCALARS } from '../../core/crypto/kernel/wide-self-test.ts'
@@ -21,7 +22,8 @@ import { titleOf, wideKernels } from '../support/election/kernels.ts'
 import { times } from './arithmetic-suite.ts'
 
 const POINT = 320
-const BYTES = 4096
+const TABLE = 37 * 64 * 240
+const BYTES = 2 ** 20
 const P = 2n ** 255n - 19n
 
 const encodings = (logarithms: readonly bigint[]): Uint8Array =>
@@ -34,6 +36,40 @@ const EXTREME: readonly Uint8Array[] = Array.from({ length: 3 ** 5 }, (_, number
     y = (y << 51n) | [0n, 2n ** 50n, 2n ** 51n - 1n][Math.floor(number / 3 ** limb) % 3]!
   return Uint8Array.from(Buffer.from(y.toString(16).padStart(64, '0'), 'hex'))
 })
+
+/** Returns the scalar below 2^252 that has this digit of `width` bits at every position. */
+const repeatedDigit = (digit: number, width: number): bigint =>
+  BigInt(
+    `0b${digit
+      .toString(2)
+      .padStart(width, '0')
+      .repeat(Math.floor(252 / width))}`,
+  )
+
+/** Scalars with no digits, and with the largest digits of both signs for both widths of `combine`. */
+const EXTREME_SCALARS: readonly bigint[] = [
+  0n,
+  ORDER - 1n,
+  1n,
+  2n ** 252n - 1n,
+  ...[16, 17, 1].map((digit) => repeatedDigit(digit, 5)),
+  ...[64, 65].map((digit) => repeatedDigit(digit, 7)),
+  ...SCALARS.slice(0, 2),
+]
+
+const OF_ORDER_8 = unwrap(
+  decodeCurvePoint(fromHex('05fc536d880238b13933c6d305acdfd5f098eff289f4c345b027b2c28f95e826')!),
+)
+/** Points inside and outside the subgroup, of small order, and the neutral element. */
+const GIVEN: readonly Point[] = [
+  times(GENERATOR, 5n),
+  times(GENERATOR, 7n).add(OF_ORDER_8),
+  OF_ORDER_8,
+  times(GENERATOR, 11n),
+  IDENTITY,
+  times(OF_ORDER_8, 4n),
+  times(OF_ORDER_8, 2n),
+]
 
 /** Reads the points of all pairs. A pair has four coordinates of five limbs, and each limb has two lanes. */
 function pointsIn(limbs: Float64Array): readonly Record<'x' | 'y' | 'z' | 't', bigint>[] {
@@ -54,7 +90,7 @@ const FITTING: readonly (readonly [keyof WideFunctions, readonly number[], reado
   ['readEighths', [BYTES - 6 * POINT, BYTES - 2, BYTES - 512, 2, 2, 3], [0, 1, 2]],
   ['checkSubgroup', [BYTES - 2, BYTES - 2 * POINT, 2], [0, 1]],
   ['sumOfMultiples', [BYTES - POINT, BYTES - 2 * POINT, BYTES - 96, 1, 2, 4], [0, 1, 2]],
-  ['combine', [BYTES - 28, 1], [0]],
+  ['combine', [BYTES - TABLE, BYTES - 6 * 28, 3, 2], [0, 1]],
 ]
 
 for (const [name, kernel] of await wideKernels())
@@ -116,9 +152,13 @@ for (const [name, kernel] of await wideKernels())
             assert.throws(() => wide[run](new Uint8Array(BYTES), ...operands.with(index, address)), /inside/)
       }
       assert.throws(() => wide.normalise(new Uint8Array(BYTES), BYTES - POINT + 1, 1), /inside/)
-      for (let index = 0; index < 7; index++) {
-        const list = new Uint32Array(BYTES / 4).fill(BYTES - 31, index, index + 1)
-        assert.throws(() => wide.combine(new Uint8Array(list.buffer), 0, 1), /inside/)
+      for (const [index, bytes] of [POINT, 32, 32, POINT, 32, 32, 32].entries()) {
+        const combineAt = (address: number): void => {
+          const list = new Uint32Array(BYTES / 4).fill(address, 7 + index, 8 + index)
+          wide.combine(new Uint8Array(list.buffer), 0, 0, 1, 2)
+        }
+        combineAt(BYTES - bytes)
+        assert.throws(() => combineAt(BYTES - bytes + 1), /inside/)
       }
     })
 
@@ -128,6 +168,7 @@ for (const [name, kernel] of await wideKernels())
       assert.throws(() => wide.readEighths(memory, 0, 0, 0, 1, 2, 1), /inside/)
       assert.throws(() => wide.sumOfMultiples(memory, 0, 0, 0, 0, 1, 16), /inside/)
       assert.throws(() => wide.sumOfMultiples(memory, 0, 0, 0, 2, 1, 4), /inside/)
+      assert.throws(() => wide.combine(memory, 0, 0, 2 ** 16, 2 ** 16), /inside/)
       assert.throws(() => wide.decode(memory, 0, 0), /takes its memory and numbers/)
       assert.throws(() => wide.decode([] as never, 0, 0, 0, 0), /takes its memory and numbers/)
     })
@@ -148,57 +189,64 @@ for (const [name, kernel] of await wideKernels())
       }
     })
 
-    it('combines with the largest and smallest digits, whether or not the multiples of P are shared @long', () => {
-      const repeated = (byte: number): bigint => bigEndian(new Uint8Array(31).fill(byte))
-      const scalars = [0n, 1n, ORDER - 1n, repeated(0x7f), repeated(0x80), repeated(0xff), repeated(0x88)]
-      for (const count of [15, 16, 19]) {
+    for (const [groups, each] of [
+      [0, 1],
+      [1, 1],
+      [3, 2],
+      [5, 3],
+      [11, 1],
+    ] as const)
+      it(`combines ${groups} groups of ${each} like BigInt arithmetic, with extreme digits and small orders`, () => {
         const memory = createKernelMemory(wide)!
-        const points = memory.reserve((2 + count) * POINT)
-        const given = [2n, 3n, 5n, 7n].map((k) => times(GENERATOR, k))
-        memory.functions.readExtended(points, memory.put(writeCoordinates(given)), 4)
-        const places = scalars.map((scalar) => memory.put(toBigEndian(scalar, 32).reverse()))
-        const results = points + 2 * POINT
-        const expected = Array.from({ length: count }, (_, i) => {
-          const [a = 0, b = 0, c = 0, d = 0] = [i, i + 1, 2 * i, 3 * i + 2].map((k) => k % scalars.length)
-          const numbers = [
-            results + i * POINT,
-            points,
-            places[a]!,
-            places[b]!,
-            points + POINT,
-            places[c]!,
-            places[d]!,
-          ]
-          return {
-            numbers,
-            logarithms: [2n * scalars[a]! + 5n * scalars[c]!, 3n * scalars[b]! + 7n * scalars[d]!],
-          }
-        })
-        combine(
-          memory,
-          expected.flatMap(({ numbers }) => numbers),
-        )
+        const key = times(GENERATOR, 3n)
+        const table = createTables(memory).key(key)
+        const count = groups * each
+        const [given, results] = [memory.reserve(groups * POINT), memory.reserve(count * POINT)]
+        const points = Array.from({ length: 2 * groups }, (_, i) => GIVEN[i % GIVEN.length]!)
+        memory.functions.readExtended(given, memory.put(writeCoordinates(points)), points.length)
+        const put = (scalar: bigint): number => memory.put(toBigEndian(scalar, 32).reverse())
+        const list: number[] = []
+        const expected: Point[] = []
+        for (let i = 0; i < count; i++) {
+          const group = Math.floor(i / each)
+          const pick = (index: number): bigint => EXTREME_SCALARS[index % EXTREME_SCALARS.length]!
+          const [a, b, shift] = [[pick(i + 3), pick(2 * i)], [pick(i), pick(3 * i + 2)], pick(i)] as const
+          list.push(results + i * POINT, ...a.map(put), given + group * POINT, ...b.map(put), put(shift))
+          expected.push(
+            times(GENERATOR, a[0]).add(times(points[2 * group]!, b[0])),
+            times(key, a[1])
+              .add(times(points[2 * group + 1]!, b[1]))
+              .subtract(times(GENERATOR, shift)),
+          )
+        }
+        combine(memory, table, list, each)
         const encoded = memory.reserve(64 * count)
         memory.functions.normalise(results, count, memory.reserve(count * POINT))
         memory.functions.encode(encoded, results, 2 * count)
-        assert.deepEqual(
-          memory.read(encoded, 64 * count),
-          encodings(expected.flatMap(({ logarithms }) => logarithms)),
-        )
-      }
+        assert.deepEqual(memory.read(encoded, 64 * count), concatAll(expected.map(encodePoint)))
+      })
+
+    it('combines scalars that are not reduced without leaving its tables', () => {
+      const memory = createKernelMemory(wide)!
+      const table = createTables(memory).generator()
+      const [pair, scalar] = [memory.reserve(POINT), memory.put(new Uint8Array(32).fill(255))]
+      memory.functions.setNeutral(pair)
+      combine(memory, table, [pair, scalar, scalar, pair, scalar, scalar, scalar], 1)
+      memory.functions.normalise(pair, 1, memory.reserve(POINT))
     })
   })
 
 describe('the self-test of the wide kernel', () => {
   it('expects what BigInt arithmetic gives', () => {
     const scalar = (number: number): bigint => SCALARS[number % SCALARS.length]!
-    const logarithms = Array.from({ length: COMBINATIONS[0] + COMBINATIONS[1] }, (_, i) =>
-      [0, 1].map((side) => {
-        const q = i < COMBINATIONS[0] ? 1n : scalar(side) + scalar(side + 2)
-        return scalar(i + side) + scalar(i + side + 2) * q
-      }),
-    )
-    assert.equal(sha256Hex(encodings(logarithms.flat())), RIGHT_COMBINATIONS)
+    const [first, second] = COMBINATIONS
+    const logarithm = (i: number, side: number): bigint => {
+      const q = i < first ? 1n : logarithm((i - first) >> 1, side)
+      const shift = i < first || side === 0 ? 0n : scalar(i + 4)
+      return scalar(i + side) + scalar(i + side + 2) * q - shift
+    }
+    const logarithms = Array.from({ length: 2 * (first + second) }, (_, i) => logarithm(i >> 1, i & 1))
+    assert.equal(sha256Hex(encodings(logarithms)), RIGHT_COMBINATIONS)
   })
 })
 

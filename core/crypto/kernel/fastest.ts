@@ -4,6 +4,7 @@ import { isSound } from '../self-test.ts'
 import { createKernelArithmetic } from './kernel-arithmetic.ts'
 import { KERNEL_KINDS, type KernelKind } from './kinds.ts'
 import { createKernelMemory } from './memory.ts'
+import { createTables } from './tables.ts'
 import type { WideKernel } from './wide-kernel.ts'
 
 let chosen: Arithmetic | undefined
@@ -28,7 +29,8 @@ export function fastestKernel(wide?: WideKernel): Arithmetic | undefined {
 export function createKernel(build: KernelKind | WideKernel): Arithmetic | undefined {
   const [functions, wide] = typeof build === 'string' ? [build] : [build.functions, build]
   const memory = createKernelMemory(functions)
-  return memory && wide?.combinesRightly(memory) !== false
-    ? createKernelArithmetic(memory, wide?.commit)
-    : undefined
+  if (memory === undefined) return undefined
+  const tables = createTables(memory)
+  if (wide?.combinesRightly(memory, tables) === false) return undefined
+  return createKernelArithmetic(memory, tables, wide?.commit)
 }

@@ -33,13 +33,14 @@ import type { ExactPlan, PlacedRecord } from './exact-plan.ts'
 import { createKernelBatch } from './kernel-batch.ts'
 import { createKernelBulk } from './kernel-bulk.ts'
 import { hashText, proveTexts, readTexts } from './kernel-texts.ts'
-import { COMMITMENTS_AT_ONCE, MAX_KEY_TABLES } from './limits.ts'
+import { COMMITMENTS_AT_ONCE } from './limits.ts'
 import { createKernelLogarithms } from './logarithms.ts'
 import type { KernelMemory } from './memory.ts'
 import { sumOfMultiples } from './multiples.ts'
 import { commitInPairs } from './pair-commitments.ts'
 import { powerCommitments } from './powers.ts'
 import { addWeighted } from './sums.ts'
+import { createTables, type Tables } from './tables.ts'
 import type { WideKernel } from './wide-kernel.ts'
 
 const SCALAR_BYTES = 32
@@ -50,9 +51,12 @@ const NO_BYTES = new Uint8Array()
  * Creates the `Arithmetic` implementation for a kernel instance. Pass `commitWide` if `memory` has the
  * functions of the wide kernel.
  */
-export function createKernelArithmetic(memory: KernelMemory, commitWide?: WideKernel['commit']): Arithmetic {
+export function createKernelArithmetic(
+  memory: KernelMemory,
+  tables: Tables = createTables(memory),
+  commitWide?: WideKernel['commit'],
+): Arithmetic {
   const { functions, sizes } = memory
-  const tables = createTables(memory)
 
   /** Returns the check results for both points of a decoded pair. */
   const verdictsOf = (flags: number, inside: number): readonly PointVerdict[] =>
@@ -260,7 +264,8 @@ export function createKernelArithmetic(memory: KernelMemory, commitWide?: WideKe
     proveTexts: (plan, key, records) => {
       memory.release()
       const commit = (exact: ExactPlan, placed: readonly PlacedRecord[]): readonly boolean[] =>
-        commitWide?.(memory, key, exact, placed) ?? commitInPairs(memory, tables.key(key), exact, placed)
+        commitWide?.(memory, tables, key, exact, placed) ??
+        commitInPairs(memory, tables.key(key), exact, placed)
       return proveTexts(memory, commit, plan, records)
     },
     readTexts: (plan, texts) => {
@@ -273,55 +278,5 @@ export function createKernelArithmetic(memory: KernelMemory, commitWide?: WideKe
     },
     addWeighted: (sums, rows) => addWeighted(memory, sums, rows),
     logarithms: (bound, count) => createKernelLogarithms(memory, bound, count),
-  }
-}
-
-/**
- * Manages the precomputed tables for pairs of fixed points. There is one table for (g, g), and a (g, key)
- * table for each recently used key.
- */
-function createTables(memory: KernelMemory): {
-  readonly generator: () => number
-  readonly key: (key: Point) => number
-} {
-  const { functions, sizes } = memory
-  const build = (slot: number, first: Point, second: Point): number => {
-    const table = memory.table(slot)
-    const mark = memory.mark()
-    const pair = memory.reserve(sizes.point)
-    functions.readExtended(pair, memory.put(writeCoordinates([first, second])), 2)
-    functions.prepareFixed(table, pair, memory.reserve(sizes.fixedScratch))
-    memory.releaseTo(mark)
-    return table
-  }
-  let isBuilt = false
-  /** Maps each key, in hexadecimal, to the slot of its table. The least recently used key comes first. */
-  const slots = new Map<string, number>()
-  const names = new WeakMap<Point, string>()
-  return {
-    generator: () => {
-      if (!isBuilt) build(0, GENERATOR, GENERATOR)
-      isBuilt = true
-      return memory.table(0)
-    },
-    key: (key) => {
-      const name = names.get(key) ?? key.toHex()
-      names.set(key, name)
-      const known = slots.get(name)
-      if (known !== undefined) {
-        slots.delete(name)
-        slots.set(name, known)
-        return memory.table(known)
-      }
-      let slot = slots.size + 1
-      if (slot > MAX_KEY_TABLES) {
-        const [oldest, freed] = slots.entries().next().value!
-        slots.delete(oldest)
-        slot = freed
-      }
-      const table = build(slot, GENERATOR, key)
-      slots.set(name, slot)
-      return table
-    },
   }
 }

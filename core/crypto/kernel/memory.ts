@@ -3,7 +3,7 @@
  * of fixed points, each in its own slot. The rest is scratch memory, which each computation reuses from the
  * start. Memory pages that were never written use no physical memory.
  */
-import { assert, fromBase64, writeSha256 } from '../../base/index.ts'
+import { assert, fromBase64, littleEndian, writeSha256 } from '../../base/index.ts'
 import BINARIES from './binaries.json' with { type: 'json' }
 import type { KernelKind, WideFunctions } from './kinds.ts'
 import { MAX_KERNEL_BYTES, MAX_KEY_TABLES } from './limits.ts'
@@ -76,8 +76,11 @@ export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAsse
   nextMatch(table: number, mask: number, keys: number, count: number, cursor: number): number
   countedMultiplications(): number
   countedSquarings(): number
-  /** Computes a list of `count` `Combination`s (`wide/wide.h`). Only the wide kernel has this function. */
-  combine?(list: number, count: number): void
+  /**
+   * Computes `groups` groups of `each` `Combination`s (`wide/wide.h`), with the table of a fixed pair. Only
+   * the wide kernel has this function.
+   */
+  combine?(table: number, list: number, groups: number, each: number): void
   /**
    * Hashes bytes in the memory. Only the wide kernel has this function, and only if Node.js offers OpenSSL to
    * addons.
@@ -213,6 +216,11 @@ export class KernelMemory {
     this.#words[word + 1] = scalar >> 64n
     this.#words[word + 2] = scalar >> 128n
     this.#words[word + 3] = scalar >> 192n
+  }
+
+  /** Reads a scalar that has the form of `writeScalar`. */
+  readScalar(at: number): bigint {
+    return littleEndian(new DataView(this.#bytes.buffer), at)
   }
 
   hash(to: number, from: number, bytes: number): void {

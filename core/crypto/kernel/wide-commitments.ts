@@ -2,28 +2,26 @@
  * Uses the wide kernel (the C addon) to compute the commitments of records from their equations. Each step
  * handles all records together, to keep all lanes busy. Each pair of commitments is computed as one
  * `Combination` (`wide/wide.h`). For an equation, this is:
- *   [response](g, key) + [challenge](alpha, beta - [value]g)
+ *   [response](g, key) + [challenge](alpha, beta) - (0, [value challenge]g)
+ * The equations about one ciphertext or sum form a group, which shares the doublings of (alpha, beta).
+ *
  * For signatures, one `Combination` computes [response]g + [challenge]credential for two records.
  */
 import { assert } from '../../base/index.ts'
-import { GENERATOR, modOrder, POINT_BYTES, type Point, writeCoordinates } from '../group.ts'
+import { modOrder, POINT_BYTES, type Point } from '../group.ts'
 import { copier, type ExactPlan, type PlacedRecord } from './exact-plan.ts'
 import type { KernelMemory } from './memory.ts'
+import type { Tables } from './tables.ts'
 
 const SCALAR_BYTES = 32
 /**
- * Number of 32-bit fields in a `Combination`, which computes [a]P + [b]Q. The fields are addresses, in this
- * order: the result, P, P's two scalars, Q, and Q's two scalars.
+ * Number of 32-bit fields in a `Combination`. The fields are addresses, in this order: the result, the fixed
+ * pair's two scalars, Q, Q's two scalars, and the scalar of the shift.
  */
 const COMBINATION_NUMBERS = 7
 
-/**
- * The addresses of the pairs (g, key) and (g, g), and of the received points: the ciphertexts of all records,
- * and their credentials.
- */
+/** The addresses of the received points: the ciphertexts of all records, and their credentials. */
 interface Points {
-  readonly withKey: number
-  readonly generators: number
   readonly ciphertexts: number
   readonly credentials: number
 }
@@ -34,31 +32,32 @@ interface Points {
  */
 export function commitWide(
   memory: KernelMemory,
+  tables: Tables,
   key: Point,
   exact: ExactPlan,
   records: readonly PlacedRecord[],
 ): readonly boolean[] {
-  const { functions, sizes } = memory
-  const withKey = memory.reserve(2 * sizes.point)
-  functions.readExtended(withKey, memory.put(writeCoordinates([GENERATOR, key, GENERATOR, GENERATOR])), 4)
-  const { areGood, ...received } = decodeAll(memory, exact, records)
-  const points = { withKey, generators: withKey + sizes.point, ...received }
-  commitEquations(memory, exact, records, points)
-  commitSignatures(memory, exact, records, points)
+  const { areGood, ciphertexts, credentials } = decodeAll(memory, exact, records)
+  commitEquations(memory, tables.key(key), exact, records, ciphertexts)
+  commitSignatures(memory, tables.generator(), exact, records, credentials)
   return areGood
 }
 
-export function combine(memory: KernelMemory, numbers: readonly number[]): void {
+/**
+ * Computes the `Combination`s with these fields. `each` consecutive ones have the same Q, and `table` belongs
+ * to their fixed pair.
+ */
+export function combine(memory: KernelMemory, table: number, numbers: readonly number[], each: number): void {
   assert(memory.functions.combine !== undefined, 'this is the wide kernel')
-  const list = memory.put(new Uint8Array(Uint32Array.from(numbers).buffer))
-  memory.functions.combine(list, numbers.length / COMBINATION_NUMBERS)
+  const list = memory.put(new Uint8Array(new Uint32Array(numbers).buffer))
+  memory.functions.combine(table, list, numbers.length / COMBINATION_NUMBERS / each, each)
 }
 
 function decodeAll(
   memory: KernelMemory,
   { ciphertexts, signature }: ExactPlan,
   records: readonly PlacedRecord[],
-): Pick<Points, 'ciphertexts' | 'credentials'> & { readonly areGood: readonly boolean[] } {
+): Points & { readonly areGood: readonly boolean[] } {
   const { functions, sizes } = memory
   const halves = ciphertexts.flatMap((ciphertext) => ciphertext.halves)
   const firstCredential = records.length * halves.length
@@ -89,82 +88,89 @@ function decodeAll(
 }
 
 /**
- * Computes the pair (0, [-value]g) for each non-zero value in the equations. Returns a map from each value to
- * the address of its pair.
- */
-function shiftsOf(memory: KernelMemory, { branches }: ExactPlan, g: number): ReadonlyMap<number, number> {
-  const zero = memory.put(new Uint8Array(SCALAR_BYTES))
-  const shifts = new Map<number, number>()
-  const list: number[] = []
-  for (const { value } of branches) {
-    if (value === 0 || shifts.has(value)) continue
-    const [shift, scalar] = [memory.reserve(memory.sizes.point), memory.reserve(SCALAR_BYTES)]
-    memory.writeScalar(scalar, modOrder(-BigInt(value)))
-    list.push(shift, g, zero, scalar, g, zero, zero)
-    shifts.set(value, shift)
-  }
-  combine(memory, list)
-  return shifts
-}
-
-/**
  * Writes each record's ciphertexts, the sums that appear in its hashed messages, and the commitments of its
- * equations.
+ * equations. `received` is the address of the ciphertexts of all records.
  */
 function commitEquations(
   memory: KernelMemory,
+  table: number,
   exact: ExactPlan,
   records: readonly PlacedRecord[],
-  points: Points,
+  received: number,
 ): void {
-  const { ciphertexts, hashed, branches } = exact
+  const { ciphertexts, hashed } = exact
   const { functions } = memory
   const { point } = memory.sizes
-  const shifts = shiftsOf(memory, exact, points.generators)
   const placed = ciphertexts.map(({ place }, i) => [(place / 2) * point, i * point] as const)
   const placeCiphertexts = copier(memory, placed, point)
-  const sums = memory.reserve(exact.sums.length * point)
-  const list: number[] = []
+  const shiftOf = createShifts(memory)
+  const groups = groupsOf(exact)
+  /** The fields of the combinations, by the length of their group. */
+  const lists = new Map(groups.map(({ length }): [number, number[]] => [length, []]))
   for (const [index, { record, own }] of records.entries()) {
-    const first = points.ciphertexts + index * ciphertexts.length * point
+    const first = received + index * ciphertexts.length * point
     placeCiphertexts(own, first)
+    const sums = memory.reserve(exact.sums.length * point)
     for (const [i, [from, to]] of exact.sums.entries()) {
       const sum = sums + i * point
       functions.copyPoint(sum, first + from * point)
       for (let next = from + 1; next < to; next++) functions.addPoint(sum, sum, first + next * point)
     }
     for (const { sum, pair } of hashed) functions.copyPoint(own + pair * point, sums + sum * point)
-    for (const { commitment, number, value, challenge, response } of branches) {
-      // The commitment's place first holds the operand Q. `combine` overwrites it with the result.
-      const out = own + (commitment / 2) * point
-      const of =
-        number < ciphertexts.length ? first + number * point : sums + (number - ciphertexts.length) * point
-      if (value === 0) functions.copyPoint(out, of)
-      else functions.addPoint(out, of, shifts.get(value)!)
-      const [r, c] = [record + response, record + challenge]
-      list.push(out, points.withKey, r, r, out, c, c)
+    for (const group of groups) {
+      const list = lists.get(group.length)!
+      for (const { commitment, number, value, challenge, response } of group) {
+        const q =
+          number < ciphertexts.length ? first + number * point : sums + (number - ciphertexts.length) * point
+        const r = record + response
+        const c = record + challenge
+        list.push(own + (commitment / 2) * point, r, r, q, c, c, shiftOf(value, c))
+      }
     }
   }
-  combine(memory, list)
+  for (const [each, list] of lists) combine(memory, table, list, each)
+}
+
+/** Groups the equations by the ciphertext or sum that they are about. */
+function groupsOf({ branches }: ExactPlan): readonly ExactPlan['branches'][] {
+  const groups = new Map(
+    branches.map(({ number }): [number, ExactPlan['branches'][number][]] => [number, []]),
+  )
+  for (const branch of branches) groups.get(branch.number)!.push(branch)
+  return [...groups.values()]
+}
+
+/** Returns a function that gives the address of `value` times the scalar at the address `challenge`. */
+function createShifts(memory: KernelMemory): (value: number, challenge: number) => number {
+  const zero = memory.put(new Uint8Array(SCALAR_BYTES))
+  return (value, challenge) => {
+    if (value === 0) return zero
+    if (value === 1) return challenge
+    const shift = memory.reserve(SCALAR_BYTES)
+    memory.writeScalar(shift, modOrder(BigInt(value) * memory.readScalar(challenge)))
+    return shift
+  }
 }
 
 /** Writes each record's credential and signature commitment to that record's first pair. */
 function commitSignatures(
   memory: KernelMemory,
+  table: number,
   { signature: { challenge, response } }: ExactPlan,
   records: readonly PlacedRecord[],
-  { generators, credentials }: Points,
+  credentials: number,
 ): void {
   const { functions, sizes } = memory
   const commitments = memory.reserve(Math.ceil(records.length / 2) * sizes.point)
+  const zero = memory.put(new Uint8Array(SCALAR_BYTES))
   const list: number[] = []
   for (let i = 0; i < records.length; i += 2) {
     const [a, b] = [records[i]!.record, (records[i + 1] ?? records[i]!).record]
     const at = (i / 2) * sizes.point
-    list.push(commitments + at, generators, a + response, b + response)
-    list.push(credentials + at, a + challenge, b + challenge)
+    list.push(commitments + at, a + response, b + response)
+    list.push(credentials + at, a + challenge, b + challenge, zero)
   }
-  combine(memory, list)
+  combine(memory, table, list, 1)
   const spread = memory.reserve(sizes.point)
   for (const [i, { own }] of records.entries()) {
     const at = (i >> 1) * sizes.point

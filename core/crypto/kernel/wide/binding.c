@@ -88,8 +88,9 @@ static void sum_of_multiples(Call *call, const uint32_t *n) {
 
 /** Works on a copy of the list, so that no result can overwrite an address that has already been checked. */
 static void combine(Call *call, const uint32_t *n) {
-  size_t count = n[1];
-  uint8_t *given = inside(call, n[0], count, sizeof(Combination));
+  uint64_t groups = n[2], each = n[3], count = groups * each;
+  uint8_t *table = inside(call, n[0], FIXED_DIGITS * LARGEST_FIXED_DIGIT, AFFINE_ADDEND_BYTES);
+  uint8_t *given = inside(call, n[1], count, sizeof(Combination));
   if (call->fault || count == 0) return;
   Combination *list = malloc(count * sizeof(Combination));
   if (list == NULL) {
@@ -98,11 +99,11 @@ static void combine(Call *call, const uint32_t *n) {
   }
   memcpy(list, given, count * sizeof(Combination));
   for (const Combination *one = list; one < list + count; one++) {
-    const uint32_t points[] = {one->out, one->p, one->q}, scalars[] = {one->a[0], one->a[1], one->b[0], one->b[1]};
-    for (int i = 0; i < 3; i++) inside(call, points[i], 1, POINT_BYTES);
-    for (int i = 0; i < 4; i++) inside(call, scalars[i], 1, SCALAR_BYTES);
+    const uint32_t points[] = {one->out, one->q}, scalars[] = {one->a[0], one->a[1], one->b[0], one->b[1], one->shift};
+    for (int i = 0; i < 2; i++) inside(call, points[i], 1, POINT_BYTES);
+    for (int i = 0; i < 5; i++) inside(call, scalars[i], 1, SCALAR_BYTES);
   }
-  if (!call->fault) build->combine(call->memory, list, count);
+  if (!call->fault) call->fault = build->combine(call->memory, table, list, groups, each);
   free(list);
 }
 
@@ -141,7 +142,7 @@ static const Function FUNCTIONS[] = {
   {"normalise", 2, normalise},
   {"checkSubgroup", 3, check_subgroup},
   {"sumOfMultiples", 6, sum_of_multiples},
-  {"combine", 2, combine},
+  {"combine", 4, combine},
   {"sha256", 3, sha256},
 };
 

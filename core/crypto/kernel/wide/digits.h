@@ -28,3 +28,19 @@ INLINE Biased biased(const uint8_t *scalar, int width) {
 INLINE int digit_at(const Biased *scalar, int from, int width) {
   return (int)((scalar->word[from / 64] >> from % 64) & ((1u << width) - 1)) - (1 << (width - 1));
 }
+
+/**
+ * Writes `count` signed digits of a scalar in base 2^width, lowest first, like `recode` in
+ * `assembly/digits.ts`. The scalar must be below 2^(width count - 1), and `width` at most 7. A digit's
+ * absolute value is at most half of the base, for any scalar.
+ */
+INLINE void write_digits(int8_t *digits, const uint8_t *scalar, int width, int count) {
+  int carry = 0;
+  for (int i = 0; i < count; i++) {
+    // The last word of the scalar begins at byte 24.
+    int from = i * width, at = from / 8 < 24 ? from / 8 : 24;
+    int digit = (int)(word_at(scalar + at) >> (from - 8 * at) & ((1u << width) - 1)) + carry;
+    carry = digit > 1 << (width - 1);
+    digits[i] = digit - (carry << width);
+  }
+}

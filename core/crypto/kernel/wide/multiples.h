@@ -11,7 +11,7 @@
 #include "digits.h"
 #include "pairs.h"
 
-enum { MAX_DIGIT = 128, POINT_LIMBS = 4 * LIMBS, ROW_VECTORS = 16 / LANES };
+enum { MAX_DIGIT = 128, ROW_VECTORS = 16 / LANES };
 
 /** The 15 limbs of one affine addend, next to each other. */
 typedef struct {
@@ -22,11 +22,6 @@ typedef struct {
 typedef struct {
   uint32_t row : 23, is_negative : 1, size : 8;
 } Entry;
-
-typedef union {
-  Point point;
-  Lanes limb[POINT_LIMBS];
-} PointLimbs;
 
 typedef union {
   AffineAddend addend;

@@ -12,6 +12,13 @@ typedef struct {
   Field x, y, z, t;
 } Point;
 
+enum { POINT_LIMBS = 4 * LIMBS };
+
+typedef union {
+  Point point;
+  Lanes limb[POINT_LIMBS];
+} PointLimbs;
+
 /** The second operand of an addition if it has Z = 1: Y + X, Y - X and 2dT. */
 typedef struct {
   Field plus, minus, t2d;

@@ -16,7 +16,8 @@ const SOURCES = join(ROOT, 'core/crypto/kernel/wide')
 const BUILDS = {
   AVX512: ['-mavx512f', '-mavx512dq', '-mavx512ifma'],
   // Without `-fno-tree-ter`, GCC delays additions, and their operands do not fit into the 16 registers.
-  AVX2: ['-mavx2', '-mfma', '-fno-tree-ter', '-DWITH_AVX2'],
+  // `-fno-tree-reassoc` keeps the order of the additions for the same reason.
+  AVX2: ['-mavx2', '-mfma', '-fno-tree-ter', '-fno-tree-reassoc', '-DWITH_AVX2'],
   PORTABLE: [],
 } as const
 export type WideBuild = keyof typeof BUILDS

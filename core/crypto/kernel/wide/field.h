@@ -15,15 +15,29 @@ INLINE Field small(uint64_t number) { return constant(number, 0, 0, 0, 0); }
 /** 2^((p - 1)/4), a square root of -1. */
 #define ROOT_OF_MINUS_ONE constant(0x61b274a0ea0b0, 0xd5a5fc8f189d, 0x7ef5e9cbd0c60, 0x78595a6804c9e, 0x2b8324804fc1d)
 
-FIELD_OPERATION Field sum(Field a, Field b) {
-  UNROLLED for (int i = 0; i < LIMBS; i++) a.limb[i] += b.limb[i];
-  return carried(a);
+FIELD_OPERATION Field product(Field a, Field b) { return carried(loose_product(a, b)); }
+FIELD_OPERATION Field square(Field a) { return carried(loose_square(a)); }
+
+INLINE Loose loosened(Field a) {
+  Loose d;
+  UNROLLED for (int i = 0; i < LIMBS; i++) d.limb[i] = a.limb[i];
+  return d;
 }
 
-FIELD_OPERATION Field difference(Field a, Field b) {
-  UNROLLED for (int i = 0; i < LIMBS; i++) a.limb[i] += 2 * modulus_limb(i) - b.limb[i];
-  return carried(a);
+/** The limbs of the sum must be below 2^64. */
+INLINE Loose loose_sum(Loose a, Loose b) {
+  UNROLLED for (int i = 0; i < LIMBS; i++) a.limb[i] += b.limb[i];
+  return a;
 }
+
+/** Needs limbs below 2^63 in a and below 2^61 in b. Adds 2048p, whose limbs lie in 2^61..2^62. */
+INLINE Loose loose_difference(Loose a, Loose b) {
+  UNROLLED for (int i = 0; i < LIMBS; i++) a.limb[i] += 2048 * modulus_limb(i) - b.limb[i];
+  return a;
+}
+
+FIELD_OPERATION Field sum(Field a, Field b) { return carried(loose_sum(loosened(a), loosened(b))); }
+FIELD_OPERATION Field difference(Field a, Field b) { return carried(loose_difference(loosened(a), loosened(b))); }
 
 INLINE Field negated(Field a) { return difference(small(0), a); }
 

@@ -23,7 +23,7 @@ INLINE const uint8_t *fixed_entry(const uint8_t *table, int position, int digit,
  */
 INLINE Field load_entries(const uint8_t *const entries[LANES], int coordinate) {
   const Doubles offset = (Doubles){0} + 0x3p51;
-  Field d;
+  Loose d;
   UNROLLED for (int i = 0; i < LIMBS; i++) {
     Lanes limbs = {0};
     UNROLLED for (int lane = 0; lane < LANES; lane++) limbs[lane] = word_at(entries[lane] + coordinate * FIELD_BYTES + i * LIMB_BYTES);

@@ -43,7 +43,7 @@ INLINE Doubles joined(const TwoDoubles two[PAIRS]) {
  * (see `assembly/field.ts`), so adding 8p makes them positive.
  */
 NOT_INLINE Field load_field(const Pairs *pairs, int coordinate) {
-  Field d;
+  Loose d;
   UNROLLED for (int i = 0; i < LIMBS; i++) {
     TwoDoubles two[PAIRS];
     UNROLLED for (int k = 0; k < PAIRS; k++) two[k] = *(TwoDoubles *)(pairs->at[k] + coordinate * FIELD_BYTES + i * LIMB_BYTES);

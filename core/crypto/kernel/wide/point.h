@@ -46,9 +46,11 @@ NOT_INLINE void from_affine(Point *d, Mask is_good, Field x, Field y) {
 /** Doubles a point `count` times. Does not read T, and computes it only at the end. */
 NOT_INLINE void double_repeatedly(Point *p, int count) {
   while (count-- > 0) {
-    Field xx = square(p->x), yy = square(p->y), zz = square(p->z);
-    Field h = sum(xx, yy), g = difference(xx, yy);
-    Field e = difference(h, square(sum(p->x, p->y))), f = sum(sum(zz, zz), g);
+    Loose xx = loose_square(p->x), yy = loose_square(p->y);
+    Field h = carried(loose_sum(xx, yy)), g = carried(loose_difference(xx, yy));
+    Field e = carried(loose_difference(loosened(h), loose_square(sum(p->x, p->y))));
+    Loose zz = loose_square(p->z);
+    Field f = carried(loose_sum(loose_sum(zz, zz), loosened(g)));
     p->x = product(e, f);
     p->y = product(g, h);
     p->z = product(f, g);
@@ -56,11 +58,15 @@ NOT_INLINE void double_repeatedly(Point *p, int count) {
   }
 }
 
-/** Adds an addend to a point. `zz2` is twice the product of the point's Z and the addend's Z. */
-NOT_INLINE void add_with(Point *p, const AffineAddend *q, const Field *zz2) {
-  Field a = product(difference(p->y, p->x), q->minus), b = product(sum(p->y, p->x), q->plus);
-  Field c = product(p->t, q->t2d);
-  Field e = difference(b, a), f = difference(*zz2, c), g = sum(*zz2, c), h = sum(b, a);
+/**
+ * Adds an addend to a point. `zz2` is twice the product of the point's Z and the addend's Z, with limbs below
+ * 2^61.
+ */
+NOT_INLINE void add_with(Point *p, const AffineAddend *q, const Loose *zz2) {
+  Loose a = loose_product(difference(p->y, p->x), q->minus), b = loose_product(sum(p->y, p->x), q->plus);
+  Field e = carried(loose_difference(b, a)), h = carried(loose_sum(b, a));
+  Loose c = loose_product(p->t, q->t2d);
+  Field f = carried(loose_difference(*zz2, c)), g = carried(loose_sum(*zz2, c));
   p->x = product(e, f);
   p->y = product(g, h);
   p->z = product(f, g);
@@ -68,12 +74,12 @@ NOT_INLINE void add_with(Point *p, const AffineAddend *q, const Field *zz2) {
 }
 
 INLINE void add_affine(Point *p, const AffineAddend *q) {
-  Field zz2 = sum(p->z, p->z);
+  Loose zz2 = loose_sum(loosened(p->z), loosened(p->z));
   add_with(p, q, &zz2);
 }
 
 NOT_INLINE void add_addend(Point *p, const Addend *q) {
-  Field zz2 = product(p->z, q->z2);
+  Loose zz2 = loose_product(p->z, q->z2);
   add_with(p, &q->rest, &zz2);
 }
 

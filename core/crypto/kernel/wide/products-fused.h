@@ -47,16 +47,16 @@ INLINE void add_product(Columns *columns, int k, Doubles x, Doubles y) {
 }
 
 /**
- * Reduces the columns. A column has at most five l and five h, so a lower column plus 19 times an upper column
+ * Folds the columns. A column has at most five l and five h, so a lower column plus 19 times an upper column
  * lies in -2^57..2^59. Adding 128p makes every limb positive.
  */
-INLINE Field from_columns(const Columns *columns) {
-  Field d = folded(columns->sums), patterns = folded(columns->patterns);
+INLINE Loose from_columns(const Columns *columns) {
+  Loose d = folded(columns->sums), patterns = folded(columns->patterns);
   UNROLLED for (int i = 0; i < LIMBS; i++) d.limb[i] += 128 * modulus_limb(i) - patterns.limb[i];
-  return carried(d);
+  return d;
 }
 
-FIELD_OPERATION Field product(Field a, Field b) {
+FIELD_OPERATION Loose loose_product(Field a, Field b) {
   Columns columns = {0};
   UNROLLED for (int i = 0; i < LIMBS; i++)
     UNROLLED for (int j = 0; j < LIMBS; j++) add_product(&columns, i + j, to_doubles(a.limb[i]), to_doubles(b.limb[j]));
@@ -64,7 +64,7 @@ FIELD_OPERATION Field product(Field a, Field b) {
 }
 
 /** Squares an element. Each product of two different limbs occurs twice. */
-FIELD_OPERATION Field square(Field a) {
+FIELD_OPERATION Loose loose_square(Field a) {
   Columns columns = {0};
   UNROLLED for (int i = 0; i < LIMBS; i++)
     UNROLLED for (int j = i + 1; j < LIMBS; j++) add_product(&columns, i + j, to_doubles(a.limb[i]), to_doubles(a.limb[j]));

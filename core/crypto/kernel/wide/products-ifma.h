@@ -43,30 +43,25 @@ INLINE Lanes plus_high(Lanes sum, Lanes a, Lanes b) { return plus_half(sum, a, b
 INLINE Lanes plus_19_times(Lanes sum, Lanes carry) { return plus_low(sum, carry, in_all_lanes(19)); }
 
 /**
- * Reduces the ten columns of a product. Each column is below 2^56, so a lower column plus 19 times an upper
- * column is below 2^61.
- */
-INLINE Field from_columns(const Lanes columns[2 * LIMBS]) { return carried(folded(columns)); }
-
-/**
  * Multiplies two elements. The high half of a product of two limbs begins at bit 52, but the next column
- * begins at bit 51. So the high halves are doubled.
+ * begins at bit 51. So the high halves are doubled. Each of the ten columns is below 2^56, so a lower column
+ * plus 19 times an upper column is below 2^61.
  */
-FIELD_OPERATION Field product(Field a, Field b) {
+FIELD_OPERATION Loose loose_product(Field a, Field b) {
   Lanes columns[2 * LIMBS] = {0};
   UNROLLED for (int i = 0; i < LIMBS; i++)
     UNROLLED for (int j = 0; j < LIMBS; j++) columns[i + j + 1] = plus_high(columns[i + j + 1], a.limb[i], b.limb[j]);
   UNROLLED for (int k = 0; k < 2 * LIMBS; k++) columns[k] += columns[k];
   UNROLLED for (int i = 0; i < LIMBS; i++)
     UNROLLED for (int j = 0; j < LIMBS; j++) columns[i + j] = plus_low(columns[i + j], a.limb[i], b.limb[j]);
-  return from_columns(columns);
+  return folded(columns);
 }
 
 /**
  * Squares an element. Each product of two different limbs occurs twice, and high halves are doubled as in
- * `product`. So each half of a product is added once, twice or four times.
+ * `loose_product`. So each half of a product is added once, twice or four times.
  */
-FIELD_OPERATION Field square(Field a) {
+FIELD_OPERATION Loose loose_square(Field a) {
   Lanes once[2 * LIMBS] = {0}, twice[2 * LIMBS] = {0}, fourfold[2 * LIMBS] = {0};
   UNROLLED for (int i = 0; i < LIMBS; i++) {
     once[2 * i] = plus_low(once[2 * i], a.limb[i], a.limb[i]);
@@ -77,5 +72,5 @@ FIELD_OPERATION Field square(Field a) {
     }
   }
   UNROLLED for (int k = 0; k < 2 * LIMBS; k++) once[k] += (twice[k] << 1) + (fourfold[k] << 2);
-  return from_columns(once);
+  return folded(once);
 }

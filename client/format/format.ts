@@ -60,6 +60,8 @@ const COMMAS: Readonly<Record<string, string>> = { ar: '، ', ja: '、' }
  */
 export function createFormat(tag: string): Format {
   const locale = tag === 'en' ? 'en-GB' : tag
+  // English counts and shares are written without `Intl`, whose first formatter takes 30 ms to create.
+  const isEnglish = locale === 'en-GB'
   const [language = ''] = tag.split('-')
   // Formatters are cached, because creating one takes longer than using it and a table can have thousands of
   // numbers.
@@ -93,10 +95,14 @@ export function createFormat(tag: string): Format {
   const list = (type: Intl.ListFormatType, parts: readonly string[]): string =>
     new Intl.ListFormat(locale, { type }).format(parts)
   return {
-    number: (value, places = 0) => number(value, decimals(places)),
+    number: (value, places = 0) =>
+      isEnglish && places === 0 && isCount(value)
+        ? String(value).replace(/\B(?=(?:\d{3})+$)/g, ',')
+        : number(value, decimals(places)),
     share: (part, whole, thresholds = []) => {
       if (BigInt(whole) === 0n) return ''
       const { value, places } = roundedShare(BigInt(part), BigInt(whole), thresholds)
+      if (isEnglish && value >= 0 && value <= 1) return `${(100 * value).toFixed(places)}%`
       return number(value, { style: 'percent', ...decimals(places) })
     },
     fraction: ({ numerator, denominator }) =>
@@ -133,6 +139,10 @@ export function createFormat(tag: string): Format {
  */
 function isolated(name: string): string {
   return /[\u0590-\u08ff\ufb1d-\ufefc]/.test(name) ? `\u2068${name}\u2069` : name
+}
+
+function isCount(value: number | bigint): boolean {
+  return typeof value === 'bigint' || (Number.isSafeInteger(value) && !Object.is(value, -0))
 }
 
 function decimals(places: number): Intl.NumberFormatOptions {

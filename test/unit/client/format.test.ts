@@ -22,6 +22,19 @@ describe('the formatter', () => {
     assert.equal(createFormat('de').number(1234.5, 2), '1.234,50')
   })
 
+  it('writes English counts and shares exactly as Intl does', () => {
+    // This tag has the same numbers as `en`, but always uses `Intl`.
+    const byIntl = createFormat('en-IE')
+    for (const value of [0, -0, 7, 999, 1000, -123, -123_456, 1234.5, 1e21, Number.NaN, -(10n ** 30n)])
+      assert.equal(english.number(value), byIntl.number(value))
+    for (let digits = 0n; digits < 20n; digits++) {
+      const whole = 6n * 10n ** digits
+      for (const sixths of [0n, 1n, 3n, 4n, 6n, 600n])
+        for (const part of [-1n, 0n, 1n].map((off) => (sixths * whole) / 6n + off))
+          assert.equal(english.share(part, whole), byIntl.share(part, whole))
+    }
+  })
+
   it('writes the digits 0 to 9 in every country, and numbers without direction marks', () => {
     const format = createFormat('ar-EG')
     const time = Date.UTC(2027, 4, 2, 8)

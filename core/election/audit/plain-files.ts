@@ -19,6 +19,8 @@ import { type ByteSource, TAR_BLOCK_BYTES, tarFrame } from '../tar.ts'
 const [HASH_END, KIND_AT, SIZE_AT, SIZE_END, SUM_AT, SUM_END] = [64, 65, 124, 135, 148, 154]
 const ZERO = 0x30
 const KINDS = ['data', 'event'] as const
+/** The value of each byte as a hexadecimal digit, or -1. */
+const HEX_DIGITS = Int8Array.from({ length: 256 }, (_, code) => hexDigit(code))
 const NO_BYTES = new Uint8Array(TAR_BLOCK_BYTES)
 
 /** A file of a plain archive. */
@@ -93,30 +95,40 @@ function createHeaderReader(
   time: number,
 ): (block: Uint8Array, hash: Uint8Array) => number {
   const { header } = tarFrame(nameOf({ hash: '0'.repeat(HASH_END), kind }), 0, time)
-  const parts = [
-    [HASH_END, SIZE_AT],
-    [SIZE_END, SUM_AT],
-    [SUM_END, TAR_BLOCK_BYTES],
-  ] as const
-  const fixed = parts.map(([from, to]) => ({ from, to, bytes: header.subarray(from, to) }))
   const leastSum = octalAt(header, SUM_AT, SUM_END)
+  // `header` takes over the fields that vary, so that one comparison checks all other bytes.
   return (block, hash) => {
-    let sum = leastSum
-    for (let i = 0; i < HASH_END; i += 2) {
-      const first = block[i]!
-      const second = block[i + 1]!
-      const high = hexDigit(first)
-      const low = hexDigit(second)
-      if (high < 0 || low < 0) return -1
-      hash[i / 2] = 16 * high + low
-      sum += first + second - 2 * ZERO
+    const sum = readName(block, hash)
+    const size = octalAt(block, SIZE_AT, SIZE_END)
+    if (sum < 0 || size < 0) return -1
+    let sizeSum = 0
+    for (let i = SIZE_AT; i < SIZE_END; i++) {
+      header[i] = block[i]!
+      sizeSum += block[i]! - ZERO
     }
-    for (let i = SIZE_AT; i < SIZE_END; i++) sum += block[i]! - ZERO
-    const isPlain =
-      octalAt(block, SUM_AT, SUM_END) === sum &&
-      fixed.every(({ from, to, bytes }) => equalBytes(block.subarray(from, to), bytes))
-    return isPlain ? octalAt(block, SIZE_AT, SIZE_END) : -1
+    for (let i = SUM_AT; i < SUM_END; i++) header[i] = block[i]!
+    header.set(block.subarray(0, HASH_END))
+    const isPlain = octalAt(block, SUM_AT, SUM_END) === leastSum + sum + sizeSum && equalBytes(block, header)
+    return isPlain ? size : -1
   }
+}
+
+/**
+ * Decodes the hash in a file's name to `hash`. Returns how much its digits add to the checksum compared with
+ * zeros, or -1 if a byte is not a hexadecimal digit.
+ */
+function readName(block: Uint8Array, hash: Uint8Array): number {
+  let sum = 0
+  for (let i = 0; i < HASH_END; i += 2) {
+    const first = block[i]!
+    const second = block[i + 1]!
+    const high = HEX_DIGITS[first]!
+    const low = HEX_DIGITS[second]!
+    if (high < 0 || low < 0) return -1
+    hash[i >> 1] = 16 * high + low
+    sum += first + second - 2 * ZERO
+  }
+  return sum
 }
 
 /** Parses octal digits; returns -1 if a byte is not an octal digit. */

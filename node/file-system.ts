@@ -25,7 +25,7 @@ import {
 } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { writeWhole } from '../storage/index.ts'
+import { writeWhole } from '../storage/writes.ts'
 import { NodeError } from './error.ts'
 
 /** The operating system's file functions. Tests replace them to simulate the errors of other platforms. */

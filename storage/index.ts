@@ -6,7 +6,7 @@
 export { openChainStore, storedHeight } from './chain-store.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { openFileDatabase } from './file-database.ts'
-export { copyAside, moveAside, syncDirectory, systemFiles, writeWhole } from './files.ts'
+export { copyAside, moveAside, syncDirectory, systemFiles } from './files.ts'
 export { type GuardPaths, openGuards } from './guards.ts'
 export { memoryJournal, openJournal, readJournal, saveJournal } from './journal.ts'
 export type { JournalContent } from './journal-format.ts'

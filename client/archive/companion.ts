@@ -7,9 +7,8 @@ import type { AuditReport } from '../../core/election/audit/index.ts'
 import { type Companion, decodeCompanion, splitDescription } from '../../core/election/rules/index.ts'
 import type { ElectionDraft, ElectionRecord } from '../../core/ledger/index.ts'
 import { readDescription } from '../questions/translations.ts'
-import { claimedResult } from '../records/audited.ts'
-import { ruleFigures, splitVotes } from '../records/figures.ts'
 import type { Figures } from '../result/index.ts'
+import { claimedResult, ruleFigures, splitVotes } from './figures.ts'
 
 export interface CheckedCompanion {
   /** `none` if the election names no companion. A file is ignored then. */

@@ -2,7 +2,7 @@
  * Writes why the count of a closed election waits, and the figures that registrars check before it begins.
  */
 import { awaitsCount, type ElectionRecord, type WithStatus } from '../../core/ledger/index.ts'
-import type { Reconciliation } from '../result/index.ts'
+import type { Reconciliation } from '../records/reconciliation.ts'
 import { type ChangeWords, changeTime } from './words.ts'
 
 /** A figure of the reconciliation, ready to be drawn. */

@@ -1,7 +1,6 @@
 /** Compares the audit of an archive with the certified record. */
 
 import type { AuditReport } from '../../core/election/audit/index.ts'
-import type { AnyResult } from '../../core/election/internal.ts'
 import {
   type ElectionRecord,
   hasFinalTally,
@@ -13,6 +12,7 @@ import {
   statusOf,
   successionsOf,
 } from '../../core/ledger/index.ts'
+import { claimedResult } from '../archive/figures.ts'
 
 /** Whether an election was cancelled, or its count failed, before the ballots that count were fixed. */
 function isStopped(record: ElectionRecord): boolean {
@@ -61,15 +61,4 @@ export function differenceOf(record: ElectionRecord, report: AuditReport): strin
   return claimed?.join('|') === certified?.join('|')
     ? undefined
     : "the archive's result differs from the one in the validators' state"
-}
-
-/**
- * Returns the result that an archive claims, in the same format as `resultOf`. Undefined if the archive has
- * no result.
- */
-export function claimedResult({ outcomes }: AuditReport): AnyResult | undefined {
-  const rows = outcomes.flatMap(({ type, votes }) =>
-    votes === undefined ? [] : [type === 'Lists' ? votes.flat() : votes],
-  )
-  return rows.length === 0 || rows.length < outcomes.length ? undefined : rows
 }

@@ -1,8 +1,6 @@
 /** Reads the figures of an election from its record, and adds up the figures of a poll's electorates. */
 
-import { type AnyQuestion, addCounts, isNumbers } from '../../core/election/index.ts'
-import type { AnyResult } from '../../core/election/internal.ts'
-import { type Companion, splitDescription } from '../../core/election/rules/index.ts'
+import { addCounts, isNumbers } from '../../core/election/index.ts'
 import {
   agreedTotals,
   areSameTotals,
@@ -23,6 +21,7 @@ import {
   type Withdrawal,
   withdrawalsOf,
 } from '../../core/ledger/index.ts'
+import { splitVotes, statedRules } from '../archive/figures.ts'
 import { readDescription } from '../questions/translations.ts'
 import {
   type Figures,
@@ -34,7 +33,6 @@ import {
   mayCountTwice,
   type PaperFigures,
 } from '../result/figures.ts'
-import { dependsOnEligible } from '../rules/index.ts'
 import type { CertifiedPoll } from '../types.ts'
 
 /** Returns the figures that the validators certified. */
@@ -78,45 +76,6 @@ function byPlaceOnBallot(one: Withdrawal, other: Withdrawal): number {
     one.answer - other.answer ||
     (one.candidate ?? -1) - (other.candidate ?? -1)
   )
-}
-
-/** Returns the rules for an archive's figures, and any reason why they give no verdict. */
-export function ruleFigures(
-  election: Pick<Figures, 'uuid' | 'description'>,
-  companion: Companion | undefined,
-): Pick<Figures, 'rules' | 'gap' | 'isPart'> {
-  const { provisions = {}, rules, corrects = '' } = companion ?? {}
-  const needsVoters = provisions.spares !== undefined && rules !== undefined && dependsOnEligible(rules)
-  const stated = statedRules(
-    election,
-    companion,
-    (pollIdIn(election.uuid) ?? pollIdIn(corrects)) !== undefined,
-  )
-  return provisions.withdrawals || needsVoters ? { ...stated, gap: 'changes' } : stated
-}
-
-function statedRules(
-  { description }: Pick<Figures, 'description'>,
-  companion: Companion | undefined,
-  isPart: boolean,
-): Pick<Figures, 'rules' | 'gap' | 'isPart'> {
-  if (companion === undefined) return splitDescription(description).hash === undefined ? {} : { gap: 'rules' }
-  const { rules } = companion
-  if (rules === undefined) return {}
-  return isPart ? { rules, gap: 'part-of-poll', isPart } : { rules }
-}
-
-/** Splits a result into the summed votes (`result`) and the individual rankings and grades (`numbers`). */
-export function splitVotes(
-  questions: readonly AnyQuestion[],
-  result: AnyResult | undefined,
-): Pick<Figures, 'result' | 'numbers'> {
-  if (result === undefined) return {}
-  const hasNumbers = questions.some(isNumbers)
-  return {
-    result: result.map((row) => row.filter((votes) => typeof votes === 'bigint')),
-    ...(hasNumbers && { numbers: result.map((row) => row.filter((votes) => typeof votes !== 'bigint')) }),
-  }
 }
 
 function paperFigures(record: ElectionRecord): PaperFigures | undefined {

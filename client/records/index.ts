@@ -1,4 +1,4 @@
-/** Gives an audit the figures of an archive or a record, without loading the code of the network. */
-export { auditFigures, type CheckedCompanion, checkCompanion } from '../archive/companion.ts'
+/** Gives the figures and the rows of a certified record, without loading the code of the network. */
+export * from '../verdict/result-rows.ts'
 export { differenceOf } from './audited.ts'
 export { recordFigures } from './figures.ts'

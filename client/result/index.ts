@@ -5,5 +5,4 @@
  */
 export * from './figures.ts'
 export * from './model.ts'
-export * from './reconciliation.ts'
 export * from './rows.ts'

@@ -13,7 +13,6 @@ export {
   publishedCount,
 } from './json.ts'
 export { type OpenTie, openTies, withLot } from './lots.ts'
-export * from './result-rows.ts'
 export { answerRows } from './rows.ts'
 export { type Sentences, verdictSentences } from './sentences.ts'
 export type * from './types.ts'

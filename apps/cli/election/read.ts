@@ -11,7 +11,8 @@ import {
   custodyOf,
   recordFigures,
 } from '../../../client/index.ts'
-import { decide, POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/verdict/index.ts'
+import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/records/index.ts'
+import { decide } from '../../../client/verdict/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
 import {

@@ -1,15 +1,11 @@
 /**
  * Decides the result of an audited archive, and formats it for the terminal and for scripts. This module
- * loads the ledger and all counting methods, so an audit imports it only after its checks.
+ * loads all counting methods, so an audit imports it only after its checks. It loads the ledger only if the
+ * audit has a certified record.
  */
+
+import { auditFigures, type CheckedCompanion, checkCompanion } from '../../../client/archive/index.ts'
 import { blankIn } from '../../../client/counting/index.ts'
-import {
-  auditFigures,
-  type CheckedCompanion,
-  checkCompanion,
-  differenceOf,
-  recordFigures,
-} from '../../../client/records/index.ts'
 import {
   type DecidedNumbers,
   type Decision,
@@ -62,15 +58,15 @@ export interface AuditedResult {
 }
 
 /** Checks the companion's file, and decides by its rules. The certified `record` adds the paper ballots. */
-export function auditedResult(
+export async function auditedResult(
   report: AuditReport,
   file?: Uint8Array,
   record?: ElectionRecord,
-): AuditedResult {
+): Promise<AuditedResult> {
   const questions = report.outcomes.map(({ question }) => question)
   const companion = checkCompanion({ description: report.description ?? '', questions }, file)
   if (!report.ok || report.result === undefined) return { companion, fields: {} }
-  const decision = decisionOf(report, companion, record)
+  const decision = await decisionOf(report, companion, record)
   const results = report.outcomes.map((outcome, i) => {
     const decided = decision.questions[i]!
     return { ...outcomeJson(outcome), ...(decided.kind === 'numbers' && countSummary(decided)) }
@@ -78,10 +74,15 @@ export function auditedResult(
   return { companion, fields: { results, ...decisionField(decision) }, text: resultText(decision) }
 }
 
-function decisionOf(report: AuditReport, { companion }: CheckedCompanion, record?: ElectionRecord): Decision {
-  if (record !== undefined && differenceOf(record, report) === undefined) return decide(recordFigures(record))
-  const figures = auditFigures(report, companion)
-  return decide(record === undefined ? figures : { ...figures, gap: 'unverified' }, 'archive')
+async function decisionOf(
+  report: AuditReport,
+  { companion }: CheckedCompanion,
+  record?: ElectionRecord,
+): Promise<Decision> {
+  if (record === undefined) return decide(auditFigures(report, companion), 'archive')
+  const { differenceOf, recordFigures } = await import('../../../client/records/index.ts')
+  if (differenceOf(record, report) === undefined) return decide(recordFigures(record))
+  return decide({ ...auditFigures(report, companion), gap: 'unverified' }, 'archive')
 }
 
 function outcomeJson({ type, question, votes }: QuestionOutcome): QuestionResult {

@@ -79,7 +79,7 @@ export async function timedAudit(
   })
   const ballotsPerSecond = seconds > 0 ? Math.round((10 * ballots) / seconds) / 10 : 0
   const { auditedResult } = await import('./results.ts')
-  const { companion, fields, text } = auditedResult(report, beside.companion, beside.record)
+  const { companion, fields, text } = await auditedResult(report, beside.companion, beside.record)
   const { status } = companion
   const summary = {
     ok,

@@ -1,7 +1,8 @@
 /** Marks the electorates of a poll when the last of them is drafted, so that later rules can find them all. */
 import { MAX_ELECTORATES } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { canSharePoll, electorateUuid, givesPollId, pollIdIn } from '../record/poll.ts'
+import { canSharePoll, electorateUuid, givesPollId } from '../record/poll.ts'
+import { pollIdIn } from '../record/poll-id.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { withEnding } from '../state/update.ts'
 import type { Applying } from '../transactions/kind.ts'

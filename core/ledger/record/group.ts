@@ -6,7 +6,8 @@
 import { toHex } from '../../base/index.ts'
 import type { ElectionRecord } from '../types.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
-import { electorateUuid, pollIdIn } from './poll.ts'
+import { electorateUuid } from './poll.ts'
+import { pollIdIn } from './poll-id.ts'
 import { membershipOf, memberUuids } from './series.ts'
 
 export type FindRecord = (uuid: string) => ElectionRecord | undefined

@@ -27,13 +27,8 @@ import { splitDescription } from '../../election/rules/index.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import type { AccompaniedDraft } from './companion.ts'
+import { ELECTORATE_NUMBER_LENGTH, POLL_ID_LENGTH } from './poll-id.ts'
 
-/**
- * Length of a poll's id in base58 characters. This gives 164 bits, enough that no attacker can find two polls
- * with the same id.
- */
-const ID_LENGTH = 28
-const NUMBER_LENGTH = 2
 /** Separates the poll's name from the electorate's name within an election's name. */
 const SEPARATOR = ': '
 
@@ -89,16 +84,12 @@ export function pollFault({ electorates }: PollNames): string | undefined {
 }
 
 export function electorateUuid(id: string, number: number): string {
-  return id + base58Digits(BigInt(number), NUMBER_LENGTH)
-}
-
-export function pollIdIn(uuid: string): string | undefined {
-  return uuid.length === ID_LENGTH + NUMBER_LENGTH ? uuid.slice(0, ID_LENGTH) : undefined
+  return id + base58Digits(BigInt(number), ELECTORATE_NUMBER_LENGTH)
 }
 
 /** Whether the text has the form of a poll's id. The uuid of an ordinary election may have that form too. */
 export function isPollId(text: string): boolean {
-  return text.length === ID_LENGTH && isUuid(text)
+  return text.length === POLL_ID_LENGTH && isUuid(text)
 }
 
 /**
@@ -189,5 +180,5 @@ function pollId(
   const hash = sha256(
     concat(utf8('psephos/poll/1'), networkId, utf8(`${facts}${anyQuestionsJson(questions)}${companion}`)),
   )
-  return base58Digits(bigEndian(hash), ID_LENGTH)
+  return base58Digits(bigEndian(hash), POLL_ID_LENGTH)
 }

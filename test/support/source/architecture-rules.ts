@@ -51,6 +51,8 @@ const FOR_PAGES = 'client/pages.ts'
 const SITE = 'client/site.ts'
 /** Another one: the first script of the voters' page asks for an election's status, and has no ledger. */
 const STATUS = 'core/ledger/record/status.ts'
+/** A third one: an audit asks whether an election is part of a poll, and has no ledger. */
+const POLL_ID = 'core/ledger/record/poll-id.ts'
 
 /** JavaScript's names for time, randomness and the outside world. */
 const IMPURE_NAMES: readonly string[] = [
@@ -84,6 +86,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
  * and threads start faster, or holds exports that pages should not load.
  */
 export const SECOND_DOORS: readonly string[] = [
+  'client/archive/index.ts',
   'client/changes/index.ts',
   'client/counting/index.ts',
   'client/custody/index.ts',
@@ -104,9 +107,11 @@ export const SECOND_DOORS: readonly string[] = [
   'core/election/return-codes/index.ts',
   'core/election/rules/index.ts',
   'core/election/verdict/index.ts',
+  POLL_ID,
   STATUS,
   'network/multiaddrs.ts',
   'network/questions.ts',
+  'storage/writes.ts',
 ]
 
 /** Names that exist in Node.js but not in a browser. */
@@ -281,7 +286,7 @@ export function checkIndexes(
     const others = files.filter(
       ({ path }) =>
         path === `${folder}/${BROWSER_ENTRY}` ||
-        (SECOND_DOORS.includes(path) && folderOf(path) === folder && ![SITE, STATUS].includes(path)),
+        (SECOND_DOORS.includes(path) && folderOf(path) === folder && ![SITE, STATUS, POLL_ID].includes(path)),
     )
     return [...index, ...others].flatMap(({ path, code }) => {
       const rest = code.replace(REEXPORT, (found) => found.replace(/[^\n]/g, ' '))

@@ -17,7 +17,8 @@ import {
   trusteeViews,
   waitingText,
 } from '../../../../client/index.ts'
-import { decide, resultHeading, resultRows } from '../../../../client/verdict/index.ts'
+import { resultHeading, resultRows } from '../../../../client/records/index.ts'
+import { decide } from '../../../../client/verdict/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type ArchiveEntry, auditArchive, isNumbers, writeArchive } from '../../../../core/election/index.ts'
 import { boardEntries, electionCeremony } from '../../../../core/ledger/index.ts'

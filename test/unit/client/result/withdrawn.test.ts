@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { addFigures, recordFigures, ruleFigures } from '../../../../client/records/figures.ts'
+import { ruleFigures } from '../../../../client/archive/figures.ts'
+import { addFigures, recordFigures } from '../../../../client/records/figures.ts'
 import { decide, decisionJson } from '../../../../client/verdict/index.ts'
 import type { Withdrawal } from '../../../../core/ledger/index.ts'
 import { ruledFigures } from '../../../support/client/ruled-figures.ts'

@@ -18,8 +18,8 @@ const ranked = (extra?: object): NumbersQuestion => {
 }
 
 describe('the results in an audit', () => {
-  it('have a table for lists, and the explained count of rankings', () => {
-    const { text = '' } = auditedResult(audit)
+  it('have a table for lists, and the explained count of rankings', async () => {
+    const { text = '' } = await auditedResult(audit)
     assert.match(text, /^Which list\?\n[\s\S]*\n {2}Right +2 .*\n {4}Cy +2\n {4}Bo +1\n/)
     assert.match(
       text,
@@ -28,8 +28,8 @@ describe('the results in an audit', () => {
     assert.match(text, /\nAgreed\?\n[\s\S]* Yes +1 /)
   })
 
-  it('are in the JSON with every question', () => {
-    const [lists, ranking, plain] = auditedResult(audit).fields.results!
+  it('are in the JSON with every question', async () => {
+    const [lists, ranking, plain] = (await auditedResult(audit)).fields.results!
     assert.deepEqual(lists?.votes, [
       [0, 0],
       [2, 1, 2],
@@ -39,8 +39,8 @@ describe('the results in an audit', () => {
     assert.deepEqual(plain?.votes, [1])
   })
 
-  it('are missing if a check failed', () => {
-    const { text, fields } = auditedResult({ ...audit, ok: false })
+  it('are missing if a check failed', async () => {
+    const { text, fields } = await auditedResult({ ...audit, ok: false })
     assert.deepEqual([text, fields], [undefined, {}])
   })
 
@@ -66,13 +66,13 @@ describe('the results in an audit', () => {
     assert.doesNotMatch(page, />119</)
   })
 
-  it('need a method that psephos knows', () => {
+  it('need a method that psephos knows', async () => {
     const ballots = [
       [1, 2],
       [0, 0],
     ]
     const outcomes = [{ type: 'NonHomomorphic', question: ranked(), votes: ballots }] as const
-    const { text = '' } = auditedResult({ ...audit, outcomes })
+    const { text = '' } = await auditedResult({ ...audit, outcomes })
     assert.match(text, / 2 ballots .*, 1 blank\n.*names no counting method.*psephos count/)
     assert.match(text, /^ {4}Ada {5}1 {2}1 {2}0\n {4}Bo {6}1 {2}0 {2}1$/m)
   })

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { recordsJson } from '../../../../apps/office/records/records-text.ts'
 import type { ElectionRecords } from '../../../../client/index.ts'
-import { resultRows } from '../../../../client/verdict/index.ts'
+import { resultRows } from '../../../../client/records/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { aRuledElection, RULED_QUESTIONS } from '../../../support/ledger/companions.ts'
 import { recordOf } from '../../../support/ledger/ledger-builders.ts'

@@ -1,0 +1,59 @@
+/** Derives the parts of an election's figures that need no record, and so do not load the ledger. */
+
+import type { AuditReport } from '../../core/election/audit/index.ts'
+import { type AnyQuestion, type AnyResult, isNumbers } from '../../core/election/internal.ts'
+import { type Companion, splitDescription } from '../../core/election/rules/index.ts'
+import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
+import type { Figures } from '../result/figures.ts'
+import { dependsOnEligible } from '../rules/index.ts'
+
+/** Returns the rules for an archive's figures, and any reason why they give no verdict. */
+export function ruleFigures(
+  election: Pick<Figures, 'uuid' | 'description'>,
+  companion: Companion | undefined,
+): Pick<Figures, 'rules' | 'gap' | 'isPart'> {
+  const { provisions = {}, rules, corrects = '' } = companion ?? {}
+  const needsVoters = provisions.spares !== undefined && rules !== undefined && dependsOnEligible(rules)
+  const stated = statedRules(
+    election,
+    companion,
+    (pollIdIn(election.uuid) ?? pollIdIn(corrects)) !== undefined,
+  )
+  return provisions.withdrawals || needsVoters ? { ...stated, gap: 'changes' } : stated
+}
+
+/** Returns the rules that a companion states, and any reason why they give no verdict. */
+export function statedRules(
+  { description }: Pick<Figures, 'description'>,
+  companion: Companion | undefined,
+  isPart: boolean,
+): Pick<Figures, 'rules' | 'gap' | 'isPart'> {
+  if (companion === undefined) return splitDescription(description).hash === undefined ? {} : { gap: 'rules' }
+  const { rules } = companion
+  if (rules === undefined) return {}
+  return isPart ? { rules, gap: 'part-of-poll', isPart } : { rules }
+}
+
+/** Splits a result into the summed votes (`result`) and the individual rankings and grades (`numbers`). */
+export function splitVotes(
+  questions: readonly AnyQuestion[],
+  result: AnyResult | undefined,
+): Pick<Figures, 'result' | 'numbers'> {
+  if (result === undefined) return {}
+  const hasNumbers = questions.some(isNumbers)
+  return {
+    result: result.map((row) => row.filter((votes) => typeof votes === 'bigint')),
+    ...(hasNumbers && { numbers: result.map((row) => row.filter((votes) => typeof votes !== 'bigint')) }),
+  }
+}
+
+/**
+ * Returns the result that an archive claims, in the same format as `resultOf`. Undefined if the archive has
+ * no result.
+ */
+export function claimedResult({ outcomes }: AuditReport): AnyResult | undefined {
+  const rows = outcomes.flatMap(({ type, votes }) =>
+    votes === undefined ? [] : [type === 'Lists' ? votes.flat() : votes],
+  )
+  return rows.length === 0 || rows.length < outcomes.length ? undefined : rows
+}

@@ -29,8 +29,8 @@ enum { FIXED_WIDTH = 7, FIXED_DIGITS = 37, LARGEST_FIXED_DIGIT = 1 << (FIXED_WID
 
 /**
  * The addresses of the operands and the result of out = [a]F + [b]Q - (0, [shift]G), for pairs of points. F
- * is a fixed pair with a table, and G is its first point. Each lane has its own a and b. All scalars are below
- * 2^253.
+ * is a fixed pair with a table, and G is its first point. Each lane has its own a and b. The result is right for
+ * scalars below 2^253. Larger ones give some point of the curve, and `isWritten` refuses their record.
  *
  * A list consists of `groups` groups of `each` combinations. All combinations of a group have the same Q, and
  * no `out` is the Q of another group.

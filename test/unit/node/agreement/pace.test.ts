@@ -193,10 +193,10 @@ describe('the pace of blocks', () => {
     const waitAfterBallot = async (): Promise<number> => {
       await on.extend([])
       pace.afterCommit({ block })
-      works.length = 0
+      const before = works.length
       pace.begin(on.chain.height() + 1)
-      while (works.length === 0) await on.clock.advance(1)
-      return works[0]![1]
+      while (works.length === before) await on.clock.advance(1)
+      return works[before]![1]
     }
     const waits: number[] = []
     for (let blocks = 0; blocks < 5; blocks++) waits.push(await waitAfterBallot())

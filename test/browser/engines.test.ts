@@ -104,6 +104,8 @@ async function vote(visitor: Visitor, link: string): Promise<void> {
 async function checkBallot(visitor: Visitor): Promise<void> {
   const [, tracker = ''] = await visitor.read(/Tracking number\s+(\S+)/)
   await visitor.reload()
+  // The page moves its buttons once it has checked the receipt.
+  await visitor.see('heading', 'You have voted')
   await visitor.press('button', 'Go to the first page')
   await visitor.press('button', 'Check my ballot')
   await visitor.type(/tracking number/, tracker)

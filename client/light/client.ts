@@ -182,8 +182,7 @@ export class LightClient {
   /**
    * Returns a predicate that tells whether a verified head of one peer needs no second answer. Such a head is
    * fresh, and is not below a head that the client has seen before this call. It was also compared with a
-   * recent head of another peer, or {@link isOwnHead} holds. Returns undefined
-   * if no peer's head can be enough.
+   * recent head of another peer, or {@link isOwnHead} holds. Returns undefined if no peer's head can be enough.
    */
   reliesOn(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
     const [time, height] = [this.time(), Math.max(this.#highest, this.head().height)]

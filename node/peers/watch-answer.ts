@@ -46,7 +46,7 @@ export function watchAnswer({ chain, clock, lookUp }: WatchDependencies): Reques
     const recent = scopes[request.scope]
     const { changed, isComplete } = recent.since(request)
     const isHeld = changed.length === 0 && isComplete
-    // Proofs follow only rare changes. Otherwise a client could get more of them than its queue for `voter` allows.
+    // Send proofs only after rare changes. Otherwise a client could bypass its limits for `voter`.
     const voter = isHeld && request.scope === 'course' ? request.voter : undefined
     if (isHeld) await recent.next({ ...request, voter }, clock, signal)
     const changes = { height: state.head.height, ...recent.since(request) }

@@ -80,6 +80,9 @@ describe('a load on two validators @long', () => {
     assert.deepEqual([report.voters, report.receipts], [10, 10])
     const { record } = await town.client.election(election.uuid)
     assert.equal(record.ballots, 90)
+    const again = await psephos(crowd(town.pages.join()), { limitMs: MAX_WAIT_MS })
+    assert.equal(again.exitCode, 1)
+    assert.match(again.stderr, /an earlier run has cast 10 ballots of theirs; use --skip 110/)
   })
 
   it('tells in words what it casts at the terminal, and calls known what was cast before', async () => {

@@ -34,7 +34,7 @@ The election must have its key and its roll (phase frozen or open). Anybody who 
   withSchedule(
     load.command('crowd').description('let separate voters cast prepared ballots: EVERY BALLOT COUNTS'),
   )
-    .requiredOption('--pages <addresses>', "the nodes' web addresses, with commas between them")
+    .requiredOption('--pages <addresses>', "the addresses of the voters' page, with commas between them")
     .explain(CROWD_HELP)
     .runs(async () => (await import('./separate-voters.ts')).runLoadCrowd)
 }

@@ -16,6 +16,8 @@ export interface DeviceOptions {
   readonly localAddress?: string | undefined
   /** The certificates that the device trusts. Default: those of Node.js. */
   readonly secureContext?: SecureContext | undefined
+  /** Called if the connection to a node fails or ends while the device waits for a reply. */
+  readonly onFailure?: ((node: URL) => void) | undefined
 }
 
 const HEADERS = [
@@ -113,6 +115,7 @@ export class Device {
     socket.on('error', () => undefined)
     socket.on('close', () => {
       this.#connections.delete(connection)
+      if (connection.take !== undefined && !this.isClosed) this.#options.onFailure?.(node)
       connection.take?.(undefined)
     })
     this.#connections.add(connection)

@@ -64,8 +64,8 @@ export async function ballotsFor(uuid: string, options: LoadRunOptions): Promise
     throw new OfficeError(
       'too-few-ballots',
       `${path} has ${ballots.length} ballots, but ${rate} a second need ` +
-        `${needed}${skip > 0 ? ` after the first ${skip}` : ''}; prepare more, or lower --rate or ` +
-        '--seconds',
+        `${needed}${skip > 0 ? ` after the first ${skip}` : ''} in ${options.warmUp} + ${options.seconds} s; ` +
+        'prepare more, or lower --rate, --warm-up or --seconds',
     )
   return { ...purpose, ballots: ballots.slice(skip, skip + needed) }
 }

@@ -91,19 +91,26 @@ export class PageVisit {
     return false
   }
 
-  /** Casts a ballot by the client's own schedule. Returns `final`, or the code of the first refusal. */
+  /**
+   * Casts a ballot by the client's own schedule. Returns `final`, `known` if an earlier run has cast the
+   * ballot, or the code of the first refusal.
+   */
   cast(ballot: ReadyBallot): Promise<string> {
     const nodes = this.#inOrder()
     const schedule = new CastSchedule(Math.random)
     return new Promise((resolve) => {
       let timer: NodeJS.Timeout | undefined
       let isOver = false
+      let attempts = 0
       const attempt = async (peer: number, waitMs: number): Promise<void> => {
+        attempts++
         const reply = await this.ask(nodes[peer]!, 'cast', encodeCastRequest({ ...ballot, waitMs }))
         if (isOver) return
         const [outcomes, proof] = chunksOf(reply)
-        const code = proof === undefined ? codeOf(reply, outcomes) : 'final'
-        const end = ENDS[code]
+        const said = codeOf(reply, outcomes)
+        const isOld = said === 'known' && attempts === 1
+        const code = isOld || proof === undefined ? said : 'final'
+        const end = isOld ? undefined : ENDS[code]
         clearTimeout(timer)
         if (end !== undefined) {
           schedule.end(peer, end)

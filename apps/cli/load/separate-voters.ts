@@ -2,7 +2,7 @@
 import { electionOf } from '../../../core/ledger/index.ts'
 import { encodeVoterRequest, webAddress } from '../../../network/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { pairs } from '../../office/text.ts'
+import { count, pairs } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { LOAD_ANSWER_MS } from '../limits.ts'
@@ -30,29 +30,44 @@ export async function runLoadCrowd(uuid: string, load: LoadCrowdOptions, context
   })
   const ballots = Array.from({ length: prepared.length }, (_, i) => readyBallot(election, prepared.at(i)!))
   await requireAnswers({ networkId, nodes }, ballots[0]!)
-  context.progress(`load: ${ballots.length} voters, ${rate} a second, at ${nodes.length} nodes`)
+  context.progress(`load: ${ballots.length} voters, ${rate} a second, at ${count(nodes.length, 'node')}`)
   const vote: Crowd['vote'] = (device, site, ballot) => new PageVisit(device, site).vote(ballot)
-  const outcome = await runCrowd({ ...load, networkId, nodes, ballots, vote }, signal, (due, done) =>
+  const unanswered = new Map<string, number>()
+  const onFailure = ({ href }: URL): void => void unanswered.set(href, (unanswered.get(href) ?? 0) + 1)
+  const crowd = { ...load, networkId, nodes, ballots, vote, deviceOf: () => ({ onFailure }) }
+  const outcome = await runCrowd(crowd, signal, (due, done) =>
     context.progress(`load: ${due} voters have come, ${done} are done`),
   )
+  const next = `use --skip ${load.skip + outcome.voters} for the next run`
   if (signal.aborted)
-    throw new OfficeError('interrupted', 'stopped on request; accepted ballots still become final')
+    throw new OfficeError('interrupted', `stopped on request; accepted ballots still become final; ${next}`)
   const { voters, receipts, failed, receiptsPerSecond, fromDue, requestsPerVoter } = outcome
-  const failures = Object.entries(failed).map(([code, count]) => `${count} ${code}`)
+  const failures = Object.entries(failed).map(([code, many]) => `${many} ${code}`)
   const times = Object.entries(fromDue).map(([name, ms]) => `${name} ${ms === null ? '-' : Math.round(ms)}`)
   context.say(
     pairs([
       ['voters', `${voters}, ${rate} a second, with ${requestsPerVoter.toFixed(1)} requests each`],
       ['receipts', `${receipts}`],
       ['failed', failures.join(', ') || '0'],
-      ['in the window', `${receiptsPerSecond.toFixed(1)} receipts a second over ${seconds} s`],
+      ...[...unanswered].map(
+        ([node, requests]) => ['no answer', `${count(requests, 'request')} to ${node}`] as const,
+      ),
+      ['after the warm-up', `${receiptsPerSecond.toFixed(1)} receipts a second over ${seconds} s`],
       ['milliseconds to a receipt', times.join(', ')],
     ]),
   )
   const window = { seconds, warmUp, receiptsPerSecond, fromDue }
   const ok = receipts === voters
   context.end({ ok, election: uuid, rate, voters, receipts, failed, requestsPerVoter, window })
-  if (!ok) throw new OfficeError('ballots-lost', `${voters - receipts} of ${voters} voters got no receipt`)
+  if (ok) return
+  const advice =
+    failed.known === undefined
+      ? 'their ballots may still become final; see psephos status, or raise --settle'
+      : `an earlier run has cast ${count(failed.known, 'ballot')} of theirs`
+  throw new OfficeError(
+    'ballots-lost',
+    `${voters - receipts} of ${voters} voters got no receipt: ${advice}; ${next}`,
+  )
 }
 
 function nodeAt(text: string): URL {
@@ -77,7 +92,7 @@ async function requireAnswers(site: Site, ballot: ReadyBallot): Promise<void> {
     if (!isAnswered)
       throw new OfficeError(
         'no-peer',
-        `${node.href} does not answer a voter; check that it serves this network's pages with this release`,
+        `${node.href} does not answer a voter; check that its node runs this release, and serves this network's voters' page there`,
       )
   }
 }

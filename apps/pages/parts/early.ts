@@ -7,7 +7,7 @@
 import { OWN_HOST, type Site } from '../../../client/site.ts'
 import { type Fetch, post, questionPath, webAddress } from '../../../network/questions.ts'
 
-/** The number of hosts that get the early request. The client asks only its own node first for an election. */
+/** The number of hosts that get the early request. An election is first read from the own node alone. */
 const HOSTS = 2
 /** The request body that asks for the first page of the list of elections. */
 const FIRST_ELECTIONS = new Uint8Array(8)

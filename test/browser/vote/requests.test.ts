@@ -88,7 +88,7 @@ for (const [kind, file] of [
       )
       const device = new NotingDevice()
       const end = await new PageVisit(device, { networkId, nodes }).vote(ballot).finally(() => device.close())
-      assert.equal(end, 'final')
+      assert.equal(end, 'known', 'the page has cast this ballot')
       assert.deepEqual(distinct(device.noted), distinct(asked))
       assert.equal(device.noted[0]!.node, asked.find(({ body }) => body !== undefined)!.node)
     })

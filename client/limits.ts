@@ -316,7 +316,7 @@ export const FORK_CHARACTERS_MAX: number = 512 * 1024
  * is this value or three heartbeat intervals, whichever is longer.
  */
 export const STALE_AFTER_MS = 30_000
-/** Minimum number of founders of whom none holds more than a third of the keys. */
+/** Minimum number of founders for trusting one node. With fewer, one founder's key can sign a false chain. */
 export const SAFE_FOUNDERS = 3
 /** How long a peer's head serves to detect a fork. After this time, a look-up asks two peers again. */
 export const WITNESS_MS = 3_600_000

@@ -10,8 +10,8 @@ import { isHeading } from './headings.ts'
 import { QuotedLines } from './quoted-lines.ts'
 import type { Row } from './table.ts'
 
-const SEPARATORS = ['\t', ';', ',', '|'] as const
-type Separator = (typeof SEPARATORS)[number]
+export const SEPARATORS = ['\t', ';', ',', '|'] as const
+export type Separator = (typeof SEPARATORS)[number]
 
 /** Maximum number of lines that are read to find the separator. */
 const SAMPLE_LINES = 60
@@ -60,7 +60,10 @@ function separatorOf(text: string): Separator | undefined {
     const wide = rows.filter(({ cells }) => cells.length > 1)
     return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma))
   })
-  return columns[0]?.separator
+  // A semicolon in one cell must not win against commas in all lines.
+  const isRegular = (rows: readonly Row[]): boolean =>
+    2 * rows.filter(({ width = 1 }) => width > 1).length > rows.length
+  return (columns.find(({ rows }) => isRegular(rows)) ?? columns[0])?.separator
 }
 
 function isWideHeading({ cells }: Row): boolean {

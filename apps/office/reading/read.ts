@@ -4,7 +4,7 @@
  * refuses ambiguous files.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import { readDelimited } from './delimited.ts'
+import { readDelimited, type Separator } from './delimited.ts'
 import type { Sheet } from './table.ts'
 import { foreignKind, readTextBytes } from './text.ts'
 import { isZip, readWorkbook } from './workbook.ts'
@@ -12,6 +12,8 @@ import { isZip, readWorkbook } from './workbook.ts'
 export interface ReadOptions {
   /** The encoding of a text file, for cases in which it cannot be detected. */
   readonly encoding?: string
+  /** The character between the cells of a text file, for cases in which it cannot be detected. */
+  readonly separator?: Separator
   /** The name of the workbook's sheet to read. */
   readonly sheet?: string
 }
@@ -28,7 +30,10 @@ export type ListRefusal = Refusal<'file-unreadable' | 'file-too-large' | 'csv-ma
 /**
  * Reads the cells of a file. If the format is not supported, the error says in which format to save the file.
  */
-export function readList(bytes: Uint8Array, { encoding }: ReadOptions = {}): Result<List, ListRefusal> {
+export function readList(
+  bytes: Uint8Array,
+  { encoding, separator }: ReadOptions = {},
+): Result<List, ListRefusal> {
   if (isZip(bytes)) {
     const sheets = readWorkbook(bytes)
     return sheets.ok ? ok({ sheets: sheets.value }) : sheets
@@ -38,7 +43,7 @@ export function readList(bytes: Uint8Array, { encoding }: ReadOptions = {}): Res
     return refuse('file-unreadable', `this is ${foreign}; open it, and save the list as .xlsx or "CSV UTF-8"`)
   const text = readTextBytes(bytes, encoding)
   if (!text.ok) return text
-  const rows = readDelimited(text.value.text)
+  const rows = readDelimited(text.value.text, separator)
   if (!rows.ok) return rows
   return ok({
     sheets: rows.value.length === 0 ? [] : [{ rows: rows.value }],

@@ -1,27 +1,25 @@
 /** Implements `psephos change list`, `sign` and `retract`, for every kind of request. */
+
 import { madeText } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
-import { planRetraction, requestsCalled, requireInTime, signChange } from '../../office/changes/plan.ts'
+import { requireInTime, signChange } from '../../office/changes/plan.ts'
 import { electionName } from '../../office/changes/requests.ts'
-import { electionsOf, type Family, readFamily } from '../../office/changes/scope.ts'
+import { electionsOf } from '../../office/changes/scope.ts'
 import { type AnyStatus, dormantRequests, outcomeOf, waitingActs } from '../../office/changes/standing.ts'
-import { consequenceLines, outcomeJson, outcomeLines, requestLines } from '../../office/changes/text.ts'
-import { readOriginals } from '../../office/ending/release.ts'
+import { outcomeJson, outcomeLines, requestLines } from '../../office/changes/text.ts'
 import { ENGLISH_CHANGES } from '../../office/english.ts'
 import type { NetworkOptions } from '../../office/network.ts'
 import type { Session } from '../../office/offices.ts'
-import { sheetOf } from '../../office/records/paper-figures.ts'
-import { planSignature } from '../../office/requests/cosign.ts'
+import { planNamedRetraction, planNamedSignature } from '../../office/requests/by-name.ts'
+import { notesOf, retractionLines } from '../../office/requests/preview.ts'
 import { requestsOf, type SignatureRequest } from '../../office/requests/requests.ts'
 import { planRollRetraction, signRollRetraction } from '../../office/requests/retract.ts'
 import { requestJson, requestText } from '../../office/requests/text.ts'
 import { indent, oneLine } from '../../office/text.ts'
 import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
-import { contestLines, reconciliationLines } from '../election/ending.ts'
-import { countLines } from '../election/paper.ts'
 import { confirmAndSign, report, requireAgreement } from './signing.ts'
 
 export function runList(id: string, options: NetworkOptions, context: Context): Promise<void> {
@@ -79,30 +77,10 @@ function listText(record: ElectionRecord, genesis: CertifiedGenesis): string {
   return `Election ${electionName(record)}\n${indent(lines.join('\n'))}`
 }
 
-/** Reads the elections that have a request, and those that must follow it. `id` names at least one of them. */
-async function placesOf({ client }: Session, id: string, named: string): Promise<Family> {
-  const all = await electionsOf(client, id)
-  const { whole, request } = requestsCalled(named, all)[0]!
-  const { kind } = request.change
-  if (whole === undefined && kind !== 'withdraw') return { all, isPoll: false }
-  const family = await readFamily(client, id)
-  // A poll's verdict needs the same candidates and lots in all its electorates.
-  if (family.isPoll && (kind === 'withdraw' || kind === 'declare')) return family
-  if (whole === undefined) return { all, isPoll: false }
-  return { all: [...new Set(requestsCalled(named, family.all).map(({ record }) => record))], isPoll: false }
-}
-
 export function runSign(id: string, named: string, options: OfficeOptions, context: Context): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
-    const family = await placesOf(session, id, named)
-    const originals = await readOriginals(session.client, family.all)
-    const plan = planSignature(family, named, session.key, { originals })
-    const figures = plan.requests.flatMap(({ record, request: { change } }) => {
-      if (change.kind === 'totals') return countLines(sheetOf(record), change.totals)
-      return change.kind === 'release' ? reconciliationLines(record) : []
-    })
-    const notes = [...figures, ...contestLines(plan.contests ?? []), ...consequenceLines(plan.requests, id)]
-    context.end(await confirmAndSign(session, plan, notes, context))
+    const plan = await planNamedSignature(session, id, named)
+    context.end(await confirmAndSign(session, plan, notesOf(plan, id), context))
   })
 }
 
@@ -117,11 +95,8 @@ export function runRetract(
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     if (named === ROLL) return retractFromRoll(session, id, context)
-    const plan = planRetraction((await placesOf(session, id, named)).all, named, session.key)
-    const lines = [
-      ...requestLines(plan.requests[0]!, session.genesis),
-      'You are about to take your signature back.',
-    ]
+    const plan = await planNamedRetraction(session, id, named)
+    const lines = retractionLines(plan, session)
     let outcomes: readonly AnyStatus[] = plan.requests.map((one) => outcomeOf(one))
     if (outcomes.some(({ state }) => state !== 'made'))
       outcomes = await signChange(await requireAgreement(plan, lines, context), session)

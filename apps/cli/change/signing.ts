@@ -1,21 +1,13 @@
 /** The steps that all commands for requests share: show the requests, ask, sign, and report. */
+
 import type { CertifiedGenesis } from '../../../client/index.ts'
-import { groupBy } from '../../../core/base/index.ts'
-import { isSameAct } from '../../../core/ledger/index.ts'
 import { type AnyPlan, requireInTime, signChange } from '../../office/changes/plan.ts'
-import { electionName, registrarIndex } from '../../office/changes/requests.ts'
-import {
-  type AnyRequested,
-  type AnyStatus,
-  idOf,
-  outcomeOf,
-  waitingActs,
-} from '../../office/changes/standing.ts'
-import { outcomeJson, outcomeLines, requestLines } from '../../office/changes/text.ts'
+import { type AnyStatus, outcomeOf } from '../../office/changes/standing.ts'
+import { outcomeJson, outcomeLines } from '../../office/changes/text.ts'
 import { OfficeError } from '../../office/error.ts'
-import type { Session, SigningKey } from '../../office/offices.ts'
+import type { Session } from '../../office/offices.ts'
 import type { Approved, Plan } from '../../office/plan.ts'
-import { count, indent } from '../../office/text.ts'
+import { byElection, leftOutLines, previewLines } from '../../office/requests/preview.ts'
 import { confirmPlan, warnOfProblems } from '../confirm.ts'
 import type { Context } from '../context.ts'
 
@@ -34,7 +26,7 @@ export async function confirmAndSign(
   notes: readonly string[],
   context: Context,
 ): Promise<Reported> {
-  const warnings = plan.leftOut.map(({ record, why }) => `NOT CHANGED: ${electionName(record)}: ${why}.`)
+  const warnings = leftOutLines(plan)
   if (plan.requests.length === 0) {
     warnOfProblems(context, plan)
     context.say('Nothing is left to sign.')
@@ -43,19 +35,7 @@ export async function confirmAndSign(
     if (warnings.length > 0) context.say(...warnings)
     return { ...reported, made: reported.made && warnings.length === 0 }
   }
-  const preview = byElection(plan.requests, (one) => [
-    ...requestLines(one, session.genesis),
-    effectLine(one, plan.requests, session.key),
-    ...rivalLines(one),
-  ])
-  const hasReason = plan.requests.some(({ request }) => request.reason !== '')
-  const lines = [
-    preview,
-    '',
-    ...notes,
-    ...warnings,
-    ...(hasReason ? ['The reason stays public for ever.'] : []),
-  ]
+  const lines = previewLines(plan, notes, session)
   const outcomes = await signChange(await requireAgreement(plan, lines, context), session)
   const reported = report(outcomes, session.genesis, context)
   requireInTime(plan, outcomes)
@@ -91,32 +71,4 @@ export function report(
   )
   const made = outcomes.every(({ state }) => state === 'made')
   return { ok: true, made, requests: outcomes.map((one) => outcomeJson(one, genesis)) }
-}
-
-/** Writes lines below the name of their election. Elections with the same lines share them. */
-function byElection<T extends AnyRequested>(
-  all: readonly T[],
-  linesOf: (one: T) => readonly string[],
-): string {
-  return [...groupBy(all, (one) => indent(linesOf(one).join('\n')))]
-    .flatMap(([text, group]) => [...group.map(({ record }) => `Election ${electionName(record)}`), text])
-    .join('\n')
-}
-
-function effectLine(signing: AnyRequested, all: readonly AnyRequested[], key: SigningKey): string {
-  const seat = registrarIndex(signing.record, key)
-  if (seat < 0) return 'Its own registrars must sign, too.'
-  if (outcomeOf(signing).signers.includes(seat)) return 'You have signed this request already.'
-  const lacked = (one: AnyRequested): number =>
-    outcomeOf(one).missing - Number(registrarIndex(one.record, key) >= 0)
-  if (lacked(signing) > 0) return `After yours, it needs ${count(lacked(signing), 'more signature')}.`
-  return signing.whole && all.some((one) => one.whole && lacked(one) > 0)
-    ? 'After yours, it waits for the registrars of its other elections.'
-    : 'Your signature makes this change.'
-}
-
-function rivalLines(signing: AnyRequested): readonly string[] {
-  return waitingActs([signing.record])
-    .filter((one) => isSameAct(one.request.change, signing.request.change) && idOf(one) !== idOf(signing))
-    .map((one) => `Request ${idOf(one)} asks for the same, but its signatures count separately.`)
 }

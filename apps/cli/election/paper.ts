@@ -1,6 +1,5 @@
 /** Implements `psephos election paper`. */
 
-import { isNumbers } from '../../../core/election/index.ts'
 import {
   agreedTotals,
   type ElectionRecord,
@@ -13,16 +12,9 @@ import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limit
 import { nameOf } from '../../office/names.ts'
 import type { Session } from '../../office/offices.ts'
 import { planTotals, signTotals, type TotalsPlan } from '../../office/records/paper-count.ts'
-import {
-  type CountingSheet,
-  differencesOf,
-  type Figure,
-  figuresOf,
-  labelParts,
-  type RowWords,
-  sheetOf,
-} from '../../office/records/paper-figures.ts'
+import { type CountingSheet, differencesOf, sheetOf } from '../../office/records/paper-figures.ts'
 import { readPaperCount, totalsFrom } from '../../office/records/paper-files.ts'
+import { countLines, figureText } from '../../office/records/paper-lines.ts'
 import { fateOf } from '../../office/records/paper-standing.ts'
 import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
 import { timeAfter } from '../../office/requests/send.ts'
@@ -91,32 +83,6 @@ const WITHOUT_RANKINGS =
   'this count lacks the rankings and grades on paper, so the result will name no winner for them; ' +
   'add "rankings" to the file (psephos election paper --help)'
 const PUBLISHED = 'Each of these rankings and grades becomes public when you state the count.'
-
-const WORDS: RowWords = {
-  ballots: 'paper ballots',
-  weight: 'their total weight',
-  blank: '(blank)',
-  invalid: '(invalid)',
-  emptyOrInvalid: '(empty or invalid)',
-}
-
-function figureText(sheet: CountingSheet, figure: Figure): string {
-  const label = oneLine(labelParts(sheet, figure, WORDS).join(', '))
-  const { kind, value } = figure
-  return kind === 'pile' && value !== undefined ? `${value} x ${label}` : `${label}: ${value ?? 'missing'}`
-}
-
-/** Writes totals with a line for each figure. */
-export function countLines(sheet: CountingSheet, totals: PaperTotals): readonly string[] {
-  const figures = figuresOf(sheet, totals)
-  const weight = figures.filter(({ kind }) => kind === 'weight').map((one) => `  ${figureText(sheet, one)}`)
-  const questions = sheet.questions.flatMap((question, i) => [
-    `  ${oneLine(question.question)}`,
-    ...figures.filter((one) => one.question === i).map((one) => `    ${figureText(sheet, one)}`),
-    ...(isNumbers(question) && totals.details === undefined ? ['    not part of this count'] : []),
-  ])
-  return [...weight, ...questions]
-}
 
 function differenceLines(sheet: CountingSheet, own: PaperTotals, other: PaperTotals): readonly string[] {
   const differences = differencesOf(sheet, own, other)

@@ -1,31 +1,17 @@
 /** Reads a draft file, shows its plan at the terminal, and publishes it. */
 
 import { dirname } from 'node:path'
-import { type CertifiedElection, unlessUnknown } from '../../../client/index.ts'
-import { createUuid } from '../../../core/election/index.ts'
-import { systemRandom } from '../../../node/random.ts'
+import type { CertifiedElection } from '../../../client/index.ts'
 import { loadDraftFiles } from '../../office/appearance/load.ts'
-import { differenceLines } from '../../office/drafts/differences.ts'
 import { timeZoneOf } from '../../office/drafts/draft-file.ts'
-import { exchangePreview, exchangeWarnings, sizesPreview } from '../../office/drafts/exchange-drafts.ts'
-import type { ExchangePlan } from '../../office/drafts/exchange-plan.ts'
-import {
-  byElectorate,
-  type PlanContext,
-  type PublicationPlan,
-  planPublication,
-} from '../../office/drafts/plan.ts'
-import { draftPreview } from '../../office/drafts/preview.ts'
-import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
+import { type PublicationPlan, planPublication } from '../../office/drafts/plan.ts'
+import { planLines, planWarnings } from '../../office/drafts/plan-text.ts'
+import { keepTranslations, planContextOf, signPublication } from '../../office/drafts/publish.ts'
 import { ofFile } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
-import type { Session } from '../../office/offices.ts'
 import { readStructured } from '../../office/reading/structured.ts'
-import { custodyText } from '../../office/records/custody.ts'
-import { versionIn } from '../../office/risks.ts'
-import { audienceOf, audienceText } from '../../office/series/allot.ts'
 import { oneLine } from '../../office/text.ts'
 import { warnOfWeights } from '../../office/voters/roll.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
@@ -63,8 +49,7 @@ export async function publishFile(
   return withOffice('administrator', options, context, async (session) => {
     const plan = ofFile(file, await planFile(json, { ...(await planContextOf(session)), files, listed }))
     if (plan.papers && list) await confirmAllotment(plan.papers.series, list, context)
-    for (const line of exchangeLines(plan, (one) => exchangeWarnings(one, plan.content.drafts[0]!)))
-      context.warn(line)
+    for (const line of planWarnings(plan)) context.warn(line)
     const lines = planLines(plan, timeZoneOf(json) ?? machineTimeZone())
     if (options.dryRun === true) {
       warnOfProblems(context, plan)
@@ -81,50 +66,4 @@ export async function publishFile(
       )
     return { plan, final, weights }
   })
-}
-
-async function planContextOf({ client, trust, key, genesis }: Session): Promise<PlanContext> {
-  return {
-    networkId: trust.networkId,
-    administrator: key.publicKey,
-    offices: genesis,
-    genesis: genesis.next,
-    version: versionIn(await client.governance()),
-    now: Date.now(),
-    newUuid: () => createUuid(systemRandom),
-    findRecord: async (uuid) => (await unlessUnknown(client.election(uuid)))?.record,
-  }
-}
-
-function planLines(plan: PublicationPlan, timeZone: string): readonly string[] {
-  const { content, papers, poll, schedules, original } = plan
-  const draft = content.drafts[0]!
-  const ballots = papers?.drafts.flatMap((paper, i) => [
-    '',
-    `BALLOT PAPER ${i + 1} of ${papers.drafts.length}, for ${audienceText(audienceOf(papers.series, i))}`,
-    ...draftPreview(paper, timeZone),
-  ])
-  return [
-    ...(ballots ?? draftPreview(draft, timeZone)),
-    ...(poll ? [`electorates  ${poll.names.join(', ')}`] : []),
-    ...(schedules ? exchangePreview(schedules[0]!, draft, timeZone) : []),
-    ...exchangeLines(plan, sizesPreview).map((line) => `   ${line}`),
-    ...custodyPreview(plan),
-    ...(original ? differenceLines(original, { ...draft, draft }, timeZone) : []),
-  ]
-}
-
-function exchangeLines(
-  { poll, schedules = [] }: PublicationPlan,
-  linesOf: (one: ExchangePlan) => readonly string[],
-): readonly string[] {
-  const all = schedules.map((one) => linesOf(one).map((line) => line.trim()))
-  return byElectorate(poll?.names, all, String, (line, name) => `${name}: ${line}`)
-}
-
-/** Says who can decrypt. If the electorates of a poll have different trustees, lists each one separately. */
-function custodyPreview({ content, custodies }: PublicationPlan): readonly string[] {
-  const texts = custodies.map(custodyText)
-  if (new Set(texts.map((lines) => lines.join('\n'))).size === 1) return ['', ...texts[0]!]
-  return content.drafts.flatMap(({ name }, i) => ['', `${oneLine(name)}:`, ...texts[i]!])
 }

@@ -1,8 +1,8 @@
 /** Publishes a plan. It skips what an interrupted run has published, so it can be repeated. */
 
-import { asResult, type CertifiedElection, readDescription } from '../../../client/index.ts'
+import { asResult, type CertifiedElection, readDescription, unlessUnknown } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
-import { anyQuestionsJson } from '../../../core/election/index.ts'
+import { anyQuestionsJson, createUuid } from '../../../core/election/index.ts'
 import {
   type AccompaniedDraft,
   type ElectionDraft,
@@ -13,17 +13,33 @@ import {
   isVoid,
   missingPieces,
 } from '../../../core/ledger/index.ts'
+import { systemRandom } from '../../../node/random.ts'
 import { sendFiles } from '../appearance/send.ts'
 import { OfficeError } from '../error.ts'
 import type { Session } from '../offices.ts'
 import type { Approved } from '../plan.ts'
 import { pollOf } from '../records/poll-text.ts'
+import { versionIn } from '../risks.ts'
 import { count } from '../text.ts'
 import { contentOf } from './exchange-drafts.ts'
-import type { PublicationPlan } from './plan.ts'
+import type { PlanContext, PublicationPlan } from './plan.ts'
 import { isFields } from './rules.ts'
 import { idTaken, requireUncancelled, sendDrafts } from './send-drafts.ts'
 import { saveTranslations } from './translations.ts'
+
+/** Reads what a plan must know of the network. */
+export async function planContextOf({ client, trust, key, genesis }: Session): Promise<PlanContext> {
+  return {
+    networkId: trust.networkId,
+    administrator: key.publicKey,
+    offices: genesis,
+    genesis: genesis.next,
+    version: versionIn(await client.governance()),
+    now: Date.now(),
+    newUuid: () => createUuid(systemRandom),
+    findRecord: async (uuid) => (await unlessUnknown(client.election(uuid)))?.record,
+  }
+}
 
 /** Returns the elections of the plan, once they are final with their exchanges and files. */
 export async function signPublication(

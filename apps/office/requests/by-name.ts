@@ -1,0 +1,159 @@
+/**
+ * Plans the requests of commands and programs, which give elections and requests by their ids, and candidates by
+ * their names. `id` is always that of an election, a poll or a series.
+ */
+
+import { withdrawnName } from '../../../client/changes/index.ts'
+import type { Client } from '../../../client/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  isBeforeClosing,
+  isRoster,
+  isSeriesId,
+  statusOf,
+} from '../../../core/ledger/index.ts'
+import { type AnyPlan, type ChangePlan, planChange, planRetraction, requestsCalled } from '../changes/plan.ts'
+import type { Candidate, Family } from '../changes/scope.ts'
+import { candidatesOf, electionsOf, type Intent, readFamily } from '../changes/scope.ts'
+import { type DeclarationPlan, planDeclaration } from '../ending/declaration.ts'
+import { lotsFrom, requireDeclaredLot } from '../ending/named-lots.ts'
+import { planRelease, type ReleasePlan, readOriginals } from '../ending/release.ts'
+import { usageError } from '../error.ts'
+import { machineTimeZone } from '../local-time.ts'
+import type { Session } from '../offices.ts'
+import { readTime } from '../reading/times.ts'
+import { oneLine } from '../text.ts'
+import { nameKey } from '../voters/names.ts'
+import { type CosigningPlan, planSignature } from './cosign.ts'
+
+interface NamedCandidate {
+  readonly name: string
+  /** Counts from 1. */
+  readonly question?: number | undefined
+}
+
+export type NamedChange =
+  | { readonly kind: 'cancel' | 'close' }
+  | { readonly kind: 'move'; readonly to: string }
+  | ({ readonly kind: 'withdraw' } & NamedCandidate)
+
+export interface NamedRelease extends ReleasePlan {
+  /** All elections of the id, also those that need no release. */
+  readonly records: readonly ElectionRecord[]
+}
+
+/** Plans a change of plans. If all voting has ended, `close` releases the count instead. */
+export async function planNamedChange(
+  session: Session,
+  id: string,
+  change: NamedChange,
+  reason: string | undefined,
+): Promise<ChangePlan | NamedRelease> {
+  const { client, key } = session
+  // A poll's verdict needs the same candidates in all its electorates.
+  const all = change.kind === 'withdraw' ? (await withPoll(client, id)).all : await electionsOf(client, id)
+  if (change.kind === 'close' && isOnlyCountLeft(all)) return planNamedRelease(session, id, reason)
+  return planChange(all, intentOf(all, id, change), reason, key)
+}
+
+/** Plans the release of the counts that wait. */
+export async function planNamedRelease(
+  { client, key }: Session,
+  id: string,
+  reason: string | undefined,
+): Promise<NamedRelease> {
+  const records = await electionsOf(client, id)
+  const originals = await readOriginals(client, records)
+  return { ...planRelease(records, key, { reason, originals }), records }
+}
+
+export interface NamedDeclaration {
+  readonly reason?: string | undefined
+  readonly lot?: readonly string[] | undefined
+  readonly leaveTie?: boolean | undefined
+}
+
+/** Plans the declaration of the provisional results. */
+export async function planNamedDeclaration(
+  { client, key }: Session,
+  id: string,
+  { reason, lot = [], leaveTie: leavesTies = false }: NamedDeclaration,
+): Promise<DeclarationPlan> {
+  const family = await withPoll(client, id)
+  const plan = planDeclaration(family, key, { lots: lotsFrom(family, lot), leavesTies, reason })
+  if (plan.requests.length === 0 && lot.length > 0) requireDeclaredLot(family, lot)
+  return plan
+}
+
+/** Plans a further signature under a request. */
+export async function planNamedSignature(
+  session: Session,
+  id: string,
+  request: string,
+): Promise<CosigningPlan> {
+  const family = await placesOf(session, id, request)
+  const originals = await readOriginals(session.client, family.all)
+  return planSignature(family, request, session.key, { originals })
+}
+
+/** Plans to take back a signature under a request. */
+export async function planNamedRetraction(session: Session, id: string, request: string): Promise<AnyPlan> {
+  return planRetraction((await placesOf(session, id, request)).all, request, session.key)
+}
+
+/** Reads the elections of an id. An electorate brings its whole poll. */
+async function withPoll(client: Client, id: string): Promise<Family> {
+  const whole = await readFamily(client, id)
+  return whole.isPoll ? whole : { all: await electionsOf(client, id), isPoll: false }
+}
+
+/** Reads the elections that have a request, and those that must follow it. `id` names at least one of them. */
+async function placesOf({ client }: Session, id: string, named: string): Promise<Family> {
+  const all = await electionsOf(client, id)
+  const { whole, request } = requestsCalled(named, all)[0]!
+  const { kind } = request.change
+  if (whole === undefined && kind !== 'withdraw') return { all, isPoll: false }
+  const family = await readFamily(client, id)
+  // A poll's verdict needs the same candidates and lots in all its electorates.
+  if (family.isPoll && (kind === 'withdraw' || kind === 'declare')) return family
+  if (whole === undefined) return { all, isPoll: false }
+  return { all: [...new Set(requestsCalled(named, family.all).map(({ record }) => record))], isPoll: false }
+}
+
+/** Whether all voting has ended, and a count of protocol version 5 waits. */
+function isOnlyCountLeft(all: readonly ElectionRecord[]): boolean {
+  const isVoting = all.some((record) => isBeforeClosing(record) && !isRoster(record))
+  return !isVoting && all.some((record) => statusOf(record) === 'closed')
+}
+
+function intentOf(all: readonly ElectionRecord[], id: string, change: NamedChange): Intent {
+  if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: candidateIn(all, id, change) }
+  if (change.kind !== 'move') return { kind: change.kind }
+  const to = readTime(change.to, Date.now(), companionOf(all[0]!).timeZone ?? machineTimeZone())
+  if (!to.ok) throw usageError(`--to: ${to.error.detail}`)
+  return { kind: 'move', to: to.value }
+}
+
+function candidateIn(
+  all: readonly ElectionRecord[],
+  id: string,
+  { name, question }: NamedCandidate,
+): Candidate {
+  // A candidate on a list is also called "Name (List)".
+  const found = candidatesOf(all, !isSeriesId(id)).filter((one) => {
+    const { record, change } = one.wishes[0]!
+    const isAsked = question === undefined || question === change.question + 1
+    return isAsked && [one.name, withdrawnName(change, record.draft)].map(nameKey).includes(nameKey(name))
+  })
+  if (found.length === 0)
+    throw usageError(`no candidate or list is called "${name}"; psephos election show ${id} has the names`)
+  if (found.length === 1) return found[0]!
+  const places = found
+    .flatMap(({ wishes }) => wishes)
+    .map(
+      ({ record: { draft }, change }) =>
+        `${isSeriesId(id) ? draft.uuid : id} "${oneLine(withdrawnName(change, draft))}" --question ${change.question + 1}`,
+    )
+  throw usageError(`several have this name; give one of these: ${[...new Set(places)].join('; ')}`)
+}

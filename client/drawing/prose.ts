@@ -1,7 +1,8 @@
 /**
- * Draws an administrator's longer text, which is written in a small part of Markdown: paragraphs, flat lists,
- * links and bold words. It deviates from CommonMark so that a text without Markdown reads as it was typed:
- * line breaks stay, no item is renumbered, and single stars, HTML and images are text.
+ * Draws an administrator's longer text, which is written in a small part of Markdown: headings, paragraphs,
+ * lists, links and bold words. It deviates from CommonMark so that a text without Markdown reads as it was
+ * typed: line breaks stay, no item is renumbered, only indented lines continue an item, and single stars, HTML
+ * and images are text.
  */
 import { type Link, type Phrase, phrasesOf, withAddresses } from './phrases.ts'
 import { type Drawing, draw } from './tree.ts'
@@ -9,18 +10,32 @@ import { type Drawing, draw } from './tree.ts'
 const BULLET = /^[-*•] +/
 const NUMBER = /^[1-9]\d{0,2}\. +/
 const VISIBLE_LETTER = /(?!\p{Default_Ignorable_Code_Point})[\p{L}\p{N}]/u
+/** "# 1" is no heading, because it more likely means "number 1". */
+const HEADING = /^(?!# +\d)#{1,6} +(?=\S)/
+/** Maximum levels of a list. Deeper items would leave no room for their words on a telephone. */
+const MAX_LEVELS = 4
 
-/** A paragraph or a list. */
-interface Block {
-  readonly tag: 'p' | 'ul' | 'ol'
-  readonly lines: string[]
+interface Line {
+  text: string
+  readonly indent: number
+  /** Whether an empty line stands before it. */
+  readonly hasGap: boolean
 }
 
-/** Draws a text as paragraphs and lists. It needs `PROSE_STYLE`. */
+/** A line. If it begins like an item, `inner` has the indented lines below it. */
+interface Entry extends Line {
+  readonly inner: Line[]
+}
+
+interface Block {
+  readonly tag: 'p' | 'ul' | 'ol' | 'h3' | 'h4'
+  readonly entries: Entry[]
+}
+
+/** Draws a text as headings, paragraphs and lists. It needs `PROSE_STYLE`. */
 export function drawProse(text: string): Drawing {
-  const tidied = tidyLines(text)
-  if (tidied === '') return []
-  return draw('div', { class: 'prose', dir: 'auto' }, tidied.split('\n\n').flatMap(blocksOf).map(drawBlock))
+  const blocks = blocksOf(linesOf(text), 1).map((block) => drawBlock(block, 1))
+  return blocks.length === 0 ? [] : draw('div', { class: 'prose', dir: 'auto' }, blocks)
 }
 
 /** Draws a text that is not Markdown, such as a question. Its web addresses become links. */
@@ -30,7 +45,8 @@ export function drawLinked(text: string): Drawing {
 
 /** Writes a text for a terminal or an e-mail. A link's whole address follows its label. */
 export function plainProse(text: string): string {
-  return phrasesOf(text).map(plainPhrase).join('')
+  const lines = text.split('\n').map((line) => line.replace(HEADING, ''))
+  return phrasesOf(lines.join('\n')).map(plainPhrase).join('')
 }
 
 /**
@@ -38,44 +54,102 @@ export function plainProse(text: string): string {
  * look empty could push the rest of the text out of sight. Removes the marks that can reorder words.
  */
 export function tidyLines(text: string): string {
-  const ordered = text.replace(/[\p{Bidi_Control}\u070f]/gu, '').trim()
-  let tidied = ''
+  return textOf(linesOf(text))
+}
+
+function textOf(lines: readonly Line[]): string {
+  return lines
+    .map(({ text, hasGap }) => (hasGap ? `\n${text}` : text))
+    .join('\n')
+    .trimStart()
+}
+
+function linesOf(text: string): readonly Line[] {
+  const ordered = text.replace(/[\p{Bidi_Control}\u070f]/gu, '').trimEnd()
+  const lines: Line[] = []
   let hasBegun = false
   for (const [, gap = '', line = ''] of ordered.matchAll(/(\s*)([^\n]+)/g)) {
     const hasWord = VISIBLE_LETTER.test(line)
-    const lineBreak = /\n\s*\n/.test(gap) ? '\n\n' : '\n'
-    tidied += (hasBegun && hasWord ? lineBreak : ' ') + line.trimEnd()
+    const last = lines.at(-1)
+    const gaps = gap.replace(/[\t\u3000]/g, '    ').split('\n')
+    if (last && !(hasBegun && hasWord)) last.text += ` ${line.trimEnd()}`
+    else lines.push({ text: line.trimEnd(), indent: gaps.at(-1)!.length, hasGap: gaps.length > 2 })
     hasBegun ||= hasWord
   }
-  return tidied.trimStart()
+  return lines
 }
 
-function blocksOf(paragraph: string): readonly Block[] {
-  const lines = paragraph.split('\n')
+function isMarked({ text }: Line): boolean {
+  return BULLET.test(text) || NUMBER.test(text)
+}
+
+function entriesOf(lines: readonly Line[], level: number): readonly Entry[] {
+  const entries: Entry[] = []
+  for (const line of lines) {
+    const last = entries.at(-1)
+    // One space is more likely a slip than an indentation.
+    const isInner = last && (level < MAX_LEVELS || !isMarked(line)) && line.indent > last.indent + 1
+    if (isInner && isMarked(last)) last.inner.push(line)
+    else entries.push({ ...line, inner: [] })
+  }
+  return entries
+}
+
+function blocksOf(lines: readonly Line[], level: number): readonly Block[] {
+  const entries = entriesOf(lines, level)
   const blocks: Block[] = []
-  for (const [i, line] of lines.entries()) {
-    const tag = tagOf(line, [lines[i - 1] ?? '', lines[i + 1] ?? ''])
+  for (const [i, entry] of entries.entries()) {
+    const neighbours = [!entry.hasGap && entries[i - 1], !entries[i + 1]?.hasGap && entries[i + 1]]
+    const tag = tagOf(
+      entry,
+      neighbours.flatMap((one) => one || []),
+      level,
+    )
     const last = blocks.at(-1)
-    if (last?.tag === tag) last.lines.push(line)
-    else blocks.push({ tag, lines: [line] })
+    if (last?.tag === tag && !entry.hasGap && !tag.startsWith('h')) last.entries.push(entry)
+    else blocks.push({ tag, entries: [entry] })
   }
   return blocks
 }
 
 /** A lone line with a number or a star is no list, because it is more likely a date or a footnote. */
-function tagOf(line: string, neighbours: readonly string[]): Block['tag'] {
-  const isItem = (mark: RegExp): boolean => mark.test(line) && neighbours.some((one) => mark.test(one))
-  if (isItem(NUMBER)) return 'ol'
-  return line.startsWith('- ') || isItem(BULLET) ? 'ul' : 'p'
+function tagOf({ text, inner }: Entry, neighbours: readonly Line[], level: number): Block['tag'] {
+  // The page's own headings rank higher.
+  if (HEADING.test(text)) return text.startsWith('###') ? 'h4' : 'h3'
+  const hasItems = inner.some(isMarked)
+  const isItem = (mark: RegExp): boolean => hasItems || neighbours.some((one) => mark.test(one.text))
+  if (NUMBER.test(text) && isItem(NUMBER)) return 'ol'
+  return BULLET.test(text) && (text.startsWith('-') || level > 1 || isItem(BULLET)) ? 'ul' : 'p'
 }
 
-function drawBlock({ tag, lines }: Block): Drawing {
-  const words = (text: string): Drawing => phrasesOf(text).map(drawPhrase)
-  const item = (line: string): Drawing =>
-    tag === 'ol'
-      ? draw('li', { value: String(Number.parseInt(line, 10)) }, words(line.replace(NUMBER, '')))
-      : draw('li', {}, words(line.replace(BULLET, '')))
-  return draw(tag, {}, tag === 'p' ? words(lines.join('\n')) : lines.map(item))
+function drawBlock({ tag, entries }: Block, level: number): Drawing {
+  if (tag === 'ul' || tag === 'ol')
+    return draw(
+      tag,
+      {},
+      entries.map((entry) => drawItem(entry, tag === 'ol', level)),
+    )
+  return draw(tag, {}, drawWords(wordsOf(entries).replace(HEADING, '')))
+}
+
+function drawItem(entry: Entry, isNumbered: boolean, level: number): Drawing {
+  const blocks = blocksOf(entry.inner, level + 1)
+  const isContinued = blocks[0]?.tag === 'p' && !entry.inner[0]!.hasGap
+  const text = isContinued ? `${entry.text}\n${wordsOf(blocks[0]!.entries)}` : entry.text
+  return draw(
+    'li',
+    isNumbered ? { value: String(Number.parseInt(entry.text, 10)) } : {},
+    drawWords(text.replace(isNumbered ? NUMBER : BULLET, '')),
+    blocks.slice(Number(isContinued)).map((block) => drawBlock(block, level + 1)),
+  )
+}
+
+function wordsOf(entries: readonly Entry[]): string {
+  return textOf(entries.flatMap((entry) => [entry, ...entry.inner]))
+}
+
+function drawWords(text: string): Drawing {
+  return phrasesOf(text).map(drawPhrase)
 }
 
 function drawPhrase(phrase: Phrase): Drawing {

@@ -102,7 +102,9 @@ export const RESULT_STYLE: string = TEXT + TABLES + NARROW + PICTURES
 export const PROSE_STYLE = `
 .prose { white-space: pre-line; overflow-wrap: break-word }
 .prose :is(ul, ol) { padding-inline-start: 1.8em; text-align: start }
-.prose li { margin-block: .2em }
+.prose li, .prose li > * { margin-block: .2em }
+.prose :is(h3, h4) { margin-block: .8em .2em; font-size: 1em }
+.prose h4 { font-style: italic }
 .prose a { overflow-wrap: anywhere }
 @media print { .prose a { color: inherit } .prose [data-path]::after { content: attr(data-path) } }
 `

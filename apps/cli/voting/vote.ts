@@ -8,7 +8,7 @@
 
 import { encodeQR } from 'qr'
 import { courseLines, originLines, withdrawalLines } from '../../../client/changes/index.ts'
-import { plainProse, shownOrder } from '../../../client/drawing/index.ts'
+import { shownOrder } from '../../../client/drawing/index.ts'
 import {
   asResult,
   ballotName,
@@ -460,10 +460,7 @@ async function layoutsOf(
   return record.draft.questions.map(shownQuestion).map((question, i) => {
     const own = companionOf(record).appearance?.questions?.[i] ?? {}
     const order = own.randomOrder ? shownOrder(question, systemRandom) : [...question.answers.keys()]
-    const rows = order.map((answer) => {
-      const statement = profiles?.[i]?.[answer]?.statement
-      return { answer, statement: statement && plainProse(statement) }
-    })
+    const rows = order.map((answer) => ({ answer, statement: profiles?.[i]?.[answer]?.statement }))
     return { notes: [...questionNotes(own), ...(own.document || own.pictures ? [advice] : [])], rows }
   })
 }

@@ -1,5 +1,5 @@
 /** Describes an election's appearance at a terminal. */
-import { accentsOf } from '../../../client/drawing/index.ts'
+import { accentsOf, plainProse } from '../../../client/drawing/index.ts'
 import { type Booklet, decodeBooklet, fileAmong, type Profile } from '../../../core/election/files/index.ts'
 import type { Appearance, QuestionAppearance } from '../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, companionOf } from '../../../core/ledger/index.ts'
@@ -34,7 +34,9 @@ export function questionNotes({ randomOrder, document }: QuestionAppearance = {}
 
 /** Returns the lines below an answer. A bar before each line of a statement keeps it from posing as an answer. */
 export function profileLines({ statement = '', picture }: Profile = {}): readonly string[] {
-  const lines = statement.split('\n').filter((line) => line.trim() !== '')
+  const lines = plainProse(statement)
+    .split('\n')
+    .filter((line) => line.trim() !== '')
   return [
     ...(picture
       ? [`       picture: ${picture.width} × ${picture.height}, ${sizeText(picture.bytes.length)}`]

@@ -19,6 +19,32 @@ describe('a text in Markdown', () => {
     assert.equal(proseHtml(' \n').text, '')
   })
 
+  it('has headings, and items that go on in indented lines', () => {
+    const text = '## Aims\n- Keep the **pool** open\n  all winter\n- Cuts\n  - none for schools\n### Me\nAda'
+    assert.equal(
+      shapeOf(text),
+      '<h3>Aims</h3><ul><li>Keep the <strong>pool</strong> open\nall winter</li>' +
+        '<li>Cuts<ul><li>none for schools</li></ul></li></ul><h4>Me</h4><p>Ada</p>',
+    )
+    assert.equal(plainProse(text), text.replace(/#+ |\*/g, ''))
+  })
+
+  it('nests lists by their indentation', () => {
+    for (const [text, shape] of [
+      ['1. a\n\t* b\n2. c', '<ol><li value="1">a<ul><li>b</li></ul></li><li value="2">c</li></ol>'],
+      ['- bis\n  3. Mai\nEnde', '<ul><li>bis\n3. Mai</li></ul><p>Ende</p>'],
+      ['3. Mai\n  im Saal', '<p>3. Mai\nim Saal</p>'],
+      ['- a\r\n\r\n  b\r\n- c', '<ul><li>a<p>b</p></li><li>c</li></ul>'],
+      ['  - a\n   - b', '<ul><li>a</li><li>b</li></ul>'],
+    ] as const)
+      assert.equal(shapeOf(text), shape)
+  })
+
+  it('draws deeper items on the fourth level', () => {
+    const shape = shapeOf(Array.from({ length: 50 }, (_, i) => `${'  '.repeat(i)}- a`).join('\n'))
+    assert.deepEqual([shape.match(/<ul>/g)?.length, shape.match(/<li>/g)?.length], [4, 50])
+  })
+
   it('stays as it was typed if it only resembles Markdown', () => {
     for (const text of [
       '3. Mai',
@@ -27,6 +53,7 @@ describe('a text in Markdown', () => {
       '2**8 or 3**5',
       '* with tax',
       '-5 °C',
+      '#pool',
       '# 1 _a_ `b` \\c',
       '![a](b.png)',
       '[1](a)',
@@ -50,14 +77,19 @@ describe('a text in Markdown', () => {
 
   it('loses no word, and makes no other elements or links', () => {
     const piece = fc.constantFrom(
-      ...'Q|Q|**|*|[Q](|[|]|(|)|!| |\n|\n- |\n2. |<img>|"|https://a.b/|javascript:'.split('|'),
+      ...'Q|Q|**|*|[Q](|[|]|(|)|!| |\n|\n- |\n2. |\n  |\n  - |\n    3. |\n## |<img>|"|https://a.b/|javascript:'.split(
+        '|',
+      ),
     )
     fc.assert(
       fc.property(fc.array(piece, { maxLength: 40, size: 'max' }), (pieces) => {
         const text = pieces.join('')
         const written = proseHtml(text).text
         assert.equal(written.replace(/href="[^"]*"/g, '').split('Q').length, text.split('Q').length)
-        assert.doesNotMatch(written, /<(?!\/?(?:div|p|ul|ol|li|a|span|strong)\b)|href="(?!https:\/\/a\.b\/)/)
+        assert.doesNotMatch(
+          written,
+          /<(?!\/?(?:div|h3|h4|p|ul|ol|li|a|span|strong)\b)|href="(?!https:\/\/a\.b\/)/,
+        )
       }),
       { numRuns: 500, seed: 1 },
     )

@@ -55,6 +55,24 @@ describe('elections of other types than the ledger’s', () => {
     requireBeleniosTool(this)
   })
 
+  it('can have an independent in the tool, but no blank vote and no vote for a list alone @long', () => {
+    const value = {
+      answers: [
+        ['Ada', 'Ada'],
+        ['Oak', 'Bo'],
+      ],
+      question: 'Which list?',
+    }
+    const voting = (row: readonly number[]) =>
+      audited([{ type: 'Lists', value }], [[[row, [0, 0]]]], { singles: 1 })
+    assert.deepEqual(voting([1, 1])[0]?.votes?.[0], [1n, 1n])
+    for (const row of [
+      [0, 0],
+      [1, 0],
+    ])
+      assert.throws(() => voting(row), /generate-ballot/)
+  })
+
   it('are accepted from the tool: lists, with weights @long', () => {
     const lists = [
       ['List 1', 'Ada', 'Bo'],

@@ -5,6 +5,7 @@
 import { gradeLabels, labelled } from '../../../client/counting/index.ts'
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { ListsQuestion, Question } from '../../../core/election/index.ts'
+import { namesOn } from '../../office/drafts/labels.ts'
 import { ruleText } from '../../office/drafts/preview.ts'
 import { nameKey } from '../../office/voters/names.ts'
 
@@ -45,6 +46,8 @@ export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text
         )
       if (lists.findLastIndex((name) => nameKey(name) === nameKey(part)) !== list)
         return `Several lists have the name "${part.trim()}". Type the numbers of the candidates.`
+      if (answers.flatMap(namesOn).filter((name) => nameKey(name) === nameKey(part)).length > 1)
+        return `"${part.trim()}" is both a list and a candidate. Type the numbers of the candidates.`
       named.add(list)
       continue
     }

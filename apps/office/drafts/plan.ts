@@ -27,10 +27,12 @@ import { checkEligible } from './eligible.ts'
 import { exchangeDrafts, exchangeProblems, uuidOfContents } from './exchange-drafts.ts'
 import { type DividedFile, type ExchangeFields, withoutExchange } from './exchange-field.ts'
 import { type ExchangePlan, type PlanRefusal, planExchanges } from './exchange-plan.ts'
+import { labelProblems, labelsOf } from './labels.ts'
 import { identifiedDrafts, isPollFile, readPollDraft } from './poll-file.ts'
 import { rulesIn } from './preview.ts'
 import { checkSpares } from './provisions.ts'
 import { isSoonForReturnKey } from './return-codes.ts'
+import { DESCRIBED } from './translations.ts'
 
 interface Elections {
   /** One election, the electorates of a poll, several ballot papers, or the roster of a meeting. */
@@ -114,12 +116,15 @@ function vacantSeatsOf(
 /** Returns the plan that publishes checked drafts. */
 export function publicationOf({ drafts, ...more }: Elections, context: PlanContext): PublicationPlan {
   const { administrator, offices } = context
-  const { json, poll, schedules = [] } = more
+  const { json, poll, papers, schedules = [] } = more
+  const names = poll?.names ?? papers?.series.papers
+  const translations = DESCRIBED.safeParse(json).data?.translations
   const timeZone = timeZoneOf(json) ?? machineTimeZone()
   const custodies = drafts.map((draft) => custodyOf({ record: { ...draft, draft, administrator } }, offices))
   const ofEach = custodies.map((custody, i) => [
     ...custodyProblems(custody),
     ...(schedules[i] ? exchangeProblems(schedules[i], timeZone) : []),
+    ...labelProblems(labelsOf(drafts[i]!.questions), translations),
   ])
   const named = (problem: Problem, name: string): Problem => ({
     ...problem,
@@ -132,7 +137,8 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     elections: drafts.map(({ uuid }) => uuid),
     content: { drafts, exchanges: schedules.map((one, i) => exchangeDrafts(drafts[i]!, one)) },
     problems: [
-      ...byElectorate(poll?.names, ofEach, problemLine, named),
+      ...byElectorate(names, ofEach, problemLine, named),
+      ...labelProblems([{ kind: poll ? 'electorates' : 'papers', texts: names ?? [] }], translations),
       ...commonProblems(drafts[0]!, timeZone, context),
     ],
     custodies,

@@ -5,6 +5,8 @@
  * - `{ question, answers, method, ... }`: voters rank or grade the answers. `method` is one of the counting
  *   methods of `psephos count`. Some methods also take `seats`, `grades` or `points`.
  * - `{ question, lists: [{ name, candidates }] }`: voters choose a list, and then candidates from that list.
+ *   Each ballot proves that it has one list and at least one candidate (`core/election/lists/`). So
+ *   there is no blank vote, and no vote for a list alone.
  */
 import * as z from 'zod'
 import { fault } from '../../../core/base/json/index.ts'
@@ -33,7 +35,8 @@ type CountedQuestion = z.infer<typeof COUNTED>
 
 const LISTS = z.strictObject({
   question: z.string(),
-  lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).min(1) })),
+  lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).default([]) })),
+  blank: z.boolean().optional(),
 })
 
 const PLAIN_FIELDS: readonly string[] = ['question', 'answers', 'min', 'max', 'blank']
@@ -74,8 +77,12 @@ function beleniosForm(question: unknown, field: DraftField): object | string | u
       ? `unknown field "${unknown}"; see psephos election draft --help`
       : question
   }
+  if ('min' in question) return field.note('lists-need-candidate')
   const read = LISTS.safeParse(question)
   if (!read.success) return issueOf(read.error)
+  if (read.data.blank) return field.note('lists-need-candidate')
+  const empty = read.data.lists.findIndex(({ candidates }) => candidates.length === 0)
+  if (empty >= 0) return field.at('lists', empty).note('lists-need-candidate')
   if (read.data.lists.length < 2) return field.note('answers-few', { number: numberOf(field) })
   const answers = read.data.lists.map(({ name, candidates }) => [name, ...candidates])
   return { type: 'Lists', value: { answers, question: read.data.question } }
@@ -141,8 +148,8 @@ function checkWording(asked: AnyQuestion, field: DraftField): void {
   for (const [k, answer] of asked.answers.entries()) {
     const [name = '', ...candidates] = [answer].flat()
     checkAnswer(name, `${k + 1}`, seen, field.at(key, k))
-    // Candidates on different lists may have the same name, because their lists tell them apart.
-    const onList = new Map([[nameKey(name), `${k + 1}`]])
+    // A candidate may have the name of a list, or of a candidate on another list (see `labels.ts`).
+    const onList = new Map<string, string>()
     for (const [n, candidate] of candidates.entries())
       checkAnswer(candidate, `${k + 1}.${n + 1}`, onList, field.at(key, k, 'candidates', n))
   }

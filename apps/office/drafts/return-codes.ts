@@ -11,7 +11,7 @@ import { MAX_HOSTS } from '../../../node/web/limits.ts'
 import { asPrinted } from '../html.ts'
 import type { Message } from '../message.ts'
 import { oneLine } from '../text.ts'
-import { nameKey } from '../voters/names.ts'
+import { repeatedIn, visibleKey } from './labels.ts'
 
 /** How long before the opening to draft: up to four days for the key ceremony, the rest for the printer. */
 const RETURN_KEY_LEAD_MS = 7 * 86_400_000
@@ -57,15 +57,4 @@ export function trusteesFault(
 /** Whether one late trustee could leave the printer too little time to send the key before the opening. */
 export function isSoonForReturnKey(now: number, opensAt: number): boolean {
   return opensAt - now < RETURN_KEY_LEAD_MS
-}
-
-/** Finds a text that looks like an earlier one, on the voters' page or on the letter. */
-export function repeatedIn(texts: readonly string[]): string | undefined {
-  const shown = texts.map(visibleKey)
-  const printed = texts.map(asPrinted).map(visibleKey)
-  return texts.find((_, i) => shown.indexOf(shown[i]!) < i || printed.indexOf(printed[i]!) < i)
-}
-
-function visibleKey(text: string): string {
-  return nameKey(text.replace(/\p{Default_Ignorable_Code_Point}/gu, ''))
 }

@@ -125,10 +125,19 @@ export type RowWords = Readonly<Record<'ballots' | 'weight' | 'blank' | 'invalid
 export function labelParts({ questions }: CountingSheet, row: Row, words: RowWords): readonly string[] {
   if (row.question === undefined) return [words[row.kind]]
   const question = questions[row.question]!
-  if (row.kind === 'votes') return [choiceNames(question, words.blank)[row.choice]!]
+  if (row.kind === 'votes') return [choiceLabels(question, words.blank)[row.choice]!]
   if (row.kind === 'pile') return ballotParts(question as NumbersQuestion, row.numbers, words.blank)
   const canBeEmpty = isNumbers(question) || (!isLists(question) && (question.blank || question.min === 0))
   return [canBeEmpty ? words.invalid : words.emptyOrInvalid]
+}
+
+/** Returns the names of a question's choices. A candidate's list follows her name, which need not be unique. */
+function choiceLabels(question: AnyQuestion, blank: string): readonly string[] {
+  if (!isLists(question)) return choiceNames(question, blank)
+  return question.answers.flatMap(([list = '', ...names]) => [
+    list,
+    ...names.map((one) => `${one} (${list})`),
+  ])
 }
 
 /** Returns the meaning of a question's numbers; undefined if it states no known method. */

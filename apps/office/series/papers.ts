@@ -27,8 +27,8 @@ import {
   seriesIdIn,
   statusOf,
 } from '../../../core/ledger/index.ts'
+import { repeatedIn } from '../drafts/labels.ts'
 import { isYes } from '../drafts/provisions.ts'
-import { repeatedIn } from '../drafts/return-codes.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { loadShown } from '../reading/shown.ts'
 import { oneLine } from '../text.ts'

@@ -120,6 +120,17 @@ describe('a vote in words', () => {
       assert.match(String(readCandidates(lists, text)), message)
   })
 
+  it('takes the name of an independent, but not one that a list shares with another choice', () => {
+    const answers = [
+      ['Ada', 'Ada'],
+      ['Bo', 'Bo', 'Cy'],
+      ['Cy', 'Cy'],
+    ]
+    assert.deepEqual(readCandidates({ answers }, 'ada'), [1, 1, 0, 0, 0, 0, 0])
+    for (const text of ['Bo', 'Bo, 3', 'Cy'])
+      assert.match(String(readCandidates({ answers }, text)), /both a list and a candidate/)
+  })
+
   it('takes a grade by its name or number, and points up to the most', () => {
     const grades = { grades: ['Good', 'Poor'], most: 2 }
     assert.deepEqual(

@@ -3,6 +3,7 @@
 import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
 import {
   answersOf,
   type BareQuestion,
@@ -91,6 +92,7 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
       tieOrderField(texts, `ties-${number}`, asked.tieOrder, errors),
     foldedFields(t.more, [
       isMotion && rule,
+      hasLists && remark(textOf((all) => all.draft['lists-need-candidate'], texts.tag)),
       !hasLists && !isCounted(asked) && checkbox(`blank-${number}`, t.blank, asked.blank),
       ruled && rareDecisionFields(ruled),
       hasRules && [

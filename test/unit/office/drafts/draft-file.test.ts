@@ -212,7 +212,7 @@ describe('the file of a draft', () => {
     [
       'a list without candidates',
       { ...FILE, questions: [{ question: 'Who?', lists: [{ name: 'A', candidates: [] }] }] },
-      /question 1: "lists/,
+      /question 1, lists 1: .*at least one of its candidates/,
     ],
     ['an unknown field', { ...FILE, colour: 'red' }, /unknown field "colour"; known are .*closesAt/],
     ['no questions', { ...FILE, questions: undefined }, /"questions"/],

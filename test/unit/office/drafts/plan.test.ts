@@ -72,6 +72,67 @@ describe('the plan of a publication', () => {
   })
 })
 
+const OAK = { name: 'Oak', candidates: ['Bo', 'Cy'] }
+const withList = (name: string, candidates?: readonly string[], more: object = {}): object => ({
+  questions: [{ question: 'Who?', lists: [OAK, { name, candidates }], ...more }],
+})
+
+describe('a label that a draft has twice', () => {
+  const graded = { question: 'How?', answers: ['A', 'B'], method: 'majority-judgment' }
+  const papers = (name: string, questions: readonly object[]): object => ({
+    questions: undefined,
+    papers: [
+      { name: 'Ward', questions: [QUESTION] },
+      { name, questions },
+    ],
+  })
+  for (const [what, more, line] of [
+    ['questions', { questions: [QUESTION, QUESTION, QUESTION] }, /^"Who\?" .* the questions/],
+    ['answers', { questions: [{ ...QUESTION, answers: ['Ann', 'Ann\ufe0f'] }] }, /answers of question 1/],
+    ['candidates of two lists', withList('Elm', ['Bo']), /^"Bo" /],
+    ['a list and its leader', withList('Ada', ['Ada', 'Di']), /^"Ada" /],
+    ['grades', { questions: [QUESTION, { ...graded, grades: ['Good', 'good'] }] }, /grades of question 2/],
+    ['ballot papers', papers('WARD', [QUESTION]), /^"WARD" .* ballot papers/],
+    ['the questions of one paper', papers('Mayor', [QUESTION, QUESTION]), /^Mayor: "Who\?" /],
+    ['electorates', { electorates: ['North End', 'NorthEnd'] }, /the groups/],
+    ['translations', { translations: { de: { Ann: 'Cy' }, fr: { Ann: 'Anne' } } }, /translation "de", "Cy" /],
+    ['translated namesakes', { ...withList('Elm', ['Bo']), translations: { ru: { Bo: 'Бо' } } }, /^"Bo" /],
+  ] as const)
+    it(`gets one warning among ${what}`, async () => {
+      const { problems } = await planOf(more)
+      assert.deepEqual(
+        problems.map(({ code }) => code),
+        ['label-twice'],
+      )
+      assert.match(problemLine(problems[0]!), line)
+    })
+})
+
+describe('a question with lists', () => {
+  it('can have an independent whose list has her name, in every language', async () => {
+    const file = { ...withList('Ada', ['Ada'], { blank: false }), translations: { ru: { Ada: 'Ада' } } }
+    const { content, problems } = await planOf(file)
+    assert.deepEqual(content.drafts[0]!.questions[0]!.answers[1], ['Ada', 'Ada'])
+    assert.deepEqual(problems, [])
+  })
+
+  it('cannot have one name for two lists, or for two candidates of a list', async () => {
+    for (const file of [withList('Oak', ['Di']), withList('Elm', ['Di', 'Di'])])
+      await assert.rejects(planOf(file), /are the same/)
+  })
+
+  it('says why it has no blank vote and no vote for a list alone, and its remedy works', async () => {
+    for (const file of [
+      withList('Elm', ['Di'], { blank: true }),
+      withList('Elm', ['Di'], { min: 0 }),
+      withList('Elm', []),
+      withList('Elm'),
+    ])
+      await assert.rejects(planOf(file), /Belenios.*ordinary answers/)
+    await planOf({ questions: [{ ...QUESTION, blank: true, seats: 5, method: 'dhondt' }] })
+  })
+})
+
 describe('the differences of a corrected copy', () => {
   async function placesOf(more: object, both: object = {}): Promise<readonly string[]> {
     const [original, copy] = [

@@ -3,7 +3,8 @@ import { type Message, someOf } from '../message.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../reading/headings.ts'
 import { isDitto } from '../reading/table.ts'
 import type { PrivateCredential } from '../voters/credentials-file.ts'
-import { type AddressColumns, type AddressPart, columnsFor } from './address.ts'
+import { type Cells, columnsFor, headingsOf, isDeliverable, textUnder } from './address.ts'
+import { type Address, type AddressPart, STREET_PARTS } from './address-roles.ts'
 
 /** The columns that psephos itself writes into the file of credentials. */
 export const OWN_COLUMNS: readonly string[] = ['name', 'credential', 'weight', 'voting link']
@@ -17,22 +18,23 @@ export type Gap = (typeof GAPS)[number]
  */
 export function addressDoubts(
   voters: Iterable<Pick<PrivateCredential, 'name' | 'columns'>>,
-  address: AddressColumns | undefined,
+  address: Address,
   placed: readonly string[] = [],
 ): readonly Message[] {
-  const hasBlock = address !== undefined && !isPlaced(address, placed)
+  const hasAddress = isDeliverable(address)
+  const hasBlock = hasAddress && !isPlaced(address, placed)
   const unprinted = new Set<string>()
   const gaps: Record<Gap, string[]> = { missing: [], incomplete: [], noNumber: [] }
   for (const { name, columns: cells = {} } of voters) {
-    const printed = (hasBlock ? [...columnsFor(address, cells).values(), ...placed] : placed).map(unmarked)
+    const printed = (hasBlock ? [...headingsOf(columnsFor(address, cells)), ...placed] : placed).map(unmarked)
     for (const [heading, cell] of Object.entries(cells))
       if (cell !== '' && !printed.includes(unmarked(heading))) unprinted.add(unmarked(heading))
-    const gap = address && gapIn(address, cells)
+    const gap = gapIn(address, cells)
     if (gap !== undefined) gaps[gap].push(name)
   }
   const leftOut = [...unprinted].filter((one) => !OWN_COLUMNS.includes(one) && kindOf(one) !== 'email')
   const doubts: Message[] = []
-  if (address === undefined && placed.length === 0) doubts.push((t) => t.address.none)
+  if (!hasAddress && placed.length === 0) doubts.push((t) => t.address.none)
   if (leftOut.length > 0)
     doubts.push((t) => t.address.leftOut({ columns: leftOut.map((one) => `"${one}"`).join(', ') }))
   for (const gap of GAPS)
@@ -46,19 +48,23 @@ function unmarked(heading: string): string {
 }
 
 /** Whether a template that prints the columns `placed` lays out the address itself. */
-export function isPlaced(address: AddressColumns, placed: readonly string[]): boolean {
-  return [...address.values()].some((heading) => placed.includes(heading))
+export function isPlaced(address: Address, placed: readonly string[]): boolean {
+  return headingsOf(address).some((heading) => placed.includes(heading))
 }
 
-/** Returns the fault of a voter's postal address, if it has one. */
-export function gapIn(address: AddressColumns, cells: Readonly<Record<string, string>>): Gap | undefined {
+/** Returns the fault of a voter's postal address; undefined if it has none, or if the list has no addresses. */
+export function gapIn(address: Address, cells: Cells): Gap | undefined {
+  if (!isDeliverable(address)) return undefined
   const columns = columnsFor(address, cells)
   const text = (...parts: readonly AddressPart[]): string =>
-    parts.map((part) => (columns.has(part) ? (cells[columns.get(part)!] ?? '') : '')).join('')
-  if (!/[\p{L}\p{N}]/u.test(text(...columns.keys()))) return 'missing'
-  if ([...columns.keys()].some((part) => isDitto(text(part)))) return 'incomplete'
+    parts.map((part) => textUnder(cells, columns[part])).join('')
+  const all = headingsOf(columns).map((heading) => cells[heading] ?? '')
+  if (!/[\p{L}\p{N}]/u.test(all.join(''))) return 'missing'
+  if (all.some(isDitto)) return 'incomplete'
+  // A single column with a comma or several lines can hold the whole address.
+  const isWhole = columns.line?.length === 1 && /[,\n]/.test(text('line'))
   const lacks = (part: AddressPart): boolean =>
-    (address.has(part) || columns.has(part)) && text(part) === '' && !/[,\n]/.test(text('whole'))
-  if (text('whole', 'street', 'box') === '' || lacks('city') || lacks('postcode')) return 'incomplete'
-  return /[\p{N}番号]/u.test(text('whole', 'street', 'number', 'box', 'extra')) ? undefined : 'noNumber'
+    Boolean((columns[part] ?? address[part])?.length) && text(part) === '' && !isWhole
+  if (text(...STREET_PARTS) === '' || lacks('city') || lacks('postcode')) return 'incomplete'
+  return /[\p{N}番号]/u.test(text(...STREET_PARTS, 'number', 'extra')) ? undefined : 'noNumber'
 }

@@ -26,8 +26,9 @@ import type { Reporter } from '../reporter.ts'
 import { credentialsIn, type PrivateCredential, readCredentials } from '../voters/credentials-file.ts'
 import { readSpareCodes } from '../voters/register.ts'
 import { isRollOf, rollParts } from '../voters/roll-forms.ts'
-import { letterAddress } from './address.ts'
+import { isDeliverable } from './address.ts'
 import { addressDoubts, isPlaced } from './address-doubts.ts'
+import { type Address, proposeAddress } from './address-roles.ts'
 import { hasTelephone } from './back.ts'
 import { type AcceptedRoll, loadElection } from './election-file.ts'
 import { type Field, LATER_FIELDS } from './fields.ts'
@@ -91,7 +92,13 @@ export async function readLetters(
     readCredentials,
   )
   const columns = Object.keys(voters[0]?.columns ?? {})
-  const { acceptedRoll, assumedZone, digitsFor, ...content } = await readContent(directory, options, columns)
+  const address = proposeAddress(columns)
+  const { acceptedRoll, assumedZone, digitsFor, ...content } = await readContent(
+    directory,
+    options,
+    columns,
+    address,
+  )
   if (content.back && hasOverlongBlock(content))
     throw usageError('a paragraph of the text is longer than a page; divide it with empty lines')
   const rollFile = join(directory, 'roll.json')
@@ -121,7 +128,7 @@ export async function readLetters(
       digitsFor,
     }
   }
-  const doubts = [...addressDoubts(voters, letterAddress(columns), columnsIn(content.template))]
+  const doubts = [...addressDoubts(voters, address, columnsIn(content.template))]
   if ((options.template ?? options.text) !== undefined && mayOverflow(content))
     doubts.push((t) => t.longLetter)
   return { content, voters, roll, doubts, assumedZone, digitsFor }
@@ -198,6 +205,7 @@ async function readContent(
   directory: string,
   options: Omit<LettersOptions, 'out'>,
   columns: readonly string[],
+  address: Address,
 ): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone' | 'digitsFor'>> {
   const pages = options.page && readPages(options.page)
   const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
@@ -217,7 +225,6 @@ async function readContent(
         'add one of at least six digits, for example --contact "Town hall, 21 0555 0100"',
     )
   if (options.text === undefined) requireFields(options, template, back !== undefined)
-  const address = letterAddress(columns)
   const time = writeTime(announcedEnd(options.closesAt ?? closesAt, zone))
   return {
     language,
@@ -233,7 +240,7 @@ async function readContent(
     assumedZone: knownZone === undefined ? zone : undefined,
     ...(pages && { pages }),
     ...(contact !== undefined && { contact }),
-    ...(address && !isPlaced(address, columnsIn(template)) && { address }),
+    ...(isDeliverable(address) && !isPlaced(address, columnsIn(template)) && { address }),
   }
 }
 

@@ -10,7 +10,8 @@ import { letterLink } from '../../../client/index.ts'
 import { Html, html, pageHead, userText } from '../html.ts'
 import { BASE_STYLE } from '../report/style.ts'
 import type { PrivateCredential } from '../voters/credentials-file.ts'
-import { type AddressColumns, addressLines } from './address.ts'
+import { addressLines } from './address.ts'
+import type { Address } from './address-roles.ts'
 import { BACK_STYLE, type Back, type Digits, pagedLetter } from './back.ts'
 import type { Field } from './fields.ts'
 import { heightsOf, paginate, surplusOf } from './fit.ts'
@@ -53,7 +54,7 @@ export interface LetterContent {
    * The columns for the address block. Missing if the list has no addresses, or if the template places these
    * columns itself.
    */
-  readonly address?: AddressColumns
+  readonly address?: Address
   /**
    * The notice above the letters, shown only on screen. By default, an English warning that the file is
    * private.

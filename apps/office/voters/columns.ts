@@ -3,7 +3,7 @@
  * addresses.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
-import { houseNumberColumn } from '../letters/address.ts'
+import { houseNumberColumn } from '../letters/address-roles.ts'
 import { type ColumnKind, HOUSE_NUMBER_MARK, headingKey, isHeading, kindOf } from '../reading/headings.ts'
 import type { List } from '../reading/read.ts'
 import type { Row, Sheet } from '../reading/table.ts'

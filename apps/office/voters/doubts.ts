@@ -1,6 +1,7 @@
 /** Finds the lines of a list of voters that can be read, but that the clerk should check. */
-import { isAddressHeading, letterAddress } from '../letters/address.ts'
+
 import { addressDoubts, type Gap, gapIn } from '../letters/address-doubts.ts'
+import { isAddressHeading, proposeAddress } from '../letters/address-roles.ts'
 import { addressIn, addressKey } from '../mail/addresses.ts'
 import { type Message, someOf } from '../message.ts'
 import { type ColumnKind, headingKey, kindOf } from '../reading/headings.ts'
@@ -26,11 +27,11 @@ export function doubtsByVoter(list: VoterList): readonly (readonly Doubt[])[] {
   const found = Object.entries({ sameName, ...doubtfulPlaces(list) }).map(
     ([kind, places]) => [kind as Doubt, new Set(places.flatMap((place) => place.lines))] as const,
   )
-  const address = letterAddress(otherColumns)
+  const address = proposeAddress(otherColumns)
   return voters.map((voter, i) => {
     const doubts = found.filter(([, doubtful]) => doubtful.has(lines[i]!)).map(([kind]) => kind)
     if (layout.columns.email !== undefined && !voter.email) doubts.push('noEmail')
-    const gap = address && gapIn(address, cellsByHeading(otherColumns, voter))
+    const gap = gapIn(address, cellsByHeading(otherColumns, voter))
     return gap === undefined ? doubts : [...doubts, gap]
   })
 }
@@ -85,7 +86,7 @@ export function postalDoubtsOf({ voters, otherColumns }: VoterList): readonly Me
   function* addressees() {
     for (const voter of voters) yield { name: voter.name, columns: cellsByHeading(otherColumns, voter) }
   }
-  return addressDoubts(addressees(), letterAddress(otherColumns))
+  return addressDoubts(addressees(), proposeAddress(otherColumns))
 }
 
 interface Place {

@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { moveDurably } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readBytesAs } from '../../../office/files.ts'
-import { addressColumns, letterAddress } from '../../../office/letters/address.ts'
+import { headingsOf, isDeliverable } from '../../../office/letters/address.ts'
+import { ADDRESS_ROLES, type Address, proposeAddress } from '../../../office/letters/address-roles.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { readRecipients } from '../../../office/mail/recipients.ts'
 import { kindOf } from '../../../office/reading/headings.ts'
@@ -103,10 +104,13 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
   const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
   const columns = Object.keys(holders[0]?.columns ?? {})
   const kept = columns.filter((one) => ['weight', 'voting link'].includes(one) || kindOf(one) === 'id')
-  const newer = usableColumns(columns, table.otherColumns).filter((one) => !kept.includes(one))
-  const sources = oldAddressSources(columns, newer)
+  const [before, after] = [proposeAddress(columns), proposeAddress(table.otherColumns)]
+  const keepsOld = keepsOldAddresses(before, after)
+  // The parts of an incomplete address must not mix with the old one.
+  const dropped = keepsOld ? [before, after].flatMap(headingsOf) : []
+  const newer = table.otherColumns.filter((one) => !dropped.includes(one))
+  const { sources } = mergedAddress(before, keepsOld ? {} : after, newer)
   const others = [...new Set([...newer, ...sources.keys()])].filter((one) => !kept.includes(one))
-  const keepsOld = keepsOldAddresses(columns, table.otherColumns)
   const matches = matchesOf(holders, table.voters)
   const rows = holders.map((holder) => {
     const [voter, cells] = [matches.get(holder), holder.columns]
@@ -127,28 +131,30 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
 }
 
 /** Whether all people keep their old postal address, because only the older list has columns for one. */
-export function keepsOldAddresses(older: readonly string[], newer: readonly string[]): boolean {
-  return addressColumns(older) !== undefined && addressColumns(newer) === undefined
+export function keepsOldAddresses(older: Address, newer: Address): boolean {
+  return isDeliverable(older) && !isDeliverable(newer)
 }
 
 /**
- * Returns the newer list's columns, but no parts of an incomplete address that would mix with the old one.
+ * Returns the roles of the merged file, and the old column that fills each of its columns. If the newer list
+ * has fewer columns for a role, the old ones stay, under headings that are not `taken`.
  */
-function usableColumns(older: readonly string[], newer: readonly string[]): readonly string[] {
-  if (!keepsOldAddresses(older, newer)) return newer
-  const parts = new Set(addressColumns([...newer, ...older])?.values())
-  return newer.filter((heading) => !parts.has(heading))
-}
-
-/**
- * Maps headings of the merged file to the old columns that hold the same part of an address. A part keeps its
- * old heading if the newer list has no column for it.
- */
-function oldAddressSources(older: readonly string[], newer: readonly string[]): ReadonlyMap<string, string> {
-  const merged = addressColumns([...newer, ...older])
-  return new Map(
-    [...(letterAddress(older) ?? [])].map(([part, heading]) => [merged?.get(part) ?? heading, heading]),
-  )
+function mergedAddress(
+  older: Address,
+  newer: Address,
+  taken: readonly string[],
+): { readonly address: Address; readonly sources: ReadonlyMap<string, string> } {
+  const address: Address = {}
+  const sources = new Map<string, string>()
+  for (const role of ADDRESS_ROLES) {
+    const headings = [...(newer[role] ?? [])]
+    for (const [i, old] of (older[role] ?? []).entries()) {
+      headings[i] ??= taken.includes(old) ? `${old} (old)` : old
+      sources.set(headings[i], old)
+    }
+    if (headings.length > 0) address[role] = headings
+  }
+  return { address, sources }
 }
 
 /**

@@ -6,6 +6,7 @@
 import { provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
+import { proposeAddress } from '../../../office/letters/address-roles.ts'
 import { nameKey } from '../../../office/voters/names.ts'
 import type { Voter, VoterList } from '../../../office/voters/voter-list.ts'
 import type { DeskElection } from '../../model/situation.ts'
@@ -53,7 +54,9 @@ export async function outdatedPeopleHtml(
     [texts.voters.changed, some(changed)],
     [t.sharedNames, some(shared)],
   ])
-  const addresses = keepsOldAddresses(otherColumns, list.value.otherColumns) ? [t.oldAddresses] : []
+  const addresses = keepsOldAddresses(proposeAddress(otherColumns), proposeAddress(list.value.otherColumns))
+    ? [t.oldAddresses]
+    : []
   const hasSpares = situation.slowest && provisionsOf(situation.slowest.record).spares !== undefined
   const advice = hasSpares ? [t.outdatedHelp[1]!, texts.spares.outdated] : t.outdatedHelp
   const help = [...addresses, ...advice].map((text) => paragraph(text))

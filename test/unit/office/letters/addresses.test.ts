@@ -2,6 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { addressLines } from '../../../../apps/office/letters/address.ts'
+import { ADDRESS_PARTS } from '../../../../apps/office/letters/address-roles.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../cli/command-line.ts'
 
@@ -99,6 +101,54 @@ describe('the address on a letter', () => {
       'Name,Address,Mailing address,City,ZIP\nPia,1 Elm St,Box 4,Troy,12180\nBo,2 Elm St,"Box 9, Ely",Troy,12180',
     )
     assert.deepEqual(addresses, ['Pia / Box 4 / Troy 12180', 'Bo / Box 9, Ely'])
+  })
+
+  it('keeps the order of its lines', async () => {
+    for (const [list, address] of [
+      ['Address line 1,Address line 2,Town\nPia,Flat 2,14 Quay Rd,Ely', 'Flat 2 / 14 Quay Rd / Ely'],
+      ['address_3,address_1,address_2\nPia,Ely,16 Quay Rd,Marsh', '16 Quay Rd / Marsh / Ely'],
+      [
+        'House number,Street,Address 2,c/o,City\nPia,16,Quay Rd,Marsh,Bo,Ely',
+        'Bo / 16 Quay Rd / Marsh / Ely',
+      ],
+      ['Address,Mailing address 1,Mailing address 2\nPia,1 Elm St,Box 4,Ely', 'Box 4 / Ely'],
+    ])
+      assert.deepEqual((await lettersFor(`Name,${list}`)).addresses, [`Pia / ${address}`])
+  })
+
+  it('follows its country, whatever the language of the letter', async () => {
+    const rows = [
+      ['Weg,12,12345,Ulm,,Germany', 'Weg 12 / 12345 Ulm / Germany'],
+      ['Dam,1,1012 JS,Edam,,Nederland', 'Dam 1 / 1012 JS Edam / Nederland'],
+      ['Weg,2,CH-6300,Zug,,Suisse', 'Weg 2 / CH-6300 Zug / Suisse'],
+      ['rue Haute,3,75001,Paris,,FR', '3 rue Haute / 75001 Paris / FR'],
+      ['Elm St,4,97477,Salem,OR,U.S.A.', '4 Elm St / Salem, OR 97477 / U.S.A.'],
+      ['Quay Rd,5,ZZ1 2AB,Deal,Kent,UK', '5 Quay Rd / Deal / Kent / ZZ1 2AB / UK'],
+    ]
+    const list = [
+      'Name,Street,House number,Postcode,City,State,Country',
+      ...rows.map(([row], i) => `P${i},${row}`),
+    ]
+    for (const language of ['en', 'de', 'ja'])
+      assert.deepEqual(
+        (await lettersFor(list.join('\n'), { language })).addresses,
+        rows.map(([, lines], i) => `P${i} / ${lines}`),
+      )
+  })
+
+  it('has each cell once in every country, whatever the headings are', () => {
+    const address = Object.fromEntries(ADDRESS_PARTS.map((part, i) => [part, [`c${i}`]]))
+    const letters = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ']
+    for (const country of letters.flatMap((first) => letters.map((second) => first + second)))
+      for (const [script, empty] of [['x'], ['区'], ['x', 'city'], ['x', 'region'], ['x', 'street']]) {
+        const texts = ADDRESS_PARTS.map((part, i) =>
+          part === 'country' ? country : part === empty ? '' : `${script}$&${i}`,
+        )
+        const cells = Object.fromEntries(texts.map((text, i) => [`c${i}`, text]))
+        const printed = addressLines('Pia', address, cells, 'en').join('\n')
+        for (const text of ['Pia', ...texts.filter(Boolean)])
+          assert.equal(printed.split(text).length, 2, printed)
+      }
   })
 
   it('has the post town', async () => {

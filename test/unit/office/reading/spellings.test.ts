@@ -3,7 +3,8 @@ import { strict as assert } from 'node:assert'
 import { readRankings } from '../../../../apps/office/counting/read.ts'
 import { readRuled } from '../../../../apps/office/drafts/rules.ts'
 import { orFail } from '../../../../apps/office/error.ts'
-import { addressColumns, addressLines } from '../../../../apps/office/letters/address.ts'
+import { addressLines } from '../../../../apps/office/letters/address.ts'
+import { proposeAddress } from '../../../../apps/office/letters/address-roles.ts'
 import { addressesIn } from '../../../../apps/office/mail/addresses.ts'
 import { readStructured } from '../../../../apps/office/reading/structured.ts'
 import { readTime } from '../../../../apps/office/reading/times.ts'
@@ -89,7 +90,7 @@ describe('everyday spellings', () => {
 
   it('the numbers of a Japanese address stay apart', () => {
     const cells = { 住所: '港区芝1', 番地: '2', 住居番号: '3' }
-    assert.equal(addressLines('林', addressColumns(Object.keys(cells))!, cells, 'ja')[0], '港区芝1-2-3')
+    assert.equal(addressLines('林', proposeAddress(Object.keys(cells)), cells, 'ja')[0], '港区芝1-2-3')
   })
 
   it('a # in a ranked name begins no comment', () => {

@@ -1,4 +1,5 @@
 /** Finds the elections that a change is about. */
+
 import {
   type CertifiedPoll,
   type Client,
@@ -19,6 +20,7 @@ import {
   pollIdIn,
   type Withdrawal,
 } from '../../../core/ledger/index.ts'
+import { namesOn } from '../drafts/labels.ts'
 import { pollOf } from '../records/poll-text.ts'
 import type { ProposedChange } from './requests.ts'
 
@@ -122,7 +124,7 @@ export function candidatesOf(records: readonly ElectionRecord[], isPoll: boolean
   for (const record of records)
     for (const [question, { answers }] of record.draft.questions.entries())
       for (const [answer, row] of answers.entries())
-        for (const [i, name] of [row].flat().entries()) {
+        for (const [i, name] of namesOn([row].flat()).entries()) {
           const change: Withdrawal = {
             kind: 'withdraw',
             question,

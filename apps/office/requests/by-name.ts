@@ -149,6 +149,10 @@ function candidateIn(
   if (found.length === 0)
     throw usageError(`no candidate or list is called "${name}"; psephos election show ${id} has the names`)
   if (found.length === 1) return found[0]!
+  // A list has no longer name, so only the question tells it from a candidate who has its name.
+  const lists = found.filter(({ wishes }) => wishes[0]!.change.candidate === undefined)
+  const papers = new Set(found.map(({ wishes }) => wishes[0]!.record))
+  if (question !== undefined && lists.length === 1 && papers.size === 1) return lists[0]!
   const places = found
     .flatMap(({ wishes }) => wishes)
     .map(

@@ -149,6 +149,23 @@ describe('psephos change', () => {
       await says(run('election', 'show', uuid), /Withdrawal of “Ada \(Blue\)”/)
     }))
 
+  it('withdraws an independent with her list, and tells a list from its leader @long', () =>
+    inTown(async ({ chain, change }) => {
+      const answers = [
+        ['Ada', 'Ada'],
+        ['Bo', 'Bo', 'Cy'],
+        ['Oak', 'Di'],
+      ]
+      const uuid = anOpenOne(chain, { questions: [{ type: 'Lists', question: 'Who?', answers }] })
+      await says(change(1, 'withdraw', uuid, 'Bo', ...WHY), /"Bo" --question 1.*"Bo \(Bo\)"/, 2)
+      for (const named of [['Ada'], ['Bo', '--question', '1']])
+        for (const registrar of [1, 2] as const) await change(registrar, 'withdraw', uuid, ...named, ...WHY)
+      assert.deepEqual(
+        withdrawalsOf(recordOf(chain, uuid)),
+        [0, 1].map((answer) => ({ kind: 'withdraw', question: 0, answer })),
+      )
+    }))
+
   it('does not sign a change of a voter whom it cannot name @long', () =>
     inTown(async ({ chain, change, run }) => {
       const uuid = anOpenOne(chain)

@@ -19,7 +19,7 @@ const NUMBER_FIRST: readonly string[] = ['DZ', 'HK', 'IN', 'LK', 'MA', 'MY', 'PH
 /** Returns the lines of an address. If it names no known country, the letter's language tag decides. */
 export function orderedLines(name: string, texts: AddressTexts, tag: string): readonly string[] {
   const locale = new Intl.Locale(tag)
-  const country = countryCalled(texts.country, tag) ?? locale.region
+  const country = countryCalled(texts.country, tag) ?? countryCalled(locale.region ?? '', tag)
   const language = country === undefined ? locale.language : languageOf(country)
   const order = country ?? ORDER_OF_LANGUAGE[language] ?? POSTCODE_FIRST
   const isLatin = !/[^\P{L}\p{Script=Latin}]/u.test(texts.line + texts.street + texts.city)

@@ -26,9 +26,11 @@ export function addressDoubts(
   const unprinted = new Set<string>()
   const gaps: Record<Gap, string[]> = { missing: [], incomplete: [], noNumber: [] }
   for (const { name, columns: cells = {} } of voters) {
-    const printed = (hasBlock ? [...headingsOf(columnsFor(address, cells)), ...placed] : placed).map(unmarked)
-    for (const [heading, cell] of Object.entries(cells))
-      if (cell !== '' && !printed.includes(unmarked(heading))) unprinted.add(unmarked(heading))
+    const printed = hasBlock ? [...headingsOf(columnsFor(address, cells)), ...placed] : placed
+    for (const heading of Object.keys(cells)) {
+      if (cells[heading] === '' || unprinted.has(heading) || printed.includes(heading)) continue
+      if (!printed.map(unmarked).includes(unmarked(heading))) unprinted.add(unmarked(heading))
+    }
     const gap = gapIn(address, cells)
     if (gap !== undefined) gaps[gap].push(name)
   }

@@ -16,15 +16,15 @@ export function isDeliverable(address: Address): boolean {
 
 /** Returns the headings of all columns of an address. */
 export function headingsOf(address: Address): readonly string[] {
-  return Object.values(address).flat()
+  // This runs for each voter, and `flat` is several times slower.
+  return ([] as string[]).concat(...Object.values(address))
 }
 
 /** Joins the filled cells under these headings. */
 export function textUnder(cells: Cells, headings: readonly string[] = [], separator = ' '): string {
-  return headings
-    .map((heading) => cells[heading])
-    .filter(Boolean)
-    .join(separator)
+  let text = ''
+  for (const heading of headings) if (cells[heading]) text += (text && separator) + cells[heading]
+  return text
 }
 
 /**
@@ -32,6 +32,7 @@ export function textUnder(cells: Cells, headings: readonly string[] = [], separa
  * home address. If the voter has no street at home, columns such as "City" belong to the mailing address.
  */
 export function columnsFor(address: Address, cells: Cells): Address {
+  if (!Object.keys(address).some((role) => role.startsWith('mailing'))) return address
   const hasHome = textUnder(cells, address.line) + textUnder(cells, address.street) !== ''
   const isFilled = STREET_PARTS.some((part) => textUnder(cells, address[`mailing-${part}`]) !== '')
   const headings = isFilled ? ADDRESS_PARTS.flatMap((part) => address[`mailing-${part}`] ?? []) : []

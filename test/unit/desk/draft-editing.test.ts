@@ -107,7 +107,9 @@ describe('party lists', () => {
   it('show in the form what would keep them from being published', () => {
     const wrongIn = (names: readonly string[]): readonly string[] => wrongFields(listsWith(names))
     const many = Array.from({ length: 254 }, (_, k) => `Ada ${k}`)
-    assert.deepEqual(wrongIn(['Red']), ['answer-1-1-1'])
+    assert.deepEqual(wrongIn(['Red']), [])
+    assert.deepEqual(wrongIn(['Ada', 'Ada']), ['answer-1-1-2'])
+    assert.deepEqual(wrongIn([]), ['answer-1-1'])
     assert.deepEqual(wrongIn(many), ['question-1'])
     assert.deepEqual(wrongIn(many.slice(1)), [])
   })

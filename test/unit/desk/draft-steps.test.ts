@@ -111,6 +111,14 @@ describe('the steps of a draft', () => {
       })
     }))
 
+  it('warn before publishing if a translation makes two answers equal', () =>
+    atADesk(async (scene) => {
+      const editor = await anEditor(scene)
+      await press(scene.browser, await editor.press('translate-de'), 'save', { translation2: 'No' })
+      const { text } = await scene.browser.open(`publish?election=${editor.election}`)
+      assert.match(text, /data-code="label-twice"/)
+    }))
+
   it("leave translations that an older network cannot hold in the desk's folder", () =>
     atADesk(
       async (scene) => {

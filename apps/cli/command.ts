@@ -5,6 +5,7 @@
 import { Command as Base, InvalidArgumentError, Option } from 'commander'
 import type { Answers, Context } from './context.ts'
 import { FINALITY_TIMEOUT_S, TIMEOUT_S_MAX } from './limits.ts'
+import { listOptions } from './mapping-options.ts'
 
 /** The function that runs a command. It takes the arguments in order, then the options, then the context. */
 type Body = (...given: never[]) => unknown
@@ -87,11 +88,8 @@ export class Command extends Base {
   }
 
   listOfPeople(): this {
-    return this.option('--name-column <column>', 'the column with the names: its heading, number or letter')
-      .option('--weight-column <column>', 'the column with the numbers of votes')
-      .option('--sheet <name>', 'the sheet of a workbook')
-      .choice('--hidden-rows <what>', 'rows that a filter hides in a workbook', ['keep', 'skip'])
-      .option('--encoding <name>', 'the encoding of a text file, such as windows-1252')
+    for (const option of listOptions()) this.addOption(option)
+    return this
   }
 
   /**

@@ -16,6 +16,8 @@ export interface Output extends Pick<Prompter, 'progress' | 'warn'> {
   readonly isJson: boolean
   /** Prints lines for people; prints nothing with `--json`. */
   say(...lines: readonly string[]): void
+  /** Adds fields to the JSON object that the command ends with, even if it fails. */
+  include(fields: object): void
   /**
    * Reports the command's result, which is printed as JSON if `--json` is set. A command may call this only
    * once.
@@ -30,10 +32,11 @@ export interface Output extends Pick<Prompter, 'progress' | 'warn'> {
 
 export function createOutput(isJson: boolean, stdout: Sink, stderr: Sink): Output {
   let hasEnded = false
+  const included = {}
   const end = (value: object): void => {
     assert(!hasEnded, 'a command prints one JSON object')
     hasEnded = true
-    if (isJson) stdout.write(`${toJson(value)}\n`)
+    if (isJson) stdout.write(`${toJson({ ...value, ...included })}\n`)
   }
   return {
     isJson,
@@ -42,6 +45,7 @@ export function createOutput(isJson: boolean, stdout: Sink, stderr: Sink): Outpu
     say: (...lines) => {
       if (!isJson) stdout.write(`${printable(lines.join('\n'))}\n`)
     },
+    include: (fields) => void Object.assign(included, fields),
     end,
     fail: (code, detail) => {
       stderr.write(`error: ${printable(`${code}: ${detail}`)}\n`)

@@ -1,45 +1,81 @@
 /** Reads a list of voters, and lets the user check that it was interpreted correctly. */
 
 import type { PaperSeries } from '../../core/election/rules/index.ts'
-import { OfficeError } from '../office/error.ts'
-import { warn } from '../office/message.ts'
+import { OfficeError, ofFile } from '../office/error.ts'
+import { readInput } from '../office/files.ts'
+import { VOTERS_BYTES_MAX } from '../office/limits.ts'
+import { textOf, warn } from '../office/message.ts'
+import { problemLine } from '../office/problem.ts'
+import { saveMapping } from '../office/reading/mapping-file.ts'
 import { allot, audienceOf, audienceText, requireAllotment } from '../office/series/allot.ts'
-import { table } from '../office/text.ts'
-import { accountOf } from '../office/voters/account.ts'
+import { indent, oneLine, table } from '../office/text.ts'
+import { accountOf, layoutLines } from '../office/voters/account.ts'
 import { type CredentialsOptions, tableOf, type VoterTable } from '../office/voters/credentials.ts'
 import { doubtsOf, postalDoubtsOf } from '../office/voters/doubts.ts'
-import type { VoterOptions } from '../office/voters/voter-list.ts'
-import { readVoters, type VotersFile } from '../office/voters/voters-in.ts'
+import type { MappingDoubt } from '../office/voters/proposal/doubt.ts'
+import { readForRegisters } from '../office/voters/registered-list.ts'
+import { mapVoters } from '../office/voters/voter-list.ts'
+import { type VoterFileOptions, type VotersFile, withMapping } from '../office/voters/voters-in.ts'
+import type { Context } from './context.ts'
 import type { Prompter } from './prompter.ts'
+
+/** The options of a command that can take a list of voters. */
+export interface ListOption extends VoterFileOptions {
+  readonly voters?: string | undefined
+  readonly register?: readonly string[]
+  readonly saveMapping?: string
+}
+
+export type ListPrompter = Pick<Context, 'confirms' | 'warn' | 'progress' | 'include'>
 
 /** Returns the voters in a file. Throws if the file is ambiguous, or if the user says that it was misread. */
 export async function confirmVoters(
   path: string,
-  options: VoterOptions,
-  prompter: Pick<Prompter, 'confirms' | 'warn'>,
+  given: ListOption,
+  prompter: ListPrompter,
 ): Promise<VotersFile> {
-  const list = await readVoters(path, options)
+  const [bytes, options] = [await readInput(path, VOTERS_BYTES_MAX), await withMapping(given)]
+  const read = await readForRegisters(bytes, options, given.register ?? [])
+  const show = (lines: readonly string[], doubts: readonly MappingDoubt[]): void => {
+    for (const line of [`${path}:`, ...lines.map(indent)]) prompter.progress(line)
+    for (const doubt of doubts) if (!doubt.isBlocking) prompter.warn(oneLine(problemLine(doubt)))
+    if (doubts.length > 0)
+      prompter.include({
+        listDoubts: doubts.map(({ code, message, advice }) => ({ code, detail: textOf(message), advice })),
+      })
+  }
+  if (!read.ok) {
+    // The table has the letters of the columns, which the options in the error need.
+    const layout = mapVoters(bytes, options)
+    if (layout.ok) show(layoutLines(layout.value), layout.value.doubts)
+  }
+  const list = ofFile(path, read)
+  show([...layoutLines(list.layout), ...accountOf(list)], list.layout.doubts)
   for (const doubt of doubtsOf(list)) warn(prompter, doubt)
-  if (await prompter.confirms([`${path}:`, ...accountOf(list).map((line) => `  ${line}`)])) return list
-  throw new OfficeError(
-    'not-confirmed',
-    'nothing was done. ' +
-      `Name the columns in the first line of ${path}, or choose them with --name-column and --weight-column`,
-  )
+  if (!(await prompter.confirms([])))
+    throw new OfficeError(
+      'not-confirmed',
+      'nothing was done. Correct the reading with options such as --name-column and --weight-column; --help lists them',
+    )
+  if (given.saveMapping !== undefined) await saveMapping(given.saveMapping, list.layout.mapping)
+  return { ...list, path }
 }
 
-/** The options of a command that can take a list of voters. */
-export type ListOption = VoterOptions & { readonly voters?: string }
-
 /** Returns the list from which codes or entries have been made, if the options name one. */
-export async function listInUse(options: ListOption, prompter: Prompter): Promise<VotersFile | undefined> {
+export async function listInUse(
+  options: ListOption,
+  prompter: ListPrompter,
+): Promise<VotersFile | undefined> {
   return options.voters === undefined
     ? undefined
     : confirmVoters(options.voters, { ...options, isInUse: true }, prompter)
 }
 
 /** Returns the voters who are to get letters, and warns of their postal addresses. */
-export async function votersForLetters(options: CredentialsOptions, prompter: Prompter): Promise<VoterTable> {
+export async function votersForLetters(
+  options: CredentialsOptions,
+  prompter: ListPrompter,
+): Promise<VoterTable> {
   const list = await confirmVoters(options.voters, options, prompter)
   for (const doubt of postalDoubtsOf(list)) warn(prompter, doubt)
   return tableOf(list)

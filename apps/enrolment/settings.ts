@@ -99,6 +99,9 @@ const SETTINGS = z.strictObject({
     .default([]),
   voters: z.strictObject({
     file: TEXT,
+    mapping: TEXT.exactOptional().describe(
+      'The file that says what the columns mean, as `--save-mapping` writes it.',
+    ),
     nameColumn: TEXT.exactOptional(),
     weightColumn: TEXT.exactOptional(),
     sheet: TEXT.exactOptional(),
@@ -208,7 +211,11 @@ function placed(settings: EnrolmentSettings, directory: string): EnrolmentSettin
     ...(certificate !== undefined && { certificate: at(certificate) }),
     ...(certificateKey !== undefined && { certificateKey: at(certificateKey) }),
     provider: { ...provider, ...(provider.secretFile && { secretFile: at(provider.secretFile) }) },
-    voters: { ...voters, file: at(voters.file) },
+    voters: {
+      ...voters,
+      file: at(voters.file),
+      ...(voters.mapping !== undefined && { mapping: at(voters.mapping) }),
+    },
     confirmation:
       confirmation === 'post' || confirmation.passwordFile === undefined
         ? confirmation

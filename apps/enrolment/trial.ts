@@ -77,6 +77,9 @@ function votersOutcome(
   const dates = linesWithOtherDates(voters, person)
   return [
     fine(`${file}: ${accountOf(voters).join('; ')}`),
+    ...voters.layout.doubts.map(({ message }) =>
+      warning(`${textOf(message)}; settle this with the setting voters.mapping`),
+    ),
     ...cellDoubtsOf(voters).map((doubt) => warning(textOf(doubt))),
     ...(dates.length === 0
       ? []

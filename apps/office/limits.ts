@@ -160,3 +160,5 @@ export const HANDOVER_BYTES_MAX: number = 512 * 1024 * 1024
 
 /** Maximum size of a declaration. Its proof has the votes of a large count, and the records of a whole poll. */
 export const DECLARATION_BYTES_MAX: number = 256 * 1024 * 1024
+/** Maximum size of a mapping's file: enough for the numbers of 100,000 rows that are left out. */
+export const MAPPING_BYTES_MAX: number = 1 << 20

@@ -51,13 +51,12 @@ export function defineCredentials(program: Command): void {
     .passphrase('of the key')
     .yes('do it without asking whether the list was understood')
     .explain(`
-The list needs names, or numbers or e-mail addresses instead. Headings in many languages are known. The
-voters' numbers of votes come only from a column whose heading says so, such as weight or Stimmen, or from
---weight-column. A number or an e-mail address tells two people of one name apart. All other columns are
-copied, for letters.
+The list needs names, or numbers or e-mail addresses instead. The command proposes what each column means,
+shows this in a table, and asks. Columns without a role are copied, for letters. mapping.json in the new
+directory keeps your choices: give it to --mapping for the next such list.
 
-The command first says what it understood: which columns, how many voters and votes, and which lines it left
-out, such as titles and sums. What is not clear is refused, with the option that settles it.
+--yes accepts the proposal, so a script should state at least --weight-column. Each doubt, such as a guessed
+weight or a line that may be a sum, is named with the option that settles it.
 
 If the election has exchanges, use \`psephos credentials tickets\`. With the UUID of a single exchange, this
 command makes tickets, too.

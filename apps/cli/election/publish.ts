@@ -14,14 +14,14 @@ import { machineTimeZone } from '../../office/local-time.ts'
 import { readStructured } from '../../office/reading/structured.ts'
 import { oneLine } from '../../office/text.ts'
 import { warnOfWeights } from '../../office/voters/roll.ts'
-import type { VoterOptions } from '../../office/voters/voter-list.ts'
+import type { VoterFileOptions } from '../../office/voters/voters-in.ts'
 import type { WeightReport } from '../../office/voters/weight-report.ts'
 import { requireApproval, warnOfProblems } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { confirmAllotment, confirmVoters } from '../voters.ts'
 
-export interface DraftOptions extends OfficeOptions, VoterOptions {
+export interface DraftOptions extends OfficeOptions, VoterFileOptions {
   /** The path to the list of voters, whose weights are checked while there is still time to change them. */
   readonly voters?: string
   /** Whether to only show the draft, without sending it. */

@@ -24,7 +24,9 @@ export async function runRoll(
   options: Omit<MakeRollOptions, 'list'> & ListOption,
   context: Context,
 ): Promise<void> {
-  const made = await makeRolls(files, { ...options, list: (await listInUse(options, context))! }, context)
+  // Read the list as the enrolment desks have read it.
+  const list = await listInUse({ ...options, isByWords: options.mapping === undefined }, context)
+  const made = await makeRolls(files, { ...options, list: list! }, context)
   const { enrolled, eligible, desks: registrars, electionName, faults, missing, byLetter } = made
   context.say(
     `${enrolled} of ${eligible} voters have enrolled for "${electionName}". Desks: ${listText(registrars)}.`,

@@ -124,6 +124,7 @@ The other registrars must then sign again.`)
     )
     .option('--register <file...>', 'who has which credential: register.csv, or the entries of voters')
     .option('--voters <file>', 'the list of all voters, if the register has only those who enrolled')
+    .option('--voters-mapping <file>', 'the saved mapping of that list; the other options describe <file>')
     .option('--despite-register', 'use a register that is not the one with which you signed the roll')
     .option('--station <name>', 'the polling station that took the codes, as the voters typed it')
     .option('--retract', 'take your signature back for those of these voters who are not struck off yet')
@@ -178,6 +179,7 @@ voter's credential, and whether a ballot was cast with it.`)
       '--addresses <file>',
       'your own list of voters; the output then lists the voters whose electronic ballot counts',
     )
+    .option('--addresses-mapping <file>', 'the saved mapping of that list, if it is not beside the register')
     .explain(`
 The list has no times. Most elections must not have one, because it can be used to press people who have not
 voted. Delete it on the day that the law names.

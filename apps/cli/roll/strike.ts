@@ -35,13 +35,13 @@ import {
   signStrikes,
 } from '../../office/voters/strike.ts'
 import { withoutUnusedRegisters } from '../../office/voters/unused-registers.ts'
-import type { VoterOptions } from '../../office/voters/voter-list.ts'
 import { type BallotBox, credentialIn, loadVoterRegister } from '../../office/voters/voter-register.ts'
+import type { VoterFileOptions } from '../../office/voters/voters-in.ts'
 import { requireAgreement } from '../change/signing.ts'
 import { confirmPlan } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
-import { confirmVoters } from '../voters.ts'
+import { confirmVoters, type ListPrompter } from '../voters.ts'
 
 interface StrikeOptions extends OfficeOptions, ListOptions {
   readonly register?: readonly string[]
@@ -51,7 +51,7 @@ interface StrikeOptions extends OfficeOptions, ListOptions {
 }
 
 /** With `station`, the file has the paper codes that this polling station has scanned. */
-type ListOptions = PaperOptions & VoterOptions & { readonly station?: string | undefined }
+type ListOptions = PaperOptions & VoterFileOptions & { readonly station?: string | undefined }
 
 /** The boxes of an election, the files that name its voters, and the doubts about these files. */
 interface Electorate {
@@ -188,14 +188,14 @@ export async function confirmPaperList(
   uuid: string,
   file: string,
   { station, ...options }: ListOptions,
-  prompter: Pick<Context, 'confirms' | 'warn'>,
+  prompter: ListPrompter,
 ): Promise<(registers: readonly string[], known: PaperOptions) => Promise<readonly PaperVoter[]>> {
   if (station !== undefined) {
     const scans = await readScans(file, { uuid, station })
     return (registers, known) => scannedVoters(uuid, scans, registers, known)
   }
   // This list gives nobody a code, so the warnings about shared numbers and addresses do not apply.
-  const list = await confirmVoters(file, options, { ...prompter, warn: () => {} })
+  const list = await confirmVoters(file, options, { ...prompter, warn: () => {}, include: () => {} })
   return (registers, known) => readPaperVoters(uuid, list, registers, known, prompter)
 }
 

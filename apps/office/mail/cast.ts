@@ -22,7 +22,7 @@ import { tableFormatOf } from '../table-format.ts'
 import type { AttendanceOptions } from '../voters/attendance.ts'
 import { finderOf, labelOf } from '../voters/compare.ts'
 import { type Participant, readParticipation } from '../voters/participation.ts'
-import { readVoters } from '../voters/voters-in.ts'
+import { readPeople } from '../voters/registered-list.ts'
 import { addressIn } from './addresses.ts'
 import type { Recipient } from './recipients.ts'
 
@@ -64,7 +64,12 @@ export function withCountedBallots(
 export async function writeCastList(
   client: Client,
   uuid: string,
-  { register, addresses, out }: AttendanceOptions & { readonly addresses: string },
+  {
+    register,
+    addresses,
+    addressesMapping,
+    out,
+  }: AttendanceOptions & { readonly addresses: string; readonly addressesMapping?: string },
   reporter: Reporter,
 ): Promise<{ readonly counted: number; readonly withoutAddress: number }> {
   tableFormatOf(out)
@@ -75,7 +80,7 @@ export async function writeCastList(
       'wrong-phase',
       `the count of ${uuid} has not begun, so the list could lack ballots. Repeat the command when it has`,
     )
-  const find = finderOf((await readVoters(addresses, { hiddenRows: 'keep', isInUse: true })).voters)
+  const find = finderOf(await readPeople(addresses, [register].flat(), addressesMapping))
   const people = await readParticipation(client, uuid, register, reporter)
   const recipients = people.map((person): Recipient => {
     const { name, id = '', email = '' } = find(person) ?? { ...person, email: '' }

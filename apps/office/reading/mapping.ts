@@ -22,6 +22,8 @@ export interface Mapping<Role extends string> extends ReadOptions {
   readonly skippedRows?: readonly number[]
   /** The SHA-256 of the file whose rows these numbers mean. Without it, they apply to any file. */
   readonly fileHash?: string
+  /** All headings of that file. The numbers of columns apply only to a file with the same headings. */
+  readonly headings?: readonly string[]
   /** The columns of each role, in the order in which they are joined. A column can have several roles. */
   readonly columns: Readonly<Partial<Record<Role, readonly ColumnName[]>>>
 }
@@ -40,6 +42,7 @@ export function mappingSchema(roles: readonly string[]): z.ZodObject {
     headingRow: z.int().min(0).exactOptional(),
     skippedRows: z.array(z.int().min(1)).max(ROWS_MAX).exactOptional(),
     fileHash: z.string().exactOptional(),
+    headings: z.array(z.string()).max(COLUMNS_MAX).exactOptional(),
     columns: z.partialRecord(z.enum(roles), z.array(column).max(COLUMNS_MAX)),
   })
 }
@@ -70,7 +73,17 @@ export function namedColumns<Role extends string>(
 type Found = Result<readonly number[], Refusal<'column-missing'>>
 
 /** Finds the columns that a mapping names. A heading must match exactly one column, apart from its case. */
-export function mappedColumns(names: readonly ColumnName[], headings: readonly string[]): Found {
+export function mappedColumns(
+  names: readonly ColumnName[],
+  headings: readonly string[],
+  madeFor: readonly string[] = headings,
+): Found {
+  const number = names.find((name) => typeof name === 'number')
+  if (number !== undefined && madeFor.join('\n') !== headings.join('\n'))
+    return refuse(
+      'column-missing',
+      `the mapping names column ${number} of a file with other columns; make a new mapping`,
+    )
   const columns: number[] = []
   for (const name of names) {
     const matching = (keyOf: (text: string) => string): readonly number[] =>

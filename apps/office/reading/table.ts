@@ -31,10 +31,15 @@ export interface UnclearCell {
 
 /** Returns a cell's name, such as AB12. */
 export function cellName({ row, column }: Omit<UnclearCell, 'fault'>): string {
+  return `${columnLetter(column)}${row}`
+}
+
+/** Returns a column's name in a spreadsheet program, such as A for 0 and AB for 27. */
+export function columnLetter(column: number): string {
   let letters = ''
   for (let rest = column; rest >= 0; rest = Math.floor(rest / 26) - 1)
     letters = String.fromCharCode(65 + (rest % 26)) + letters
-  return `${letters}${row}`
+  return letters
 }
 
 /** Names a cell, its fault and the remedy. */

@@ -4,7 +4,15 @@
  */
 import type { Refusal } from '../../../core/base/index.ts'
 
-export type ListOption = 'encoding' | 'sheet' | 'nameColumn' | 'weightColumn' | 'hiddenRows'
+export type ListOption =
+  | 'encoding'
+  | 'sheet'
+  | 'separator'
+  | 'hiddenRows'
+  | 'headingRow'
+  | 'skipRows'
+  | 'decimalSign'
+  | `${'name' | 'id' | 'email' | 'weight' | 'address'}Column`
 
 /** Returns an error for an ambiguous list, with the option that would resolve the ambiguity. */
 export function unclear<C extends string>(

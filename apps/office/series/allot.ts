@@ -7,7 +7,7 @@ import { labelOf } from '../voters/compare.ts'
 import { nameKey } from '../voters/names.ts'
 import type { Voter, VoterList } from '../voters/voter-list.ts'
 
-type List = Pick<VoterList, 'voters' | 'otherColumns'>
+type List = Pick<VoterList, 'voters' | 'otherColumns'> & Partial<Pick<VoterList, 'paperColumns'>>
 
 export interface Allotment {
   /** For each paper, the places of its voters on the list, in ascending order. */
@@ -44,10 +44,18 @@ export function exclusivePapers(series: PaperSeries, papers: readonly number[]):
 }
 
 /** Gives each voter the papers that name the voter's value. Ignores case, spaces and leading zeros. */
-export function allot(series: PaperSeries, { voters, otherColumns }: List): Allotment {
+export function allot(series: PaperSeries, { voters, otherColumns, paperColumns = [] }: List): Allotment {
   const audiences = series.papers.map((_, i) => audienceOf(series, i))
-  const columnOf = ({ column }: Audience): number => otherColumns.map(nameKey).indexOf(nameKey(column))
   const limited = audiences.filter((one) => one !== undefined)
+  // If the mapping has one column that the draft does not name, it stands for the draft's remaining one.
+  const [named, mapped] = [new Set(limited.map(({ column }) => nameKey(column))), paperColumns.map(nameKey)]
+  const [open, spare] = [
+    [...named].filter((key) => !mapped.includes(key)),
+    mapped.filter((key) => !named.has(key)),
+  ]
+  const keyOf = (key: string): string =>
+    open.length === 1 && spare.length === 1 && key === open[0] ? spare[0]! : key
+  const columnOf = ({ column }: Audience): number => otherColumns.map(nameKey).indexOf(keyOf(nameKey(column)))
   const lacking = limited.find((one) => columnOf(one) < 0)
   if (lacking !== undefined)
     return { places: [], faults: [(t) => t.papers.noColumn({ column: lacking.column })], doubts: [] }

@@ -5,6 +5,7 @@
  *   opens the voters' page with that credential.
  * - `spare-codes.csv` has the spare codes, if there are any.
  * - `return-secret.json` has the secret of the check numbers, if the election has return codes.
+ * - `mapping.json` says how the list of voters was read.
  * - `voters/` has one file per voter, which contains only the credential.
  * - `register.csv` says which voter has which public credential. Nobody can vote with this file. Registrars
  *   need it to strike off voters who vote on paper.
@@ -14,7 +15,7 @@
 
 import { join } from 'node:path'
 import { letterLink } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { present, toHex } from '../../../core/base/index.ts'
 import {
   compareCredentials,
   isUuid,
@@ -30,19 +31,22 @@ import { LETTERS_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import type { SigningKey } from '../offices.ts'
 import { kindOf } from '../reading/headings.ts'
+import { saveMapping } from '../reading/mapping-file.ts'
 import { type Reporter, slowProgress } from '../reporter.ts'
 import { isPerson, newSpares, SPARE_CODES_FILE } from '../spares/lines.ts'
 import { writeTable } from '../spreadsheet.ts'
 import type { TableFormat } from '../table-format.ts'
 import { issueHere, issueOnThreads, type NewCredentials, POINT_BYTES, pointsFor } from './issue.ts'
+import { MAPPING_FILE, type VoterMapping } from './mapping.ts'
 import { writeReturnSecret } from './return-secret.ts'
 import { warnOfWeights } from './roll.ts'
 import { rollText } from './roll-forms.ts'
 import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
-import type { Voter, VoterList, VoterOptions } from './voter-list.ts'
+import type { Voter, VoterList } from './voter-list.ts'
+import type { VoterFileOptions } from './voters-in.ts'
 import type { WeightReport } from './weight-report.ts'
 
-export interface CredentialsOptions extends VoterOptions {
+export interface CredentialsOptions extends VoterFileOptions {
   /** The path of the list of voters. */
   readonly voters: string
   readonly election: string
@@ -68,7 +72,8 @@ export interface CredentialsOptions extends VoterOptions {
 type LinkOf = (credential: string) => string
 
 /** The voters on a list, and the headings of the list's extra columns. */
-export interface VoterTable {
+export interface VoterTable extends Partial<Pick<VoterList, 'address' | 'paperColumns'>> {
+  readonly mapping?: VoterMapping
   readonly voters: readonly Voter[]
   readonly isWeighted: boolean
   /** The headings of the columns with voter numbers and e-mail addresses. */
@@ -191,14 +196,23 @@ export function linksFor({ page, election }: CredentialsOptions): LinkOf | undef
  * Returns the parts of a list that are needed to write the credential files. Drops the raw cells, which use a
  * lot of memory.
  */
-export function tableOf({ voters, isWeighted, otherColumns, layout }: VoterList): VoterTable {
-  const { id, email } = layout.columns
-  const headingOf = (column: number): string => layout.heading?.cells[column] ?? 'email'
-  const headings = {
-    ...(id !== undefined && { id: headingOf(id) }),
-    ...(email !== undefined && { email: headingOf(email) }),
+export function tableOf({
+  voters,
+  isWeighted,
+  otherColumns,
+  address,
+  paperColumns,
+  layout,
+}: VoterList): VoterTable {
+  // A register travels alone, and every release finds these columns by the first heading of their kind. So
+  // write such a heading, if need be above an empty column that shields another one from being mistaken.
+  const headingOf = (kind: 'id' | 'email'): string | undefined => {
+    const column = layout.columns[kind]
+    if (column === undefined) return otherColumns.some((one) => kindOf(one) === kind) ? kind : undefined
+    return kindOf(layout.headings[column]!) === kind ? layout.headings[column] : kind
   }
-  return { voters, isWeighted, headings, otherColumns }
+  const headings = present({ id: headingOf('id'), email: headingOf('email') })
+  return { voters, isWeighted, headings, otherColumns, address, paperColumns, mapping: layout.mapping }
 }
 
 /** Makes a credential for each voter, and shows the progress. */
@@ -259,7 +273,7 @@ export async function writeRoll(
  */
 export async function writeIssued(
   directory: string,
-  { voters, isWeighted, headings, otherColumns }: VoterTable,
+  { voters, isWeighted, headings, otherColumns, mapping, address = {} }: VoterTable,
   { credentials, points }: NewCredentials,
   {
     format = 'csv',
@@ -305,7 +319,7 @@ export async function writeIssued(
     (voter, i) => [
       voter.name,
       credentials[i]!,
-      ...(isWeighted ? [`${voter.weight}`] : []),
+      ...(isWeighted ? [voter.typedWeight ?? `${voter.weight}`] : []),
       ...(linkOf ? [linkOf(credentials[i]!)] : []),
       ...personal(voter),
       ...(voter.others ?? []),
@@ -333,6 +347,8 @@ export async function writeIssued(
     register: await writeRegister('register', points, election),
     ...(inReserve && { reserveRegister: await writeRegister('reserve-register', inReserve.points, reserve) }),
   }
+  if (mapping !== undefined)
+    await saveMapping(join(directory, MAPPING_FILE), { ...mapping, addressHeadings: address })
   if (listOnly || voters.length > LETTERS_MAX) return files
   return {
     ...files,

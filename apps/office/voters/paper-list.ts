@@ -8,11 +8,12 @@
 import { fromHex } from '../../../core/base/index.ts'
 import { type Message, someOf } from '../message.ts'
 import type { Row } from '../reading/table.ts'
+import { nameIn } from './columns.ts'
 import { finderOf, labelOf } from './compare.ts'
 import { type Person, personKey, readingsOf } from './directory.ts'
 import { nameKey, numberKey } from './names.ts'
 import { CREDENTIAL_BYTES } from './register.ts'
-import { nameIn, type Voter, type VoterList } from './voter-list.ts'
+import type { Voter, VoterList } from './voter-list.ts'
 
 /** A person in a register. `listed` is the same person's row in the list of voters, if it was found. */
 export interface Enrolled extends Person {

@@ -8,8 +8,7 @@
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { isPaperCode } from '../../../core/election/index.ts'
 import { OfficeError } from '../error.ts'
-import { readBytesAs } from '../files.ts'
-import { PAPER_FAULTS_MAX, VOTERS_BYTES_MAX } from '../limits.ts'
+import { PAPER_FAULTS_MAX } from '../limits.ts'
 import { textOf } from '../message.ts'
 import type { Reporter } from '../reporter.ts'
 import { cellsOf, labelOf } from './compare.ts'
@@ -27,8 +26,9 @@ import {
   readingDoubtsOf,
 } from './paper-list.ts'
 import { CREDENTIAL_BYTES, type Registered, readRegister } from './register.ts'
+import { readPeople } from './registered-list.ts'
 import type { Scan } from './scans.ts'
-import { readVoterList, type Voter } from './voter-list.ts'
+import type { Voter } from './voter-list.ts'
 import type { VotersFile } from './voters-in.ts'
 
 /** A voter who voted on paper. */
@@ -89,6 +89,8 @@ export interface PaperOptions {
    * (`missing.csv`, next to the registers) are used instead.
    */
   readonly voters?: string | undefined
+  /** The path of that list's mapping. */
+  readonly votersMapping?: string
   /** The voters who were added after the registers were made. */
   readonly added?: readonly Registered[]
 }
@@ -189,13 +191,9 @@ function eachOnce(found: readonly (readonly [line: number, voter: PaperVoter])[]
 
 async function listedVoters(
   registers: readonly string[],
-  { voters }: PaperOptions,
+  { voters, votersMapping }: PaperOptions,
 ): Promise<readonly Voter[]> {
-  if (voters === undefined) return missingBeside(registers)
-  // Do not pass on the column options: they describe the polling station's list, not the list of voters.
-  const read = (bytes: Uint8Array): ReturnType<typeof readVoterList> =>
-    readVoterList(bytes, { hiddenRows: 'keep', isInUse: true })
-  return (await readBytesAs(voters, VOTERS_BYTES_MAX, read)).voters
+  return voters === undefined ? missingBeside(registers) : readPeople(voters, registers, votersMapping)
 }
 
 /**

@@ -1,8 +1,8 @@
 /** Judges the cells of a list of voters that a spreadsheet program may show differently. */
-import { asciiDigits, wholeReadings } from '../reading/numbers.ts'
+import { asciiDigits, wholeNumberIn, wholeReadings } from '../reading/numbers.ts'
 import { cellName, type Row, type UnclearCell } from '../reading/table.ts'
-import type { Layout } from './columns.ts'
-import { readVotes, withoutExponent } from './votes.ts'
+import type { Layout } from './layout.ts'
+import { withoutExponent } from './votes.ts'
 
 /** An unclear cell. It is vital if it decides who votes, with how many votes, or where the code is sent. */
 export interface JudgedCell extends UnclearCell {
@@ -10,10 +10,7 @@ export interface JudgedCell extends UnclearCell {
 }
 
 /** Returns the unclear cells that matter. Titles, sums and columns without a heading do not. */
-export function unclearCellsOf(
-  { sheet, heading, columns }: Layout,
-  voters: readonly Row[],
-): readonly JudgedCell[] {
+export function unclearCellsOf({ sheet, heading, columns, rows: voters }: Layout): readonly JudgedCell[] {
   const weights = disguisedWeights(voters, columns.weight)
   if (sheet.unclear === undefined) return weights
   const leftOut = new Set(sheet.rows.map(({ number }) => number))
@@ -44,11 +41,17 @@ function disguisedWeights(voters: readonly Row[], column: number | undefined): r
   return voters.flatMap(({ number: row, cells, stored = cells }) => {
     const [shown = '', value = ''] = [cells[column], stored[column]]
     if (shown === value) return []
-    const votes = readVotes(value)
-    return !votes.ok || showsNumber(shown, votes.value)
+    const votes = wholeNumberIn(value)
+    return (votes === undefined ? showsDecimals(shown, value) : votes === 0n || showsNumber(shown, votes))
       ? []
       : [{ row, column, fault: 'format', isVital: true }]
   })
+}
+
+/** Whether a text has exactly the digits of a stored number with decimals, as 12,50 % has those of 0.125. */
+function showsDecimals(text: string, stored: string): boolean {
+  const digitsOf = (number: string): string => /[1-9](?:\d*[1-9])?/.exec(number.replace(/\D/g, ''))?.[0] ?? ''
+  return !/^\d+\.\d+$/.test(stored) || digitsOf(asciiDigits(text)) === digitsOf(stored)
 }
 
 /** Whether the first number in a text is `number`, with the separators of any region. */

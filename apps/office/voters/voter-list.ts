@@ -1,26 +1,35 @@
 /**
- * Reads the list of voters in the formats that registry offices, clubs and town halls use. The result records
- * how the list was interpreted, so that the user can check the interpretation before the list is used.
+ * Reads the list of voters in three steps: the file gives cells (`reading/`), a mapping says what they mean
+ * (`layout.ts`), and this module reads each row strictly by that mapping.
  */
+import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { ok, present, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
+import type { Address } from '../letters/address-roles.ts'
+import { problemLine } from '../problem.ts'
 import { earlierSheet } from '../reading/earlier.ts'
-import { isHeading } from '../reading/headings.ts'
-import { hasDoubtfulSign } from '../reading/numbers.ts'
-import { type List, type ListRefusal, type ReadOptions, readList } from '../reading/read.ts'
-import { cellName, type Row, type UnclearCell, unclearText } from '../reading/table.ts'
+import { hasDoubtfulSign, wholeNumberIn } from '../reading/numbers.ts'
+import { type ListRefusal, readList } from '../reading/read.ts'
+import { cellName, columnLetter, extraCells, type UnclearCell, unclearText } from '../reading/table.ts'
 import { unclear } from '../reading/unclear.ts'
-import { type ColumnOptions, type Columns, type Layout, layoutOf } from './columns.ts'
+import { beleniosJson } from './belenios-list.ts'
+import { type Columns, nameIn } from './columns.ts'
+import { addressOf, type Cells, type Layout, layoutOf, otherHeadingsOf } from './layout.ts'
+import type { MappingOptions } from './mapping.ts'
 import { cleanName, faultOfName, nameKey } from './names.ts'
-import { isDated, isTitle, isTotal } from './notes.ts'
+import { isUnique } from './proposal/columns.ts'
+import { rowText } from './proposal/doubt.ts'
 import { unclearCellsOf, withoutRounding } from './unclear-cells.ts'
-import { readVotes, withoutExponent } from './votes.ts'
+import { withoutExponent } from './votes.ts'
+import { readWeights, type Weights } from './weights.ts'
 import { withPlainNumbers } from './whole-numbers.ts'
 
 export interface Voter {
   readonly name: string
   readonly weight: bigint
+  /** The weight as the list shows it. Set only if the weights were scaled. */
+  readonly typedWeight?: string
   /** A voter number or other text that distinguishes voters with the same name. */
   readonly id?: string
   readonly email?: string
@@ -30,11 +39,14 @@ export interface Voter {
   readonly earlier?: Omit<Voter, 'weight'>
 }
 
-export interface VoterOptions extends ReadOptions, ColumnOptions {
-  /** How to treat hidden rows in a spreadsheet. Without this option, a hidden row is an error. */
-  readonly hiddenRows?: 'keep' | 'skip'
+export interface VoterOptions extends MappingOptions {
   /** Whether an election may already rely on the list. An unclear cell then causes only a warning. */
   readonly isInUse?: boolean
+  /**
+   * Whether a proposal goes by the words of the headings alone, if that reads the list. This is the default
+   * for a list in use without a mapping, whose election may rely on that reading.
+   */
+  readonly isByWords?: boolean
 }
 
 /** A line that was left out because it does not name a voter. */
@@ -51,6 +63,12 @@ export interface VoterList {
   readonly isWeighted: boolean
   /** The headings of all columns other than name, votes, id and e-mail address. */
   readonly otherColumns: readonly string[]
+  /** The headings, among `otherColumns`, of the postal address. */
+  readonly address: Address
+  /** The headings, among `otherColumns`, that the mapping names for the ballot papers. */
+  readonly paperColumns: readonly string[]
+  /** The number by which the typed weights were multiplied to make them whole. */
+  readonly weightScale: bigint
   readonly layout: Layout
   /** The file's encoding. Set only for a text file that is not UTF-8. */
   readonly encoding?: string
@@ -77,60 +95,90 @@ export function readVoterList(
   bytes: Uint8Array,
   options: VoterOptions = {},
 ): Result<VoterList, VoterRefusal> {
-  const list = readList(bytes, options)
-  if (!list.ok) return list
-  const sheets = list.value.sheets.map(withPlainNumbers)
-  const shown = votersOf({ ...list.value, sheets }, options)
-  if (shown.ok || !options.isInUse) return shown
-  // A running election must go on with every list that release 0.5 accepted.
-  const earlier = votersOf({ ...list.value, sheets: sheets.map(earlierSheet) }, options)
-  return earlier.ok ? earlier : shown
+  const cells = cellsIn(bytes, options)
+  if (!cells.ok) return cells
+  const read = (source: Cells, isByWords: boolean): Result<VoterList, VoterRefusal> => {
+    const layout = layoutOf(source, options, isByWords)
+    return layout.ok ? votersOf(layout.value, options) : layout
+  }
+  if (options.isByWords ?? (options.isInUse && options.mapping === undefined)) {
+    const shown = read(cells.value, true)
+    if (shown.ok) return shown
+    // A running election must go on with every list that release 0.5 accepted.
+    const earlier = options.isInUse
+      ? read({ ...cells.value, sheets: cells.value.sheets.map(earlierSheet) }, true)
+      : shown
+    if (earlier.ok) return earlier
+  }
+  return read(cells.value, false)
 }
 
-function votersOf(list: List, options: VoterOptions): Result<VoterList, VoterRefusal> {
-  const found = layoutOf(list, options)
-  if (!found.ok) return found
-  const [layout, encoding] = [found.value, list.encoding]
-  const { columns, heading } = layout
-  const leftOut: LeftOut[] = []
-  const rows = votersAmong(layout, options.hiddenRows, leftOut)
-  const unclearCells = unclearCellsOf(layout, rows.ok ? rows.value : [])
+/** Returns the mapping and its doubts without reading the voters, so that the user can correct it first. */
+export function mapVoters(bytes: Uint8Array, options: MappingOptions = {}): Result<Layout, VoterRefusal> {
+  const cells = cellsIn(bytes, options)
+  return cells.ok ? layoutOf(cells.value, options, false) : cells
+}
+
+function cellsIn(bytes: Uint8Array, { mapping, ...options }: MappingOptions): Result<Cells, ListRefusal> {
+  const fileHash = createHash('sha256').update(bytes).digest('hex')
+  const json = beleniosJson(bytes)
+  if (json !== undefined) return ok({ sheets: [json], fileHash })
+  // The next file may have been saved in another encoding.
+  const encoding = (mapping?.fileHash ?? fileHash) === fileHash ? mapping?.encoding : undefined
+  const list = readList(bytes, { ...present({ encoding, separator: mapping?.separator }), ...options })
+  return list.ok ? ok({ ...list.value, sheets: list.value.sheets.map(withPlainNumbers), fileHash }) : list
+}
+
+function votersOf(layout: Layout, options: VoterOptions): Result<VoterList, VoterRefusal> {
+  const { columns, rows, mapping } = layout
+  const unclearCells = unclearCellsOf(layout)
   const vital = unclearCells.filter(({ isVital }) => isVital)
   if (vital[0] !== undefined && !options.isInUse)
     return refuseLines(
       { kind: 'cell-unread', lines: [vital[0].row], name: cellName(vital[0]) },
       unclearText(vital[0]),
     )
-  if (!rows.ok) return rows
+  const blocking = layout.doubts.find(({ isBlocking }) => isBlocking)
+  if (blocking !== undefined) return unclear('voters-invalid', blocking.option, problemLine(blocking))
+  if (rows.length === 0) return refuse('voters-invalid', 'there is no voter in it')
+  if (columns.name.length === 0)
+    return unclear('voters-invalid', 'nameColumn', 'no column has the names; choose it with --name-column')
+  const stray = strayNumber(layout, options)
+  if (stray !== undefined) return stray
+  const weights = weightsOf(layout)
+  if (!weights.ok) return weights
+  const { scale } = weights.value
   const cellsOf = withoutRounding(vital)
-  // A list in use may have been accepted with a number such as 1.250 under no heading.
-  const mayBeVotes = (cell: string): boolean =>
-    heading !== undefined && (readVotes(cell).ok || (!options.isInUse && hasDoubtfulSign(cell)))
   const voters: Voter[] = []
-  for (const row of rows.value) {
-    const read = (cells: readonly string[]) => voterOf(cells, row.stored ?? row.cells, columns, mayBeVotes)
-    const voter = read(cellsOf(row))
+  for (const [i, row] of rows.entries()) {
+    const votes = {
+      weight: weights.value.weights[i]!,
+      ...(scale > 1n && { typedWeight: row.cells[columns.weight!]! }),
+    }
+    const voter = voterOf(cellsOf(row), columns, votes)
     if (!voter.ok) {
       const fault = { kind: voter.error.code, lines: [row.number], name: nameIn(row.cells, columns) }
-      return refuseLines(fault, `line ${row.number}: ${voter.error.detail}`)
+      return refuseLines(fault, `line ${row.number}: ${voter.error.detail}${skipAdvice([row.number])}`)
     }
-    const earlier = row.earlier && read(row.earlier)
+    const earlier = row.earlier && voterOf(row.earlier, columns, votes)
     const differs = earlier?.ok && !isDeepStrictEqual(earlier.value, voter.value)
     voters.push(differs ? { ...voter.value, earlier: earlier.value } : voter.value)
   }
-  const lines = rows.value.map(({ number }) => number)
-  const fault = faultOfAll(voters)
+  const fault = faultOfAll(voters, scale)
   if (fault !== undefined) return refuse('voters-invalid', fault)
-  const double = twice(voters, lines, columns)
+  const double = twice(voters, layout)
   if (double !== undefined) return double
   return ok({
     voters,
-    lines,
+    lines: rows.map(({ number }) => number),
     isWeighted: columns.weight !== undefined,
     otherColumns: [...columns.others.keys()],
+    address: addressOf(layout),
+    paperColumns: otherHeadingsOf(layout, 'papers'),
+    weightScale: scale,
     layout,
-    ...(encoding !== undefined && { encoding }),
-    leftOut,
+    ...present({ encoding: mapping.encoding }),
+    leftOut: layout.leftOut.map((row) => ({ line: row.number, text: rowText(row) })),
     ...(unclearCells.length > 0 && { unclear: unclearCells }),
   })
 }
@@ -139,133 +187,68 @@ function refuseLines(fault: LineFault, detail: string): { readonly ok: false; re
   return { ok: false, error: { code: 'voters-invalid', detail, fault } }
 }
 
-/** Returns the rows that name voters. Adds titles, repeated headings, totals and footers to `leftOut`. */
-function votersAmong(
-  { sheet, heading, columns }: Layout,
-  hiddenRows: 'keep' | 'skip' | undefined,
-  leftOut: LeftOut[],
-): Result<readonly Row[], Refusal<'voters-invalid'>> {
-  const hidden = sheet.rows.filter(({ isHidden }) => isHidden)
-  if (hidden.length > 0 && hiddenRows === undefined)
-    return unclear(
-      'voters-invalid',
-      'hiddenRows',
-      `${hidden.length} rows are hidden, perhaps by a filter (the first is row ${hidden[0]!.number}); ` +
-        'show or delete them, or add --hidden-rows keep or skip',
+function skipAdvice(lines: readonly number[]): string {
+  return `. If ${lines.length === 1 ? 'the line is no voter' : 'these are no voters'}, add --skip-rows ${lines.join()}`
+}
+
+function weightsOf({ rows, columns, mapping }: Layout): Result<Weights, VoterRefusal> {
+  const { weight } = columns
+  if (weight === undefined) return ok({ weights: rows.map(() => 1n), scale: 1n })
+  const texts = rows.map(({ cells, stored = cells }) => stored[weight] ?? '')
+  // A workbook stores its numbers with a dot, whatever it shows.
+  const isStored = rows.every(({ cells }, i) => texts[i] !== cells[weight] || /^\d*$/.test(texts[i]!))
+  const read = readWeights(texts, isStored ? '.' : mapping.decimalSign)
+  const zeros = read.ok ? rows.filter((_, i) => read.value.weights[i] === 0n) : []
+  if (read.ok && zeros.length === 0) return read
+  const faulty = read.ok ? zeros : [rows[read.error.index]!]
+  const [lines, name] = [faulty.map(({ number }) => number), nameIn(faulty[0]!.cells, columns)]
+  const detail = `line ${lines[0]}: "${name}": ${read.ok ? '0 votes' : read.error.detail}`
+  if (!read.ok && read.error.code === 'ambiguous')
+    return unclear('voters-invalid', 'decimalSign', `${detail}; add --decimal-sign . or --decimal-sign ,`)
+  return refuseLines(
+    { kind: 'votes-unclear', lines, name },
+    `${detail}${skipAdvice(lines)}. If each voter has one vote, add --weight-column none`,
+  )
+}
+
+/** Finds a number after the last heading. It can be a weight, or the decimals that a comma has cut off one. */
+function strayNumber(
+  { rows, heading, roles, columns }: Layout,
+  options: VoterOptions,
+): ReturnType<typeof refuseLines> | undefined {
+  if (heading === undefined) return undefined
+  const isStated = (options.weightColumn ?? options.mapping) !== undefined
+  const last = Math.max(heading.cells.length - 1, ...Object.values(roles).flat())
+  // A list in use may have been accepted with a number such as 1.250 there.
+  const isNumber = (cell: string): boolean =>
+    Boolean(wholeNumberIn(cell)) || (!options.isInUse && hasDoubtfulSign(cell))
+  for (const row of rows) {
+    if (isStated && (columns.weight === undefined || extraCells(row, heading) <= 0)) continue
+    const column = (row.stored ?? row.cells).findIndex((cell, i) => i > last && isNumber(cell))
+    if (column === -1) continue
+    return refuseLines(
+      { kind: 'cell-unclear', lines: [row.number], name: nameIn(row.cells, columns) },
+      `line ${row.number}: nothing says what the number "${row.cells[column]}" in column ${column + 1} is; ` +
+        (columns.weight === undefined
+          ? `add --weight-column ${columnLetter(column)} or --weight-column none`
+          : 'write a heading above it, or put a number with a decimal comma in quotation marks'),
     )
-  const rows = hiddenRows === 'skip' ? sheet.rows.filter(({ isHidden }) => !isHidden) : sheet.rows
-  const top = heading === undefined ? -1 : rows.indexOf(heading)
-  const words = heading?.cells.join('\n')
-  const isVoter = (row: Row, i: number): boolean => {
-    const isNote = i <= top || row.cells.join('\n') === words || isSum(row, columns) || isFooter(row, i)
-    if (isNote && i !== top)
-      leftOut.push({ line: row.number, text: row.cells.filter((cell) => cell !== '').join(' ') })
-    return !isNote
   }
-  // A row is a footer if it is one of the last rows in a table with several columns, and its only non-empty
-  // cell contains a date or page number.
-  const isFooter = (row: Row, i: number): boolean =>
-    i >= rows.length - FOOTER_ROWS_MAX &&
-    row.cells.filter((cell) => cell !== '').length === 1 &&
-    isWide &&
-    isDated(labelOf(row))
-  const isWide =
-    heading !== undefined &&
-    [columns.weight, columns.id, columns.email].some((column) => column !== undefined)
-  const voters = rows.filter(isVoter)
-  const doubt = doubtOf(rows, top, columns)
-  if (doubt !== undefined) return refuse('voters-invalid', doubt)
-  if (voters.length === 0) return refuse('voters-invalid', 'there is no voter in it')
-  const [first, second] = voters
-  const dated = voters.filter((row) => isDated(labelOf(row)))
-  const odd =
-    heading === undefined && isTitle(labelOf(first!)) && !(second && isTitle(labelOf(second)))
-      ? first
-      : dated.length === 1 && !isWide
-        ? dated[0]
-        : undefined
-  if (odd === undefined || (odd !== first && voters.indexOf(odd) < voters.length - FOOTER_ROWS_MAX))
-    return ok(voters)
-  const kind = odd === first ? 'title' : 'footer'
-  return refuse(
-    'voters-invalid',
-    `line ${odd.number}: "${labelOf(odd)}" looks like a ${kind}, not like a voter; ` +
-      'delete the line, or write the heading "name" above the voters and only names below it',
-  )
-}
-
-function isSum(row: Row, columns: Columns): boolean {
-  return isTotal(nameIn(row.cells, columns) || labelOf(row)) && !row.cells.some((cell) => cell.includes('@'))
-}
-
-/**
- * Returns an error message if a line above the header row might be a voter. In that case, the supposed header
- * row might itself be a voter whose name looks like a column title. `top` is the header row's index in
- * `rows`, or -1 if there is no header row.
- */
-function doubtOf(rows: readonly Row[], top: number, { email }: Columns): string | undefined {
-  const titles = rows.slice(0, Math.max(top, 0))
-  // One e-mail address above the heading is allowed, because a title can contain the office's address.
-  const addressed = titles.filter(
-    ({ cells }) => email !== undefined && /^\S[^\s@]*@\S+$/.test(cells[email] ?? ''),
-  )
-  const isNarrow = ({ cells }: Row): boolean => cells.length === 1
-  const below = rows.slice(top + 1)
-  const isOneColumn = 2 * below.filter(isNarrow).length >= below.length
-  const isListOfNames = titles.length > 1 && isHeading(titles[0]!.cells) && isOneColumn
-  const above = isListOfNames && !isNarrow(rows[top]!) ? titles[1] : addressed[1] && addressed[0]
-  if (above === undefined) return undefined
-  return (
-    `line ${above.number}: "${labelOf(above)}" can be a voter, but line ${rows[top]!.number} looks like ` +
-    'the heading; delete the line that is no voter, or move the heading to the first line'
-  )
-}
-
-/** Returns the first non-empty cell of a row, without a format, which can make a number look like a date. */
-function labelOf({ cells, stored = cells }: Row): string {
-  return stored.find((cell) => cell !== '') ?? ''
-}
-
-/** Maximum number of rows at the end of a list that are checked for a footer. */
-const FOOTER_ROWS_MAX = 3
-
-/**
- * Returns the name in a row. If the name is split over two columns, joins the parts. The family name comes
- * first in Chinese, Japanese and Korean names.
- */
-export function nameIn(cells: readonly string[], { name }: Columns): string {
-  const parts = name.map((i) => cells[i] ?? '')
-  return cleanName(
-    (/[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katakana}]/u.test(parts[0] ?? '')
-      ? parts.reverse()
-      : parts
-    ).join(' '),
-  )
+  return undefined
 }
 
 function voterOf(
   cells: readonly string[],
-  stored: readonly string[],
   columns: Columns,
-  mayBeVotes: (cell: string) => boolean,
+  votes: Pick<Voter, 'weight' | 'typedWeight'>,
 ): Result<Voter, Refusal<LineFault['kind']>> {
-  const { weight, id, email, others } = columns
+  const { id, email, others } = columns
   const name = nameIn(cells, columns)
-  const last = Math.max(...columns.name, weight ?? 0, id ?? 0, email ?? 0, ...others.values())
   if (name === '') return refuse('name-missing', 'the name is missing')
   const fault = faultOfName(name) ?? faultOfCell(name)
   if (fault !== undefined) return refuse('cell-unclear', fault)
   if (name.indexOf('@') !== name.lastIndexOf('@'))
     return refuse('cell-unclear', `"${name}" has several e-mail addresses; write one voter on each line`)
-  const unnamed = stored.slice(last + 1).findIndex(mayBeVotes)
-  if (unnamed !== -1)
-    return refuse(
-      'cell-unclear',
-      `nothing says what the number "${cells[last + 1 + unnamed]}" in column ${last + 2 + unnamed} is; ` +
-        'write a heading above it, such as "weight" for the number of votes',
-    )
-  const votes = weight === undefined ? ok(1n) : readVotes(stored[weight] ?? '')
-  if (!votes.ok) return refuse('votes-unclear', `"${name}": ${votes.error.detail}`)
   const written = id === undefined ? '' : cleanName(cells[id] ?? '')
   const number = withoutExponent(written) ?? written
   const wrongNumber = faultOfCell(written)
@@ -273,7 +256,7 @@ function voterOf(
   const address = email === undefined ? '' : cleanName(cells[email] ?? '')
   return ok({
     name,
-    weight: votes.value,
+    ...votes,
     ...(number !== '' && { id: number }),
     ...(address !== '' && { email: address }),
     ...(others.size > 0 && { others: [...others.values()].map((i) => cells[i] ?? '') }),
@@ -299,14 +282,17 @@ function faultOfCell(text: string): string | undefined {
  * Checks the number of voters and their total votes against the ledger's limits, so that no letters are made
  * from a list that is too large.
  */
-function faultOfAll(voters: readonly Voter[]): string | undefined {
+function faultOfAll(voters: readonly Voter[], scale: bigint): string | undefined {
   const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
   if (voters.length > MAX_VOTERS)
     return `there are ${voters.length} voters; an election has at most ${MAX_VOTERS}`
   if (total <= MAX_TOTAL_WEIGHT) return undefined
   return (
     `the voters have ${total} votes altogether; ` +
-    `an election counts at most ${MAX_TOTAL_WEIGHT}. Divide all of them by the same number`
+    `an election counts at most ${MAX_TOTAL_WEIGHT}. ` +
+    (scale === 1n
+      ? 'Divide all of them by the same number'
+      : `They were multiplied by ${scale}; round them to fewer decimals`)
   )
 }
 
@@ -314,11 +300,7 @@ function faultOfAll(voters: readonly Voter[]): string | undefined {
  * Finds a person who is on the list twice, perhaps in two spellings. Voter numbers and e-mail addresses
  * distinguish different people with the same name.
  */
-function twice(
-  voters: readonly Voter[],
-  lines: readonly number[],
-  { id, email }: Columns,
-): ReturnType<typeof refuseLines> | undefined {
+function twice(voters: readonly Voter[], layout: Layout): ReturnType<typeof refuseLines> | undefined {
   const seen = new Map<string, number>()
   for (const [i, voter] of voters.entries()) {
     const key = nameKey(voter.name)
@@ -329,13 +311,11 @@ function twice(
       const other = voters[earlier]!.name
       const spelling =
         other === voter.name ? `"${other}" is` : `"${other}" and "${voter.name}" are the same name`
-      const advice =
-        id === undefined && email === undefined
-          ? 'delete one line, or add a column such as "number" or "email" that tells two people apart'
-          : 'delete one line, or give both lines different numbers or e-mail addresses'
+      const lines = [earlier, i].map((place) => layout.rows[place]!.number)
       return refuseLines(
-        { kind: 'twice', lines: [lines[earlier]!, lines[i]!], name: voter.name },
-        `${spelling} on lines ${lines[earlier]} and ${lines[i]}; ${advice}`,
+        { kind: 'twice', lines, name: voter.name },
+        `${spelling} on lines ${lines.join(' and ')}; if they are one person, add --skip-rows ${lines[1]}. ` +
+          `Otherwise ${namesakeAdvice(layout)}`,
       )
     }
     seen.set(full, i)
@@ -344,4 +324,14 @@ function twice(
     if (!seen.has(key)) seen.set(key, i)
   }
   return undefined
+}
+
+function namesakeAdvice(layout: Layout): string {
+  const isFull = (column: number): boolean => layout.rows.every(({ cells }) => cells[column])
+  const column = layout.headings.findIndex(
+    (_, i) => isFull(i) && isUnique(layout, [...layout.columns.name, i]),
+  )
+  return column === -1
+    ? 'give both lines different numbers or e-mail addresses'
+    : `name a column that tells them apart, such as --id-column ${columnLetter(column)}`
 }

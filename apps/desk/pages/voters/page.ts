@@ -148,7 +148,7 @@ function bringing({ texts }: PageRequest, uuid: string, errors: FieldErrors): Ht
 export function refused({ texts }: PageRequest, { list }: ListView): Html {
   if (list.ok) return html``
   const option = optionOf(list.error)
-  if (option !== undefined) return paragraph(texts.voters.questions[option])
+  if (option !== undefined) return paragraph((texts.voters.questions as Record<string, string>)[option]!)
   const { wrong, faults } = texts.voters
   const exact = paragraph(html`${list.error.detail}.`, { lang: 'en', dir: 'ltr' })
   const fault = 'fault' in list.error ? list.error.fault : undefined

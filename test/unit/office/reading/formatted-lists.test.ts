@@ -181,6 +181,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
       const prompter = {
         warn: (text: string) => warnings.push(text),
         progress() {},
+        include() {},
         confirms: async () => true,
       }
       const made = await makeRolls(
@@ -292,7 +293,12 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
         await writeFile(file, bookOf(['number'], [n(42, style)]))
         const added = ids.map((id, i) => ({ name: `Ada ${i}`, id, credentialOf: () => Uint8Array.of(i) }))
         const warnings: string[] = []
-        const prompter = { confirms: async () => true, warn: (text: string) => warnings.push(text) }
+        const prompter = {
+          progress() {},
+          include() {},
+          confirms: async () => true,
+          warn: (text: string) => warnings.push(text),
+        }
         const findVoters = await confirmPaperList('', file, {}, prompter)
         assert.equal((await findVoters([], { added })).length, 1)
         assert.match(warnings.join(), warning)

@@ -9,7 +9,7 @@ import { readTextBytes } from '../../../../apps/office/reading/text.ts'
 import { readWorkbook } from '../../../../apps/office/reading/workbook.ts'
 import { readHolders } from '../../../../apps/office/voters/credentials-file.ts'
 import { nameKey } from '../../../../apps/office/voters/names.ts'
-import { isDated, isTotal } from '../../../../apps/office/voters/notes.ts'
+import { isDated, isTotal } from '../../../../apps/office/voters/proposal/notes.ts'
 import { normalised, utf8 } from '../../../../core/base/index.ts'
 import { framesIn } from '../../../../network/http/frames.ts'
 

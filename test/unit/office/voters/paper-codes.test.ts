@@ -31,7 +31,7 @@ const read = (lines: readonly string[], station?: string): Promise<readonly Pape
       UUID,
       file,
       { station },
-      { confirms: async () => true, warn: assert.fail },
+      { progress() {}, include() {}, confirms: async () => true, warn: assert.fail },
     )
     return findVoters([], {})
   })

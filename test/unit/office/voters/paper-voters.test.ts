@@ -50,7 +50,7 @@ function read(list: string, files: Files): Promise<readonly PaperVoter[]> {
       await writeFile(path(name), text)
     }
     const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
-    const prompter = { confirms: async () => true, warn: assert.fail }
+    const prompter = { progress() {}, include() {}, confirms: async () => true, warn: assert.fail }
     const findVoters = await confirmPaperList(UUID, path('../list.csv'), {}, prompter)
     return findVoters([path('register.csv')], options)
   })

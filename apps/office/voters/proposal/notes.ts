@@ -2,7 +2,7 @@
  * Recognises the lines in a list of voters that do not name a voter: titles, totals, page numbers and print
  * dates.
  */
-import { headingKey, kindOf } from '../reading/headings.ts'
+import { headingKey, kindOf } from '../../reading/headings.ts'
 
 const TOTALS: ReadonlySet<string> = new Set(
   `total totals grandtotal subtotal sum numberofvoters count summe gesamt gesamtsumme gesamtergebnis

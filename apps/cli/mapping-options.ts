@@ -1,0 +1,81 @@
+/** Defines the options that state the mapping of a table (`apps/office/reading/mapping.ts`). */
+import { InvalidArgumentError, Option } from 'commander'
+
+/** Maximum number of a row in a spreadsheet. */
+const ROW_MAX = 1 << 20
+
+/** Parses `none`, or line numbers and ranges such as `4,17-19`. A repeated option adds to its lines. */
+function lineNumbers(typed: string, earlier: readonly number[] = []): readonly number[] {
+  if (typed === 'none') return earlier
+  const lines = new Set(earlier)
+  for (const part of typed.split(',')) {
+    const [, from = '0', to = from] = /^\s*(\d+)(?:-(\d+))?\s*$/.exec(part) ?? []
+    if (Number(from) < 1 || Number(to) < Number(from) || Number(to) > ROW_MAX)
+      throw new InvalidArgumentError('Give numbers of lines, such as 4,17-19, or none.')
+    for (let line = Number(from); line <= Number(to); line++) lines.add(line)
+  }
+  return [...lines]
+}
+
+function lineNumber(typed: string): number {
+  if (!/^(?:none|\d{1,7})$/.test(typed)) throw new InvalidArgumentError('Give the number of a line, or none.')
+  return typed === 'none' ? 0 : Number(typed)
+}
+
+/** Returns the options that lists of voters and sheets of ballots share. */
+export function mappingOptions(): readonly Option[] {
+  return [
+    new Option('--mapping <file>', 'a saved mapping, which says what the rows and columns mean'),
+    new Option('--save-mapping <file>', 'write the mapping that was used to a new file'),
+    new Option('--heading-row <line>', 'the number of the line with the headings, or none').argParser(
+      lineNumber,
+    ),
+    new Option('--skip-rows <lines>', 'the numbers of the lines to leave out, such as 4,17-19').argParser(
+      lineNumbers,
+    ),
+  ]
+}
+
+const COLUMNS = {
+  name: 'the names; for several parts, given names first, as in B+C',
+  id: 'the voter numbers, which tell two people of one name apart',
+  email: 'the e-mail addresses',
+  weight: 'the numbers of votes; none gives each voter one vote',
+  papers: 'the ward or group that decides about the ballot papers',
+  address: 'the lines of the postal address in their order, as in D+E',
+  street: 'the street, if the house number has its own column',
+  'house-number': 'the house number',
+  postcode: 'the postcode',
+  city: 'the city',
+  region: 'the state or province',
+  country: 'the country',
+} as const
+
+/** Returns the options of a command that reads a list of people. */
+export function listOptions(): readonly Option[] {
+  const joined = (typed: string, earlier?: string): string =>
+    earlier === undefined ? typed : `${earlier}+${typed}`
+  const columns = Object.entries(COLUMNS).map(([field, text]) =>
+    new Option(`--${field}-column <column>`, text).argParser(joined),
+  )
+  return [
+    ...columns,
+    ...mappingOptions(),
+    new Option(
+      '--keep-rows <lines>',
+      'lines that are voters, although they look like sums or notes',
+    ).argParser(lineNumbers),
+    new Option('--decimal-sign <sign>', 'the decimal sign in numbers of votes').choices(['.', ',']),
+    new Option('--sheet <name>', 'the sheet of a workbook'),
+    new Option('--hidden-rows <what>', 'rows that a filter hides in a workbook').choices(['keep', 'skip']),
+    new Option('--encoding <name>', 'the encoding of a text file, such as windows-1252'),
+    new Option('--separator <sign>', 'the sign between the cells of a text file').choices([
+      ',',
+      ';',
+      '|',
+      '\t',
+    ]),
+  ].map((option) =>
+    option.helpGroup('Options for reading the list (a column is a heading, a letter, a number, or none):'),
+  )
+}

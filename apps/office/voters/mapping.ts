@@ -1,0 +1,66 @@
+/** The mapping of a list of voters (`reading/mapping.ts`), the options for its fields, and its file. */
+import { join } from 'node:path'
+import { z } from 'zod'
+import { exists } from '../../../node/home/home.ts'
+import { ADDRESS_ROLES, type Address, type AddressRole } from '../letters/address-roles.ts'
+import { type Mapping, mappingSchema } from '../reading/mapping.ts'
+import { loadMapping } from '../reading/mapping-file.ts'
+import type { ReadOptions } from '../reading/read.ts'
+import type { DecimalSign } from './weights.ts'
+
+/** `name` has the parts of the name, given names first. `papers` decides who gets which ballot paper. */
+export type VoterRole = 'name' | 'id' | 'email' | 'weight' | 'papers' | AddressRole
+
+export const VOTER_ROLES: readonly VoterRole[] = ['name', 'id', 'email', 'weight', 'papers', ...ADDRESS_ROLES]
+
+export interface VoterMapping extends Mapping<VoterRole> {
+  readonly decimalSign?: DecimalSign
+  /** The postal address, by the headings of the credentials file. Only the file beside a register has this. */
+  readonly addressHeadings?: Address
+}
+
+export const VOTER_MAPPING = mappingSchema(VOTER_ROLES).extend({
+  decimalSign: z.enum(['.', ',']).exactOptional(),
+  addressHeadings: z.partialRecord(z.enum(ADDRESS_ROLES), z.array(z.string())).exactOptional(),
+}) as unknown as z.ZodType<VoterMapping>
+
+/** The role of the columns that each option names. */
+export const COLUMN_OPTIONS = {
+  nameColumn: 'name',
+  idColumn: 'id',
+  emailColumn: 'email',
+  weightColumn: 'weight',
+  papersColumn: 'papers',
+  addressColumn: 'line',
+  streetColumn: 'street',
+  houseNumberColumn: 'number',
+  postcodeColumn: 'postcode',
+  cityColumn: 'city',
+  regionColumn: 'region',
+  countryColumn: 'country',
+} as const satisfies Record<string, VoterRole>
+
+export type ColumnOption = keyof typeof COLUMN_OPTIONS
+
+/** What the user states about a list. An option overrides its field of `mapping`; the rest is proposed. */
+export interface MappingOptions extends ReadOptions, Readonly<Partial<Record<ColumnOption, string>>> {
+  readonly mapping?: VoterMapping
+  /** Without this option, a hidden row of a workbook is an error. */
+  readonly hiddenRows?: 'keep' | 'skip'
+  /** 0 if the list has no heading. */
+  readonly headingRow?: number
+  /** Rows to leave out, in addition to those of the mapping or the proposal. */
+  readonly skipRows?: readonly number[]
+  /** Rows that are voters, even if they look like sums or notes. */
+  readonly keepRows?: readonly number[]
+  readonly decimalSign?: DecimalSign
+}
+
+/** The file beside a register that says how the list was read. It names no voter. */
+export const MAPPING_FILE = 'mapping.json'
+
+/** Returns the columns of the postal address in a directory of credentials; undefined without a mapping. */
+export async function loadAddress(directory: string): Promise<Address | undefined> {
+  const path = join(directory, MAPPING_FILE)
+  return (await exists(path)) ? (await loadMapping(path, VOTER_MAPPING)).addressHeadings : undefined
+}

@@ -1,0 +1,86 @@
+/** Finds the columns whose proposed role, or lack of one, the user should check. */
+import { headingKey } from '../../reading/headings.ts'
+import type { Roles } from '../../reading/mapping.ts'
+import { columnLetter } from '../../reading/table.ts'
+import type { VoterRole } from '../mapping.ts'
+import { type ColumnProposal, freeColumns, nameLike, type Table } from './columns.ts'
+import { columnsText, type MappingDoubt } from './doubt.ts'
+import type { Shape } from './shapes.ts'
+import { compoundKindOf } from './words.ts'
+
+/** The message and the option of each doubt. */
+const DOUBTS = {
+  'name-guessed': ['guessedName', 'name'],
+  'name-unclear': ['unclearName', 'name'],
+  'weight-guessed': ['guessedWeight', 'weight'],
+  'weight-unclear': ['unclearWeight', 'weight'],
+  'numbers-unused': ['unusedNumbers', 'weight'],
+  'id-guessed': ['guessedId', 'id'],
+  'email-guessed': ['guessedEmail', 'email'],
+  'emails-unused': ['unusedAddresses', 'email'],
+  'addresses-unused': ['unusedAddresses', 'address'],
+} as const
+
+export function columnDoubts(
+  table: Table,
+  roles: Roles<VoterRole>,
+  rivals: ColumnProposal['rivals'],
+): readonly MappingDoubt[] {
+  const { headings, hasHeading, profiles, stated } = table
+  const { name = [], id = [], email = [], weight = [], papers: _, ...address } = roles
+  const doubts: MappingDoubt[] = []
+  const add = (code: keyof typeof DOUBTS, columns: readonly number[] = []): void => {
+    const [key, field] = DOUBTS[code]
+    if (columns.length === 0 || stated[field === 'address' ? 'line' : field] !== undefined) return
+    const letters = (code === 'name-guessed' ? columns : columns.slice(0, 1)).map(columnLetter).join('+')
+    const other = field === 'name' ? 'other columns, joined by +' : `--${field}-column none`
+    doubts.push({
+      code,
+      message: (t) => t.mapping[key]({ columns: columnsText(columns, headings) }),
+      option: `${field}Column`,
+      advice: `settle this with --${field}-column ${letters} or ${other}`,
+      isBlocking: code.endsWith('unclear'),
+    })
+  }
+  const unused = (shape: Shape): readonly number[] =>
+    freeColumns(table, roles).filter((i) => profiles[i]!.shape === shape)
+  const isUnknown = (i: number): boolean => hasHeading && compoundKindOf(headings[i]!) === undefined
+  const isPartial = name.length === 1 && !profiles[name[0]!]!.hasSpaces && nameLike(table, roles).length > 0
+  const areNumbers = headings.length > 1 && !hasHeading && name.some((i) => profiles[i]!.shape === 'number')
+  if (rivals.name !== undefined) add('name-unclear', rivals.name)
+  else if (isPartial || areNumbers || (headings.length > 1 && name.some(isUnknown))) add('name-guessed', name)
+  if (rivals.weight !== undefined) add('weight-unclear', rivals.weight)
+  else if (weight.length === 0) add('numbers-unused', unused('number'))
+  // `weight` is the heading that psephos itself writes and documents.
+  else
+    add(
+      'weight-guessed',
+      weight.filter((i) => headingKey(headings[i]!) !== 'weight' || headings[i]!.includes('(')),
+    )
+  add('id-guessed', id.filter(isUnknown))
+  add(
+    'email-guessed',
+    email.filter((i) => isUnknown(i) && !name.includes(i)),
+  )
+  add('emails-unused', unused('email'))
+  if (
+    !Object.values(address)
+      .flat()
+      .some((i) => profiles[i]!.shape === 'street') &&
+    !address.street?.length
+  )
+    add(
+      'addresses-unused',
+      unused('street').filter((i) => profiles[i]!.isVaried),
+    )
+  return [...doubts, ...separatorDoubts(table)]
+}
+
+/** A comma between words is taken for part of a name such as "Weiß, Jörg". Without a space, it rarely is. */
+function separatorDoubts({ headings, rows, stated }: Table): readonly MappingDoubt[] {
+  if (stated.name || headings.length > 1 || !rows.every(({ cells }) => /,\S/.test(cells[0]!))) return []
+  const advice = 'add --separator , if the commas separate columns, or else --name-column A'
+  return [
+    { code: 'separator-possible', message: (t) => t.mapping.maybeSeparator, option: 'separator', advice },
+  ]
+}

@@ -1,0 +1,97 @@
+/**
+ * Reads a column of weights. Belenios counts whole votes, so decimals and fractions are all multiplied by one
+ * number. Nothing is rounded. The whole column decides whether 1.250 has decimals or a thousands separator.
+ */
+import { ok, type Result } from '../../../core/base/index.ts'
+import { plainSigns, wholeNumberIn, wholeReadings } from '../reading/numbers.ts'
+import { withoutExponent } from './votes.ts'
+
+export type DecimalSign = '.' | ','
+
+export interface Weights {
+  readonly weights: readonly bigint[]
+  /** The number by which the typed values were multiplied. */
+  readonly scale: bigint
+}
+
+/** The cell at `index` cannot be read. If it is `ambiguous`, the decimal sign settles it. */
+interface WeightFault {
+  readonly index: number
+  readonly detail: string
+  readonly code: 'ambiguous' | 'invalid'
+}
+
+type Fraction = readonly [numerator: bigint, denominator: bigint]
+
+/** Maximum of a weight and of the scale, far above what an election counts. It bounds the arithmetic. */
+const NUMBER_MAX = 10n ** 15n
+
+/** Reads numbers that are not negative. A percent sign is ignored if every cell has it. */
+export function readWeights(cells: readonly string[], sign?: DecimalSign): Result<Weights, WeightFault> {
+  const isPercent = cells.every((cell) => cell.endsWith('%'))
+  const texts = cells.map((cell) => withoutExponent(plainSigns(isPercent ? cell.slice(0, -1) : cell)) ?? cell)
+  const fault = (
+    index: number,
+    detail: string,
+    code: WeightFault['code'] = 'invalid',
+  ): Result<never, WeightFault> => ({
+    ok: false,
+    error: { index, detail, code },
+  })
+  const wholes = texts.map(wholeNumberIn)
+  if (wholes.every((whole) => whole !== undefined)) return ok({ weights: wholes, scale: 1n })
+  const signs: readonly DecimalSign[] = sign === undefined ? ['.', ','] : [sign]
+  const readings = signs.map((one) => texts.map((text) => fractionIn(text, one)))
+  const [first, second] = readings.filter((all): all is Fraction[] => !all.includes(undefined))
+  if (first === undefined) {
+    const index = Math.max(...readings.map((all) => all.indexOf(undefined)))
+    return fault(index, faultOf(cells[index]!))
+  }
+  const unclear = second?.findIndex(([n, d], i) => n * first[i]![1] !== d * first[i]![0]) ?? -1
+  if (unclear >= 0) {
+    const grouped = BigInt(texts[unclear]!.replace(/\D/g, ''))
+    return fault(
+      unclear,
+      `"${cells[unclear]}" can be ${grouped}, or ${grouped / 1000n} and a fraction`,
+      'ambiguous',
+    )
+  }
+  let scale = 1n
+  for (const [index, [, denominator]] of first.entries()) {
+    scale *= denominator / commonDivisor(scale, denominator)
+    if (scale > NUMBER_MAX) return fault(index, `"${cells[index]}" has too many decimals; round the votes`)
+  }
+  return ok({ weights: first.map(([n, d]) => (n * scale) / d), scale })
+}
+
+function faultOf(cell: string): string {
+  if (cell === '') return 'the number of votes is missing'
+  if (withoutExponent(cell) === undefined)
+    return `the spreadsheet program has shortened the number to ${cell}`
+  return isWeight(cell)
+    ? `"${cell}" is written unlike the other numbers of votes`
+    : `"${cell}" is not a number of votes`
+}
+
+/** Whether a cell is a weight in the notation of some region. */
+export function isWeight(cell: string): boolean {
+  const text = plainSigns(cell.replace(/%$/, ''))
+  return (fractionIn(text, '.') ?? fractionIn(text, ',')) !== undefined
+}
+
+function fractionIn(text: string, sign: DecimalSign): Fraction | undefined {
+  const [, above, below] = /^(\d{1,15}) ?\/ ?([1-9]\d{0,14})$/.exec(text) ?? []
+  if (above !== undefined) return [BigInt(above), BigInt(below!)]
+  const [before = '', after, ...more] = text.split(sign)
+  if (more.length > 0 || (after !== undefined && !/^\d{1,30}$/.test(after))) return undefined
+  const digits = before === '' && after !== undefined ? '0' : before
+  const [whole] = wholeReadings(digits)
+  // `wholeReadings` also drops zero decimals after the other sign, which here separates thousands.
+  if (whole === undefined || whole !== BigInt(digits.replace(/\D/g, ''))) return undefined
+  const decimals = after?.replace(/0+$/, '') ?? ''
+  return [BigInt(`${whole}${decimals}`), 10n ** BigInt(decimals.length)]
+}
+
+function commonDivisor(a: bigint, b: bigint): bigint {
+  return b === 0n ? a : commonDivisor(b, a % b)
+}

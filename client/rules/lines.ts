@@ -1,14 +1,20 @@
 /** Writes an election's rules as sentences. */
-import type {
-  Base,
-  BudgetRule,
-  ListsRule,
-  Majority,
-  QuestionRule,
-  Rules,
-  Share,
-  TieRule,
+import {
+  abstentionsOf,
+  BASE_PARTS,
+  type BasePart,
+  baseOf,
+  type Choosing,
+  type ContestRule,
+  type ListsRule,
+  type Majority,
+  majoritiesOf,
+  type QuestionRule,
+  type Rules,
+  type Share,
+  type StatedBase,
 } from '../../core/election/rules/index.ts'
+import { amountText } from './money.ts'
 import type { RuleTexts, RuleWords } from './words.ts'
 
 /** The answers of a question. A question with lists has a row for each list, which begins with its name. */
@@ -16,8 +22,11 @@ export interface Answers {
   readonly answers: readonly (string | readonly string[])[]
 }
 
-/** The name under which the texts describe the base of a share. */
-export type BaseName = keyof RuleTexts['of']
+/** A base as the texts and JSON name it. `plus` has the parts that the name does not imply. */
+export interface NamedBase {
+  readonly name: keyof RuleTexts['of']
+  readonly plus?: readonly BasePart[]
+}
 
 /** Returns the sentences that state a question's rule, the most important first. */
 export function ruleLines(
@@ -28,21 +37,21 @@ export function ruleLines(
   if (rule === undefined) return []
   const { rules: t, format } = words
   const names = answerNames(question).map(words.name)
-  const portion = (majority: Majority): string =>
-    portionText(majority, baseName(rule.kind, majority.base), words)
+  const portion = (majority: Majority): string => majorityText(majority, rule.kind, words)
   switch (rule.kind) {
     case 'none':
       return []
     case 'motion':
       return [
         ...rule.majorities.map((majority) => t.motionNeeds({ portion: portion(majority) })),
-        ...sidesLines(question, rule, words),
+        ...meaningLines(question, rule, words),
       ]
     case 'seats':
       return [
         t.seats({ count: rule.seats }),
         t.mostVotes,
         ...(rule.majority === undefined ? [] : [t.winnerNeeds({ portion: portion(rule.majority) })]),
+        ...meaningLines(question, rule, words),
         tieLine(rule, names, words),
       ]
     case 'lists':
@@ -54,6 +63,7 @@ export function ruleLines(
         ...(rule.minimumVotes === undefined
           ? []
           : [t.minimumVotes({ votes: format.number(rule.minimumVotes) })]),
+        ...meaningLines(question, rule, words),
         tieLine(rule, names, words),
       ]
     case 'ranked':
@@ -61,33 +71,70 @@ export function ruleLines(
   }
 }
 
-/** Says which answers are for and against a motion, unless their names make that plain. */
-export function sidesLines(
+/** Says which answers cannot win, or which are for and against a motion unless their names make that plain. */
+export function meaningLines(
   question: Answers,
   rule: QuestionRule | undefined,
-  { rules: t, name }: RuleWords,
+  { rules: t, name, format }: RuleWords,
 ): readonly string[] {
+  if (rule !== undefined && 'cannotWin' in rule) {
+    const names = rule.cannotWin.map((answer) => name(answerNames(question)[answer]!))
+    return [t.cannotWin({ names: format.all(names) })]
+  }
   if (rule?.kind !== 'motion') return []
   const { [rule.yes]: yes = '', [rule.no]: no = '' } = answerNames(question)
   return t.plainSides.split(', ').includes(`${yes}/${no}`) ? [] : [t.sides({ yes: name(yes), no: name(no) })]
 }
 
+/** Spells out what {@link ruleLines} only imply, for officers who compare a rule with their statutes. */
+export function impliedLines(
+  question: Answers & Choosing,
+  rule: QuestionRule | undefined,
+  words: RuleWords,
+): readonly string[] {
+  if (rule === undefined) return []
+  const { rules: t, format } = words
+  const abstentions = abstentionsOf(rule, question)
+  const lines = majoritiesOf(rule).flatMap(({ base }) => {
+    const { counts, plus } = baseOf(base, rule.kind)
+    const parts = BASE_PARTS.filter(
+      (one) => !plus.includes(one) && (one !== 'abstentions' || abstentions.length > 0),
+    )
+    const of = baseText(namedBase(base, rule.kind), words)
+    return [
+      ...(parts.length > 0 ? [t.leftOut({ of, parts: partsText(parts, words) })] : []),
+      ...(counts !== 'eligible' && (question.max ?? 1) > 1
+        ? [counts === 'ballots' ? t.ballotOnce : t.eachVote]
+        : []),
+    ]
+  })
+  if (!('seats' in rule) && rule.kind !== 'budget') return lines
+  const names = answerNames(question).filter((_, answer) => !abstentions.includes(answer))
+  return [...lines, t.canWin({ names: format.all(names.map(words.name)) })]
+}
+
 function listLines(question: Answers, rule: ListsRule, words: RuleWords): readonly string[] {
   const { rules: t } = words
-  const { seats, method, threshold, candidates, unfilled } = rule
+  const { seats, method, candidates, unfilled } = rule
   const hasCandidates = typeof question.answers[0] !== 'string'
   return [
     t.seats({ count: seats }),
     t.proportional({ method: t.methods[method] }),
-    ...(threshold === undefined ? [] : [t.listNeeds({ portion: portionText(threshold, 'lists', words) })]),
+    ...majoritiesOf(rule).map((one) => t.listNeeds({ portion: majorityText(one, rule.kind, words) })),
+    ...meaningLines(question, rule, words),
     tieLine(rule, answerNames(question).map(words.name), words),
     ...(hasCandidates ? [t.candidates[candidates], t.unfilled[unfilled]] : []),
   ]
 }
 
-function tieLine({ tieOrder }: TieRule, names: readonly string[], { rules: t, format }: RuleWords): string {
+function tieLine(
+  { tieOrder, cannotWin = [] }: ContestRule,
+  names: readonly string[],
+  { rules: t, format }: RuleWords,
+): string {
   if (tieOrder === undefined) return t.tiesOpen
-  return t.tieOrder({ order: format.all(tieOrder.map((answer) => names[answer]!)) })
+  const order = tieOrder.filter((answer) => !cannotWin.includes(answer))
+  return t.tieOrder({ order: format.all(order.map((answer) => names[answer]!)) })
 }
 
 /** Returns the sentences that hold for the whole election: its quorum, and who counts as eligible. */
@@ -101,7 +148,7 @@ export function quorumLines(rules: Rules | undefined, words: RuleWords): readonl
     const portion =
       typeof needs === 'number'
         ? t.atLeast[counts]({ count: needs, number: format.number(needs) })
-        : portionText(needs, counts === 'people' ? 'people' : 'eligible', words)
+        : portionText(needs, t.of[counts === 'people' ? 'people' : 'eligible'], words)
     lines.push(t.quorum({ portion }))
   }
   if (eligible !== undefined)
@@ -118,36 +165,34 @@ export function dependsOnEligible({ quorum, questions }: Rules): boolean {
   return typeof quorum?.needs === 'object' || majorities.some(({ base }) => base === 'eligible')
 }
 
-/** Returns the majorities that a rule demands. The threshold for lists is one of them. */
-export function majoritiesOf(rule: QuestionRule): readonly Majority[] {
-  if (rule.kind === 'motion') return rule.majorities
-  if (rule.kind === 'seats' && rule.majority !== undefined) return [rule.majority]
-  if (rule.kind === 'lists' && rule.threshold !== undefined) return [{ ...rule.threshold, base: 'valid' }]
-  return []
+/** Writes a share with its base, such as `at least 2/3 of the valid ballots`. */
+export function majorityText(majority: Majority, kind: QuestionRule['kind'], words: RuleWords): string {
+  return portionText(majority, baseText(namedBase(majority.base, kind), words), words)
 }
 
-/** Writes a share with its base, such as `at least 2/3 of the valid ballots`. */
-export function portionText(share: Share, base: BaseName, { rules: t, format }: RuleWords): string {
+function portionText(share: Share, of: string, { rules: t, format }: RuleWords): string {
   const isMore = share.comparison === 'more-than'
   const isHalf = 2 * share.numerator === share.denominator
-  if (isMore && isHalf) return t.moreThanHalf({ of: t.of[base] })
-  return t.portion({ isMore, share: isHalf ? t.half : format.fraction(share), of: t.of[base] })
+  if (isMore && isHalf) return t.moreThanHalf({ of })
+  return t.portion({ isMore, share: isHalf ? t.half : format.fraction(share), of })
 }
 
-/** Says what a base means under a kind of rule. Motions and lists have their own meaning of "valid". */
-export function baseName(kind: QuestionRule['kind'], base: Base): BaseName {
-  if (base !== 'valid') return base
-  if (kind === 'motion') return 'forAndAgainst'
-  return kind === 'lists' ? 'lists' : 'valid'
+/** Names a base under a kind of rule. Motions and lists have their own words for the valid votes. */
+export function namedBase(base: StatedBase, kind: QuestionRule['kind']): NamedBase {
+  if (base === 'ballots' || base === 'eligible') return { name: base }
+  const { counts, plus } = baseOf(base, kind)
+  const valid = kind === 'motion' ? 'forAndAgainst' : kind === 'lists' ? 'lists' : 'valid'
+  return { name: counts === 'votes-per-seat' ? 'perSeat' : valid, ...(plus.length > 0 && { plus }) }
 }
 
-/** Writes an amount of money, such as `25,000 EUR`. */
-export function amountText(
-  amount: number,
-  { currency }: Pick<BudgetRule, 'currency'>,
-  { format }: Pick<RuleWords, 'format'>,
-): string {
-  return `${format.number(amount)} ${currency}`
+/** Writes a base, such as `of the valid ballots, also counting blank ballots`. */
+export function baseText({ name, plus }: NamedBase, words: RuleWords): string {
+  const of = words.rules.of[name]
+  return plus === undefined ? of : words.rules.plus({ of, parts: partsText(plus, words) })
+}
+
+function partsText(parts: readonly BasePart[], { rules: t, format }: RuleWords): string {
+  return format.all(parts.map((part) => t.parts[part]))
 }
 
 /** Returns the name of each answer, or of each list. */

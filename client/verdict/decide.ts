@@ -1,19 +1,29 @@
 /**
  * Applies an election's rules to its figures. It withholds the verdict while any figure that could change the
  * verdict is missing.
+ *
+ * A poll compares only the sums of paper ballots and struck-off voters, so differences can cancel out. The
+ * result of each electorate shows its own.
  */
 
-import type { QuestionRule, Quorum } from '../../core/election/rules/index.ts'
+import {
+  abstentionsOf,
+  baseOf,
+  majoritiesOf,
+  type QuestionRule,
+  type Quorum,
+} from '../../core/election/rules/index.ts'
 import {
   apportionSeats,
-  type Bases,
   decideMotion,
   electAnswers,
   fundProjects,
   groupsByVotes,
+  hurdlesOf,
   type ListVotes,
   neededFor,
-  sumOf,
+  sizeOf,
+  type Totals,
 } from '../../core/election/verdict/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import { type Counted, countNumbers } from '../counting/counted.ts'
@@ -29,7 +39,7 @@ import {
   statedEligible,
   type VotesResult,
 } from '../result/index.ts'
-import { baseName, dependsOnEligible, majoritiesOf } from '../rules/index.ts'
+import { dependsOnEligible, namedBase } from '../rules/index.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
 import type { DecidedNumbers, DecidedVotes, Decision, NoDecision, NoVerdict, QuorumFigures } from './types.ts'
 
@@ -151,47 +161,48 @@ function withheld(gap: Gap): NoDecision {
 }
 
 function decideVotes(result: VotesResult, setting: Setting): DecidedVotes {
-  const { rule, obstacle, ballots, invalid = 0n, eligible } = setting
-  const valid = validVotes(result, setting)
-  const shown = majoritiesOf(rule)[0]?.base ?? (valid === undefined ? 'ballots' : 'valid')
-  const votes = { valid, ballots, eligible }[shown]
+  const { rule, obstacle, ballots, invalid, eligible } = setting
+  const votes = answerRows(result).map(({ sum }) => sum)
+  const blank = result.rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n
+  const totals: Totals = { question: result.question, votes, blank, invalid, ballots, eligible }
   return {
     ...result,
     rule,
     withdrawn: setting.withdrawn,
-    // A rule that needs an unknown base has an obstacle, so no verdict depends on these zeros.
-    verdict: obstacle ?? verdictOn(result, setting, { valid: valid ?? 0n, ballots: ballots ?? 0n, eligible }),
-    ...(votes !== undefined && { base: { name: baseName(rule.kind, shown), votes } }),
-    invalid,
+    verdict: obstacle ?? verdictOn(result, setting, totals),
+    ...shownBase(rule, totals),
+    invalid: invalid ?? 0n,
   }
 }
 
-/** Returns the base `valid` of a question; undefined if the figures do not show it. */
-function validVotes(result: VotesResult, { rule, ballots, invalid }: Setting): bigint | undefined {
-  const { question, rows } = result
-  const votes = answerRows(result).map(({ sum }) => sum)
-  if (rule.kind === 'motion') return votes[rule.yes]! + votes[rule.no]!
-  if (rule.kind === 'lists' || 'type' in question || question.max <= 1) return sumOf(votes)
-  // If voters may choose no answer, the sums do not show how many ballots are empty.
-  if (question.min === 0 || ballots === undefined || invalid === undefined) return undefined
-  return ballots - invalid - (rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n)
+/** Chooses the base of the percentages. It is never the votes per seat, which an answer's votes can exceed. */
+function shownBase(rule: QuestionRule, totals: Totals): Pick<DecidedVotes, 'base' | 'shown'> {
+  const majority = majoritiesOf(rule).find(({ base }) => baseOf(base, rule.kind).counts !== 'votes-per-seat')
+  const base = majority?.base ?? (sizeOf('valid', rule, totals) === undefined ? 'ballots' : 'valid')
+  const size = sizeOf(base, rule, totals)
+  return {
+    ...(size && { base: { ...namedBase(base, rule.kind), votes: size.of } }),
+    shown: { parts: baseOf(base, rule.kind).plus, ...(majority && { majority }) },
+  }
 }
 
 function verdictOn(
   result: VotesResult,
   { rule, withdrawn, lot }: Setting,
-  bases: Bases,
+  totals: Totals,
 ): DecidedVotes['verdict'] {
-  // A withdrawn answer cannot win, just like one without votes. Its votes stay in the bases.
-  const gone = withdrawnAnswers(withdrawn)
-  const votes = answerRows(result).map(({ sum }, answer) => (gone.includes(answer) ? 0n : sum))
+  const hurdles = hurdlesOf(rule, totals)
+  if (hurdles === undefined) return withheld('unverified')
+  // These answers cannot win or tie, just like one without votes.
+  const out = [...withdrawnAnswers(withdrawn), ...abstentionsOf(rule, result.question)]
+  const votes = totals.votes.map((sum, answer) => (out.includes(answer) ? 0n : sum))
   switch (rule.kind) {
     case 'motion':
-      return decideMotion(rule, votes, bases)
+      return decideMotion(rule, votes, hurdles)
     case 'seats':
-      return electAnswers({ ...rule, lot }, votes, bases)
+      return electAnswers({ ...rule, lot }, votes, hurdles)
     case 'lists':
-      return apportionSeats({ ...rule, lot }, listVotes(result, withdrawn))
+      return apportionSeats({ ...rule, lot }, listVotes(result, votes, withdrawn), hurdles)
     case 'budget':
       return fundProjects({ ...rule, lot }, votes)
     case 'none':
@@ -202,10 +213,13 @@ function verdictOn(
   }
 }
 
-function listVotes(result: VotesResult, withdrawn: readonly Withdrawal[]): readonly ListVotes[] {
+function listVotes(
+  result: VotesResult,
+  votes: readonly bigint[],
+  withdrawn: readonly Withdrawal[],
+): readonly ListVotes[] {
   return answerRows(result).map((row, list) => ({
-    votes: row.sum,
-    isWithdrawn: withdrawnAnswers(withdrawn).includes(list),
+    votes: votes[list]!,
     withdrawn: withdrawnCandidates(withdrawn, list),
     ...(row.kind === 'list' && { candidates: candidateRows(result, row).map(({ sum }) => sum) }),
   }))

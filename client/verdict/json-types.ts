@@ -62,13 +62,27 @@ export interface QuestionDecision {
   readonly ties: readonly DecidedTie[]
   /** The votes of each answer or list, paper included, most first. Missing for rankings and grades. */
   readonly answers?: readonly (NamedAnswer & { readonly votes: number })[]
+  /** The answers that the rule keeps from winning. Their votes are abstentions. */
+  readonly cannotWin?: readonly NamedAnswer[]
   /** The votes of which shares are computed, if their number is known. */
-  readonly base?: { readonly name: string; readonly votes: number }
+  readonly base?: {
+    readonly name: string
+    /** What the base counts beyond its name: some of `abstentions`, `blank` and `invalid`. */
+    readonly plus?: readonly string[]
+    readonly votes: number
+  }
   /** For each majority or threshold, the fewest `votes` that reach it, and the votes `of` its base. */
-  readonly needed?: readonly { readonly votes: number; readonly base: string; readonly of: number }[]
+  readonly needed?: readonly {
+    readonly votes: number
+    readonly base: string
+    /** What the base counts beyond its name: some of `abstentions`, `blank` and `invalid`. */
+    readonly plus?: readonly string[]
+    /** Can be a fraction if the base is `perSeat`. */
+    readonly of: number
+  }[]
   readonly seats?: { readonly all: number; readonly undecided: number; readonly empty: number }
   readonly lists?: readonly DecidedList[]
-  /** The amounts of a budget, in whole units of the currency. */
+  /** The amounts of a budget, in units of the currency, with at most two decimal places. */
   readonly money?: {
     readonly currency: string
     readonly budget: number

@@ -5,7 +5,7 @@ import { exchangeIn } from '../../core/election/internal.ts'
 import type { Hurdle, ListsVerdict, SeatsVerdict } from '../../core/election/verdict/index.ts'
 import { blankIn, type Counted } from '../counting/counted.ts'
 import { countView } from '../counting/view.ts'
-import { answerNames, baseName } from '../rules/index.ts'
+import { answerNames, namedBase } from '../rules/index.ts'
 import { countByRule } from './decide.ts'
 import type {
   DecidedList,
@@ -88,14 +88,14 @@ function votesFields(one: DecidedVotes): Fields {
     votes: Number(sum),
   }))
   const hurdles: readonly Hurdle[] = 'hurdles' in verdict ? verdict.hurdles : []
-  const needed = hurdles.map((hurdle) => ({
-    votes: Number(hurdle.needed),
-    base: baseName(rule.kind, hurdle.base),
-    of: Number(hurdle.of),
-  }))
+  const needed = hurdles.map((hurdle) => {
+    const { name, ...parts } = namedBase(hurdle.base, rule.kind)
+    return { votes: Number(hurdle.needed), base: name, ...parts, of: Number(hurdle.of) / hurdle.per }
+  })
   return {
     answers: answers.sort((first, second) => second.votes - first.votes),
-    ...(base && { base: { name: base.name, votes: Number(base.votes) } }),
+    ...(base && { base: { ...base, votes: Number(base.votes) } }),
+    ...('cannotWin' in rule && { cannotWin: named(rule.cannotWin, names) }),
     ...(needed.length > 0 && { needed }),
   }
 }

@@ -9,7 +9,7 @@ import type {
   SeatsVerdict,
   SeatTie,
 } from '../../core/election/verdict/index.ts'
-import { type Answers, amountText, answerNames, baseName, portionText } from '../rules/index.ts'
+import { type Answers, amountText, answerNames, majorityText } from '../rules/index.ts'
 import { candidateNames } from './rows.ts'
 import type { DecidedVotes } from './types.ts'
 import type { QuestionView } from './view-types.ts'
@@ -142,8 +142,8 @@ function hurdleLines(
   return hurdles.map((hurdle) =>
     t.needed({
       needed: format.number(hurdle.needed),
-      portion: portionText(hurdle, baseName(kind, hurdle.base), words),
-      of: format.number(hurdle.of),
+      portion: majorityText(hurdle, kind, words),
+      of: [hurdle.of, ...(hurdle.per > 1 ? [hurdle.per] : [])].map((one) => format.number(one)).join(' ÷ '),
     }),
   )
 }

@@ -1,8 +1,9 @@
 /** Builds the table of a question's votes, with its shares, bars and marks. */
+import { abstentionsOf } from '../../core/election/rules/index.ts'
 import { compareVotes } from '../../core/election/verdict/index.ts'
 import { sideOf } from '../format/shares.ts'
 import { type Amounts, amountsOf, barPercent, type ResultRow, rowCells, rowName } from '../result/index.ts'
-import { amountText, majoritiesOf } from '../rules/index.ts'
+import { baseText, costText } from '../rules/index.ts'
 import { openTieOf } from './lots.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
 import type { DecidedVotes, Decision } from './types.ts'
@@ -70,30 +71,30 @@ function neededVotes({ rule, verdict }: DecidedVotes): readonly bigint[] {
 
 function entriesOf(question: DecidedVotes, words: VerdictWords): readonly UnformattedRow[] {
   const { verdict: t } = words
-  const { rule, base, rows, invalid } = question
-  const isOfAll = base?.name === 'ballots' || base?.name === 'eligible'
+  const { rule, shown, rows, invalid } = question
+  const abstentions = abstentionsOf(rule, question.question)
   const entryOf = (row: ResultRow, mark: Mark, isInBase: boolean): UnformattedRow => {
     return { kind: row.kind, name: rowName(row, t.blank), ...mark, votes: row, isInBase }
   }
   const entries: UnformattedRow[] = []
   for (const [answer, row] of byVotes(answerRows(question))) {
-    const isAbstention = rule.kind === 'motion' && answer !== rule.yes && answer !== rule.no
+    const isInBase = !abstentions.includes(answer) || shown.parts.includes('abstentions')
     entries.push({
-      ...entryOf(row, answerMark(question, answer, row.sum, words), isOfAll || !isAbstention),
+      ...entryOf(row, answerMark(question, answer, row.sum, words), isInBase),
       answer,
     })
     for (const [candidate, own] of byVotes(candidateRows(question, row)))
       entries.push(entryOf(own, candidateMark(question, answer, candidate, words), false))
   }
   const blank = rows.find(({ kind }) => kind === 'blank')
-  if (blank !== undefined) entries.push(entryOf(blank, UNMARKED, isOfAll))
+  if (blank !== undefined) entries.push(entryOf(blank, UNMARKED, shown.parts.includes('blank')))
   if (invalid > 0n)
     entries.push({
       kind: 'invalid',
       name: t.invalid,
       ...UNMARKED,
       votes: amountsOf(0, invalid),
-      isInBase: isOfAll,
+      isInBase: shown.parts.includes('invalid'),
     })
   return entries
 }
@@ -110,6 +111,8 @@ function answerMark(
   { verdict: { marks } }: VerdictWords,
 ): Mark {
   if (withdrawnAnswers(withdrawn).includes(answer)) return { mark: marks.withdrawn, isWinner: false }
+  if ('cannotWin' in rule && rule.cannotWin.includes(answer))
+    return { mark: marks.cannotWin, isWinner: false }
   const others = openTieOf(verdict)?.answers.includes(answer)
     ? { mark: marks.tied, isWinner: false }
     : UNMARKED
@@ -164,7 +167,7 @@ function columnsOf(question: DecidedVotes, decision: Decision, words: VerdictWor
       cell: ({ votes, isInBase }) => (isInBase ? shareText(votes.sum, base.votes, question, words) : ''),
     })
   if (rule.kind === 'budget')
-    columns.push(answerColumn(t.columns.cost, (answer) => amountText(rule.costs[answer]!, rule, words)))
+    columns.push(answerColumn(t.columns.cost, (answer) => costText(answer, rule, words) ?? ''))
   if (verdict.kind === 'lists')
     columns.push(answerColumn(t.columns.seats, (answer) => format.number(verdict.lists[answer]!.seats)))
   return columns
@@ -178,10 +181,9 @@ function answerColumn(heading: string, cell: (answer: number) => string): Column
 function shareText(
   part: bigint,
   whole: bigint,
-  { rule }: DecidedVotes,
+  { shown: { majority } }: DecidedVotes,
   { verdict: t, format }: VerdictWords,
 ): string {
-  const [majority] = majoritiesOf(rule)
   if (majority === undefined) return format.share(part, whole)
   const isRounded = (1000n * part) % whole !== 0n
   return isRounded && sideOf(part, whole, majority) === 0
@@ -194,10 +196,10 @@ function notesOf(
   decision: Decision,
   words: VerdictWords,
 ): readonly string[] {
-  const { verdict: t, rules, format } = words
+  const { verdict: t, format } = words
   const notes = decision.mayLackPaper || decision.lacksPaperTotals ? [t.onlyElectronic] : []
   if (base !== undefined && base.votes > 0n) {
-    notes.push(t.base({ of: rules.of[base.name], total: format.number(base.votes) }))
+    notes.push(t.base({ of: baseText(base, words), total: format.number(base.votes) }))
     if (!('type' in question) && question.max > 1 && base.name !== 'lists') notes.push(t.several)
   }
   if (decision.turnout.weights !== undefined) notes.push(t.byWeight)

@@ -1,6 +1,6 @@
 /** The types of a decision: an election's result with the verdict on each question. */
 
-import type { QuestionRule, Quorum, Rules } from '../../core/election/rules/index.ts'
+import type { BasePart, Majority, QuestionRule, Quorum, Rules } from '../../core/election/rules/index.ts'
 import type {
   BudgetVerdict,
   ListsVerdict,
@@ -10,7 +10,7 @@ import type {
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import type { Counted } from '../counting/counted.ts'
 import type { ElectionResult, Finality, Gap, NumbersResult, VotesResult } from '../result/index.ts'
-import type { BaseName } from '../rules/index.ts'
+import type { NamedBase } from '../rules/index.ts'
 
 export interface Decision extends ElectionResult {
   readonly questions: readonly DecidedQuestion[]
@@ -46,7 +46,9 @@ export interface DecidedVotes extends VotesResult {
   readonly rule: QuestionRule
   readonly verdict: NoDecision | NoVerdict | MotionVerdict | SeatsVerdict | ListsVerdict | BudgetVerdict
   /** The votes of which the answers' percentages are shares. Missing if their number is unknown. */
-  readonly base?: { readonly name: BaseName; readonly votes: bigint }
+  readonly base?: NamedBase & { readonly votes: bigint }
+  /** What that base counts beside the valid votes, and the majority that is a share of it. */
+  readonly shown: { readonly parts: readonly BasePart[]; readonly majority?: Majority }
   /** The total weight of the paper ballots that registrars have stated as invalid. */
   readonly invalid: bigint
 }

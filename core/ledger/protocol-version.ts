@@ -80,6 +80,8 @@ const BLOCK_RULES = {
   auditableBoards: 'hasEndings',
   /** A validator publishes new addresses, and an admission may take effect before its height. */
   membership: 'hasEndings',
+  /** A rule may list what its base counts, name answers that cannot win, and have amounts with cents. */
+  finerRules: 'hasEndings',
 } as const
 
 /** The rules that an election follows from the upgrade on, whenever it was drafted. */

@@ -7,6 +7,7 @@ import {
   type BudgetRule,
   COMPARISONS,
   type ListsRule,
+  type QuestionRule,
   type SeatsRule,
 } from '../../core/election/rules/index.ts'
 import {
@@ -14,6 +15,7 @@ import {
   decideMotion,
   electAnswers,
   fundProjects,
+  hurdlesOf,
   neededFor,
   sumOf,
 } from '../../core/election/verdict/index.ts'
@@ -42,6 +44,19 @@ const CASE = fc.record({
 })
 type Case = typeof CASE extends fc.Arbitrary<infer T> ? T : never
 
+/** Returns the hurdles if each ballot has one answer, and two more ballots are blank. */
+function hurdlesAt(rule: QuestionRule, votes: readonly bigint[]) {
+  const ballots = sumOf(votes) + 2n
+  return hurdlesOf(rule, {
+    question: { answers: votes },
+    votes,
+    blank: 2n,
+    invalid: 0n,
+    ballots,
+    eligible: 40n,
+  })!
+}
+
 function verdictsOf({ votes, costs, sizes, seats, majority, tieOrder, method, unfilled, tooCostly }: Case) {
   const ties = tieOrder && { tieOrder }
   const people: SeatsRule = { kind: 'seats', seats, ...(majority && { majority }), ...ties }
@@ -57,9 +72,9 @@ function verdictsOf({ votes, costs, sizes, seats, majority, tieOrder, method, un
   }
   const listVotes = votes.map((own, list) => ({ votes: own, candidates: Array(sizes[list]).fill(0n) }))
   return {
-    people: electAnswers(people, votes, { valid: sumOf(votes), ballots: sumOf(votes) + 2n, eligible: 40n }),
+    people: electAnswers(people, votes, hurdlesAt(people, votes)),
     budget: fundProjects(budget, votes),
-    lists: apportionSeats(lists, listVotes),
+    lists: apportionSeats(lists, listVotes, hurdlesAt(lists, votes)),
   }
 }
 
@@ -112,7 +127,7 @@ describe('a verdict', () => {
       fc.property(MAJORITY, fc.bigInt(0n, 9n), fc.bigInt(0n, 9n), (majority, yes, no) => {
         const rule = { kind: 'motion', yes: 0, no: 1, majorities: [majority] } as const
         const statusAt = (votes: bigint) =>
-          decideMotion(rule, [votes, no], { ballots: votes + no + 1n, eligible: 20n }).status
+          decideMotion(rule, [votes, no], hurdlesAt(rule, [votes, no])).status
         assert.equal(statusAt(0n), 'failed')
         if (statusAt(yes) === 'carried') assert.equal(statusAt(yes + 1n), 'carried')
       }),

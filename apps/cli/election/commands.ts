@@ -277,6 +277,15 @@ Optionally minimumVotes. The cost of one ballot is not limited
 Seats, lists and budgets leave ties open, unless they have a tieOrder, ties: "answer-order", or for a budget
 ties: "cheaper-first".
 
+These forms of rules need protocol version 5:
+  cannotWin: ["Abstain"]   answers that get no seat and no money; their votes are abstentions
+  majority: "more than 1/2 of valid votes per seat"
+                           the votes for all candidates, divided by the number of seats
+  threshold: "at least 3% of valid votes plus blank ballots"
+                           a threshold can have the bases of a majority. Both can also add "plus invalid \
+ballots" and "plus abstentions"
+  costs: {Bench: 99.50}    amounts with cents
+
 With an exchange, voters log in before the election, and hand in a credential that only they know, encrypted.
 The trustees shuffle and decrypt all credentials, and these are the roll (\`psephos roll exchange\`). The
 command drafts the election and its exchanges together: one for each weight of the voters, and the same in

@@ -7,7 +7,7 @@ import { gradeLabels } from '../../../client/counting/index.ts'
 import { chosenIn, methodOf, type QuestionMethod, shownQuestion } from '../../../client/index.ts'
 import { amountText, ENGLISH_RULES } from '../../../client/rules/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
-import type { BudgetRule, QuestionRule } from '../../../core/election/rules/index.ts'
+import { type BudgetRule, costOf, type QuestionRule } from '../../../core/election/rules/index.ts'
 import { profileLines } from '../../office/appearance/text.ts'
 import { rulePreview, ruleText, tieLines, withCosts } from '../../office/drafts/preview.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -63,7 +63,8 @@ export async function askAnswers(
 
 /** Says what the chosen projects cost together. */
 function sumText(rule: BudgetRule, choice: Choice): string {
-  const sum = choice.slice(-rule.costs.length).reduce((total, mark, k) => total + mark * rule.costs[k]!, 0)
+  const projects = choice.slice(-rule.costs.length).flatMap((mark, k) => (mark === 0 ? [] : [k]))
+  const sum = costOf(rule, projects)
   const [chosen, budget] = [sum, rule.amount].map((amount) => amountText(amount, rule, ENGLISH_RULES))
   return `Your projects cost ${chosen}. The budget is ${budget}.`
 }

@@ -28,7 +28,9 @@ export interface CountedQuestion {
 type BudgetField = 'budget' | 'currency' | 'costs' | 'tooCostly' | 'minimumVotes'
 type RuleField = 'motion' | 'majority' | 'seats' | 'method' | 'threshold' | 'ties' | 'tieOrder' | BudgetField
 /** The fields of a question's rule. They hold what the clerk has typed, even if it is wrong. */
-export type RuleFields = Readonly<Partial<Record<RuleField | 'candidates' | 'unfilled', unknown>>>
+export type RuleFields = Readonly<
+  Partial<Record<RuleField | 'candidates' | 'unfilled' | 'cannotWin', unknown>>
+>
 
 /** A question in which voters choose answers. */
 export type PlainQuestion = Question & RuleFields

@@ -1,6 +1,11 @@
 /**
  * Reads a participatory budget from a Pabulib file. Every key and column is either used or named as left out.
- * A file whose stated totals differ from its ballots is refused.
+ * A first place gives `max_length` points, or as many as there are projects, and each later place one less.
+ * The column `score` must confirm this. A file is refused, with the number of the line, if:
+ * - a stated total or number of ballots differs from the ballots;
+ * - a voter, a project or a key stands twice;
+ * - a ballot names an unknown project or one project twice, or breaks a limit of length, cost or points;
+ * - a line among the ballots has no semicolon, or one among the projects or ballots is a comment.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { isFailure } from '../error.ts'

@@ -31,7 +31,7 @@ export function electionPabulib(budget: ElectionBudget): string {
   const ids = answers.map((_, project) => String(project + 1))
   // Programs that read such a file expect the projects in the order in which they are funded.
   const order = [...(rule.tieOrder ?? answers.keys())]
-    .filter((one) => !withdrawn.includes(one))
+    .filter((one) => !withdrawn.includes(one) && !rule.cannotWin?.includes(one))
     .sort((one, other) => compareVotes(votes[one]!, votes[other]!))
   const meta = new Map([
     ['description', budget.title],
@@ -89,13 +89,16 @@ function addComments(meta: Map<string, string>, comments: readonly string[]): vo
 }
 
 function verdictComments(
-  { tieOrder }: BudgetRule,
+  { tieOrder, cannotWin = [] }: BudgetRule,
   verdict: BudgetVerdict | undefined,
   ids: readonly string[],
 ): readonly string[] {
   if (verdict === undefined) return ['The election has not decided which projects are funded.']
   if (verdict.status === 'tied') return ['A tie is open, so the file does not say which projects are funded.']
-  const order = tieOrder?.map((project) => ids[project]).join(', ')
+  const order = tieOrder
+    ?.filter((one) => !cannotWin.includes(one))
+    .map((project) => ids[project])
+    .join(', ')
   return order === undefined ? [] : [`Projects win ties in this order: ${order}.`]
 }
 

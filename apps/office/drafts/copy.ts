@@ -23,7 +23,7 @@ import {
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
 import { writtenDuration } from './provisions.ts'
-import { BASE_WORDS, COMPARISON_WORDS, QUORUM_WORDS } from './shares.ts'
+import { baseWords, COMPARISON_WORDS, QUORUM_WORDS } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 type Parties = Pick<Genesis, 'registrars' | 'trustees'>
@@ -193,6 +193,7 @@ function questionFields(asked: AnyQuestion): Fields {
 function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }): Fields {
   const names = question.answers.map((answer) => [answer].flat()[0]!)
   const tieOrder = 'tieOrder' in rule ? rule.tieOrder.map((answer) => names[answer]) : undefined
+  const cannotWin = 'cannotWin' in rule ? rule.cannotWin.map((answer) => names[answer]) : undefined
   switch (rule.kind) {
     case 'none':
       return {}
@@ -204,22 +205,28 @@ function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }
         majority: rule.majorities.map(majorityText),
       }
     case 'seats':
-      return present({ seats: rule.seats, majority: rule.majority && majorityText(rule.majority), tieOrder })
+      return present({
+        seats: rule.seats,
+        majority: rule.majority && majorityText(rule.majority),
+        tieOrder,
+        cannotWin,
+      })
     case 'lists': {
       const { seats, method, candidates, unfilled } = rule
-      const threshold = rule.threshold && shareText(rule.threshold)
+      const threshold = rule.threshold && majorityText(rule.threshold)
       return present({
         seats,
         method,
         threshold,
         ...(isLists(question) && { candidates, unfilled }),
         tieOrder,
+        cannotWin,
       })
     }
     case 'budget': {
       const { amount, currency, tooCostly, minimumVotes } = rule
       const costs = Object.fromEntries(names.map((name, k) => [name, rule.costs[k]]))
-      return present({ budget: amount, currency, costs, tooCostly, minimumVotes, tieOrder })
+      return present({ budget: amount, currency, costs, tooCostly, minimumVotes, tieOrder, cannotWin })
     }
   }
 }
@@ -229,8 +236,8 @@ function shareText({ comparison, numerator, denominator }: Share): string {
   return `${COMPARISON_WORDS[comparison]} ${amount}`
 }
 
-function majorityText(majority: Majority): string {
-  return `${shareText(majority)} ${BASE_WORDS[majority.base]}`
+function majorityText(share: Share | Majority): string {
+  return 'base' in share ? `${shareText(share)} ${baseWords(share.base)}` : shareText(share)
 }
 
 function quorumText({ counts, needs }: Quorum): string {

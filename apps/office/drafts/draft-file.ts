@@ -168,7 +168,7 @@ export function contentIn(
   draft: DraftField,
   version: number = NEWEST_VERSION,
 ): Content | undefined {
-  const ruled = ruledIn(file, draft)
+  const ruled = ruledIn(file, draft, version)
   if (file.name === '') draft.at('name').note('name-empty')
   checkText(file.name, draft.at('name'))
   checkText(file.description, draft.at('description'), MAX_DESCRIPTION_BYTES)

@@ -3,7 +3,7 @@
 import { originLines, provisionLines } from '../../../client/changes/index.ts'
 import { PLAIN_ENGLISH, tieRules } from '../../../client/counting/index.ts'
 import { readDescription } from '../../../client/index.ts'
-import { amountText, ENGLISH_RULES, quorumLines, ruleLines } from '../../../client/rules/index.ts'
+import { costText, ENGLISH_RULES, impliedLines, quorumLines, ruleLines } from '../../../client/rules/index.ts'
 import type { Method } from '../../../core/election/counting/index.ts'
 import type { Booklet, Profile } from '../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
@@ -88,8 +88,10 @@ export function rulePreview(question: AnyQuestion, rule: QuestionRule | undefine
 
 /** Returns the answers, in a budget each after its cost. The cost comes first, so no name can pose as it. */
 export function withCosts(answers: readonly string[], rule: QuestionRule | undefined): readonly string[] {
-  if (rule?.kind !== 'budget') return answers
-  return answers.map((answer, k) => `${amountText(rule.costs[k]!, rule, ENGLISH_RULES)}: ${answer}`)
+  return answers.map((answer, k) => {
+    const cost = costText(k, rule, ENGLISH_RULES)
+    return cost === undefined ? answer : `${cost}: ${answer}`
+  })
 }
 
 function questionPreview(
@@ -104,6 +106,7 @@ function questionPreview(
     ...gradeLines(question),
     ...tieLines(question),
     ...rulePreview(question, rule),
+    ...impliedLines(question, rule, ENGLISH_RULES).map((line) => `   ${oneLine(line)}`),
   ]
 }
 

@@ -8,26 +8,33 @@ import { fault, object, oneOf } from '../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
 import {
   APPORTIONMENTS,
+  BASE_FAULTS,
+  type Base,
+  baseOf,
   currencyOf,
+  faultOfBase,
   MAX_CURRENCY_LENGTH,
   MAX_SEATS,
   type Majority,
+  newerForms,
   parseRules,
+  type QuestionRule,
   type Rules,
 } from '../../../core/election/rules/index.ts'
+import { applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { collected, type DraftField, type DraftRefusal } from './problems.ts'
 import { questionsIn, tieOrderOf } from './questions.ts'
-import { majorityOf, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, whole } from './shares.ts'
+import { majorityOf, money, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, whole } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
-const TIES = ['ties', 'tieOrder']
+const CONTEST = ['ties', 'tieOrder', 'cannotWin']
 /** The fields of each kind of rule. */
 const FIELDS = {
   motion: { needed: ['motion', 'majority'], optional: [] },
-  seats: { needed: ['seats'], optional: ['majority', ...TIES] },
-  lists: { needed: ['seats', 'method'], optional: ['threshold', 'candidates', 'unfilled', ...TIES] },
-  budget: { needed: ['budget', 'currency', 'costs', 'tooCostly'], optional: ['minimumVotes', ...TIES] },
+  seats: { needed: ['seats'], optional: ['majority', ...CONTEST] },
+  lists: { needed: ['seats', 'method'], optional: ['threshold', 'candidates', 'unfilled', ...CONTEST] },
+  budget: { needed: ['budget', 'currency', 'costs', 'tooCostly'], optional: ['minimumVotes', ...CONTEST] },
   ranked: { needed: ['mistakes'], optional: [] },
 } as const
 const RULE_FIELDS: readonly string[] = Object.values(FIELDS).flatMap((one) => [
@@ -46,6 +53,14 @@ const EXAMPLES = {
   costs: '{Park: 40000, Pool: 75000}',
   tooCostly: 'skip or stop',
   mistakes: 'count-until',
+}
+
+/** What a file can say instead of a base that its question cannot have. */
+const REMEDIES = {
+  'base-no-seats': '; leave out "per seat"',
+  'base-mixed': '; write "of valid votes" or "of all ballots"',
+  'base-empty': '',
+  'base-abstentions': '; add "per seat" or "plus abstentions", or let voters abstain by blank: true',
 }
 
 /** The parts of a draft file that hold questions and rules. */
@@ -67,7 +82,11 @@ export function readRuled(file: WrittenRules): Result<RuledQuestions, DraftRefus
 }
 
 /** Reads like {@link readRuled}. The rules of the questions are checked once their wording is right. */
-export function ruledIn(file: WrittenRules, draft: DraftField): RuledQuestions | undefined {
+export function ruledIn(
+  file: WrittenRules,
+  draft: DraftField,
+  version: number = NEWEST_VERSION,
+): RuledQuestions | undefined {
   const { quorum, eligible } = file
   const parts = file.questions.map(splitRule)
   const field = draft.at('questions')
@@ -85,6 +104,9 @@ export function ruledIn(file: WrittenRules, draft: DraftField): RuledQuestions |
   }
   if (questions === undefined || !draft.isValid) return undefined
   const rules = field.take(parseRules(json, questions))
+  if (!applies('finerRules', version))
+    for (const [i, rule] of rules?.questions.entries() ?? [])
+      for (const place of newerForms(rule)) field.at(i, ...place).note('needs-upgrade', { version })
   return rules && { questions, rules }
 }
 
@@ -110,6 +132,15 @@ export function isFields(json: unknown): json is Fields {
   return typeof json === 'object' && json !== null && !Array.isArray(json)
 }
 
+/** The question to which a rule belongs. */
+interface Asked {
+  readonly kind: QuestionRule['kind']
+  readonly question: AnyQuestion
+  /** The names of the answers or lists. */
+  readonly names: readonly string[]
+  readonly cannotWin: readonly number[] | undefined
+}
+
 /** Converts a question's rule to the JSON that `parseRules` checks. */
 function ruleOf(fields: Fields, field: DraftField, question: AnyQuestion): Fields {
   const { where } = field
@@ -122,16 +153,17 @@ function ruleOf(fields: Fields, field: DraftField, question: AnyQuestion): Field
   const missing = needed.find((key) => fields[key] === undefined)
   if (missing !== undefined) fault(where, `"${missing}" is missing, such as ${missing}: ${EXAMPLES[missing]}`)
   const names = isLists(question) ? question.answers.map(([list = '']) => list) : question.answers.flat()
+  const asked = { kind, question, names, cannotWin: cannotWinOf(fields, field.at('cannotWin'), names) }
   switch (kind) {
     case 'motion':
       if ('max' in question && question.max !== 1) field.at('max').note('motion-max')
-      return { kind, ...motionOf(fields, field, names) }
+      return { kind, ...motionOf(fields, field, asked) }
     case 'seats':
-      return { kind, ...seatsOf(fields, field, names) }
+      return { kind, ...seatsOf(fields, field, asked) }
     case 'lists':
-      return { kind, ...listsOf(fields, field, isLists(question)), ...tiesOf(fields, field, names) }
+      return { kind, ...listsOf(fields, field, asked), ...contestOf(fields, field, asked) }
     case 'budget':
-      return { kind, ...budgetOf(fields, field, names) }
+      return { kind, ...budgetOf(fields, field, asked) }
     case 'ranked':
       return { kind, ...fields }
   }
@@ -149,40 +181,72 @@ function kindOf(fields: Fields, where: string, question: AnyQuestion): keyof typ
   )
 }
 
-function motionOf({ motion, majority }: Fields, field: DraftField, names: readonly string[]): Fields {
+function motionOf({ motion, majority }: Fields, field: DraftField, asked: Asked): Fields {
   const { where } = field.at('motion')
   if (!isFields(motion)) fault(where, `must name two answers, such as ${EXAMPLES.motion}`)
   const sides = object(motion, where, ['for', 'against'])
   const [yes, no] = ['for', 'against'].map((side) =>
-    field.at('motion', side).read((at) => answerOf(sides[side], at, names), 'motion-sides'),
+    field.at('motion', side).read((at) => answerOf(sides[side], at, asked.names), 'motion-sides'),
   )
   if (yes !== undefined && yes === no) field.at('motion', 'against').note('motion-sides')
-  const majorities = [majority].flat().map((one, k) => majorityIn(one, field.at('majority', k)))
-  const bases = majorities.map((one) => one?.base)
+  const majorities = [majority].flat().map((one, k) => majorityIn(one, field.at('majority', k), asked))
+  const bases = majorities.map((one) => one && JSON.stringify(one.base))
   const repeated = bases.findIndex((base, k) => base !== undefined && bases.indexOf(base) < k)
   if (repeated >= 0) field.at('majority', repeated).note('bases-same')
   return { yes, no, majorities }
 }
 
-function majorityIn(written: unknown, field: DraftField): Majority | undefined {
-  return field.read((where) => majorityOf(written, where), 'share-invalid')
+function majorityIn(written: unknown, field: DraftField, asked: Asked): Majority | undefined {
+  const read = asked.kind === 'lists' ? thresholdOf : majorityOf
+  const majority = field.read((where) => read(written, where), 'share-invalid')
+  if (majority === undefined) return undefined
+  const code = faultOfBase(majority.base, asked, asked.question)
+  if (code !== undefined) return field.refuse(code, `${BASE_FAULTS[code]}${REMEDIES[code]}`)
+  checkParts(baseOf(majority.base, asked.kind), field, asked)
+  return majority
+}
+
+/**
+ * Refuses a part that the question lacks, if the base would then miss the voters that it means. Without an
+ * answer for it, people abstain by a blank ballot. Without a blank vote, an empty paper ballot is invalid.
+ */
+function checkParts({ plus }: Base, field: DraftField, { kind, question, names, cannotWin }: Asked): void {
+  const hasAbstentions = kind === 'motion' ? names.length > 2 : cannotWin !== undefined
+  const hasBlank = 'min' in question && (question.blank || question.min === 0)
+  if (!hasAbstentions && plus.includes('abstentions') && !plus.includes('blank'))
+    field.refuse(
+      'base-no-abstention',
+      'no answer is an abstention; name one in cannotWin, or write "plus blank ballots"',
+    )
+  if (!hasBlank && plus.includes('blank') && !plus.includes('invalid'))
+    field.refuse(
+      'base-no-blank',
+      'the question has no blank vote; add blank: true, or name an answer in cannotWin and write "plus abstentions"',
+    )
+}
+
+function cannotWinOf(fields: Fields, field: DraftField, names: readonly string[]): Asked['cannotWin'] {
+  const answers = new Set([fields.cannotWin ?? []].flat().map((name) => answerOf(name, field.where, names)))
+  if (answers.size === names.length) return field.note('winners-none')
+  return answers.size === 0 ? undefined : [...answers]
 }
 
 function seatsIn({ seats }: Fields, field: DraftField): number | undefined {
   return field.at('seats').read(whole(seats, 1, MAX_SEATS), 'seats-invalid', { max: MAX_SEATS })
 }
 
-function seatsOf(fields: Fields, field: DraftField, names: readonly string[]): Fields {
+function seatsOf(fields: Fields, field: DraftField, asked: Asked): Fields {
   if (Array.isArray(fields.majority))
     fault(`${field.where}, majority`, 'only a motion can have a list of them')
   return {
     seats: seatsIn(fields, field),
-    ...('majority' in fields && { majority: majorityIn(fields.majority, field.at('majority')) }),
-    ...tiesOf(fields, field, names),
+    ...('majority' in fields && { majority: majorityIn(fields.majority, field.at('majority'), asked) }),
+    ...contestOf(fields, field, asked),
   }
 }
 
-function listsOf(fields: Fields, field: DraftField, hasCandidates: boolean): Fields {
+function listsOf(fields: Fields, field: DraftField, asked: Asked): Fields {
+  const hasCandidates = isLists(asked.question)
   const { where } = field
   const { method, candidates = 'list-order', unfilled = 'stay-empty' } = fields
   if (hasCandidates && fields.candidates === undefined)
@@ -195,16 +259,16 @@ function listsOf(fields: Fields, field: DraftField, hasCandidates: boolean): Fie
     candidates,
     unfilled,
     ...('threshold' in fields && {
-      threshold: field.at('threshold').read((at) => thresholdOf(fields.threshold, at), 'share-invalid'),
+      threshold: majorityIn(fields.threshold, field.at('threshold'), asked),
     }),
   }
 }
 
-function budgetOf(fields: Fields, field: DraftField, names: readonly string[]): Fields {
+function budgetOf(fields: Fields, field: DraftField, asked: Asked): Fields {
   const { budget, currency, tooCostly, minimumVotes } = fields
-  const amount = field.at('budget').read(whole(budget, 1), 'budget-invalid')
-  const costs = costsOf(fields.costs, field.at('costs').where, names).map(
-    (cost, k) => field.at('costs', k).read(whole(cost, 0, amount), 'cost-invalid', { number: k + 1 }) ?? 0,
+  const amount = field.at('budget').read(money(budget, 1), 'budget-invalid')
+  const costs = costsOf(fields.costs, field.at('costs').where, asked).map(
+    (cost, k) => field.at('costs', k).read(money(cost, 0, amount), 'cost-invalid', { number: k + 1 }) ?? 0,
   )
   const max = MAX_CURRENCY_LENGTH
   return {
@@ -215,29 +279,39 @@ function budgetOf(fields: Fields, field: DraftField, names: readonly string[]): 
     ...(minimumVotes !== undefined && {
       minimumVotes: field.at('minimumVotes').read(whole(minimumVotes, 1), 'number-invalid'),
     }),
-    ...tiesOf(fields, field, names, costs),
+    ...contestOf(fields, field, asked, costs),
   }
 }
 
 /** Returns the written cost of each answer. The file has them by name, or in the order of the answers. */
-function costsOf(costs: unknown, where: string, names: readonly string[]): readonly unknown[] {
-  if (Array.isArray(costs) && costs.length === names.length) return costs
+function costsOf(costs: unknown, where: string, { names, cannotWin = [] }: Asked): readonly unknown[] {
+  if (Array.isArray(costs) && costs.length === names.length)
+    return costs.map((cost, k) => (cost === '' && cannotWin.includes(k) ? 0 : cost))
   if (!isFields(costs)) fault(where, `each of the ${names.length} answers needs one: ${EXAMPLES.costs}`)
   for (const name of Object.keys(costs)) answerOf(name, where, names)
-  return names.map((name) => (Object.hasOwn(costs, name) ? costs[name] : fault(where, `"${name}" has none`)))
+  return names.map((name, k) => {
+    if (Object.hasOwn(costs, name)) return costs[name]
+    return cannotWin.includes(k) ? 0 : fault(where, `"${name}" has none`)
+  })
+}
+
+function contestOf(fields: Fields, field: DraftField, asked: Asked, costs?: readonly number[]): Fields {
+  return { cannotWin: asked.cannotWin, ...tiesOf(fields, field, asked, costs) }
 }
 
 function tiesOf(
   fields: Fields,
   field: DraftField,
-  names: readonly string[],
+  { names, cannotWin = [] }: Asked,
   costs?: readonly number[],
 ): Fields {
   const { where } = field
   const { ties = 'open', tieOrder } = fields
   if (tieOrder !== undefined) {
     if ('ties' in fields) fault(where, 'it has both "ties" and "tieOrder"; keep one of them')
-    return { tieOrder: tieOrderOf(tieOrder, field, names) }
+    const written = [tieOrder].flat()
+    const unnamed = names.filter((name, k) => cannotWin.includes(k) && !written.includes(name))
+    return { tieOrder: tieOrderOf([...written, ...unnamed], field, names) }
   }
   const rule = oneOf(ties, `${where}, ties`, ['open', 'answer-order', ...(costs ? ['cheaper-first'] : [])])
   if (rule === 'open') return {}

@@ -6,12 +6,14 @@
  */
 import { fault } from '../../../core/base/json/index.ts'
 import {
-  BASES,
-  type Base,
+  BASE_PARTS,
+  type BasePart,
   MAX_DENOMINATOR,
   type Majority,
   type Quorum,
   type Share,
+  type StatedBase,
+  statedBase,
 } from '../../../core/election/rules/index.ts'
 
 /** The words with which a share begins. */
@@ -20,11 +22,26 @@ export const COMPARISON_WORDS: Readonly<Record<Share['comparison'], string>> = {
   'at-least': 'at least',
 }
 
-/** The words with which a majority ends. */
-export const BASE_WORDS: Readonly<Record<Base, string>> = {
+/** The words with which a base begins. */
+export const BASE_WORDS = {
   valid: 'of valid votes',
+  perSeat: 'of valid votes per seat',
   ballots: 'of all ballots',
   eligible: 'of eligible voters',
+} as const
+
+/** The words that add a part to a base. */
+export const PART_WORDS: Readonly<Record<BasePart, string>> = {
+  abstentions: 'plus abstentions',
+  blank: 'plus blank ballots',
+  invalid: 'plus invalid ballots',
+}
+
+/** Writes a base as {@link majorityOf} reads it. */
+export function baseWords(base: StatedBase): string {
+  if (typeof base === 'string') return BASE_WORDS[base]
+  const first = base.counts === 'votes-per-seat' ? BASE_WORDS.perSeat : BASE_WORDS.valid
+  return [first, ...base.plus.map((part) => PART_WORDS[part])].join(' ')
 }
 
 /** The words with which a quorum ends, after a share or after a fixed number. */
@@ -33,11 +50,13 @@ export const QUORUM_WORDS: Readonly<Record<'share' | 'fixed', Readonly<Record<Qu
   fixed: { people: 'voters', weights: 'weight' },
 }
 
-/** The three parts of a written share. Missing words are empty. */
+/** The parts of a written share. Missing words are empty. */
 export interface Phrase {
   readonly comparison: string
   readonly amount: string
   readonly ending: string
+  /** What the words after the ending add to the base. */
+  readonly plus: readonly BasePart[]
 }
 
 const ENDINGS = [BASE_WORDS, QUORUM_WORDS.share, QUORUM_WORDS.fixed].flatMap((words) => Object.values(words))
@@ -45,9 +64,19 @@ const ENDINGS = [BASE_WORDS, QUORUM_WORDS.share, QUORUM_WORDS.fixed].flatMap((wo
 /** Splits a written share into its parts, without checking the amount. */
 export function phraseOf(written: unknown): Phrase {
   const text = typeof written === 'string' ? written.trim().replace(/\s+/g, ' ').toLowerCase() : ''
+  const part = BASE_PARTS.find((one) => text.endsWith(` ${PART_WORDS[one]}`))
+  if (part !== undefined) {
+    const phrase = phraseOf(text.replaceAll(` ${PART_WORDS[part]}`, ''))
+    return { ...phrase, plus: [...phrase.plus, part] }
+  }
   const comparison = Object.values(COMPARISON_WORDS).find((words) => text.startsWith(words)) ?? ''
   const ending = ENDINGS.find((words) => text.endsWith(` ${words}`)) ?? ''
-  return { comparison, amount: text.slice(comparison.length, text.length - ending.length).trim(), ending }
+  return {
+    comparison,
+    amount: text.slice(comparison.length, text.length - ending.length).trim(),
+    ending,
+    plus: [],
+  }
 }
 
 /**
@@ -68,6 +97,18 @@ export function whole(written: unknown, min: number, max = Infinity): (where: st
     number >= min && number <= max ? number : fault(where, `must be a whole number ${range}, in digits only`)
 }
 
+/** Returns a reader of an amount of money. It refuses three decimal places, because 1.000 has two meanings. */
+export function money(written: unknown, min: number, max = Infinity): (where: string) => number {
+  const text = typeof written === 'string' || typeof written === 'number' ? plainDigits(String(written)) : ''
+  const [, units, cents = '0'] = /^(\d+)(?:[.,\u066b](\d\d?))?$/.exec(text) ?? []
+  const amount = wholeIn(units) === undefined ? -1 : Number(`${units}.${cents}`)
+  const range = max === Infinity ? `from ${min} on` : `from ${min} to ${max}`
+  return (where) =>
+    amount >= min && amount <= max
+      ? amount
+      : fault(where, `must be an amount ${range}, written like 1500 or 99.50`)
+}
+
 /** Replaces the digits and signs of Japanese and Arabic keyboards. NFKC would also turn 10² into 102. */
 export function plainDigits(text: string): string {
   return text
@@ -76,28 +117,38 @@ export function plainDigits(text: string): string {
     .replace('\u066a', '%')
 }
 
-/** Reads a share without a base, such as "at least 5%". */
-export function thresholdOf(written: unknown, where: string): Share {
+/** Reads a threshold. Without a base, as in "at least 5%", it is a share of the valid votes. */
+export function thresholdOf(written: unknown, where: string): Majority {
   const phrase = phraseOf(written)
-  if (phrase.ending !== '') fault(where, `is a share of all lists' votes; leave out "${phrase.ending}"`)
-  return shareOf(phrase, where)
+  const isBare = phrase.ending === '' && phrase.plus.length === 0 && !phrase.amount.includes(' of ')
+  return isBare ? { ...shareOf(phrase, where), base: 'valid' } : majorityOf(written, where)
 }
 
-/** Reads a share with its base, such as "more than 1/2 of valid votes". */
+/** Reads a share with its base, such as "more than 1/2 of valid votes plus blank ballots". */
 export function majorityOf(written: unknown, where: string): Majority {
   const phrase = phraseOf(written)
-  const base = BASES.find((one) => BASE_WORDS[one] === phrase.ending)
-  if (base !== undefined) return { ...shareOf(phrase, where), base }
+  const base = baseIn(phrase, where)
+  return { ...shareOf(phrase, where), base }
+}
+
+function baseIn({ ending, plus }: Phrase, where: string): StatedBase {
+  if (ending === BASE_WORDS.valid) return statedBase('ballots', plus)
+  if (ending === BASE_WORDS.perSeat) return statedBase('votes-per-seat', plus)
+  // These two bases have all parts already.
+  if (ending === BASE_WORDS.ballots) return 'ballots'
+  if (ending === BASE_WORDS.eligible) return 'eligible'
   return fault(
     where,
     'must end with "of valid votes", "of all ballots" or "of eligible voters", ' +
-      'as in "more than 1/2 of valid votes"',
+      'as in "more than 1/2 of valid votes". After "of valid votes" you can add "per seat", ' +
+      'and then "plus blank ballots", "plus invalid ballots" or "plus abstentions"',
   )
 }
 
 /** Reads a quorum, such as "at least 1/4 of eligible voters" or "at least 30 voters". */
 export function quorumOf(written: unknown, where: string): Quorum {
   const phrase = phraseOf(written)
+  if (phrase.plus.length > 0) fault(where, 'counts all ballots already; leave out the words from "plus" on')
   const number = wholeIn(phrase.amount)
   for (const counts of ['people', 'weights'] as const) {
     if (phrase.ending === QUORUM_WORDS.share[counts]) return { counts, needs: shareOf(phrase, where) }

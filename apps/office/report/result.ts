@@ -3,7 +3,7 @@
 import { methodText, tieRules } from '../../../client/counting/index.ts'
 import { drawQuestion, paragraphs } from '../../../client/drawing/index.ts'
 import type { Figures, PaperFigures, ResultRow, ResultTurnout } from '../../../client/index.ts'
-import { amountText, quorumLines } from '../../../client/rules/index.ts'
+import { costText, quorumLines } from '../../../client/rules/index.ts'
 import {
   countWordsOf,
   type DecidedQuestion,
@@ -51,9 +51,10 @@ function answersHtml(one: DecidedQuestion, view: QuestionView, { verdicts }: Wor
     one.kind === 'numbers'
       ? one.question.answers.map(userText)
       : one.rows.map((row) => labelHtml(row, verdicts.verdict.blank))
-  const costs =
-    rule.kind === 'budget' ? rule.costs.map((cost) => ` (${amountText(cost, rule, verdicts)})`) : []
-  const items = labels.map((label, i) => html`<li>${label}${costs[i]}</li>`)
+  const items = labels.map((label, i) => {
+    const cost = costText(i, rule, verdicts)
+    return html`<li>${label}${cost && ` (${cost})`}</li>`
+  })
   const lines = [...view.rule, ...tieRules(question, countWordsOf(verdicts))]
   return html`${drawingHtml(paragraphs(lines))}<ul>${items}</ul>`
 }

@@ -16,6 +16,7 @@ import {
   ticketSteps,
   trusteeViews,
 } from '../../../client/index.ts'
+import { costText } from '../../../client/rules/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -211,8 +212,8 @@ export function questionsSection(words: Words, { questions, rules }: Figures): H
 
 /** Draws an answer, with its cost if it is a project of a budget. */
 function answerItem({ format }: Words, answer: string, at: number, rule: QuestionRule | undefined): Child {
-  const cost = rule?.kind === 'budget' && ` (${format.number(rule.costs[at]!)} ${rule.currency})`
-  return element('li', {}, foreign(answer), cost)
+  const cost = costText(at, rule, { format })
+  return element('li', {}, foreign(answer), cost && ` (${cost})`)
 }
 
 function keyHolders({ texts, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {

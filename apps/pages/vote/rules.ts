@@ -7,12 +7,13 @@ import type { Question } from '../../../client/pages.ts'
 import {
   type Answers,
   amountText,
+  costText,
+  meaningLines,
   quorumLines,
   type RuleWords,
   ruleLines,
-  sidesLines,
 } from '../../../client/rules/index.ts'
-import type { BudgetRule } from '../../../core/election/rules/index.ts'
+import { type BudgetRule, costOf } from '../../../core/election/rules/index.ts'
 import { loadTexts as loadRules, TEXTS as RULES } from '../../locales/compiled/rules.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote-rules.ts'
 import { type Child, element, isolated } from '../parts/element.ts'
@@ -38,7 +39,9 @@ export async function openRules(visit: Visit, seatsOf: (question: Question) => n
     lines.length > 0 &&
     element('p', { class: 'rules' }, joinSentences([...lines, electionOf(visit).poll && texts().wholePoll]))
   const sidesIn = (rules: RuleWords['rules'], place: number): Child =>
-    sidesLines(questionAt(place), ruleAt(place), { ...words(), rules }).map((line) => paragraph(line))[0]
+    meaningLines({ answers: rowsOf(questionAt(place)) }, ruleAt(place), { ...words(), rules }).map((line) =>
+      paragraph(line),
+    )[0]
   return {
     quorum: () => drawn(quorumLines(electionOf(visit).rules, words())),
     task: (place) => {
@@ -54,15 +57,13 @@ export async function openRules(visit: Visit, seatsOf: (question: Question) => n
       return all && folded(texts().counting, all)
     },
     cost: (place, answer) => {
-      const rule = budgetAt(place)
-      return (
-        rule && element('span', { class: 'cost' }, ' ', element('bdi', {}, amount(rule.costs[answer]!, rule)))
-      )
+      const cost = costText(answer, ruleAt(place), words())?.replace(' ', '\u00a0')
+      return cost && element('span', { class: 'cost' }, ' ', element('bdi', {}, cost))
     },
     sum: (place, { answers }) => {
       const rule = budgetAt(place)
       if (rule === undefined) return undefined
-      const sum = answers.reduce((total, answer) => total + rule.costs[answer]!, 0)
+      const sum = costOf(rule, answers)
       const chosen = texts().sum({
         sum: isolated(amount(sum, rule)),
         budget: isolated(amount(rule.amount, rule)),

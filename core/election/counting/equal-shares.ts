@@ -8,7 +8,7 @@
  *
  * This leaves money unspent. The completion "Add1" therefore raises the share to the next whole unit of the
  * currency, counts again, and repeats. The last count before the first one that overspends is the result.
- * All arithmetic is exact.
+ * All arithmetic is exact. A ballot that is blank or has only withdrawn projects gets no share.
  */
 import { type Group, standingAnswers } from './ballots.ts'
 import { compareFractions } from './fraction.ts'

@@ -6,8 +6,11 @@ export {
   type Organiser,
   type QuestionAppearance,
 } from './appearance.ts'
+export * from './base.ts'
 export * from './companion.ts'
 export * from './limits.ts'
+export * from './money.ts'
+export * from './newer.ts'
 export { currencyOf, parseRules } from './parse.ts'
 export {
   type Audience,

@@ -6,6 +6,8 @@ export const MAX_COMPANION_BYTES = 122_880
 export const MAX_SEATS = 1000
 /** Maximum denominator of a share. It allows a percentage with four decimal places. */
 export const MAX_DENOMINATOR = 1_000_000
+/** Maximum budget if an amount has cents. Sums of that size are still exact as floating-point numbers. */
+export const MAX_BUDGET_WITH_CENTS = 100_000_000_000
 /** Maximum length of a budget's currency, such as `EUR` or `zł`. It is too short to hold a sentence. */
 export const MAX_CURRENCY_LENGTH = 8
 /** Maximum length of the name of a time zone or of a language tag. */

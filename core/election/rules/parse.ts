@@ -10,12 +10,16 @@ import { MISTAKES } from '../counting/preferences.ts'
 import { statedMethod } from '../numbers/stated-method.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import type { Question } from '../types.ts'
-import { MAX_CURRENCY_LENGTH, MAX_DENOMINATOR, MAX_SEATS } from './limits.ts'
+import { BASE_FAULTS, faultOfBase, statedBase } from './base.ts'
+import { MAX_BUDGET_WITH_CENTS, MAX_CURRENCY_LENGTH, MAX_DENOMINATOR, MAX_SEATS } from './limits.ts'
+import { hasCents } from './money.ts'
 import {
   APPORTIONMENTS,
+  BASE_PARTS,
   BASES,
   type BudgetRule,
   COMPARISONS,
+  type ContestRule,
   type ListsRule,
   type Majority,
   type MotionRule,
@@ -25,11 +29,15 @@ import {
   type Rules,
   type SeatsRule,
   type Share,
+  type StatedBase,
   type TieRule,
 } from './types.ts'
 
+type Fields = Readonly<Record<string, unknown>>
+
 const POSITIVE = [1, Number.MAX_SAFE_INTEGER] as const
 const SHARE_KEYS = ['comparison', 'numerator', 'denominator']
+const CONTEST_KEYS = ['tieOrder', 'cannotWin']
 const KINDS = ['none', 'motion', 'seats', 'lists', 'budget', 'ranked'] as const
 
 /** Reads the rules for these questions. A refusal names the first field that is wrong. */
@@ -75,49 +83,52 @@ function plain(question: AnyQuestion, where: string): Question {
   return question
 }
 
-function motionOf(json: unknown, where: string, { answers, max }: Question): MotionRule {
+function motionOf(json: unknown, where: string, question: Question): MotionRule {
+  const { answers, max } = question
   const fields = object(json, where, ['kind', 'yes', 'no', 'majorities'])
   if (max !== 1) fault(where, 'voters can choose only one answer to a motion, so max must be 1')
   const yes = wholeNumber(fields.yes, `${where}, yes`, [0, answers.length - 1])
   const no = wholeNumber(fields.no, `${where}, no`, [0, answers.length - 1])
   if (yes === no) fault(where, 'a motion needs one answer for it and another one against it')
   const majorities = list(fields.majorities, `${where}, majorities`, [1, BASES.length], majorityOf)
-  if (new Set(majorities.map(({ base }) => base)).size < majorities.length)
+  if (new Set(majorities.map(({ base }) => JSON.stringify(base))).size < majorities.length)
     fault(where, 'two majorities have the same base')
+  for (const { base } of majorities) checkBase(where, base, { kind: 'motion' }, question)
   return { kind: 'motion', yes, no, majorities }
 }
 
 function seatsOf(json: unknown, where: string, question: Question): SeatsRule {
-  const fields = object(json, where, ['kind', 'seats'], ['majority', 'tieOrder'])
+  const fields = object(json, where, ['kind', 'seats'], ['majority', ...CONTEST_KEYS])
   const seats = wholeNumber(fields.seats, `${where}, seats`, [1, MAX_SEATS])
   const majority =
     fields.majority === undefined ? undefined : majorityOf(fields.majority, `${where}, majority`)
-  if (majority?.base === 'valid' && question.min === 0 && question.max > 1)
-    fault(where, 'the count cannot tell empty ballots from valid ones; set min to 1 and allow a blank vote')
-  return { kind: 'seats', seats, ...(majority && { majority }), ...tiesOf(fields.tieOrder, where, question) }
+  if (majority) checkBase(where, majority.base, { ...fields, kind: 'seats' }, question)
+  return { kind: 'seats', seats, ...(majority && { majority }), ...contestOf(fields, where, question) }
 }
 
 function listsOf(json: unknown, where: string, question: AnyQuestion): ListsRule {
   const keys = ['kind', 'seats', 'method', 'candidates', 'unfilled']
-  const fields = object(json, where, keys, ['threshold', 'tieOrder'])
+  const fields = object(json, where, keys, ['threshold', ...CONTEST_KEYS])
   return {
     kind: 'lists',
     seats: wholeNumber(fields.seats, `${where}, seats`, [1, MAX_SEATS]),
     method: oneOf(fields.method, `${where}, method`, APPORTIONMENTS),
-    ...(fields.threshold !== undefined && { threshold: shareOf(fields.threshold, `${where}, threshold`) }),
+    ...(fields.threshold !== undefined && {
+      threshold: thresholdOf(fields, `${where}, threshold`, question),
+    }),
     candidates: oneOf(fields.candidates, `${where}, candidates`, ['list-order', 'personal-votes']),
     unfilled: oneOf(fields.unfilled, `${where}, unfilled`, ['stay-empty', 'pass-on']),
-    ...tiesOf(fields.tieOrder, where, question),
+    ...contestOf(fields, where, question),
   }
 }
 
 function budgetOf(json: unknown, where: string, question: Question): BudgetRule {
   const keys = ['kind', 'amount', 'currency', 'costs', 'tooCostly']
-  const fields = object(json, where, keys, ['minimumVotes', 'tieOrder'])
-  const amount = wholeNumber(fields.amount, `${where}, budget`, POSITIVE)
+  const fields = object(json, where, keys, ['minimumVotes', ...CONTEST_KEYS])
+  const amount = amountOf(fields.amount, `${where}, budget`, POSITIVE)
   const projects = question.answers.length
-  const costOf = (cost: unknown, place: string): number => wholeNumber(cost, place, [0, amount])
-  return {
+  const costOf = (cost: unknown, place: string): number => amountOf(cost, place, [0, amount])
+  const rule: BudgetRule = {
     kind: 'budget',
     amount,
     currency: currencyOf(fields.currency, `${where}, currency`),
@@ -126,8 +137,18 @@ function budgetOf(json: unknown, where: string, question: Question): BudgetRule 
     ...(fields.minimumVotes !== undefined && {
       minimumVotes: wholeNumber(fields.minimumVotes, `${where}, minimumVotes`, POSITIVE),
     }),
-    ...tiesOf(fields.tieOrder, where, question),
+    ...contestOf(fields, where, question),
   }
+  if (hasCents(rule) && amount > MAX_BUDGET_WITH_CENTS)
+    fault(`${where}, budget`, `above ${MAX_BUDGET_WITH_CENTS}, all amounts must be whole numbers`)
+  if (rule.cannotWin?.some((answer) => rule.costs[answer] !== 0))
+    fault(`${where}, costs`, 'an answer that cannot win must cost 0')
+  return rule
+}
+
+function amountOf(json: unknown, where: string, [min, max]: readonly [number, number]): number {
+  const isDecimal = typeof json === 'number' && /^\d+\.\d\d?$/.test(String(json))
+  return isDecimal && json >= min && json <= max ? json : wholeNumber(json, where, [min, max])
 }
 
 /**
@@ -154,6 +175,15 @@ function rankedOf(json: unknown, where: string, question: AnyQuestion): RankedRu
   return { kind: 'ranked', mistakes: oneOf(fields.mistakes, `${where}, mistakes`, MISTAKES) }
 }
 
+function contestOf(fields: Fields, where: string, question: AnyQuestion): ContestRule {
+  const ties = tiesOf(fields.tieOrder, where, question)
+  if (fields.cannotWin === undefined) return ties
+  const last = question.answers.length - 1
+  const answerOf = (answer: unknown, place: string): number => wholeNumber(answer, place, [0, last])
+  const named = list(fields.cannotWin, `${where}, cannotWin`, [1, last], answerOf)
+  return { ...ties, cannotWin: [...question.answers.keys()].filter((answer) => named.includes(answer)) }
+}
+
 function tiesOf(json: unknown, where: string, { answers: { length } }: AnyQuestion): TieRule {
   if (json === undefined) return {}
   const answerOf = (answer: unknown, place: string): number => wholeNumber(answer, place, [0, length - 1])
@@ -164,7 +194,28 @@ function tiesOf(json: unknown, where: string, { answers: { length } }: AnyQuesti
 
 function majorityOf(json: unknown, where: string): Majority {
   const { base, ...share } = object(json, where, [...SHARE_KEYS, 'base'])
-  return { ...shareOf(share, where), base: oneOf(base, `${where}, base`, BASES) }
+  return { ...shareOf(share, where), base: baseIn(base, `${where}, base`) }
+}
+
+function thresholdOf(fields: Fields, where: string, question: AnyQuestion): Share | Majority {
+  const stated = object(fields.threshold, where, SHARE_KEYS, ['base'])
+  const { base, ...share } = majorityOf({ base: 'valid', ...stated }, where)
+  checkBase(where, base, { ...fields, kind: 'lists' }, question)
+  return base === 'valid' ? share : { ...share, base }
+}
+
+function baseIn(json: unknown, where: string): StatedBase {
+  if (typeof json !== 'object' || json === null) return oneOf(json, where, BASES)
+  const { counts, plus } = object(json, where, ['counts', 'plus'])
+  return statedBase(
+    oneOf(counts, `${where}, counts`, ['ballots', 'votes-per-seat']),
+    list(plus, `${where}, plus`, [0, BASE_PARTS.length], (part, place) => oneOf(part, place, BASE_PARTS)),
+  )
+}
+
+function checkBase(where: string, ...use: Parameters<typeof faultOfBase>): void {
+  const code = faultOfBase(...use)
+  if (code !== undefined) fault(where, BASE_FAULTS[code])
 }
 
 function shareOf(json: unknown, where: string): Share {

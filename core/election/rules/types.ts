@@ -6,6 +6,7 @@ import type { Mistakes } from '../counting/index.ts'
 
 export const COMPARISONS = ['more-than', 'at-least'] as const
 export const BASES = ['valid', 'ballots', 'eligible'] as const
+export const BASE_PARTS = ['abstentions', 'blank', 'invalid'] as const
 export const APPORTIONMENTS = ['dhondt', 'sainte-lague', 'largest-remainder'] as const
 
 /** An exact share that must be reached, such as "at least 2/3". */
@@ -15,16 +16,32 @@ export interface Share {
   readonly denominator: number
 }
 
+/** Votes for answers that cannot win, ballots without any answer, or invalid paper ballots. */
+export type BasePart = (typeof BASE_PARTS)[number]
+
+/** The votes of which a majority or threshold is a share. If voters have weights, it is a sum of weights. */
+export interface Base {
+  /**
+   * - `ballots`: the valid ballots, each once.
+   * - `votes`: the valid votes, of which a ballot can have several.
+   * - `votes-per-seat`: these votes, divided by the number of seats.
+   * - `eligible`: all voters who may vote.
+   */
+  readonly counts: 'ballots' | 'votes' | 'votes-per-seat' | 'eligible'
+  /** What counts as well. Abstentions count like valid votes, and each blank or invalid ballot adds one. */
+  readonly plus: readonly BasePart[]
+}
+
 /**
- * The votes of which a majority is a share. If voters have weights, each base is a sum of weights.
- * - `valid`: the ballots that are neither blank nor invalid. For a motion, only the votes for and against.
+ * A base as a rule states it. Three bases have names, and the others need protocol version 5.
+ * - `valid`: without abstentions, blank and invalid ballots. For lists it counts votes, otherwise ballots.
  * - `ballots`: all ballots that count, including blank and invalid ones.
  * - `eligible`: all voters who may vote.
  */
-export type Base = (typeof BASES)[number]
+export type StatedBase = (typeof BASES)[number] | Base
 
 export interface Majority extends Share {
-  readonly base: Base
+  readonly base: StatedBase
 }
 
 /** The turnout below which an election decides nothing. */
@@ -57,7 +74,7 @@ export interface MotionRule {
   readonly kind: 'motion'
   readonly yes: number
   readonly no: number
-  /** At most one majority for each base. */
+  /** One to three majorities with different bases. */
   readonly majorities: readonly Majority[]
 }
 
@@ -67,8 +84,14 @@ export interface TieRule {
   readonly tieOrder?: readonly number[]
 }
 
+/** A rule under which answers compete for seats or money. */
+export interface ContestRule extends TieRule {
+  /** The answers that never win, such as "Abstain", in ascending order. Their votes are abstentions. */
+  readonly cannotWin?: readonly number[]
+}
+
 /** The answers with the most votes take the seats. */
-export interface SeatsRule extends TieRule {
+export interface SeatsRule extends ContestRule {
   readonly kind: 'seats'
   readonly seats: number
   /** A majority that each winner must reach. */
@@ -76,20 +99,20 @@ export interface SeatsRule extends TieRule {
 }
 
 /** Lists share the seats in proportion. In a plain question, each answer is a list without candidates. */
-export interface ListsRule extends TieRule {
+export interface ListsRule extends ContestRule {
   readonly kind: 'lists'
   readonly seats: number
   readonly method: (typeof APPORTIONMENTS)[number]
-  /** The share of all lists' votes that a list needs to get any seat. */
-  readonly threshold?: Share
+  /** The share that a list needs to get any seat. Without a base, it is a share of all lists' votes. */
+  readonly threshold?: Share | Majority
   /** Who takes a list's seats. The order of the list decides between equal personal votes. */
   readonly candidates: 'list-order' | 'personal-votes'
   /** What happens to the seats for which a list has no candidate. */
   readonly unfilled: 'stay-empty' | 'pass-on'
 }
 
-/** Projects are funded in the order of their votes. Amounts are whole units of the currency. */
-export interface BudgetRule extends TieRule {
+/** Projects are funded in the order of their votes. Amounts have at most two decimal places. */
+export interface BudgetRule extends ContestRule {
   readonly kind: 'budget'
   readonly amount: number
   readonly currency: string

@@ -1,5 +1,5 @@
 /** Funds the projects of a participatory budget in the order of their votes. */
-import type { BudgetRule } from '../rules/index.ts'
+import { type BudgetRule, costOf, leftAfter } from '../rules/index.ts'
 import { groupsByVotes, type SeatTie, type WithLot, winningOrder, wonBy } from './ties.ts'
 
 export interface BudgetVerdict {
@@ -22,10 +22,10 @@ export function fundProjects(rule: BudgetRule & WithLot, votes: readonly bigint[
   const isSkipping = rule.tooCostly === 'skip'
   const funded: number[] = []
   const ties: BudgetVerdict['ties'][number][] = []
-  const left = (): number => rule.amount - costOf(rule, funded)
+  const left = (): number => leftAfter(rule, funded)
   const fits = (project: number): boolean => rule.costs[project]! <= left()
   const verdict = (status: BudgetVerdict['status'], undecided: readonly number[] = []): BudgetVerdict => {
-    return { kind: 'budget', status, funded, spent: rule.amount - left(), left: left(), ties, undecided }
+    return { kind: 'budget', status, funded, spent: costOf(rule, funded), left: left(), ties, undecided }
   }
   for (const [i, group] of groups.entries()) {
     const answers = isSkipping ? group.filter(fits) : group
@@ -59,8 +59,4 @@ function fundInOrder(rule: BudgetRule, projects: readonly number[], money: numbe
     else if (rule.tooCostly === 'stop') break
   }
   return chosen
-}
-
-function costOf({ costs }: BudgetRule, projects: readonly number[]): number {
-  return projects.reduce((sum, project) => sum + costs[project]!, 0)
 }

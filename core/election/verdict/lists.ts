@@ -6,7 +6,7 @@
  * share of the seats, and the other seats to the largest remainders. Lists below the threshold take no part.
  */
 import type { ListsRule } from '../rules/index.ts'
-import { type Hurdle, hurdleOf, sumOf } from './shares.ts'
+import { type Hurdle, sumOf } from './shares.ts'
 import {
   compareVotes,
   groupsByVotes,
@@ -22,8 +22,6 @@ export interface ListVotes {
   readonly votes: bigint
   /** The personal votes of each candidate. Missing if the ballot names no candidates. */
   readonly candidates?: readonly bigint[]
-  /** Whether the whole list has withdrawn. Its votes then count only in the base of the threshold. */
-  readonly isWithdrawn?: boolean
   /** The candidates that have withdrawn. The list keeps its votes. */
   readonly withdrawn?: readonly number[]
 }
@@ -55,12 +53,12 @@ export interface ListsVerdict {
 }
 
 /** Shares the seats among lists, and each list's seats among its candidates. */
-export function apportionSeats(rule: ListsRule & WithLot, lists: readonly ListVotes[]): ListsVerdict {
-  const total = sumOf(lists.map(({ votes }) => votes))
-  const hurdle = rule.threshold && hurdleOf({ ...rule.threshold, base: 'valid' }, total)
-  const admitted = lists.map(({ votes, isWithdrawn }) =>
-    !isWithdrawn && votes >= (hurdle?.needed ?? 1n) ? votes : 0n,
-  )
+export function apportionSeats(
+  rule: ListsRule & WithLot,
+  lists: readonly ListVotes[],
+  hurdles: readonly Hurdle[],
+): ListsVerdict {
+  const admitted = lists.map(({ votes }) => (votes >= (hurdles[0]?.needed ?? 1n) ? votes : 0n))
   const sizes = lists.map(
     ({ candidates, withdrawn = [] }) => (candidates?.length ?? rule.seats) - withdrawn.length,
   )
@@ -78,7 +76,7 @@ export function apportionSeats(rule: ListsRule & WithLot, lists: readonly ListVo
     })),
     ...(outcome.tie && { tie: outcome.tie }),
     emptySeats: rule.seats - filled - undecidedSeats(outcome.tie),
-    hurdles: hurdle === undefined ? [] : [hurdle],
+    hurdles,
   }
 }
 

@@ -1,6 +1,6 @@
 /** Decides a motion. */
 import type { MotionRule } from '../rules/index.ts'
-import { type Bases, type Hurdle, hurdleOf } from './shares.ts'
+import type { Hurdle } from './shares.ts'
 
 export interface MotionVerdict {
   readonly kind: 'motion'
@@ -15,12 +15,10 @@ export interface MotionVerdict {
 export function decideMotion(
   rule: MotionRule,
   votes: readonly bigint[],
-  bases: Omit<Bases, 'valid'>,
+  hurdles: readonly Hurdle[],
 ): MotionVerdict {
   const yes = votes[rule.yes]!
   const no = votes[rule.no]!
-  const all: Bases = { ...bases, valid: yes + no }
-  const hurdles = rule.majorities.map((majority) => hurdleOf(majority, all[majority.base]))
   const isCarried = hurdles.every(({ needed }) => yes >= needed)
   return { kind: 'motion', status: isCarried ? 'carried' : 'failed', yes, no, hurdles }
 }

@@ -1,6 +1,6 @@
 /** Elects the answers with the most votes. */
 import type { SeatsRule } from '../rules/index.ts'
-import { type Bases, type Hurdle, hurdleOf } from './shares.ts'
+import type { Hurdle } from './shares.ts'
 import { groupsByVotes, type SeatTie, seatGroups, statusOf, undecidedSeats, type WithLot } from './ties.ts'
 
 export interface SeatsVerdict {
@@ -20,10 +20,9 @@ export interface SeatsVerdict {
 export function electAnswers(
   rule: SeatsRule & WithLot,
   votes: readonly bigint[],
-  bases: Bases,
+  hurdles: readonly Hurdle[],
 ): SeatsVerdict {
-  const hurdle = rule.majority && hurdleOf(rule.majority, bases[rule.majority.base])
-  const outcome = seatGroups(groupsByVotes(votes, hurdle?.needed ?? 1n), rule.seats, rule)
+  const outcome = seatGroups(groupsByVotes(votes, hurdles[0]?.needed ?? 1n), rule.seats, rule)
   const { seated, tie } = outcome
   return {
     kind: 'seats',
@@ -31,6 +30,6 @@ export function electAnswers(
     elected: seated,
     ...(tie && { tie }),
     emptySeats: rule.seats - seated.length - undecidedSeats(tie),
-    hurdles: hurdle === undefined ? [] : [hurdle],
+    hurdles,
   }
 }

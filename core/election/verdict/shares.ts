@@ -1,13 +1,69 @@
 /** Turns the shares that rules demand into numbers of votes. */
-import type { Base, Majority, Share } from '../rules/index.ts'
+import {
+  abstentionsOf,
+  BASE_PARTS,
+  baseOf,
+  type Choosing,
+  faultOfBase,
+  type Majority,
+  majoritiesOf,
+  type QuestionRule,
+  type Share,
+  type StatedBase,
+} from '../rules/index.ts'
 
-/** The number of votes in each base of a majority. */
-export type Bases = Readonly<Record<Base, bigint>>
+/** The figures of a question from which each base follows. A figure is undefined if it is unknown. */
+export interface Totals {
+  readonly question: Choosing
+  /** The votes of each answer or list, also if it has withdrawn. */
+  readonly votes: readonly bigint[]
+  /** The ballots that are marked as blank. */
+  readonly blank: bigint
+  readonly invalid: bigint | undefined
+  /** All ballots, including blank and invalid ones. */
+  readonly ballots: bigint | undefined
+  readonly eligible: bigint
+}
 
-/** A majority with its figures: `needed` votes out of `of` reach it. */
-export interface Hurdle extends Majority {
+/** The size of a base is exactly `of / per`. `per` is 1, or the number of seats. */
+export interface BaseSize {
   readonly of: bigint
+  readonly per: number
+}
+
+/** A majority with the size of its base, and the fewest votes that reach it. */
+export interface Hurdle extends Majority, BaseSize {
   readonly needed: bigint
+}
+
+/** Computes the size of a base; undefined if the totals do not show it. */
+export function sizeOf(stated: StatedBase, rule: QuestionRule, totals: Totals): BaseSize | undefined {
+  const { question, votes, ballots, invalid, eligible } = totals
+  const { counts, plus } = baseOf(stated, rule.kind)
+  if (faultOfBase(stated, rule, question) !== undefined) return undefined
+  if (counts === 'eligible') return { of: eligible, per: 1 }
+  const isSingle = (question.max ?? 1) <= 1
+  const abstentions = sumOf(abstentionsOf(rule, question).map((answer) => votes[answer]!))
+  // An empty ballot is a blank one that is not marked as such.
+  const blank = isSingle ? less(ballots, [invalid, sumOf(votes)]) : totals.blank
+  const parts = { abstentions, blank, invalid }
+  if (counts === 'ballots' && (!isSingle || plus.includes('blank'))) {
+    const leftOut = BASE_PARTS.filter((part) => !plus.includes(part)).map((part) => parts[part])
+    const of = less(ballots, leftOut)
+    return of === undefined ? undefined : { of, per: 1 }
+  }
+  const per = counts === 'votes-per-seat' && 'seats' in rule ? rule.seats : 1
+  let of = sumOf(votes) - abstentions
+  for (const part of plus) {
+    const size = parts[part]
+    if (size === undefined) return undefined
+    of += part === 'abstentions' ? size : size * BigInt(per)
+  }
+  return { of, per }
+}
+
+function less(whole: bigint | undefined, parts: readonly (bigint | undefined)[]): bigint | undefined {
+  return whole !== undefined && parts.every((part) => part !== undefined) ? whole - sumOf(parts) : undefined
 }
 
 /** Returns the fewest votes that reach a share of `whole`. It is at least 1, so nothing wins without votes. */
@@ -18,9 +74,15 @@ export function neededFor({ comparison, numerator, denominator }: Share, whole: 
   return isEnough ? roundedDown : roundedDown + 1n
 }
 
-/** Adds the figures to a majority whose base has `of` votes. */
-export function hurdleOf(majority: Majority, of: bigint): Hurdle {
-  return { ...majority, of, needed: neededFor(majority, of) }
+/** Adds the figures to each majority or threshold of a rule; undefined if the totals do not show a base. */
+export function hurdlesOf(rule: QuestionRule, totals: Totals): readonly Hurdle[] | undefined {
+  const hurdles = majoritiesOf(rule).map((majority) => {
+    const size = sizeOf(majority.base, rule, totals)
+    if (size === undefined) return undefined
+    const needed = neededFor({ ...majority, denominator: majority.denominator * size.per }, size.of)
+    return { ...majority, ...size, needed }
+  })
+  return hurdles.every((hurdle) => hurdle !== undefined) ? hurdles : undefined
 }
 
 /** Adds up votes or amounts. */

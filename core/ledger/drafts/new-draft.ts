@@ -3,14 +3,14 @@
 import { equalBytes, ok, present, refuse, remembered, toHex, utf8 } from '../../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
-import { ENDING_PROVISIONS } from '../../election/rules/index.ts'
+import { ENDING_PROVISIONS, newerForms } from '../../election/rules/index.ts'
 import { newCeremony } from '../ceremony/ceremony.ts'
 import { faultOfChain, faultOfCopy } from '../changes/copy.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
-import { faultOfCompanion, type WithCompanion } from '../record/companion.ts'
+import { companionOf, faultOfCompanion, type WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
 import { electorateUuid, isPollId } from '../record/poll.ts'
 import { membershipOf, memberUuid, memberUuids } from '../record/series.ts'
@@ -72,6 +72,8 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
       'wrong-version',
       'provisions for paper ballots, for the count and for a maker need protocol version 5',
     )
+  if (!applies('finerRules', at) && companionOf(transaction).rules?.questions.flatMap(newerForms).length)
+    return refuse('wrong-version', 'further bases, answers that cannot win and cents need protocol version 5')
   const seated = checkRegistrars(transaction, at)
   if (!seated.ok) return seated
   if (draft.opensAt <= time) return refuse('draft-invalid', 'opensAt must be in the future')

@@ -55,6 +55,19 @@ describe("the rules in a draft's form", () => {
       draftWith({ ...MOTION, majority: bases.map((base) => `more than 3/5 of ${base}`) }, { eligible: 7 }),
       draftWith({ seats: 2, majority: 'at least 1/2 of all ballots', tieOrder: ['C', 'A', 'B'] }),
       draftWith({ seats: 9, method: 'sainte-lague', threshold: 'at least 5%', ties: 'answer-order' }),
+      draftWith({
+        seats: 2,
+        cannotWin: 'B',
+        majority: 'more than 1/2 of valid votes per seat plus abstentions',
+      }),
+      draftWith({ seats: 9, method: 'dhondt', threshold: 'at least 5% of valid votes plus invalid ballots' }),
+      draftWith({
+        ...BUDGET,
+        budget: '90.50',
+        cannotWin: ['B'],
+        costs: { A: 0.05, C: '9,99' },
+        tieOrder: ['C', 'A'],
+      }),
       draftWith({ ...BUDGET, minimumVotes: 3, ties: 'cheaper-first' }),
       draftWith({}, { quorum: 'at least 1/2 of total weight', eligible: { people: 3, weight: 9 } }),
       draftWith(
@@ -83,6 +96,14 @@ describe("the rules in a draft's form", () => {
     assert.deepEqual(wrongFields(edited(edited(draftWith(MOTION), { does: 'remove-answer-1-3' }))), ['for-1'])
   })
 
+  it('get "Abstain" by a button, which cannot win wherever it moves and whatever it is called', () => {
+    const added = edited(draftWith({ seats: 1 }), { does: 'abstain-1' })
+    assert.deepEqual(added.questions[0]!.answers, ['A', 'B', 'C', 'Abstain'])
+    const moved = edited(added, { 'answer-1-4': 'Nobody', does: 'up-answer-1-4' })
+    assert.deepEqual(finishedQuestions(moved).rules?.questions, [{ kind: 'seats', seats: 1, cannotWin: [2] }])
+    assert.deepEqual(edited(added, { does: 'remove-answer-1-4' }), edited(draftWith({ seats: 1 })))
+  })
+
   it('keep the sides of a motion while its answers are empty', () => {
     const emptied = edited(draftWith(MOTION), { 'answer-1-1': '', 'answer-1-3': '' })
     const refilled: RuleFields = edited(emptied, { 'answer-1-1': 'No', 'answer-1-3': 'Yes' }).questions[0]!
@@ -98,6 +119,8 @@ describe("the rules in a draft's form", () => {
       [BUDGET, { 'cost-1-2': '91' }, 'cost-1-2'],
       [BUDGET, { 'budget-1': '1.000' }, 'budget-1'],
       [BUDGET, { 'currency-1': '000 EUR' }, 'currency-1'],
+      [{ seats: 2, cannotWin: 'C' }, { 'max-1': '2', 'needs-1': 'overHalf' }, 'needs-1'],
+      [{ seats: 1, cannotWin: ['A', 'B', 'C'] }, {}, 'cannotWin-1'],
       [{ seats: 1 }, { 'places-1': '1001' }, 'places-1'],
       [{ seats: 1 }, { 'ties-1': 'typed', 'ties-1-order': 'A\nB' }, 'ties-1-order'],
       [{}, { quorum: 'typedAtLeast', 'quorum-amount': '25' }, 'quorum'],

@@ -18,6 +18,7 @@ import { accessField, exchangeFrom, groupsFrom, townFields, votersFields } from 
 import { questionOrder } from './order.ts'
 import { type ProvisionsView, provisionFields, provisionsFrom } from './provision-fields.ts'
 import { questionFrom, questionPart } from './question.ts'
+import { withAbstention } from './rule-fields.ts'
 import { quorumFields, quorumFrom } from './share-fields.ts'
 import type { FormStep } from './steps.ts'
 import { DROP_TRANSLATIONS, translationFields, translationsFrom, translationsHtml } from './translations.ts'
@@ -147,7 +148,7 @@ function ballotFrom(form: Form, draft: DraftContent, { texts, hasRules }: Contex
   const papers = questionOrder(form)
   const questions = papers
     .flatMap((paper) => paper.questions)
-    .map((one) => questionFrom(form, one, texts.tag))
+    .map((one) => questionFrom(withAbstention(form, texts), one, texts.tag))
   const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'one'
   if (form.text('does') === 'add-question') questions.push(questionOf(template, texts.draft, hasRules))
   const heads = papers.flatMap((paper) => paper.questions.map((_, i) => (i === 0 ? paper.head : undefined)))

@@ -102,7 +102,7 @@ export function focusAfter(form: Form, { questions }: DraftContent): string | un
   const answers = answersOf(question)
   const count = list ? profileOf(answers[Number(list) - 1] ?? '').candidates?.length : answers.length
   if (count === undefined) return undefined
-  if (does.startsWith('add-answer')) return `${prefix}-${count}`
+  if (/^(add-answer|abstain)/.test(does)) return `${prefix}-${count}`
   const { verb, item, step } = pressed(form, prefix)
   if (verb === '') return `${prefix}-1`
   if (verb === 'remove') return `${prefix}-${Math.min(item, count)}`

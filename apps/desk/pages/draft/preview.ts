@@ -1,7 +1,13 @@
 /** Draws the questions and rules of a draft, and the warnings about it. */
 
 import { joinSentences } from '../../../../client/format/index.ts'
-import { amountText, quorumLines, type RuleWords, ruleLines } from '../../../../client/rules/index.ts'
+import {
+  costText,
+  impliedLines,
+  quorumLines,
+  type RuleWords,
+  ruleLines,
+} from '../../../../client/rules/index.ts'
 import type { Profile } from '../../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
@@ -73,6 +79,7 @@ export function questionsHtml(
         notesHtml(texts, look, i),
         answersHtml(words, question, rules?.questions[i], look.booklet?.profiles[i]),
         sentences([...statedSeats(words, question), ...ruleLines(question, rules?.questions[i], words)]),
+        sentences(impliedLines(question, rules?.questions[i], words)),
       ]),
     ),
     sentences(quorumLines(rules, words)),
@@ -135,7 +142,7 @@ function answersHtml(
   profiles: readonly Profile[] = [],
 ): Html {
   const answers = question.answers.flat().map((name, k) => {
-    const cost = rule?.kind === 'budget' ? amountText(rule.costs[k]!, rule, words) : undefined
+    const cost = costText(k, rule, words)
     const line =
       cost === undefined ? userText(name) : html`${userText(name)} <strong>${userText(cost)}</strong>`
     const { statement, picture } = profiles[k] ?? {}

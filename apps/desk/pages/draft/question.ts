@@ -32,6 +32,8 @@ import { answerOrder } from './order.ts'
 import { pasteFields } from './paste.ts'
 import { type Place, shownNumber } from './problems.ts'
 import {
+  abstainButton,
+  cannotWinField,
   costField,
   decisionFields,
   decisionFrom,
@@ -69,6 +71,7 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
     block({ class: 'answer' }, [
       answerRow(texts, [number, k + 1], answer, asked.answers.length, errors),
       ruled && !hasLists && costField(ruled, k),
+      ruled && (!hasLists || 'cannotWin' in asked) && cannotWinField(ruled, k),
       hasRules && profileFields(texts, [number, k + 1], answer, view),
       candidatesPart(texts, [number, k + 1], answer, view),
     ]),
@@ -80,6 +83,7 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
     answers,
     actions(
       button(hasLists ? texts.editor.parties.addList : t.addAnswer, `add-answer-${number}`, 'secondary'),
+      ruled && !hasLists && abstainButton(ruled),
       answers.length > 2 && button(texts.editor.sort, `sort-${number}`, 'plain'),
     ),
     !hasLists &&

@@ -15,15 +15,19 @@ import {
   storedNumber,
   textIn,
 } from '../../store/draft.ts'
-import type { Form } from '../forms.ts'
+import { type Form, withFields } from '../forms.ts'
 import { block, type Content, remark } from '../frame/components.ts'
-import { field, selectField } from '../frame/fields.ts'
+import { button, checkbox, errorAt, field, selectField } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
+import { numbersIn } from './order.ts'
 import { type ShareField, shareFields, shareFrom } from './share-fields.ts'
 
 const DECISIONS = ['none', 'motion', 'seats', 'lists', 'budget'] as const
 type Decision = (typeof DECISIONS)[number]
 const AMOUNT = { class: 'amount', inputmode: 'numeric' }
+const MONEY = { class: 'amount', inputmode: 'decimal' }
+/** The rules under which answers compete. */
+const CONTESTS: readonly Decision[] = ['seats', 'lists', 'budget']
 
 /** A question in the form. `number` counts from 1, and is part of its fields' names. */
 export interface QuestionView {
@@ -62,7 +66,29 @@ function onlyFor(kinds: readonly Decision[], content: Content): Html {
 export function costField({ texts, question, number, errors }: QuestionView, k: number): Html {
   const label = texts.decision.cost({ number: k + 1 })
   const value = costsIn(question)[k] ?? ''
-  return onlyFor(['budget'], field({ name: `cost-${number}-${k + 1}`, label, value, more: AMOUNT }, errors))
+  return onlyFor(['budget'], field({ name: `cost-${number}-${k + 1}`, label, value, more: MONEY }, errors))
+}
+
+/** Draws the box that keeps answer `k` from winning. */
+export function cannotWinField({ texts, question, number }: QuestionView, k: number): Html {
+  const isTicked = [question.cannotWin].flat().some((one) => one === k || one === question.answers[k])
+  const label = texts.decision.cannotWin({ number: k + 1 })
+  return onlyFor(CONTESTS, checkbox(`cannotWin-${number}-${k + 1}`, label, isTicked))
+}
+
+/** Draws the button that adds "Abstain", unless the question has an answer that cannot win. */
+export function abstainButton({ texts, question, number }: QuestionView): Content {
+  const label = texts.decision.addAbstain({ name: texts.meeting.abstain })
+  return question.cannotWin === undefined && onlyFor(CONTESTS, button(label, `abstain-${number}`, 'plain'))
+}
+
+/** Adds the fields of the answer "Abstain" to a form, if the clerk has pressed that button. */
+export function withAbstention(form: Form, { meeting: { abstain } }: Texts): Form {
+  const [, number] = /^abstain-(\d+)$/.exec(form.text('does')) ?? []
+  if (number === undefined) return form
+  const rows = numbersIn(form, `answer-${number}`)
+  const row = rows.find((one) => form.text(`answer-${number}-${one}`) === abstain) ?? rows.length + 1
+  return withFields(form, { [`answer-${number}-${row}`]: abstain, [`cannotWin-${number}-${row}`]: 'yes' })
 }
 
 /** Draws the fields that each rule needs. */
@@ -71,6 +97,7 @@ export function decisionFields(view: QuestionView): Content {
   const t = texts.decision
   const seats = { name: `places-${number}`, label: texts.draft.counted.seats, more: AMOUNT }
   return [
+    block({ id: `cannotWin-${number}` }, errorAt(`cannotWin-${number}`, errors)),
     onlyFor(['motion'], majorityFields(view)[0]),
     onlyFor(['seats', 'lists'], field({ ...seats, value: textIn(question.seats ?? question.max) }, errors)),
     onlyFor(['lists'], choiceOf(`method-${number}`, t.method, APPORTIONMENTS, t.methods, question.method)),
@@ -84,7 +111,7 @@ export function rareDecisionFields(view: QuestionView): Content {
   const t = texts.decision
   const decision = decisionOf(question)
   const share = (kind: ShareField['kind'], name: 'needs' | 'threshold', written: unknown): Html =>
-    shareFields(texts, { kind, name: `${name}-${number}`, label: t[name], written }, errors)
+    shareFields(texts, { kind, name: `${name}-${number}`, label: t[name], written, hasSeats: true }, errors)
   const needs = decision === 'seats' ? question.majority : undefined
   const ofBudget = [
     remark(t.unlimited),
@@ -160,7 +187,7 @@ function majorityFields({ texts, question, number, errors }: QuestionView): read
 function budgetField(view: QuestionView, key: 'budget' | 'currency' | 'minimumVotes'): Html {
   const { texts, question, number, errors } = view
   const t = texts.decision
-  const more = key === 'currency' ? { class: 'amount' } : AMOUNT
+  const more = { currency: { class: 'amount' }, budget: MONEY, minimumVotes: AMOUNT }[key]
   const value = textIn(question[key])
   const hint = key !== 'minimumVotes' && { hint: t[`${key}Hint`] }
   return field({ name: `${key}-${number}`, label: t[key], ...hint, value, more }, errors)
@@ -219,16 +246,22 @@ export function decisionFrom(form: Form, number: number, rows: readonly number[]
 function chosenFields(form: Form, number: number, rows: readonly number[]): RuleFields {
   const text = (name: string): string => form.text(`${name}-${number}`)
   const answers = rows.map((row) => form.text(`answer-${number}-${row}`))
-  const side = (name: string): string | number | null => {
-    const k = rows.indexOf(Number(text(name)))
+  const answerAt = (row: number): string | number | null => {
+    const k = rows.indexOf(row)
     // While answers have the same text, such as none, only the index tells them apart.
     return answers.filter((answer) => answer === answers[k]).length > 1 ? k : (answers[k] ?? null)
   }
-  const seats = { seats: storedNumber(text('places')), ...tiesFrom(form, `ties-${number}`, number) }
+  const ticked = rows.filter((row) => form.text(`cannotWin-${number}-${row}`) === 'yes')
+  const cannotWin = ticked.length === 0 ? undefined : ticked.map(answerAt)
+  const seats = {
+    seats: storedNumber(text('places')),
+    cannotWin,
+    ...tiesFrom(form, `ties-${number}`, number),
+  }
   switch (text('decides')) {
     case 'motion':
       return {
-        motion: { for: side('for'), against: side('against') },
+        motion: { for: answerAt(Number(text('for'))), against: answerAt(Number(text('against'))) },
         majority: BASES.flatMap((_, k) => shareFrom(form, `majority-${number}-${k + 1}`) ?? []),
       }
     case 'seats':
@@ -246,6 +279,7 @@ function chosenFields(form: Form, number: number, rows: readonly number[]): Rule
         budget: storedNumber(text('budget')),
         currency: text('currency'),
         costs: rows.map((row) => storedNumber(form.text(`cost-${number}-${row}`))),
+        cannotWin,
         tooCostly: text('tooCostly'),
         minimumVotes: storedNumber(text('minimumVotes')) || undefined,
         ...tiesFrom(form, `budgetTies-${number}`, number),

@@ -1,12 +1,12 @@
 /** The form fields for a majority, a threshold or a quorum. The draft stores each of them as one phrase. */
-import { BASES } from '../../../../core/election/rules/index.ts'
+import { BASE_PARTS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { BASE_WORDS, phraseOf, QUORUM_WORDS, wholeIn } from '../../../office/drafts/shares.ts'
+import { BASE_WORDS, PART_WORDS, phraseOf, QUORUM_WORDS, wholeIn } from '../../../office/drafts/shares.ts'
 import type { Html } from '../../../office/html.ts'
 import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/draft.ts'
 import type { Form } from '../forms.ts'
 import { block } from '../frame/components.ts'
-import { field, foldedFields, selectField } from '../frame/fields.ts'
+import { checkbox, field, foldedFields, selectField } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 
 /** The options of a share's list, each with the words that it puts into the draft. */
@@ -37,6 +37,8 @@ export interface ShareField {
   readonly label: string
   /** The phrase in the draft, such as "at least 2/3 of valid votes". */
   readonly written: unknown
+  /** Whether the question has seats, so that the base can be the votes per seat. */
+  readonly hasSeats?: boolean
 }
 
 /** Draws a list of common shares, a field for any other share, and a list of its possible bases. */
@@ -44,25 +46,28 @@ export function shareFields(texts: Texts, share: ShareField, errors: FieldErrors
   const t = texts.decision
   const { kind, name, label, written } = share
   const { option, amount } = chosenIn(share)
-  const { ending } = phraseOf(written)
+  const { ending, plus } = phraseOf(written)
   const options = OFFERED[kind].map((value) => ({ value, text: t.shares[value] }))
+  const offered = (['valid', 'perSeat', 'ballots', 'eligible'] as const).filter(
+    (one) => one !== 'perSeat' || share.hasSeats,
+  )
   const bases =
     kind === 'quorum'
       ? (['people', 'weights'] as const).map((one) => ({
           value: QUORUM_WORDS.share[one],
           text: t.counts[one],
         }))
-      : BASES.map((one) => ({ value: BASE_WORDS[one], text: t.bases[one] }))
+      : offered.map((one) => ({ value: BASE_WORDS[one], text: t.bases[one] }))
   const base = ending === QUORUM_WORDS.fixed.weights ? QUORUM_WORDS.share.weights : ending
   const typed = { name: `${name}-amount`, label: t.amount, hint: t.amountHint, value: amount }
+  const parts = BASE_PARTS.map((part) => checkbox(`${name}-${part}`, t.plus[part], plus.includes(part)))
   return block({ class: 'optional' }, [
     selectField({ name, label, chosen: option, options }, errors),
     block({ class: 'if-typed' }, field({ ...typed, more: { class: 'amount' } })),
-    kind !== 'threshold' &&
-      block(
-        { class: 'if-any' },
-        selectField({ name: `${name}-base`, label: t.base, chosen: base, options: bases }),
-      ),
+    block({ class: 'if-any' }, [
+      selectField({ name: `${name}-base`, label: t.base, chosen: base, options: bases }),
+      kind !== 'quorum' && block({ class: 'if-valid' }, parts),
+    ]),
   ])
 }
 
@@ -87,7 +92,12 @@ export function shareFrom(form: Form, name: string): string | undefined {
   const amount = option.startsWith('typed') ? form.text(`${name}-amount`) : ''
   const base = form.text(`${name}-base`)
   const unit = QUORUM_WORDS.fixed[base === QUORUM_WORDS.share.weights ? 'weights' : 'people']
-  return [words, amount, option === 'typedNumber' ? unit : base].filter((part) => part !== '').join(' ')
+  const plus = BASE_PARTS.filter((part) => form.text(`${name}-${part}`) === 'yes').map(
+    (part) => PART_WORDS[part],
+  )
+  return [words, amount, option === 'typedNumber' ? unit : base, ...plus]
+    .filter((part) => part !== '')
+    .join(' ')
 }
 
 /** Draws the fields for the election's quorum, and for the number of people who may vote. */

@@ -74,7 +74,7 @@ async function screenOf(
           field({ name: SEATS, label: draft.counted.seats, value: `${seats}`, ...COUNT }, errors),
           shareFields(
             texts,
-            { kind: 'optionalMajority', name: NEEDS, label: decision.needs, written },
+            { kind: 'optionalMajority', name: NEEDS, label: decision.needs, written, hasSeats: true },
             errors,
           ),
         ]

@@ -1,0 +1,17 @@
+/** Writes the amounts of a budget. */
+import { type BudgetRule, hasCents, type QuestionRule } from '../../core/election/rules/index.ts'
+import type { RuleWords } from './words.ts'
+
+type Words = Pick<RuleWords, 'format'>
+
+/** Writes an amount such as `25,000 EUR`. If one amount of the budget has cents, all are written with them. */
+export function amountText(amount: number, rule: BudgetRule, { format }: Words): string {
+  return `${format.number(amount, hasCents(rule) ? 2 : 0)} ${rule.currency}`
+}
+
+/** Writes what an answer costs; undefined if it is not a project of a budget. */
+export function costText(answer: number, rule: QuestionRule | undefined, words: Words): string | undefined {
+  if (rule?.kind !== 'budget' || rule.cannotWin?.includes(answer)) return undefined
+  const cost = rule.costs[answer]
+  return cost === undefined ? undefined : amountText(cost, rule, words)
+}

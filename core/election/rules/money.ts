@@ -1,0 +1,25 @@
+/** Computes with the amounts of a budget. They can have two decimal places, so it adds whole cents. */
+import type { BudgetRule } from './types.ts'
+
+type Amounts = Pick<BudgetRule, 'amount' | 'costs'>
+
+/** Whether any amount of a budget has decimal places. */
+export function hasCents({ amount, costs }: Amounts): boolean {
+  return !Number.isInteger(amount) || !costs.every(Number.isInteger)
+}
+
+/** Returns what these projects cost together. */
+export function costOf({ costs }: Amounts, projects: readonly number[]): number {
+  return exactSum(projects.map((project) => costs[project]!))
+}
+
+/** Returns the money that is left after these projects. */
+export function leftAfter(rule: Amounts, projects: readonly number[]): number {
+  return exactSum([rule.amount, -costOf(rule, projects)])
+}
+
+function exactSum(amounts: readonly number[]): number {
+  // Whole amounts can be too large to be counted in cents.
+  const scale = amounts.every(Number.isInteger) ? 1 : 100
+  return amounts.reduce((sum, amount) => sum + Math.round(amount * scale), 0) / scale
+}

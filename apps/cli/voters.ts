@@ -34,7 +34,7 @@ export async function confirmVoters(
   given: ListOption,
   prompter: ListPrompter,
 ): Promise<VotersFile> {
-  const [bytes, options] = [await readInput(path, VOTERS_BYTES_MAX), await withMapping(given)]
+  const [bytes, options] = [await readInput(path, VOTERS_BYTES_MAX), await withMapping(path, given)]
   const read = await readForRegisters(bytes, options, given.register ?? [])
   const show = (lines: readonly string[], doubts: readonly MappingDoubt[]): void => {
     for (const line of [`${path}:`, ...lines.map(indent)]) prompter.progress(line)

@@ -7,6 +7,8 @@ import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, requireFree } from '../../office/files.ts'
+import { namedColumns } from '../../office/reading/mapping.ts'
+import { saveMapping } from '../../office/reading/mapping-file.ts'
 import { type Reporter, slowProgress } from '../../office/reporter.ts'
 import { writeTable } from '../../office/spreadsheet.ts'
 import type { TableFormat } from '../../office/table-format.ts'
@@ -14,6 +16,7 @@ import { writeRoll } from '../../office/voters/credentials.ts'
 import { warnOfWeights } from '../../office/voters/roll.ts'
 import { formHash } from '../../office/voters/roll-forms.ts'
 import type { VoterList } from '../../office/voters/voter-list.ts'
+import { mappingBeside } from '../../office/voters/voters-in.ts'
 import type { WeightReport } from '../../office/voters/weight-report.ts'
 import type { Listed, People } from '../entries/people.ts'
 import { exchangesOf } from '../entries/terms.ts'
@@ -151,7 +154,7 @@ export async function makeRolls(
   const on = new Set(rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person.place)))
   const absent = people.all.filter(({ place }) => !on.has(place))
   const missing = join(out, `missing.${format}`)
-  if (absent.length > 0) await writeMissing(missing, absent, people, list.isWeighted)
+  if (absent.length > 0) await writeMissing(missing, absent, list)
   return {
     election: terms.election,
     electionName,
@@ -229,8 +232,7 @@ async function writeRegister(path: string, enrollees: readonly Enrollee[]): Prom
 async function writeMissing(
   path: string,
   absent: readonly Listed[],
-  { headings }: People,
-  isWeighted: boolean,
+  { otherColumns, isWeighted, address, paperColumns }: VoterList,
 ): Promise<void> {
   const rows = absent.map(({ name, weight, id = '', email = '', others = [] }) => [
     name,
@@ -239,8 +241,25 @@ async function writeMissing(
     email,
     ...others,
   ])
-  const heading = ['name', ...(isWeighted ? ['weight'] : []), 'number', 'email', ...headings]
+  const heading = ['name', ...(isWeighted ? ['weight'] : []), 'number', 'email', ...otherColumns]
   await writeTable(path, heading, rows, 0o600)
+  const at = (own: string): readonly number[] => [heading.indexOf(own)]
+  const printed = Object.entries({ ...address, papers: paperColumns }).map(
+    ([role, names]) => [role, names.map((one) => heading.lastIndexOf(one))] as const,
+  )
+  const roles = {
+    name: [0],
+    weight: isWeighted ? [1] : [],
+    id: at('number'),
+    email: at('email'),
+    ...Object.fromEntries(printed),
+  }
+  await saveMapping(mappingBeside(path), {
+    headingRow: 1,
+    skippedRows: [],
+    headings: heading,
+    columns: namedColumns(roles, heading),
+  })
 }
 
 /**

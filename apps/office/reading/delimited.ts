@@ -60,9 +60,12 @@ function separatorOf(text: string): Separator | undefined {
     const wide = rows.filter(({ cells }) => cells.length > 1)
     return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma))
   })
-  // A semicolon in one cell must not win against commas in all lines.
-  const isRegular = (rows: readonly Row[]): boolean =>
-    2 * rows.filter(({ width = 1 }) => width > 1).length > rows.length
+  // A semicolon in one cell must not win against commas that split its line like most others.
+  const claimed = new Set(columns[0]?.rows.filter(({ width = 1 }) => width > 1).map(({ number }) => number))
+  const isRegular = (rows: readonly Row[]): boolean => {
+    const unsplit = rows.filter(({ width = 1 }) => width === 1)
+    return 2 * unsplit.length < rows.length && !unsplit.some(({ number }) => claimed.has(number))
+  }
   return (columns.find(({ rows }) => isRegular(rows)) ?? columns[0])?.separator
 }
 

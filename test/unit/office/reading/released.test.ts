@@ -19,7 +19,32 @@ describe('the lists and sheets in the tests of 48e3addb @long', () => {
     readings = JSON.parse(brotliDecompressSync(readFileSync(READINGS_FILE)).toString())
   })
 
-  for (const name of Object.keys(READERS))
+  const lists = (): readonly Reading[] => readings.filter(({ reader }) => reader === 'readVoterList')
+  const isRefusal = (outcome: unknown): boolean => 'refused' in (outcome as object)
+
+  it('give the same voters if an election relies on their reading by words', () => {
+    const accepted = lists().filter(({ outcome }) => !isRefusal(outcome))
+    assert.ok(accepted.length > 0)
+    for (const one of accepted)
+      assert.deepEqual(
+        outcomeOf({ ...one, options: { ...one.options, isByWords: true } }, READERS),
+        one.outcome,
+      )
+  })
+
+  it('give the same voters for a new election, except for decimal weights and further e-mail addresses', () => {
+    const changed = lists().filter((one) => !isDeepStrictEqual(outcomeOf(one, READERS), one.outcome))
+    assert.deepEqual(
+      changed.map(({ bytes }) => bytes),
+      [
+        'a@club.example\nb @club.example',
+        'name;votes\nAda;2,5',
+        'Name,Address,City,Mailing address\nPia,3 Oak St,Ely,pia1@club.example',
+      ],
+    )
+  })
+
+  for (const name of Object.keys(READERS).filter((one) => one !== 'readVoterList'))
     it(`are read or refused as in that release: ${name}`, () => {
       const own = readings.filter(({ reader }) => reader === name)
       assert.ok(own.length > 0)

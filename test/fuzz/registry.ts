@@ -165,6 +165,8 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/offices.ts openSession': 'nothing: a key and a connection that are open',
   'apps/office/records/terms.ts readTerms': 'nothing: what the client has verified',
   'apps/office/voters/register.ts readSpareCodes': 'readCredentials',
+  'apps/office/voters/registered-list.ts readForRegisters': 'readVoterList',
+  'apps/office/voters/registered-list.ts readPeople': 'readVoterList',
   'apps/office/voters/voters-in.ts readVoters': 'readVoterList',
   'apps/desk/model/follow-ups.ts readFollowUps': 'nothing: what the desk itself has stored',
   'apps/desk/model/voters/comparison.ts readPart': 'nothing: what the desk itself has stored',

@@ -8,6 +8,7 @@ import { readStructured } from '../../../apps/office/reading/structured.ts'
 import { readTime } from '../../../apps/office/reading/times.ts'
 import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
 import { readVotes } from '../../../apps/office/voters/votes.ts'
+import { readWeights } from '../../../apps/office/voters/weights.ts'
 import { ok, type Result, refuse } from '../../../core/base/index.ts'
 import { aRankedArchive } from '../../support/counting/ranked-archive.ts'
 import { anOds, anXlsx } from '../../support/office/workbooks.ts'
@@ -138,6 +139,15 @@ export function peoplesLists(): readonly Target[] {
         samples: ['1', '1 204', '2,0', '１２', '2E+00'],
       },
       readVotes,
+    ),
+    ofText(
+      {
+        name: 'column of weights',
+        covers: 'apps/office/voters/weights.ts readWeights',
+        form: 'text',
+        samples: ['125,50;1.204,5', '0.333;2', '1/3;2/3', '12.5%;87.5%'],
+      },
+      (text) => readWeights(text.split(';')),
     ),
     {
       name: 'fields that a person writes',

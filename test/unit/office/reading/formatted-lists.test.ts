@@ -42,7 +42,7 @@ describe('a list in a workbook with formats and formulas', () => {
     const book = (weight: number) => bookOf(['name', 'number', 'weight'], ['Ada', n(42), n(weight, VOTES)])
     const [ada] = unwrap(readVoterList(book(1204))).voters
     assert.deepEqual([ada?.id, ada?.weight], ['M00042', 1204n])
-    assert.match(refusalOf(book(2.5)), /"2.5" is not a whole number/)
+    assert.match(refusalOf(book(2.5)), /cell C2 has a format that hides its content/)
   })
 
   it('is refused if a weight shows another number than it has', () => {

@@ -40,9 +40,10 @@ const DOUBTFUL = [
   '1.000.00',
 ]
 
+/** Returns the first voter's weight, unless the list is refused or has fractions. */
 function weightIn(file: Uint8Array): number | undefined {
   const list = readVoterList(file)
-  return list.ok ? Number(list.value.voters[0]?.weight) : undefined
+  return list.ok && list.value.weightScale === 1n ? Number(list.value.voters[0]?.weight) : undefined
 }
 
 /** Returns the number of ballots in a file, apart from the 3 of its last line. */

@@ -80,7 +80,7 @@ function keepsAll(
       fc.asyncProperty(files, async (bytes) => {
         const found = await read(bytes, join(directory, 'file.csv')).catch((error: Error) => error)
         const text = JSON.stringify(bytes.toString())
-        if (found instanceof Error) assert.match(found.message, /\b(?:lines?|entry) \d/, text)
+        if (found instanceof Error) assert.match(found.message, /\b(?:lines?|entry) \d/i, text)
         else for (const one of honest) assert.ok(found.includes(one), `${one} is lost in ${text}`)
       }),
       { seed: 1, numRuns },
@@ -179,7 +179,7 @@ describe('a file with hostile lines', () => {
   it('is refused if voters with addresses stand above its heading', () =>
     assert.rejects(
       namesIn(Buffer.from('Ada,a@town.example\nBen,b@town.example\nname,email\nCy,c@town.example')),
-      /line 1/,
+      /Line 1/,
     ))
 
   it('does not take a voter for a sum', async () => {

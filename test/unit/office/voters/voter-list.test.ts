@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { accountOf } from '../../../../apps/office/voters/account.ts'
+import { accountOf, layoutLines } from '../../../../apps/office/voters/account.ts'
 import { readVoterList, type VoterOptions } from '../../../../apps/office/voters/voter-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
@@ -42,11 +42,11 @@ describe('a list of voters', () => {
   it('takes votes only from a column that says so, or from the option', () => {
     assert.deepEqual(votesIn('Name;Stimmen\nMia Rot;2,0'), [2])
     assert.deepEqual(votesIn('名前,議決権数\n佐藤 花子,１２'), [12])
-    assert.match(refusalOf('Ada,34\nBen,71'), /number "34" is.*--weight-column 2/)
+    assert.match(refusalOf('Ada,34\nBen,71'), /votes can be in column B.*--weight-column B/)
     assert.deepEqual(votesIn('Ada,34\nBen,71', { weightColumn: '2' }), [34, 71])
     assert.deepEqual(votesIn('Ada,34\nBen,71', { nameColumn: '1' }), [1, 1])
     assert.match(refusalOf('name\nMia Rot;2'), /nothing says what the number "2"/)
-    assert.match(refusalOf('name,shares,votes\nAda,1,2'), /"shares", "votes" can all be.*--weight-column/)
+    assert.match(refusalOf('name,shares,votes\nAda,1,2'), /B "shares", C "votes".*--weight-column/)
     assert.deepEqual(votesIn('name,shares,votes\nAda,1,2', { weightColumn: 'shares' }), [1])
   })
 
@@ -62,16 +62,25 @@ describe('a list of voters', () => {
       list.leftOut.map(({ line }) => line),
       [1, 5, 7, 8],
     )
-    assert.deepEqual(accountOf(list).slice(0, 3), [
-      'heading in line 3',
-      'name from "name", votes from "weight"',
-      '2 voters, 3 votes; the first is "Mia Rot", the last "Tom Blau"',
-    ])
+    assert.deepEqual(
+      [...layoutLines(list.layout), accountOf(list)[0]],
+      [
+        'heading in line 3',
+        'column  heading  read as  line 4   line 6',
+        '------  -------  -------  -------  --------',
+        'A       name     name     Mia Rot  Tom Blau',
+        'B       weight   weight   1        2',
+        '2 voters, 3 votes; the first is "Mia Rot", the last "Tom Blau"',
+      ],
+    )
   })
 
   it('refuses a title or footer that could be a voter', () => {
-    assert.match(refusalOf('name\nMia Rot\nTom Blau\nPrinted 1 March 2027'), /^line 4: .*looks like a footer/)
-    assert.match(refusalOf('Voters of ward 3\nMia Rot\nTom Blau'), /^line 1: .*looks like a title/)
+    assert.match(
+      refusalOf('name\nMia Rot\nTom Blau\nPrinted 1 March 2027'),
+      /^Line 4 .*footer.*--skip-rows 4/,
+    )
+    assert.match(refusalOf('Voters of ward 3\nMia Rot\nTom Blau'), /^Line 1 .*looks like a title/)
     assert.equal(namesIn('voter 1\nvoter 2').length, 2)
     assert.equal(namesIn('Franz List\nMia Rot').length, 2)
   })
@@ -87,7 +96,7 @@ describe('a list of voters', () => {
     ])
       assert.match(refusalOf(`name\n${one}\nBen\n${other}`), /on lines 2 and 4/)
     assert.equal(read('id,name\n1,Taro Sato\n2,Taro Sato').voters.length, 2)
-    assert.match(refusalOf('id,name\n1,Taro Sato\n1,Taro Sato'), /on lines 2 and 3; delete one line, or give/)
+    assert.match(refusalOf('id,name\n1,Taro Sato\n1,Taro Sato'), /on lines 2 and 3; .*--skip-rows 3/)
   })
 
   it('accepts every name that a register holds, without marks that nobody sees', () => {
@@ -101,13 +110,13 @@ describe('a list of voters', () => {
   })
 
   it('refuses votes without names', () => {
-    assert.match(refusalOf('weight\n1\n2'), /^line 1: there are votes, but no column with names/)
+    assert.match(refusalOf('weight\n1\n2'), /^no column has the names/)
   })
 
   it('refuses a vote that is missing, broken or can be read in two ways', () => {
     assert.match(refusalOf('name,votes\nAda,'), /line 2: "Ada": the number of votes is missing/)
     assert.match(refusalOf('name;votes\nAda;1.204'), /can be 1204, or 1 and a fraction/)
-    assert.match(refusalOf('name;votes\nAda;2,5'), /not a whole number/)
+    assert.match(refusalOf('name;votes\nAda;two'), /not a number of votes/)
     assert.match(refusalOf('name,votes\nFund,5000000000\nAda,1'), /at most 4294967296/)
     assert.match(refusalOf('name,votes\n#NAME?,1'), /has the error #NAME\?/)
   })

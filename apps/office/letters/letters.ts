@@ -28,7 +28,8 @@ import { readSpareCodes } from '../voters/register.ts'
 import { isRollOf, rollParts } from '../voters/roll-forms.ts'
 import { isDeliverable } from './address.ts'
 import { addressDoubts, isPlaced } from './address-doubts.ts'
-import { type Address, proposeAddress } from './address-roles.ts'
+import { addressOfCodes } from './address-file.ts'
+import type { Address } from './address-roles.ts'
 import { hasTelephone } from './back.ts'
 import { type AcceptedRoll, loadElection } from './election-file.ts'
 import { type Field, LATER_FIELDS } from './fields.ts'
@@ -92,7 +93,7 @@ export async function readLetters(
     readCredentials,
   )
   const columns = Object.keys(voters[0]?.columns ?? {})
-  const address = proposeAddress(columns)
+  const address = await addressOfCodes(directory, columns)
   const { acceptedRoll, assumedZone, digitsFor, ...content } = await readContent(
     directory,
     options,

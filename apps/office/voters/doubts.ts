@@ -1,7 +1,7 @@
 /** Finds the lines of a list of voters that can be read, but that the clerk should check. */
 
 import { addressDoubts, type Gap, gapIn } from '../letters/address-doubts.ts'
-import { isAddressHeading, proposeAddress } from '../letters/address-roles.ts'
+import { isAddressHeading } from '../letters/address-roles.ts'
 import { addressIn, addressKey } from '../mail/addresses.ts'
 import { type Message, someOf } from '../message.ts'
 import { type ColumnKind, headingKey, kindOf } from '../reading/headings.ts'
@@ -18,7 +18,7 @@ export type Doubt = LineDoubt | Gap | 'sameName' | 'noEmail'
 
 /** Returns the doubts about each voter, in the order of the list. */
 export function doubtsByVoter(list: VoterList): readonly (readonly Doubt[])[] {
-  const { voters, lines, layout, otherColumns } = list
+  const { voters, lines, layout, otherColumns, address } = list
   const sameName = repeated(
     list,
     voters.map(({ name }) => name),
@@ -27,7 +27,6 @@ export function doubtsByVoter(list: VoterList): readonly (readonly Doubt[])[] {
   const found = Object.entries({ sameName, ...doubtfulPlaces(list) }).map(
     ([kind, places]) => [kind as Doubt, new Set(places.flatMap((place) => place.lines))] as const,
   )
-  const address = proposeAddress(otherColumns)
   return voters.map((voter, i) => {
     const doubts = found.filter(([, doubtful]) => doubtful.has(lines[i]!)).map(([kind]) => kind)
     if (layout.columns.email !== undefined && !voter.email) doubts.push('noEmail')
@@ -81,12 +80,12 @@ function doubtfulPlaces(list: VoterList): Readonly<Record<LineDoubt, readonly Pl
 }
 
 /** Returns the warnings that letters to these voters would cause; none if the list is not meant for post. */
-export function postalDoubtsOf({ voters, otherColumns }: VoterList): readonly Message[] {
-  if (!otherColumns.some(isAddressHeading)) return []
+export function postalDoubtsOf({ voters, otherColumns, address }: VoterList): readonly Message[] {
+  if (Object.keys(address).length === 0) return []
   function* addressees() {
     for (const voter of voters) yield { name: voter.name, columns: cellsByHeading(otherColumns, voter) }
   }
-  return addressDoubts(addressees(), proposeAddress(otherColumns))
+  return addressDoubts(addressees(), address)
 }
 
 interface Place {

@@ -1,11 +1,12 @@
 /** Copies the addresses from a newer list of voters to the voting codes that were made from an older list. */
 import { rm } from 'node:fs/promises'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { moveDurably } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readBytesAs } from '../../../office/files.ts'
-import { headingsOf, isDeliverable } from '../../../office/letters/address.ts'
-import { ADDRESS_ROLES, type Address, proposeAddress } from '../../../office/letters/address-roles.ts'
+import { type Cells, headingsOf, isDeliverable } from '../../../office/letters/address.ts'
+import { addressOfCodes, saveAddress } from '../../../office/letters/address-file.ts'
+import { ADDRESS_ROLES, type Address } from '../../../office/letters/address-roles.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { readRecipients } from '../../../office/mail/recipients.ts'
 import { kindOf } from '../../../office/reading/headings.ts'
@@ -33,27 +34,34 @@ export async function useAddresses(
   table: VoterTable,
 ): Promise<void> {
   const path = join(directory, 'credentials.csv')
-  await rewrite(folder, path, path, table)
+  const address = await rewrite(folder, path, path, table)
+  if (address) await saveAddress(directory, address)
   await useMailAddresses(folder, directory, table)
 }
 
 /** Updates only the e-mail addresses. Nothing is left of an earlier call. */
-export function useMailAddresses(
+export async function useMailAddresses(
   folder: ElectionFolder,
   directory: string,
   table: VoterTable,
 ): Promise<void> {
   const to = join(directory, 'register-for-mails.csv')
-  return rewrite(folder, join(directory, 'register.csv'), to, { ...table, otherColumns: [] })
+  await rewrite(folder, join(directory, 'register.csv'), to, { ...table, otherColumns: [], address: {} })
 }
 
-async function rewrite(folder: ElectionFolder, from: string, to: string, table: VoterTable): Promise<void> {
-  if (!(await exists(from))) return
+async function rewrite(
+  folder: ElectionFolder,
+  from: string,
+  to: string,
+  table: VoterTable,
+): Promise<Address | undefined> {
+  if (!(await exists(from))) return undefined
   // The name of this temporary file is chosen so that a leftover copy is deleted together with the codes.
   const draft = `${folder.credentials}.new-addresses.csv`
   await rm(draft, { force: true })
-  await writeMerged(from, table, draft)
+  const address = await writeMerged(from, table, draft)
   await moveDurably(draft, to)
+  return address
 }
 
 /**
@@ -99,24 +107,32 @@ export async function inheritAddresses(
  * Reads the people from the file at `path`, updates their details from `table`, and writes them to `out`. A
  * person who is not found in `table` keeps their old e-mail and postal address, and their old values in the
  * columns that both lists share. If `table` has no postal addresses, all people keep their old ones.
+ * Returns the roles of the address columns of `out`.
  */
-async function writeMerged(path: string, table: VoterTable, out: string): Promise<void> {
+async function writeMerged(path: string, table: VoterTable, out: string): Promise<Address> {
   const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
   const columns = Object.keys(holders[0]?.columns ?? {})
-  const kept = columns.filter((one) => ['weight', 'voting link'].includes(one) || kindOf(one) === 'id')
-  const [before, after] = [proposeAddress(columns), proposeAddress(table.otherColumns)]
+  const [before, after] = [await addressOfCodes(dirname(path), columns), table.address ?? {}]
+  const id = columns.find((one) => kindOf(one) === 'id')
+  const isId = (one: string): boolean =>
+    one === id || (kindOf(one) === 'id' && !headingsOf(before).includes(one))
+  const kept = columns.filter((one) => ['weight', 'voting link'].includes(one) || isId(one))
   const keepsOld = keepsOldAddresses(before, after)
   // The parts of an incomplete address must not mix with the old one.
   const dropped = keepsOld ? [before, after].flatMap(headingsOf) : []
   const newer = table.otherColumns.filter((one) => !dropped.includes(one))
-  const { sources } = mergedAddress(before, keepsOld ? {} : after, newer)
+  const { address, sources } = mergedAddress(before, keepsOld ? {} : after, newer)
   const others = [...new Set([...newer, ...sources.keys()])].filter((one) => !kept.includes(one))
+  const moved = new Set(sources.values())
+  // A cell that moves to another heading must not be printed twice.
+  const oldCell = (cells: Cells, heading: string): string | undefined =>
+    moved.has(heading) && !sources.has(heading) ? '' : cells[sources.get(heading) ?? heading]
   const matches = matchesOf(holders, table.voters)
   const rows = holders.map((holder) => {
     const [voter, cells] = [matches.get(holder), holder.columns]
     const cellOf = (heading: string): string | undefined =>
       voter === undefined || (keepsOld && sources.has(heading))
-        ? cells[sources.get(heading) ?? heading]
+        ? oldCell(cells, heading)
         : voter.others?.[table.otherColumns.indexOf(heading)]
     return [
       holder.name,
@@ -128,6 +144,7 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
   })
   const heading = ['name', 'credential', ...kept, table.headings.email ?? 'email']
   await writeTable(out, [...heading, ...others], rows, 0o600)
+  return address
 }
 
 /** Whether all people keep their old postal address, because only the older list has columns for one. */

@@ -6,7 +6,6 @@
 import { provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
-import { proposeAddress } from '../../../office/letters/address-roles.ts'
 import { nameKey } from '../../../office/voters/names.ts'
 import type { Voter, VoterList } from '../../../office/voters/voter-list.ts'
 import type { DeskElection } from '../../model/situation.ts'
@@ -36,7 +35,7 @@ export function outdatedListHtml({ elections }: Texts, { uuid, journal }: DeskEl
 export async function outdatedPeopleHtml(
   texts: Texts,
   { uuid, folder, journal, situation }: DeskElection,
-  { voters: accepted, otherColumns }: VoterList,
+  { voters: accepted, address }: VoterList,
 ): Promise<Html | undefined> {
   if (journal.newerVoters === undefined) return undefined
   const { list } = await viewList(folder, journal.newerVoters)
@@ -54,9 +53,7 @@ export async function outdatedPeopleHtml(
     [texts.voters.changed, some(changed)],
     [t.sharedNames, some(shared)],
   ])
-  const addresses = keepsOldAddresses(proposeAddress(otherColumns), proposeAddress(list.value.otherColumns))
-    ? [t.oldAddresses]
-    : []
+  const addresses = keepsOldAddresses(address, list.value.address) ? [t.oldAddresses] : []
   const hasSpares = situation.slowest && provisionsOf(situation.slowest.record).spares !== undefined
   const advice = hasSpares ? [t.outdatedHelp[1]!, texts.spares.outdated] : t.outdatedHelp
   const help = [...addresses, ...advice].map((text) => paragraph(text))

@@ -20,14 +20,17 @@ interface Printed {
   readonly warnings: string
 }
 
-function lettersFor(list: string, { language = 'en', draft = {}, template = '' } = {}): Promise<Printed> {
+function lettersFor(
+  list: string,
+  { language = 'en', draft = {}, template = '', options = [] as string[] } = {},
+): Promise<Printed> {
   return inTemporaryDirectory(async (directory) => {
     const file = (name: string, content: string): string => {
       writeFileSync(join(directory, name), content)
       return join(directory, name)
     }
     const [codes, out] = [join(directory, 'codes'), join(directory, 'letters.html')]
-    const voters = ['--voters', file('voters.csv', list), '--name-column', 'Name']
+    const voters = ['--voters', file('voters.csv', list), '--name-column', 'Name', ...options]
     await runCommand(['credentials', 'generate', ...voters, '--election', DRAFT.uuid, '--out', codes])
     const { stderr, exitCode } = await runCommand([
       ...['credentials', 'letters', codes, '--out', out, '--language', language, '--json'],
@@ -149,6 +152,13 @@ describe('the address on a letter', () => {
         for (const text of ['Pia', ...texts.filter(Boolean)])
           assert.equal(printed.split(text).length, 2, printed)
       }
+  })
+
+  it('comes from the columns that the clerk has named', async () => {
+    const list = 'Name,Address,B,A,Z,C,L\nPia,9 Old Rd,Weg 1,Hof,12345,Ulm,DE'
+    const options = '--address-column A+B --postcode-column Z --city-column C --country-column L'.split(' ')
+    assert.deepEqual((await lettersFor(list, { options })).addresses, ['Pia / Hof / Weg 1 / 12345 Ulm / DE'])
+    assert.deepEqual((await lettersFor(list, { options: ['--address-column', 'none'] })).addresses, [])
   })
 
   it('has the post town', async () => {

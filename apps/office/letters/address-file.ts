@@ -1,0 +1,21 @@
+/** Keeps the roles of the address columns of `credentials.csv` in the mapping beside that file. */
+import { join } from 'node:path'
+import { replaceFile } from '../../../node/file-system.ts'
+import { exists } from '../../../node/home/home.ts'
+import { loadMapping } from '../reading/mapping-file.ts'
+import { loadAddress, MAPPING_FILE, VOTER_MAPPING } from '../voters/mapping.ts'
+import { headingsOf } from './address.ts'
+import { type Address, proposeAddress } from './address-roles.ts'
+
+/** Returns the stored roles. Proposes roles if there are none, or if a stored heading is not among `columns`. */
+export async function addressOfCodes(directory: string, columns: readonly string[]): Promise<Address> {
+  const stored = await loadAddress(directory)
+  return stored && headingsOf(stored).every((one) => columns.includes(one)) ? stored : proposeAddress(columns)
+}
+
+/** Replaces the stored roles, and keeps the rest of the mapping. */
+export async function saveAddress(directory: string, addressHeadings: Address): Promise<void> {
+  const path = join(directory, MAPPING_FILE)
+  const mapping = (await exists(path)) ? await loadMapping(path, VOTER_MAPPING) : { columns: {} }
+  await replaceFile(path, `${JSON.stringify({ ...mapping, addressHeadings }, undefined, 2)}\n`, 0o600)
+}

@@ -60,12 +60,9 @@ function separatorOf(text: string): Separator | undefined {
     const wide = rows.filter(({ cells }) => cells.length > 1)
     return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma))
   })
-  // A semicolon in one cell must not win against commas that split its line like most others.
-  const claimed = new Set(columns[0]?.rows.filter(({ width = 1 }) => width > 1).map(({ number }) => number))
-  const isRegular = (rows: readonly Row[]): boolean => {
-    const unsplit = rows.filter(({ width = 1 }) => width === 1)
-    return 2 * unsplit.length < rows.length && !unsplit.some(({ number }) => claimed.has(number))
-  }
+  // A semicolon in one cell must not win against commas that give every line the same three or more cells.
+  const isRegular = (rows: readonly Row[]): boolean =>
+    rows.every(({ width = 1 }) => width > 2 && width === rows[0]!.width)
   return (columns.find(({ rows }) => isRegular(rows)) ?? columns[0])?.separator
 }
 

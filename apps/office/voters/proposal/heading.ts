@@ -35,9 +35,8 @@ export function proposeHeading(
   }
   const below = sampleOf(rows.slice(rows.indexOf(first) + 1))
   const shapes = first.cells.map((cell, i) => [shapeOf(cell), profileOf(below, i).shape] as const)
-  const isLikeOthers = shapes.some(
-    ([own, others]) => own === 'email' || (own === others && own !== 'words' && own !== 'empty'),
-  )
+  if (shapes.some(([own]) => own === 'email')) return { heading: undefined, doubts: [] }
+  const isLikeOthers = shapes.some(([own, others]) => own === others && own !== 'words' && own !== 'empty')
   const standsOut =
     usual > 1 && shapes.some(([own, others]) => own === 'words' && others !== own && others !== 'empty')
   const isKnown = first.cells.some((cell) => compoundKindOf(cell) !== undefined)

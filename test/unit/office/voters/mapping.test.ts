@@ -1,0 +1,156 @@
+import { strict as assert } from 'node:assert'
+import { allot } from '../../../../apps/office/series/allot.ts'
+import {
+  readVoterList,
+  type VoterList,
+  type VoterOptions,
+} from '../../../../apps/office/voters/voter-list.ts'
+import { unwrap, utf8 } from '../../../../core/base/index.ts'
+import type { PaperSeries } from '../../../../core/election/rules/index.ts'
+
+const read = (text: string, options?: VoterOptions): VoterList => unwrap(readVoterList(utf8(text), options))
+
+/** Returns the voters and the codes of the doubts in one line, or the refusal. */
+function outcomeOf(text: string, options?: VoterOptions): string {
+  const list = readVoterList(utf8(text), options)
+  if (!list.ok) return list.error.detail
+  const voters = list.value.voters.map(({ name, id, email, weight }) =>
+    [name, id, email, weight].filter(Boolean).join(' '),
+  )
+  return [...voters, ...list.value.layout.doubts.map(({ code }) => code)].join('; ')
+}
+
+const PROPOSALS: readonly (readonly [behaviour: string, text: string, outcome: string])[] = [
+  [
+    'reads headings with underscores',
+    'voter_id,last_name,first_name,voting_power\n7,Ash,Ida,2.000000\n8,Eld,Jon,3.000000',
+    'Ida Ash 7 2; Jon Eld 8 3; weight-guessed',
+  ],
+  [
+    'reads a heading of several known words',
+    'Name,No. of shares\nIda Ash,40\nJon Eld,2',
+    'Ida Ash 40; Jon Eld 2; weight-guessed',
+  ],
+  [
+    'names numbers without a role',
+    'Name,Holding\nIda Ash,40\nJon Eld,2',
+    'Ida Ash 1; Jon Eld 1; numbers-unused',
+  ],
+  [
+    'names addresses without a role',
+    'Name,Lives at\nIda Ash,4 Mill Lane\nJon Eld,9 Quay Road',
+    'Ida Ash 1; Jon Eld 1; addresses-unused',
+  ],
+  ['has no doubt about its own headings', 'name,weight\nIda,4\nJon,2', 'Ida 4; Jon 2'],
+  [
+    'leaves out sums of sections and of all',
+    'name,weight\nIda,4\nJon,3\nTotal north,7\nKai,5\nTotal south,5\n,12',
+    'Ida 4; Jon 3; Kai 5; sum-left-out; sum-left-out; sum-left-out',
+  ],
+  [
+    'keeps a voter with half of all votes, and names the line',
+    'name,weight\nIda,50\nJon,30\nKai,20',
+    'Ida 50; Jon 30; Kai 20; sum-possible',
+  ],
+  [
+    'names a first row that can be a heading',
+    'Singers\nIda\nJon',
+    'Singers 1; Ida 1; Jon 1; heading-possible',
+  ],
+  [
+    'finds a heading with years',
+    'Name,2030,Mail\nIda Ash,yes,i@a.example\nJon Eld,yes,j@a.example',
+    'Ida Ash i@a.example 1; Jon Eld j@a.example 1',
+  ],
+  [
+    'takes no status for the heading',
+    'Who,Plot,Role\nIda Ash,P1,Guest\nJon Eld,P2,Member\nKai Cole,P3,Member\nLea Dunn,P4,Guest',
+    'Ida Ash 1; Jon Eld 1; Kai Cole 1; Lea Dunn 1; heading-guessed; name-guessed',
+  ],
+  [
+    'joins two surnames',
+    'Apellido paterno;Apellido materno;Nombre\nPaz;Sol;Eva',
+    'Eva Paz Sol 1; name-guessed',
+  ],
+  [
+    'tells namesakes apart',
+    'Name,Passport no\nIda Ash,X1\nIda Ash,X2',
+    'Ida Ash X1 1; Ida Ash X2 1; id-guessed',
+  ],
+  [
+    'finds e-mail addresses by their form',
+    'Name,Contact\nIda Ash,i@a.example',
+    'Ida Ash i@a.example 1; email-guessed',
+  ],
+  ['lets one column be name and e-mail address', 'mail\ni@a.example', 'i@a.example i@a.example 1'],
+  [
+    "reads Belenios' lines with their defaults",
+    'i@a.example,ida,4\nj@a.example\nk@a.example,,2',
+    'ida i@a.example 4; j@a.example j@a.example 1; k@a.example k@a.example 2; weight-guessed',
+  ],
+  [
+    "reads Belenios' JSON",
+    '[{"address":"i@a.example","login":"ida","weight":4},{"login":"jon"}]',
+    'ida i@a.example 4; jon 1',
+  ],
+  ['lets the whole column decide the decimal sign', 'name;weight\nIda;1.204\nJon;0,25', 'Ida 120400; Jon 25'],
+  ['scales fractions exactly', 'name;weight\nIda;1/3\nJon;1/4', 'Ida 4; Jon 3'],
+]
+
+describe('the proposal of a mapping', () => {
+  for (const [behaviour, text, outcome] of PROPOSALS)
+    it(behaviour, () => assert.equal(outcomeOf(text), outcome))
+
+  it('yields to each option, which also settles its doubt', () => {
+    assert.equal(outcomeOf('Name;Voix\nIda Ash;Alto', { weightColumn: 'none' }), 'Ida Ash 1')
+    assert.equal(outcomeOf('Singers\nIda', { headingRow: 1 }), 'Ida 1')
+    assert.equal(outcomeOf('name\nIda\nTotal', { keepRows: [3] }), 'Ida 1; Total 1')
+    assert.equal(outcomeOf('name\nIda\nJon\nTotal', { skipRows: [2] }), 'Jon 1')
+    assert.equal(outcomeOf('Xx;Yy\nAsh;Ida', { nameColumn: 'Yy+Xx' }), 'Ida Ash 1')
+    assert.equal(outcomeOf('name;weight\nIda;1.204\nJon;1', { decimalSign: ',' }), 'Ida 1204; Jon 1')
+    assert.equal(outcomeOf('name;weight\nIda;1.204\nJon;1', { decimalSign: '.' }), 'Ida 1204; Jon 1000')
+  })
+
+  it('does not change a list that an election uses without a mapping', () => {
+    const text = 'first_name,last_name,number\nIda,Ash,7\nJon,Eld,8'
+    assert.equal(outcomeOf(text, { isInUse: true }), '7 1; 8 1; name-guessed')
+  })
+})
+
+describe('a stored mapping', () => {
+  const mappingOf = (text: string, options?: VoterOptions): VoterOptions => ({
+    mapping: read(text, options).layout.mapping,
+  })
+
+  it('finds its columns in the next file, in any order and below other titles', () => {
+    const stored = mappingOf('Who,Holding\nIda,4', { nameColumn: 'Who', weightColumn: 'Holding' })
+    assert.equal(outcomeOf('The club\nHolding,Who\n2,Jon\n5,Kai', stored), 'Jon 2; Kai 5')
+    assert.match(outcomeOf('Who,Fee\nJon,2', stored), /there is no column "Holding"/)
+  })
+
+  it('never applies its numbers of rows or columns to another file', () => {
+    const stored = mappingOf('name\nIda\nJon', { skipRows: [3] })
+    assert.match(outcomeOf('name\nIda\nKai\nJon', stored), /made for another file.*--skip-rows/)
+    assert.equal(outcomeOf('name\nIda\nKai\nJon', { ...stored, skipRows: [4] }), 'Ida 1; Kai 1')
+    const numbered = mappingOf('name,Held,Held\nIda,1,2', { headingRow: 1, weightColumn: 'C' })
+    assert.match(
+      outcomeOf('Ward,name,Held,Held\nN,Ida,1,2', numbered),
+      /column 3 of a file with other columns/,
+    )
+  })
+
+  it('doubts only the numbers that its own file lacked', () => {
+    const stored = mappingOf('name,Age\nIda,40')
+    assert.equal(outcomeOf('name,Age\nJon,30', stored), 'Jon 1')
+    assert.equal(outcomeOf('name,Age,Shares\nJon,30,2', stored), 'Jon 1; numbers-unused')
+  })
+
+  it('names the column of the ballot papers, whatever the draft calls it', () => {
+    const series: Pick<PaperSeries, 'papers' | 'audiences'> = {
+      papers: ['All', 'North'],
+      audiences: [null, { column: 'Ward', values: ['N'] }],
+    }
+    const list = read('name,District\nIda,S\nJon,N', { papersColumn: 'District' })
+    assert.deepEqual(allot(series as PaperSeries, list).places, [[0, 1], [1]])
+  })
+})

@@ -5,7 +5,7 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { exists } from '../../../node/home/home.ts'
-import { codesIn, placesIn, registersIn } from '../../office/voters/forget.ts'
+import { codesIn, placesIn, registerFilesIn } from '../../office/voters/forget.ts'
 import { attendanceUntil, deleteAttendance } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
 import { groupOfFile, type PlaceId } from './files.ts'
@@ -29,7 +29,7 @@ export interface Place {
 
 export const PLACES: Readonly<Record<PlaceId, Place>> = {
   codes: { find: finder('codes', inCredentials(codesIn)), isEvidence: false },
-  register: { find: finder('register', inCredentials(registersIn)), isEvidence: true },
+  register: { find: finder('register', inCredentials(registerFilesIn)), isEvidence: true },
   lists: { find: finder('lists', leftBehind), isEvidence: true },
   mails: { find: finder('mails'), isEvidence: false },
   paper: { find: finder('paper'), isEvidence: true },

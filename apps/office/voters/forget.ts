@@ -13,6 +13,7 @@ import { unreadable } from '../files.ts'
 import { LETTERS_HEAD_BYTES, LETTERS_MARK } from '../letters/page.ts'
 import { ADDED_FILE, SPARE_CODES_FILE } from '../spares/lines.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
+import { MAPPING_FILE } from './mapping.ts'
 import { MATCHES_FILES } from './matches.ts'
 
 const CREDENTIALS: readonly string[] = [
@@ -30,6 +31,8 @@ const REGISTERS: readonly string[] = [
   'registers.zip',
   ADDED_FILE,
 ]
+/** The registers, and the file that is deleted with them. */
+const REGISTER_FILES: readonly string[] = [...REGISTERS, MAPPING_FILE]
 const LOST_REGISTER =
   '  Voters who vote on paper cannot be struck off, ' +
   'because nobody knows which entry of the roll is theirs (--keep-register keeps register.csv).\n'
@@ -53,8 +56,17 @@ export async function codesIn(directory: string): Promise<readonly string[]> {
 }
 
 /** Finds the files that say which voter has which credential. */
-export async function registersIn(directory: string): Promise<readonly string[]> {
-  const paths = REGISTERS.map((name) => join(directory, name))
+export function registersIn(directory: string): Promise<readonly string[]> {
+  return existingIn(directory, REGISTERS)
+}
+
+/** Finds the registers and their mapping. */
+export function registerFilesIn(directory: string): Promise<readonly string[]> {
+  return existingIn(directory, REGISTER_FILES)
+}
+
+async function existingIn(directory: string, names: readonly string[]): Promise<readonly string[]> {
+  const paths = names.map((name) => join(directory, name))
   const found = await Promise.all(paths.map(exists))
   return paths.filter((_, i) => found[i])
 }
@@ -129,7 +141,9 @@ async function privateFilesOf(
   for (const entry of entries) {
     const path = join(directory, entry.name)
     if (!entry.isFile()) continue
-    const isList = [...CREDENTIALS, ...MATCHES_FILES, ...(keepRegister ? [] : REGISTERS)].includes(entry.name)
+    const isList = [...CREDENTIALS, ...MATCHES_FILES, ...(keepRegister ? [] : REGISTER_FILES)].includes(
+      entry.name,
+    )
     if (isList || (entry.name.endsWith('.html') && (await isLetters(path)))) lists.push(path)
   }
   const voters = join(directory, 'voters')

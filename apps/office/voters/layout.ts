@@ -90,7 +90,12 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
   const storedRows = isSameFile ? mapping?.skippedRows : undefined
   const profiles = headings.map((_, i) => profileOf(storedRows ? [] : rows, i))
   const table: Table = { headings, hasHeading: heading !== undefined, rows, profiles, stated: stated.value }
-  const { roles, columns, doubts, nameByWords } = rolesOf(table, isBelenios, isByWords)
+  const { roles, columns, doubts, nameByWords } = rolesOf(
+    table,
+    houseNumberColumn(headings, body),
+    isBelenios,
+    isByWords,
+  )
   const notes: RowProposal = storedRows
     ? { skipped: new Set(storedRows), doubts: [] }
     : proposeRows(table, heading, columns, isByWords)
@@ -212,11 +217,11 @@ function statedRoles(headings: readonly string[], options: MappingOptions): Foun
 
 function rolesOf(
   table: Table,
+  houseNumber: number | undefined,
   isBelenios: boolean,
   isByWords: boolean,
 ): Pick<Layout, 'roles' | 'columns' | 'doubts' | 'nameByWords'> {
-  const { headings, rows, stated } = table
-  const houseNumber = houseNumberColumn(headings, rows)
+  const { headings, stated } = table
   if (VOTER_ROLES.every((role) => stated[role] !== undefined))
     return { roles: stated, columns: columnsOf(stated, headings, houseNumber), doubts: [] }
   const isOfBelenios = isBelenios && headings.length === 3 && stated.name === undefined

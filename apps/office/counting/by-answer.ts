@@ -1,24 +1,36 @@
 /** Reads spreadsheets that have a column for each answer, with the answer's places, grades or points. */
+
 import { labelled, numberInName } from '../../../client/counting/index.ts'
 import type { Ballot } from '../../../core/election/counting/index.ts'
 import { columnsOption, optionText } from './advice.ts'
 import { isAmong, numberIn, placeIn, wordKey } from './cells.ts'
-import type { Choice } from './columns.ts'
 import { listText } from './figures.ts'
-import { isStrictRanking } from './kinds.ts'
-import { type Column, columnText, rowText, type Table } from './layout.ts'
-import { ballotsOf, fault, quote, type RankingOptions, type Rankings, someOf } from './rankings.ts'
-import { neededKind } from './roles.ts'
+import { type Column, columnText, copiesIn, type Parts, rowText, type Table } from './layout.ts'
+import type { BallotMapping } from './mapping.ts'
+import {
+  ballotsOf,
+  fault,
+  neededKind,
+  numbered,
+  quote,
+  type RankingOptions,
+  type Rankings,
+  someOf,
+} from './rankings.ts'
 import { OWN_HEADING } from './write.ts'
 
-/** Reads the columns of the answers. Row `i` stands for `counts[i]` ballots. */
+/** Reads the columns of the answers. */
 export function byAnswer(
   table: Table,
-  { used, answers }: Required<Choice>,
-  counts: readonly number[],
+  parts: Parts,
+  mapping: BallotMapping,
   options: RankingOptions,
 ): Rankings {
   const { hasHeading, rows, number } = table
+  const { used } = parts
+  const isUnnamed = !hasHeading && mapping.answers === undefined
+  const answers = mapping.answers ?? (hasHeading ? used.map((one) => one.heading) : numbered(used.length))
+  const counts = rows.map((row) => copiesIn(row, parts, table))
   const twice = answers.findIndex((name, i) => isAmong(name, answers.slice(0, i)))
   if (twice !== -1)
     fault(
@@ -39,24 +51,17 @@ export function byAnswer(
   )
   refuseCrosses(table, used)
   refuseOtherGrades(table, used, options)
-  const sums = hasSumRow(ballots, options) ? [`${rowText(rows.at(-1)!)} adds up the other rows`] : []
-  if (options.answers === undefined && sums.length > 0)
-    fault(`${sums[0]}; delete it. If it is a ballot, give ${optionText('--answers', answers)}`)
   const hasOrdinals = options.grades === undefined && used.some(({ texts }) => texts.some(placeIn))
-  const unmarked = answers.filter((_, i) => ballots.every((ballot) => ballot[i] === 0))
   const isWord = (text: string): boolean => isAmong(text, options.grades) && !/^\d+$/.test(text)
   const entries = ballots.map((ballot, i) => ({ ballot, line: rows[i]!.number, count: counts[i]! }))
-  const names = hasHeading ? answers : (options.answers ?? answers)
+  const names = isUnnamed ? (options.answers ?? answers) : answers
   return {
     ...ballotsOf(entries, answers),
     ...(used.some(({ texts }) => texts.some(isWord)) && { kind: 'grades', grades: options.grades ?? [] }),
     ...(hasOrdinals && { kind: 'places' }),
-    isUnnamed: !hasHeading,
+    isUnnamed,
     account: [`a row for each ballot, a column for each answer: ${listText(names)}`],
     warnings: [
-      ...(unmarked.length === 0 || options.answers !== undefined
-        ? sums.map((text) => `${text}, but counts as a ballot`)
-        : [`no ballot marks ${listText(unmarked)}. If a column is no answer, name it with --leave-out`]),
       ...(neededKind(options) === 'places' ? runTogether(table, ballots) : []),
       ...numberedGrades(table, used, options),
     ],
@@ -147,12 +152,4 @@ function refuseCrosses({ rows, number }: Table, used: readonly Column[]): void {
           `If ${columnText(other)} is no answer, give ${columnsOption('--leave-out', other)}`,
       )
   }
-}
-
-/** Whether the last row has the sums of the other rows. */
-function hasSumRow(ballots: readonly Ballot[], options: RankingOptions): boolean {
-  const last = ballots.at(-1)!
-  const isSum = last.every((sum, i) => ballots.reduce((all, one) => all + one[i]!, 0) === 2 * sum)
-  const most = ballots.slice(0, -1).reduce((found, ballot) => Math.max(found, ...ballot), 0)
-  return isSum && Math.max(...last) > most && !(neededKind(options) === 'places' && isStrictRanking(last))
 }

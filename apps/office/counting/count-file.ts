@@ -74,7 +74,7 @@ function unusedOptions(
   const none = (test: (file: LoadedFile) => unknown): boolean => !files.some(test)
   const hasNoGrades = none(({ kind }) => kind === 'grades')
   if (marks !== undefined && hasNoGrades) refuseOtherMarks(files, marks, grades)
-  const ignoresGrades = KINDS[method] !== 'grades' && none(({ isTable, kind }) => isTable && !kind)
+  const ignoresGrades = KINDS[method] !== 'grades' && none(({ table, kind }) => table && !kind)
   const reasons = {
     '--marks': marks && hasNoGrades && 'no file has grades in words',
     '--grades': grades && hasNoGrades && ignoresGrades && 'no file has grades',

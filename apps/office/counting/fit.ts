@@ -23,7 +23,7 @@ export function fitted(read: Rankings, options: FitOptions): Rankings {
   const wrong = (has: Kind | 'names', advice = ''): never => {
     const fitting = Object.entries(KINDS).filter(([, one]) => one === (has === 'names' ? 'places' : has))
     const methods = fitting.map(([name]) => name).join(' or ')
-    const stray = read.isTable === true ? '. If a column is no answer, name it with --leave-out' : ''
+    const stray = read.table !== undefined ? '. If a column is no answer, name it with --leave-out' : ''
     return fault(`it has ${has}, but ${method} counts ${needed}; use --method ${methods}${advice}${stray}`)
   }
   if (kind === undefined) {
@@ -35,12 +35,12 @@ export function fitted(read: Rankings, options: FitOptions): Rankings {
     if (needed === 'marks' && isMost((ballot) => ballot.some((number) => number > 1)))
       wrong(isMost(isRanking) ? 'places' : 'points')
     const [best = ''] = options.grades ?? []
-    if (needed === 'grades' && !read.isTable && /^\P{L}*\d/u.test(best)) {
+    if (needed === 'grades' && !read.table && /^\P{L}*\d/u.test(best)) {
       const doubt = `1 counts as the best grade, ${quote(best)}. If the highest number is best, use a spreadsheet`
       return { ...read, warnings: [...(read.warnings ?? []), doubt] }
     }
     // In a sheet, the order of the grades says which number is best.
-    if (needed !== 'places' || (read.isTable && options.grades?.length)) return read
+    if (needed !== 'places' || (read.table && options.grades?.length)) return read
     const marked = ballots.filter((ballot) => ballot.some((number) => number > 0))
     if (!isMost((ballot) => !isStrictRanking(ballot), marked))
       return { ...read, account: [...read.account, 'each number is a place, and 1 is the best'] }
@@ -58,7 +58,7 @@ export function fitted(read: Rankings, options: FitOptions): Rankings {
   if (needed !== 'grades' && ballots.every((ballot) => ballot.every((number) => number <= 1))) return read
   if (kind === 'marks')
     return wrong(kind, '. If the names in a cell are ranked, name its column with --places')
-  const canBeMarks = needed === 'marks' && kind === 'places' && read.isTable === true
+  const canBeMarks = needed === 'marks' && kind === 'places' && read.table !== undefined
   return wrong(kind, canBeMarks ? '. If each name is one vote, name the columns with --places' : '')
 }
 

@@ -62,15 +62,12 @@ export async function loadFiles(
       file,
       isWorkbook: isZip(bytes),
       answers,
-      account: read.isTable && !known.answers ? [...read.account, inferredText(answers)] : read.account,
+      account: read.table && !known.answers ? [...read.account, inferredText(answers)] : read.account,
       warnings: twin === undefined ? warnings : [...warnings, `it equals ${twin.file}. Both are counted`],
     })
     known = { answers, ...(method && { method }), ...(grades && { grades }), ...known }
   }
-  if (
-    (options.leaveOut ?? options.places ?? options.copies) !== undefined &&
-    !all.some(({ isTable }) => isTable)
-  )
+  if ((options.leaveOut ?? options.places ?? options.copies) !== undefined && !all.some(({ table }) => table))
     throw usageError(
       '--leave-out, --places and --copies name columns of a spreadsheet; for an answer, use --withdraw',
     )

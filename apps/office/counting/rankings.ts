@@ -1,10 +1,12 @@
 /** Types and helpers for the rankings, grades or points that are read from a file. */
+
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import type { Ballot, CountSettings, Method } from '../../../core/election/counting/index.ts'
 import type { AnyElection } from '../../../core/election/internal.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
 import type { ReadOptions } from '../reading/read.ts'
-import type { Kind } from './kinds.ts'
+import { KINDS, type Kind } from './kinds.ts'
+import type { BallotMapping, MappedSheet } from './mapping.ts'
 
 export interface Rankings {
   readonly title?: string
@@ -33,8 +35,8 @@ export interface Rankings {
   readonly settings?: CountSettings
   /** The election and the index of the question, if the file is an archive. */
   readonly archived?: AnyElection & { readonly index: number }
-  /** Whether the file is a spreadsheet or CSV. */
-  readonly isTable?: boolean
+  /** How the file was read, if it is a spreadsheet or CSV. */
+  readonly table?: MappedSheet
   /** Lines that tell the user how the file was read. */
   readonly account: readonly string[]
   /** The columns and lines of the file that were not used. */
@@ -60,6 +62,17 @@ export interface RankingOptions extends ReadOptions {
   readonly copies?: readonly string[]
   /** Whether the count has other files, so that this one may lack a column of `leaveOut` or `copies`. */
   readonly hasOtherFiles?: boolean
+  /** What the rows and columns of a sheet mean. The other options override its fields. */
+  readonly mapping?: BallotMapping
+  /** The number of the row with the headings, or 0 if there is none. */
+  readonly headingRow?: number
+  /** The numbers of further rows that are no ballots. */
+  readonly skipRows?: readonly number[]
+}
+
+/** Returns what the numbers in the cells must mean. */
+export function neededKind({ method = 'stv', grades }: RankingOptions): Kind {
+  return grades === undefined ? KINDS[method] : 'grades'
 }
 
 export type RankingsRefusal = Refusal<string>

@@ -3,6 +3,7 @@
  * sheets and Belenios archives. Every reader either uses a part of its file, names it as left out, or refuses
  * the file.
  */
+
 import type { Result } from '../../../core/base/index.ts'
 import { readDelimited } from '../reading/delimited.ts'
 import { readList } from '../reading/read.ts'
@@ -14,7 +15,7 @@ import { countedLinesRankings, isCountedLines } from './counted-lines.ts'
 import { isTallySheet, jsonRankings, tallyRankings } from './plain-lists.ts'
 import { isPrefLib, prefLibRankings } from './preflib.ts'
 import { type RankingOptions, type Rankings, type RankingsRefusal, refusing } from './rankings.ts'
-import { tableRankings } from './table.ts'
+import { sheetRankings } from './sheet.ts'
 import { OWN_HEADING } from './write.ts'
 
 export interface ReadRankingsOptions extends RankingOptions {
@@ -22,7 +23,7 @@ export interface ReadRankingsOptions extends RankingOptions {
   readonly question?: number
 }
 
-/** Reads the ballots of a file. The format is detected from the content. */
+/** Reads the ballots of a file. The format is detected from the content; a text with a mapping is CSV. */
 export function readRankings(
   bytes: Uint8Array,
   options: ReadRankingsOptions = {},
@@ -30,17 +31,21 @@ export function readRankings(
   if (isArchive(bytes)) return readArchivedRankings(bytes, options.question)
   if (isZip(bytes)) {
     const list = readList(bytes)
-    return list.ok ? refusing(() => tableRankings(list.value, options)) : list
+    return list.ok ? refusing(() => sheetRankings({ ...list.value, bytes }, options)) : list
   }
-  const decoded = readTextBytes(bytes, options.encoding)
+  const { mapping } = options
+  const decoded = readTextBytes(bytes, options.encoding ?? mapping?.encoding)
   if (!decoded.ok) return decoded
   const { text, encoding } = decoded.value
-  const format = text.startsWith(`"${OWN_HEADING}"`) ? undefined : FORMATS.find(({ is }) => is(text))
+  const isSheet = mapping !== undefined || text.startsWith(`"${OWN_HEADING}"`)
+  const format = isSheet ? undefined : FORMATS.find(({ is }) => is(text))
   if (format !== undefined) return refusing(() => format.read(text, options))
-  const rows = readDelimited(text, separatorOf(text))
+  const separator = mapping?.separator ?? separatorOf(text)
+  const rows = readDelimited(text, separator)
   if (!rows.ok) return rows
   const sheets = rows.value.length === 0 ? [] : [{ rows: rows.value }]
-  return refusing(() => tableRankings({ sheets, ...(encoding !== 'utf-8' && { encoding }) }, options, text))
+  const file = { bytes, text, separator, sheets, ...(encoding !== 'utf-8' && { encoding }) }
+  return refusing(() => sheetRankings(file, options))
 }
 
 const FORMATS = [

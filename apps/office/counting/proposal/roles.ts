@@ -2,11 +2,21 @@
  * Says which columns are answers, if neither an option nor the form of the headings does. A column is an
  * answer, or is left out, only if its heading and its cells agree. Every other column is unclear.
  */
-import { canBePlace, isAmong, isMark, isStamp, numberedHeading, remembering, wordKey } from './cells.ts'
-import { isLabel, isOnlyId, subjectOf } from './headings.ts'
-import { isStrictRanking, KINDS, type Kind } from './kinds.ts'
-import { type Column, hasNames, isRising, numbersRows, type Table } from './layout.ts'
-import type { RankingOptions } from './rankings.ts'
+
+import {
+  canBePlace,
+  isAmong,
+  isEmptyPlace,
+  isMark,
+  isStamp,
+  numberedHeading,
+  remembering,
+  wordKey,
+} from '../cells.ts'
+import { isLabel, isOnlyId, subjectOf } from '../headings.ts'
+import { isStrictRanking } from '../kinds.ts'
+import type { Column, Table } from '../layout.ts'
+import { neededKind, type RankingOptions } from '../rankings.ts'
 
 export type Role = 'answer' | 'other' | 'unclear'
 
@@ -43,11 +53,6 @@ export function rolesOf(table: Table, options: RankingOptions): readonly Role[] 
     const isOdd = isRanked ? fit === 'spoils' : numbersRows(column) || isSum(column, votes, table)
     return isSuspect || isOdd ? 'unclear' : 'answer'
   })
-}
-
-/** Returns what the numbers in the cells must mean. */
-export function neededKind({ method = 'stv', grades }: RankingOptions): Kind {
-  return grades === undefined ? KINDS[method] : 'grades'
 }
 
 /** Whether headings such as "1, 2" or "Priority 1, Priority 2" can be places above the numbers of answers. */
@@ -151,4 +156,27 @@ function subjectIn(column: Column, table: Table): ReturnType<typeof subjectOf> {
   const isAside = (one: Column): boolean =>
     (isLabel(one.heading) || one.texts.every(isStamp)) && !hasNames(one, table)
   return isSeries && others.every(isAside) ? undefined : subject
+}
+
+/** Minimum number of rows from which 1, 2, 3 and so on in a column is no coincidence. */
+export const NUMBERED_ROWS_MIN = 5
+
+/** Whether a column counts the rows. */
+export function numbersRows({ cells }: Column): boolean {
+  return cells.length >= NUMBERED_ROWS_MIN && cells.every((cell, i) => Number(cell) === Number(cells[0]) + i)
+}
+
+/** Whether each number of a column is greater than the one above, as ids are after rows were deleted. */
+export function isRising({ cells }: Column): boolean {
+  return (
+    cells.length >= NUMBERED_ROWS_MIN && cells.slice(1).every((cell, i) => Number(cell) > Number(cells[i]))
+  )
+}
+
+/** Whether at least half of the filled cells of a column have words that are no votes, times or addresses. */
+export function hasNames({ cells, texts }: Column, { number }: Table): boolean {
+  if (texts.every((text) => number(text) !== undefined || isStamp(text))) return false
+  const written = cells.filter(remembering((cell) => !isEmptyPlace(cell)))
+  const isName = remembering((cell: string) => number(cell) === undefined && /\p{L}/u.test(cell))
+  return written.filter(isName).length * 2 >= written.length
 }

@@ -1,11 +1,11 @@
-/** Finds and reads the column that says how many equal ballots each row stands for. */
-import { headingKey } from '../reading/headings.ts'
-import type { Row } from '../reading/table.ts'
-import { columnsOption } from './advice.ts'
-import { isAmong, isEmptyPlace, isStamp, isWholeNumber, numberIn, remembering } from './cells.ts'
-import { isCopiesHeading, isLabel } from './headings.ts'
-import { type Column, columnText, isRising, NUMBERED_ROWS_MIN, numbersRows, type Table } from './layout.ts'
-import { fault, quote, type RankingOptions } from './rankings.ts'
+/** Finds the column that says how many equal ballots each row stands for. */
+
+import { headingKey } from '../../reading/headings.ts'
+import { isAmong, isEmptyPlace, isStamp, isWholeNumber, numberIn, remembering } from '../cells.ts'
+import { isCopiesHeading, isLabel } from '../headings.ts'
+import type { Column, Table } from '../layout.ts'
+import type { RankingOptions } from '../rankings.ts'
+import { isRising, NUMBERED_ROWS_MIN, numbersRows } from './roles.ts'
 
 /** Whether a column has numbers under a heading such as "Count". */
 export function isHeadedAsCopies({ heading, texts }: Column, { answers }: RankingOptions): boolean {
@@ -86,16 +86,4 @@ export function isCounts(column: Column): boolean {
 /** Whether a column numbers the rows from 0 or 1. A blank ballot can have "-" instead of its number. */
 function isRunning({ cells }: Column): boolean {
   return [0, 1].some((first) => cells.every((cell, i) => cell === '-' || Number(cell) === first + i))
-}
-
-/** Returns the number of ballots that a row stands for. */
-export function copiesIn({ number: line, cells }: Row, column: Column, { number }: Table): number {
-  const cell = cells[column.at] ?? ''
-  return (
-    (/^\p{Nd}/u.test(cell) ? number(cell) : undefined) ??
-    fault(
-      `line ${line}: ${quote(cell)} in ${columnText(column)} is no number of ballots; correct it. ` +
-        `To count without the column, give ${columnsOption('--leave-out', column)}`,
-    )
-  )
 }

@@ -8,7 +8,7 @@
  * Every other sheet is refused, with the options for each way to read it.
  */
 
-import { columnsOption, optionText } from './advice.ts'
+import { columnsOption, optionText } from '../advice.ts'
 import {
   areSameNames,
   canBePlace,
@@ -21,14 +21,14 @@ import {
   placeIn,
   remembering,
   wordKey,
-} from './cells.ts'
+} from '../cells.ts'
+import { listText } from '../figures.ts'
+import { isLabel, subjectOf } from '../headings.ts'
+import { isStrictRanking, KINDS } from '../kinds.ts'
+import { type Column, columnNamed, columnText, type Table } from '../layout.ts'
+import { fault, LISTED_MAX, neededKind, numbered, quote, type RankingOptions } from '../rankings.ts'
 import { isCounts } from './copies.ts'
-import { listText } from './figures.ts'
-import { isLabel, subjectOf } from './headings.ts'
-import { isStrictRanking, KINDS } from './kinds.ts'
-import { type Column, columnNamed, columnText, hasNames, numbersRows, type Table } from './layout.ts'
-import { fault, LISTED_MAX, numbered, quote, type RankingOptions } from './rankings.ts'
-import { canBePlaces, neededKind, rolesOf } from './roles.ts'
+import { canBePlaces, hasNames, numbersRows, rolesOf } from './roles.ts'
 
 export interface Choice {
   readonly used: readonly Column[]

@@ -65,7 +65,7 @@ function ballotsOf({ piles }: Sheet): readonly number[][] {
 }
 
 describe('the mapping of a sheet of ballots', () => {
-  const RUNS = { seed: Number(process.env.PSEPHOS_SEED ?? 1), numRuns: 200 }
+  const RUNS = { numRuns: 200 }
 
   it('gives the right ballots under any headings, in any order of columns', () => {
     const property = fc.property(aSheet, (sheet) => {
@@ -94,8 +94,8 @@ describe('the mapping of a sheet of ballots', () => {
       const file = fileOf(isUsual ? { ...sheet, headings: [...votes, 'ballots', 'ID', 'E-mail'] } : sheet)
       const guess = readRankings(file)
       if (!guess.ok) return
-      const saved: unknown = BALLOT_MAPPING.parse(JSON.parse(JSON.stringify(guess.value.table!.mapping)))
-      const again = unwrap(readRankings(file, { mapping: saved as BallotMapping }))
+      const saved = BALLOT_MAPPING.parse(JSON.parse(JSON.stringify(guess.value.table!.mapping)))
+      const again = unwrap(readRankings(file, { mapping: saved }))
       for (const field of ['answers', 'ballots', 'kind', 'leftOut', 'table'] as const)
         assert.deepEqual(again[field], guess.value[field])
       guessed.add(sheet.layout)

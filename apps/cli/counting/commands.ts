@@ -3,6 +3,7 @@ import { InvalidArgumentError, Option } from 'commander'
 import { METHODS, MISTAKES } from '../../../core/election/counting/index.ts'
 import { FUNDINGS } from '../../office/budgets/fundings.ts'
 import type { Command } from '../command.ts'
+import { mappingOptions } from '../mapping-options.ts'
 
 const SEATS_MAX = 256
 const POINTS_MAX = 1_000_000
@@ -14,7 +15,7 @@ export function defineCounting(program: Command): void {
 }
 
 function defineCount(program: Command): void {
-  program
+  const count = program
     .command('count')
     .summary('count rankings, grades or points by the method that you choose')
     .description('count ballots that rank or grade answers, and explain the result')
@@ -60,6 +61,8 @@ function defineCount(program: Command): void {
     .option('--places <columns>', 'the columns that name answers, from first to last place', moreNames)
     .option('--leave-out <columns>', 'columns that are no part of a ballot', moreNames)
     .option('--copies <column>', 'the column that says how many equal ballots a row stands for', moreNames)
+  for (const option of mappingOptions()) count.addOption(option)
+  count
     .question('the question of an archive, if several are ranked or graded')
     .option('--sheet <name>', 'the sheet of a workbook')
     .option('--encoding <name>', 'the encoding of a text file, such as windows-1252')
@@ -114,6 +117,11 @@ or the places, with an answer in each:
 
 Several files are counted together; their answers are matched by name. An unclear file is refused, with the
 option that settles it. If a name has a comma, end each name with a semicolon: --withdraw "Lund, Ann;"
+
+A file for --mapping says what the columns mean, so that none is guessed. It has "answer" or "place":
+
+  {"columns": {"answer": ["Ann", "Bob", "Cy"], "copies": ["Pile"]}}
+  {"columns": {"place": ["Best", "Next"]}, "answers": ["Ann", "Bob", "Cy"]}
 
 Mistakes (a scanner's "undervote" is an empty place, its "overvote" a shared one):
   invalid              the ballot does not count (default, except for scottish-stv)

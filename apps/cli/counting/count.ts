@@ -5,15 +5,21 @@ import { type BudgetOptions, countBudgetFile, isBudgetFile } from '../../office/
 import { countedPabulib } from '../../office/budgets/write.ts'
 import { type CountedFile, countFiles, type FileCount, sizeOf } from '../../office/counting/count-file.ts'
 import { countText, fileCountView } from '../../office/counting/count-text.ts'
+import { BALLOT_MAPPING, type BallotMapping, type MappedSheet } from '../../office/counting/mapping.ts'
 import type { CountOptions } from '../../office/counting/settings.ts'
 import { ballotsBlt, ballotsCsv } from '../../office/counting/write.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
+import { loadMapping, saveMapping } from '../../office/reading/mapping-file.ts'
+import { mappingTable } from '../../office/reading/mapping-table.ts'
 import { count, oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import type { Prompter } from '../prompter.ts'
 
-interface Options extends CountOptions, BudgetOptions {
+interface Options extends Omit<CountOptions, 'mapping'>, BudgetOptions {
+  /** The file of a mapping, and a new file for the one that was used. */
+  readonly mapping?: string
+  readonly saveMapping?: string
   /** A new file for the ballots. Its ending chooses the format. */
   readonly out?: string
 }
@@ -22,7 +28,7 @@ const BUDGET_OPTIONS: readonly string[] = ['funding', 'minimumVotes']
 const SHARED_OPTIONS: readonly string[] = ['tieOrder', 'withdraw', 'encoding', 'out', 'yes', 'json']
 
 export async function runCount(files: readonly string[], options: Options, context: Context): Promise<void> {
-  const { out } = options
+  const { out, mapping: mappingFile, saveMapping: savedFile, ...rest } = options
   const isBudget = files.some(isBudgetFile)
   await checkOptions(files, isBudget, options)
   const written = out === undefined ? {} : { out }
@@ -33,8 +39,10 @@ export async function runCount(files: readonly string[], options: Options, conte
     context.end({ ok: true, ...budgetView(counted), ...written })
     return
   }
-  const counted = await countFiles(files, options)
+  const mapping = mappingFile === undefined ? undefined : await loadMapping(mappingFile, BALLOT_MAPPING)
+  const counted = await countFiles(files, { ...rest, ...(mapping && { mapping }) })
   await confirmFiles(counted.files, context)
+  if (savedFile !== undefined) await saveMapping(savedFile, onlyMapping(counted))
   const note = out === undefined ? [] : ['', await writeBallots(out, counted)]
   context.say(countText(counted), ...note)
   context.end({ ok: true, ...fileCountView(counted), ...written })
@@ -49,6 +57,7 @@ async function checkOptions(files: readonly string[], isBudget: boolean, options
     const flag = unused.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
     throw usageError(`--${flag} is ${isBudget ? 'not' : 'only'} for a budget in a .pb file; leave it out`)
   }
+  if (options.saveMapping !== undefined) await requireFree(options.saveMapping)
   if (options.out === undefined) return
   const endings = isBudget ? ['.pb'] : ['.blt', '.csv']
   if (!endings.includes(extname(options.out).toLowerCase()))
@@ -75,6 +84,25 @@ async function writeBallots(out: string, counted: FileCount): Promise<string> {
   ].join(' ')
 }
 
+function onlyMapping({ files }: FileCount): BallotMapping {
+  const mappings = files.flatMap(({ table }) => table?.mapping ?? [])
+  if (mappings.length === 1) return mappings[0]!
+  throw usageError(`--save-mapping needs exactly one spreadsheet, but this count has ${mappings.length}`)
+}
+
+/** Shows each column with its role. Places are numbered, because their order decides the count. */
+function mappingLines({ headings, roles, rows, mapping }: MappedSheet): readonly string[] {
+  const { place = [], answer = [], copies = [] } = roles
+  const named = [
+    ...place.map((at, i) => [
+      mapping.nameSeparator && place.length === 1 ? 'all places' : `place ${i + 1}`,
+      [at],
+    ]),
+    ...answer.map((at, i) => [`answer ${mapping.answers?.[i] ?? i + 1}`, [at]]),
+  ]
+  return mappingTable(headings, { ...Object.fromEntries(named), copies }, rows)
+}
+
 /** Shows how files of ballots were read. If something was left out, asks the user to check that. */
 async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): Promise<void> {
   const isSingle = files.length === 1
@@ -82,6 +110,10 @@ async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): 
     files.flatMap((one) => lines(one).map((line) => oneLine(isSingle ? line : `${one.file}: ${line}`)))
   const account = linesOf((one) => (isSingle ? one.account : [count(sizeOf(one), 'ballot'), ...one.account]))
   const warnings = linesOf((one) => one.warnings)
+  const tables = files.flatMap(({ file, table }) =>
+    table === undefined ? [] : [...(isSingle ? [] : [oneLine(`${file}:`)]), ...mappingLines(table), ''],
+  )
+  for (const line of tables) prompter.progress(line)
   for (const line of warnings) prompter.warn(line)
   const isDoubtful = warnings.length > 0 || files.some((one) => one.isDoubtful || one.leftOut.length > 0)
   if (!isDoubtful) for (const line of account) prompter.progress(line)

@@ -145,6 +145,7 @@ result --json\` prints results in the same form. For rankings and grades, the li
 An election with rules, rankings or grades takes more fields, from protocol version 4 on:
   "rankings": {"2": "mayor.csv"}   a ballot file for each ranked or graded question, by its number. The path
                                    starts at the count file. These ballots become public
+  "mappings": {"2": "mayor.json"}  the mapping of such a file, as psephos count --save-mapping writes it
   "invalid": [3, 0]                the invalid ballots of each question, unless they follow from the rest
   "weight": 4200                   the total weight of the paper ballots, if voters have weights. Votes and
                                    invalid ballots are then weights, too

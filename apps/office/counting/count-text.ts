@@ -24,8 +24,15 @@ export function countText(counted: FileCount): string {
 export function fileCountView(counted: FileCount): object {
   const { title } = counted
   const files = counted.files.map((one) => {
-    const { file, account, leftOut, warnings } = one
-    return { file, ballots: sizeOf(one), understood: account, leftOut, warnings }
+    const { file, account, leftOut, warnings, table } = one
+    return {
+      file,
+      ballots: sizeOf(one),
+      understood: account,
+      leftOut,
+      warnings,
+      ...(table && { mapping: table.mapping }),
+    }
   })
   return { ...(title !== undefined && { title }), ...countView(counted), files }
 }

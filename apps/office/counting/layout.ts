@@ -89,9 +89,9 @@ export interface Parts {
 }
 
 /** Finds the columns of a mapping. Refuses a mapping whose roles contradict each other. */
-export function partsOf(table: Table, { columns, answers }: BallotMapping): Parts {
+export function partsOf(table: Table, { columns, answers, headings }: BallotMapping): Parts {
   const columnsOf = (role: BallotRole): readonly Column[] => {
-    const found = mappedColumns(columns[role] ?? [], table.headings)
+    const found = mappedColumns(columns[role] ?? [], table.headings, headings)
     if (!found.ok) fault(found.error.detail)
     return found.value.map((at) => table.columns.find((one) => one.at === at) ?? columnAt(table, at))
   }

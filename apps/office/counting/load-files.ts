@@ -57,21 +57,35 @@ export async function loadFiles(
     const answers = isUnnamed ? (options.answers ?? read.answers) : read.answers
     if (answers.length !== read.answers.length || (isUnnamed && files.length > 1 && !options.answers))
       throw usageError(`${file} has ${read.answers.length} answers without names; name them with --answers`)
+    const isMapped = options.mapping?.answers ?? options.mapping?.columns.answer
     all.push({
       ...read,
       file,
       isWorkbook: isZip(bytes),
       answers,
-      account: read.table && !known.answers ? [...read.account, inferredText(answers)] : read.account,
+      account:
+        read.table && !known.answers && !isMapped ? [...read.account, inferredText(answers)] : read.account,
       warnings: twin === undefined ? warnings : [...warnings, `it equals ${twin.file}. Both are counted`],
     })
     known = { answers, ...(method && { method }), ...(grades && { grades }), ...known }
   }
-  if ((options.leaveOut ?? options.places ?? options.copies) !== undefined && !all.some(({ table }) => table))
+  checkSheetOptions(all.filter(({ table }) => table).length, options)
+  return all
+}
+
+/** Refuses options for a sheet if there is none, and the numbers of rows if there are several. */
+function checkSheetOptions(sheets: number, options: LoadOptions): void {
+  const { leaveOut, places, copies, mapping, headingRow, skipRows } = options
+  if (sheets === 0 && (leaveOut ?? places ?? copies) !== undefined)
     throw usageError(
       '--leave-out, --places and --copies name columns of a spreadsheet; for an answer, use --withdraw',
     )
-  return all
+  if (sheets === 0 && (mapping ?? headingRow ?? skipRows) !== undefined)
+    throw usageError('--mapping, --heading-row and --skip-rows are only for spreadsheets; leave them out')
+  if (sheets > 1 && (skipRows?.length || (mapping?.skippedRows?.length && mapping.fileHash === undefined)))
+    throw usageError(
+      `the same rows would be left out of ${sheets} sheets; count each with --out, and then those files together`,
+    )
 }
 
 function inferredText(answers: readonly string[]): string {

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { COLUMNS_MAX } from '../limits.ts'
 import { type Mapping, mappingSchema, type Roles } from '../reading/mapping.ts'
 import type { Row } from '../reading/table.ts'
+import { wordKey } from './cells.ts'
 
 /**
  * An `answer` column has the places, grades or points of one answer. The `place` columns name answers, best
@@ -21,11 +22,16 @@ export interface BallotMapping extends Mapping<BallotRole> {
   readonly namesAre?: 'places' | 'marks'
 }
 
-export const BALLOT_MAPPING: z.ZodObject = mappingSchema(ROLES).extend({
-  answers: z.array(z.string().min(1)).min(1).max(COLUMNS_MAX).exactOptional(),
+export const BALLOT_MAPPING: z.ZodType<BallotMapping> = mappingSchema(ROLES).extend({
+  answers: z
+    .array(z.string().min(1))
+    .min(1)
+    .max(COLUMNS_MAX)
+    .refine((names) => new Set(names.map(wordKey)).size === names.length, 'name every answer once')
+    .exactOptional(),
   nameSeparator: z.string().min(1).exactOptional(),
   namesAre: z.enum(['places', 'marks']).exactOptional(),
-})
+}) as z.ZodType as z.ZodType<BallotMapping>
 
 /** The complete mapping by which a sheet was read, with the cells that a preview shows. */
 export interface MappedSheet {

@@ -17,9 +17,11 @@ import {
 } from '../../../core/ledger/index.ts'
 import { withSentence } from '../counting/advice.ts'
 import { readKnownBallots } from '../counting/known.ts'
+import { BALLOT_MAPPING, type BallotMapping } from '../counting/mapping.ts'
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
+import { loadMapping } from '../reading/mapping-file.ts'
 import { readStructured } from '../reading/structured.ts'
 import type { Reporter } from '../reporter.ts'
 import { count, oneLine } from '../text.ts'
@@ -31,6 +33,8 @@ export interface PaperCount extends Pick<PaperTotals, 'ballots' | 'counts'> {
   readonly invalid?: readonly number[] | undefined
   /** The ballot file of each ranked or graded question, by the question's number from 1. */
   readonly rankings?: Readonly<Record<string, string>> | undefined
+  /** The file with the mapping of such a ballot file, by the same number. */
+  readonly mappings?: Readonly<Record<string, string>> | undefined
 }
 
 const COUNT = z
@@ -49,6 +53,7 @@ const FILE = z.strictObject({
   rankings: z
     .record(z.string(), z.string(), 'expected a file for each question, such as {"1": "mayor.csv"}')
     .optional(),
+  mappings: z.record(z.string(), z.string(), 'expected files, such as {"1": "mayor.json"}').optional(),
 })
 
 /** Parses a count file; an error says what is wrong. `warn` gets numbers that may be misread. */
@@ -87,6 +92,7 @@ export function readPaperRankings(
   bytes: Uint8Array,
   record: Pick<ElectionRecord, 'draft' | 'companion' | 'changes'>,
   index: number,
+  mapping?: BallotMapping,
 ): Result<PaperRankings, Refusal> {
   const question = record.draft.questions[index] as NumbersQuestion
   // Schulze's method takes any numbers as they are, so it serves a question without a method.
@@ -97,6 +103,7 @@ export function readPaperRankings(
     answers: question.answers,
     method,
     grades,
+    ...(mapping && { mapping }),
     withdrawn: withdrawals.map(({ answer }) => answer),
     ...(settings?.most !== undefined && { points: settings.most }),
     ...(rule?.kind === 'ranked' && { mistakes: rule.mistakes }),
@@ -121,7 +128,9 @@ export function readPaperRankings(
 
 /** Adds the remedy for paper totals to a reader's message that names an option. */
 function withOptionsNote(message: string): string {
-  const note = 'Only psephos count has such options; for paper totals, change the file itself'
+  const note =
+    'Only psephos count has such options; for paper totals, change the file itself, ' +
+    'or give psephos election paper a saved mapping'
   return / --\w/.test(message) ? withSentence(message, note) : message
 }
 
@@ -138,8 +147,8 @@ export async function totalsFrom(
   record: ElectionRecord,
   reporter: Reporter,
 ): Promise<ReadTotals> {
-  const { ballots, counts, rankings = {} } = given
-  const isDetailed = (given.weight ?? given.invalid ?? given.rankings) !== undefined
+  const { ballots, counts, rankings = {}, mappings = {} } = given
+  const isDetailed = (given.weight ?? given.invalid ?? given.rankings ?? given.mappings) !== undefined
   if (!isDetailed && !needsDetails(record)) return { totals: { ballots, counts }, account: [] }
   const fail = (detail: string): never => {
     throw new OfficeError('totals-invalid', `${file}: ${detail}`)
@@ -152,11 +161,14 @@ export async function totalsFrom(
   const numbers: (readonly PaperPile[])[] = []
   for (const [i, question] of record.draft.questions.entries()) {
     const name = rankings[i + 1]
+    const mapped = mappings[i + 1]
+    const mapping =
+      mapped === undefined ? undefined : await loadMapping(resolve(dirname(file), mapped), BALLOT_MAPPING)
     const read =
       name === undefined
         ? undefined
         : await readBytesAs(resolve(dirname(file), name), ARCHIVE_BYTES_MAX, (bytes) =>
-            readPaperRankings(bytes, record, i),
+            readPaperRankings(bytes, record, i, mapping),
           )
     const { piles = [], spoiled = 0 } = read ?? {}
     for (const line of read?.account ?? []) account.push(oneLine(`${name}: ${line}`))
@@ -198,6 +210,9 @@ function faultOfCount(given: PaperCount, record: ElectionRecord): string | undef
   const unknown = Object.keys(rankings).find((key) => !ranked.map(String).includes(key))
   if (unknown !== undefined)
     return `"rankings" has "${oneLine(unknown)}", which is not the number of a ranked or graded question; count from 1`
+  const unused = Object.keys(given.mappings ?? {}).find((key) => !Object.hasOwn(rankings, key))
+  if (unused !== undefined)
+    return `"mappings" has "${oneLine(unused)}", but "rankings" has no such file; use the same number`
   const missing = ranked.find((number) => !(number in rankings) && (invalid?.[number - 1] ?? 0) !== ballots)
   if (missing === undefined) return undefined
   return `question ${missing} needs a file with its paper ballots; add "rankings": {"${missing}": "ballots.csv"}`

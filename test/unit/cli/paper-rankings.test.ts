@@ -8,6 +8,7 @@ import { rankingsText } from '../../../apps/office/records/paper-text.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals, type Changes, maxPaperPiles, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS } from '../../support/desk/paper-ballots.ts'
 import { aDraftWith, COMPANION, DETAILED_TOTALS, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
@@ -52,6 +53,19 @@ describe('psephos election paper, with details', () => {
       assert.deepEqual(agreedTotals(b.recordOf(chain, uuid)), MAYOR_TOTALS)
       assert.match(rankingsText(b.recordOf(chain, uuid)).join(), /count with the electronic ones/)
     }))
+
+  it('reads an unclear ballot file by the mapping that the count names', () =>
+    counting({}, (state) =>
+      inTemporaryDirectory(async (directory) => {
+        const file = join(directory, 'mapping.json')
+        await writeFile(file, '{"columns": {"place": ["Best", "Next"], "copies": ["Pile"]}}')
+        const ballots = 'Next,Pile,Best\nAda,3,Ben\nBen,1,Ada\n'
+        assert.match((await state(MAYOR_COUNT, ballots)).stderr, /a saved mapping/)
+        assert.match((await state({ ...MAYOR_COUNT, mappings: { 2: file } }, ballots)).stderr, /no such file/)
+        const { stdout, stderr } = await state({ ...MAYOR_COUNT, mappings: { 1: file } }, ballots)
+        assert.match(stdout + stderr, /3 x 1\. Ben, 2\. Ada/)
+      }),
+    ))
 
   it('refuses a count that does not account for each ballot, but takes a released file @long', () =>
     counting({}, async (state, chain) => {

@@ -56,7 +56,7 @@ export function proposeColumns(whole: Table, given: RankingOptions, isOtherFile:
     (name) => !findColumn(whole, name),
   )
   return {
-    mapping: { columns: namedColumns(rolesIn(parts), table.headings), ...names },
+    mapping: { headings: table.headings, columns: namedColumns(rolesIn(parts), table.headings), ...names },
     doubts: [
       ...(areRowsStated ? [] : rowDoubts(table, parts, answers, options)),
       ...absent.map((name) => `it has no column ${quote(name)}`),
@@ -79,11 +79,15 @@ interface Chosen extends Parts, Pick<BallotMapping, 'answers' | 'nameSeparator' 
 /** Returns the columns of a mapping, as `--places`, `--copies` and `--leave-out` change them. */
 function statedParts(table: Table, mapping: BallotMapping, options: RankingOptions): Chosen {
   const { answers, nameSeparator, namesAre, columns } = mapping
-  const place = options.places?.map((name) => columnNamed(table, name).at + 1)
-  const named = optionColumns(table, options.copies, options).map(({ at }) => at + 1)
+  const place = options.places?.map((name) => columnNamed(table, name).at)
+  const named = optionColumns(table, options.copies, options).map(({ at }) => at)
   const { role, used, copies } = partsOf(table, {
     ...mapping,
-    columns: { ...columns, ...(place && { answer: [], place }), ...(named.length > 0 && { copies: named }) },
+    columns: {
+      ...columns,
+      ...(place && { answer: [] }),
+      ...namedColumns({ place: place ?? [], copies: named }, table.headings),
+    },
   })
   const unwanted = optionColumns(table, options.leaveOut, options)
   const isWanted = (column: Column): boolean => !unwanted.includes(column)

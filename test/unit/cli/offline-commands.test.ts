@@ -228,7 +228,7 @@ describe('psephos credentials generate', () => {
       assert.equal(run.exitCode, 1)
       assert.match(
         run.stderr,
-        /^error: voters-invalid: .*voters\.csv: "Ada" is on lines 1 and 3; delete one line, or add a column/,
+        /^error: voters-invalid: .*voters\.csv: "Ada" is on lines 1 and 3; .*--skip-rows 3/m,
       )
     }))
 })

@@ -290,7 +290,7 @@ describe('psephos credentials letters', () => {
       const forgotten = await runCommand(['credentials', 'forget', dir, '--yes', '--json'])
       assert.deepEqual(
         JSON.parse(forgotten.stdout),
-        { ok: true, done: true, files: 6 },
+        { ok: true, done: true, files: 7 },
         'known again as letters',
       )
     }))
@@ -390,7 +390,7 @@ describe('psephos credentials forget', () => {
         assert.deepEqual(readdirSync(dir), before)
       }
       const run = await runCommand(['credentials', 'forget', dir], '', aPerson('yes'))
-      assert.match(run.stdout, /6 files were deleted\./)
+      assert.match(run.stdout, /7 files were deleted\./)
       assert.deepEqual(readdirSync(dir).sort(), ['other.html', 'roll.json'])
       const again = await runCommand(['credentials', 'forget', dir, '--yes'])
       assert.match(again.stderr, /^error: nothing-to-forget: /)
@@ -400,7 +400,7 @@ describe('psephos credentials forget', () => {
     atAnOffice(async ({ dir }) => {
       const run = await runCommand(['credentials', 'forget', dir, '--keep-register', '--yes'])
       assert.doesNotMatch(run.stdout, /register\.csv|cannot be struck off/)
-      assert.deepEqual(readdirSync(dir).sort(), ['register.csv', 'roll.json'])
+      assert.deepEqual(readdirSync(dir).sort(), ['mapping.json', 'register.csv', 'roll.json'])
     }))
 
   it('leaves alone what somebody else put beside the credentials', () =>

@@ -107,7 +107,15 @@ function questionPreview(
     ...tieLines(question),
     ...rulePreview(question, rule),
     ...impliedLines(question, rule, ENGLISH_RULES).map((line) => `   ${oneLine(line)}`),
+    ...abstainingNote(question, rule),
   ]
+}
+
+/** Says so if a question for seats has no way to abstain, because the author may take an answer for one. */
+function abstainingNote(question: AnyQuestion, rule: QuestionRule | undefined): readonly string[] {
+  if (rule === undefined || !('seats' in rule) || rule.cannotWin !== undefined) return []
+  if (!('min' in question) || question.blank || question.min === 0) return []
+  return ['   Voters cannot abstain. That needs blank: true, or an answer that is named in cannotWin.']
 }
 
 /** Returns a separate line for each grade, because a grade with commas could look like several grades. */

@@ -71,7 +71,7 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
     block({ class: 'answer' }, [
       answerRow(texts, [number, k + 1], answer, asked.answers.length, errors),
       ruled && !hasLists && costField(ruled, k),
-      ruled && (!hasLists || 'cannotWin' in asked) && cannotWinField(ruled, k),
+      ruled && cannotWinField(ruled, k),
       hasRules && profileFields(texts, [number, k + 1], answer, view),
       candidatesPart(texts, [number, k + 1], answer, view),
     ]),

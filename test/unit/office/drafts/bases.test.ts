@@ -101,6 +101,8 @@ describe('a rule that says what it counts', () => {
       previewOf({ max: 2 }),
       /leaves out blank ballots and invalid.*counts once.*can win: Ada, Bo and Cy\./,
     )
+    assert.match(previewOf({ blank: false }), /cannot abstain.*cannotWin/)
+    assert.doesNotMatch(previewOf({ blank: false, cannotWin: 'Cy' }), /cannot abstain/)
     assert.match(
       previewOf({ cannotWin: 'Cy', ties: 'answer-order' }),
       /Cy cannot win.*order wins: Ada and Bo\..*leaves out abstentions.*can win: Ada and Bo\./,

@@ -87,6 +87,7 @@ describe('the clerk who drafts an election', () => {
       await page.getByText('More options').click()
       await page.getByLabel('What do the votes decide?').selectOption('Who is elected')
       await page.getByLabel('Majority that each winner needs').selectOption('More than half')
+      await page.getByText('Count other ballots').locator('visible=true').click()
       await page.getByRole('checkbox', { name: 'Also count blank ballots' }).check()
       await preview.getByText('also counting blank ballots').waitFor({ state: 'attached' })
       await page.setViewportSize({ width: 360, height: 800 })

@@ -104,6 +104,14 @@ describe("the rules in a draft's form", () => {
     assert.deepEqual(edited(added, { does: 'remove-answer-1-4' }), edited(draftWith({ seats: 1 })))
   })
 
+  it('get "Abstain" as a party list, too', () => {
+    const lists = ['Oak', 'Elm'].map((name) => ({ name, candidates: ['Ada'] }))
+    const questions = [{ question: 'Q', lists, seats: 2, method: 'dhondt', candidates: 'list-order' }]
+    const added = finishedQuestions(edited(edited(draftWith({}, { questions }), { does: 'abstain-1' })))
+    assert.deepEqual(added.questions[0]?.answers[2], ['Abstain', 'Abstain'])
+    assert.match(JSON.stringify(added.rules), /"cannotWin":\[2\]/)
+  })
+
   it('keep the sides of a motion while its answers are empty', () => {
     const emptied = edited(draftWith(MOTION), { 'answer-1-1': '', 'answer-1-3': '' })
     const refilled: RuleFields = edited(emptied, { 'answer-1-1': 'No', 'answer-1-3': 'Yes' }).questions[0]!

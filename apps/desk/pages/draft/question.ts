@@ -83,7 +83,7 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
     answers,
     actions(
       button(hasLists ? texts.editor.parties.addList : t.addAnswer, `add-answer-${number}`, 'secondary'),
-      ruled && !hasLists && abstainButton(ruled),
+      ruled && abstainButton(ruled),
       answers.length > 2 && button(texts.editor.sort, `sort-${number}`, 'plain'),
     ),
     !hasLists &&

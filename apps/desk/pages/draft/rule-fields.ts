@@ -69,8 +69,9 @@ export function costField({ texts, question, number, errors }: QuestionView, k: 
   return onlyFor(['budget'], field({ name: `cost-${number}-${k + 1}`, label, value, more: MONEY }, errors))
 }
 
-/** Draws the box that keeps answer `k` from winning. */
-export function cannotWinField({ texts, question, number }: QuestionView, k: number): Html {
+/** Draws the box that keeps answer `k` from winning, once the question has such an answer. */
+export function cannotWinField({ texts, question, number }: QuestionView, k: number): Content {
+  if (question.cannotWin === undefined) return undefined
   const isTicked = [question.cannotWin].flat().some((one) => one === k || one === question.answers[k])
   const label = texts.decision.cannotWin({ number: k + 1 })
   return onlyFor(CONTESTS, checkbox(`cannotWin-${number}-${k + 1}`, label, isTicked))
@@ -88,7 +89,13 @@ export function withAbstention(form: Form, { meeting: { abstain } }: Texts): For
   if (number === undefined) return form
   const rows = numbersIn(form, `answer-${number}`)
   const row = rows.find((one) => form.text(`answer-${number}-${one}`) === abstain) ?? rows.length + 1
-  return withFields(form, { [`answer-${number}-${row}`]: abstain, [`cannotWin-${number}-${row}`]: 'yes' })
+  const place = `${number}-${row}`
+  return withFields(form, {
+    [`answer-${place}`]: abstain,
+    [`cannotWin-${place}`]: 'yes',
+    // A party list needs a candidate.
+    [`answer-${place}-1`]: form.text(`answer-${place}-1`) || abstain,
+  })
 }
 
 /** Draws the fields that each rule needs. */

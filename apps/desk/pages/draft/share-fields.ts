@@ -66,7 +66,7 @@ export function shareFields(texts: Texts, share: ShareField, errors: FieldErrors
     block({ class: 'if-typed' }, field({ ...typed, more: { class: 'amount' } })),
     block({ class: 'if-any' }, [
       selectField({ name: `${name}-base`, label: t.base, chosen: base, options: bases }),
-      kind !== 'quorum' && block({ class: 'if-valid' }, parts),
+      kind !== 'quorum' && block({ class: 'if-valid' }, foldedFields(t.plus.title, parts, plus.length > 0)),
     ]),
   ])
 }

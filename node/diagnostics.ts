@@ -77,23 +77,35 @@ interface WaitingMotion {
   readonly isAwaited: boolean
 }
 
+/** Reports of older releases lack `release`, `motions`, `isResting`, `statuses` and `closedElections`. */
 export interface Diagnostics {
+  /** The node's name in its settings. */
   readonly name: string
-  /** The name of the node's release, such as `0.6.0`. Absent in the reports of older releases. */
+  /** The name of the node's release. */
   readonly release?: string
+  /** The network's name in the genesis file. */
   readonly network: string
   /** Hexadecimal, like all ids and roots in this report. */
   readonly networkId: string
+  /** Whether the node signs blocks, or only follows them. */
   readonly role: 'validator' | 'observer'
+  /** Whether the node also acts as a trustee. */
   readonly isTrustee: boolean
+  /** The node's id in libp2p. */
   readonly peerId: string
+  /** The multiaddrs on which it listens. */
   readonly addresses: readonly string[]
+  /** The height of the last final block. */
   readonly height: number
+  /** The id of that block. */
   readonly blockId: string
+  /** The root of the state after that block. */
   readonly stateRoot: string
   /** Time of the last block, in milliseconds since 1970. */
   readonly blockTime: number
+  /** The time of this machine, in milliseconds since 1970. */
   readonly now: number
+  /** The connected nodes. */
   readonly peers: readonly (PeerRelease & {
     readonly id: string
     readonly addresses: readonly string[]
@@ -109,14 +121,13 @@ export interface Diagnostics {
       readonly publicKey: string
       readonly contradiction?: Contradiction
     })[]
+  /** The protocol version, and any upgrade. */
   readonly protocol: ProtocolStanding
-  /**
-   * Up to `MAX_TASKS_OF_A_KIND` open motions, the awaited ones first. Empty while the node catches up, and
-   * absent in the reports of older releases.
-   */
+  /** A limited number of open motions, the awaited ones first. Empty while the node catches up. */
   readonly motions?: readonly WaitingMotion[]
+  /** Whether the node is fetching missing blocks. */
   readonly isCatchingUp: boolean
-  /** Whether the node rests because nothing is due. Absent in the reports of older releases. */
+  /** Whether the node rests because nothing is due. */
   readonly isResting?: boolean
   /**
    * The height up to which this node has verified all ballots' proofs. For higher blocks, the node relies on
@@ -125,20 +136,21 @@ export interface Diagnostics {
   readonly proofsVerifiedTo: number
   /** The state of consensus on the next block. Absent while the node catches up. */
   readonly consensus?: HeightReport
+  /** How agreement on the last block went. */
   readonly lastHeight?: PastHeight
+  /** The checks of `/readyz`. */
   readonly checks: readonly Check[]
   /** Descriptions of current problems with consensus and with this machine, the most important first. */
   readonly situations: readonly Situation[]
+  /** The transactions that wait for a block, their bytes, and those that are being verified. */
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
+  /** The number of elections in each phase. */
   readonly elections: Readonly<Record<Phase, number>>
-  /** The number of elections with each status. Absent in the reports of older releases. */
+  /** The number of elections with each status. */
   readonly statuses?: Readonly<Record<ElectionStatus, number>>
-  /** Up to `MAX_WAITING_ELECTIONS` closed elections. Absent in the reports of older releases. */
+  /** A limited number of elections whose count waits. */
   readonly closedElections?: readonly ClosedElection[]
-  /**
-   * Up to `MAX_WAITING_ELECTIONS` elections that wait for trustees. Elections that are being decrypted come
-   * first.
-   */
+  /** A limited number of elections that wait for trustees. Those that are being decrypted come first. */
   readonly waitingElections: readonly WaitingElection[]
   /**
    * Says why the chain is stalled. If it is not stalled, says what the first of `waitingElections` is waiting

@@ -36,90 +36,134 @@ const ISSUER = ADDRESS.refine(
   'must begin with https, so that nobody can pretend to be the provider',
 )
 
-const SETTINGS = z.strictObject({
-  /** The id (UUID) of the election. */
+/** The schema of the file, with the description of each setting. */
+export const ENROLMENT_SETTINGS = z.strictObject({
   election: TEXT.refine(
     isUuid,
     "expected the id (UUID) of an election, as 'psephos election draft' prints it",
-  ),
-  genesis: TEXT,
-  peers: z.array(TEXT).max(64).exactOptional(),
-  opens: TEXT,
-  closes: TEXT,
-  timeZone: TEXT.exactOptional(),
-  /** Where to listen, as HOST:PORT. */
+  ).describe('The uuid of the election.'),
+  genesis: TEXT.describe('The genesis file of the network.'),
+  peers: z
+    .array(TEXT)
+    .max(64)
+    .exactOptional()
+    .describe('Web addresses or multiaddrs of nodes to ask, instead of those of the genesis file.'),
+  opens: TEXT.describe('When enrolment begins, such as 2027-04-01 08:00.'),
+  closes: TEXT.describe('When enrolment ends.'),
+  timeZone: TEXT.exactOptional().describe('The zone of these times, such as Europe/Athens.'),
   listen: TEXT.refine(
     (text) => parseHttpListen(text) !== undefined,
     'expected HOST:PORT, like 127.0.0.1:9800',
-  ),
-  /** Where to serve the metrics, as HOST:PORT. Only programs on this machine can read them. */
+  ).describe('Where the desk listens, as HOST:PORT.'),
   metrics: TEXT.refine(
     (text) => parseHttpListen(text)?.isLoopback === true,
     'expected a port of this machine, like 127.0.0.1:9810',
-  ).exactOptional(),
-  /** The address that voters use. */
-  address: ADDRESS,
-  certificate: TEXT.exactOptional(),
-  certificateKey: TEXT.exactOptional(),
-  /** The file with the key of the enrolment server. */
-  key: TEXT,
-  /** The directory with the entries. */
-  data: TEXT,
-  /** The contact details of the office that helps voters. */
-  contact: TEXT.exactOptional(),
-  /** The voters' pages to which the browser may be sent back after a log-in. */
-  pages: z.array(ADDRESS).max(64).default([]),
-  provider: z.strictObject({
-    kind: z.enum(KINDS).exactOptional(),
-    issuer: ISSUER,
-    name: TEXT,
-    clientId: TEXT,
-    secretFile: TEXT.exactOptional(),
-    authentication: z.enum(AUTHENTICATIONS).exactOptional(),
-    keyId: TEXT.exactOptional(),
-    omit: z.array(z.enum(OMISSIONS)).max(OMISSIONS.length).exactOptional(),
-    prompt: TEXT.exactOptional(),
-    scopes: z.array(TEXT).max(32).exactOptional(),
-    acr: z.array(TEXT).max(16).exactOptional(),
-    signedUserinfo: z.boolean().exactOptional(),
-    /** Whether tokens count without a new log-in. No `kind` sets this, because it weakens the proof. */
-    acceptsSessions: z.boolean().exactOptional(),
-    /**
-     * Whether the identity provider assigns e-mail addresses itself. If so, an e-mail address is accepted even
-     * without the `email_verified` claim.
-     */
-    assignsAddresses: z.boolean().exactOptional(),
-    /** Whether users cannot change their own names, at a provider that lets them by default. */
-    assignsNames: z.boolean().exactOptional(),
-  }),
-  /** The enrolment servers of the other registrars. */
+  )
+    .exactOptional()
+    .describe('Where the desk serves its metrics, as HOST:PORT on loopback.'),
+  address: ADDRESS.describe('The address that voters use.'),
+  certificate: TEXT.exactOptional().describe(
+    'A file with the certificate. Without it, a proxy must provide TLS.',
+  ),
+  certificateKey: TEXT.exactOptional().describe('A file with the private key of the certificate.'),
+  key: TEXT.describe('The file that `psephos enrolment key` wrote.'),
+  data: TEXT.describe('The directory for the entries.'),
+  contact: TEXT.exactOptional().describe('How voters reach the office that helps them.'),
+  pages: z.array(ADDRESS).max(64).default([]).describe("The voters' pages to which a log-in may return."),
+  provider: z
+    .strictObject({
+      kind: z.enum(KINDS).exactOptional().describe('Sets the defaults that this kind of provider needs.'),
+      issuer: ISSUER.describe('The address by which the provider names itself in its tokens.'),
+      name: TEXT.describe('The name of the log-in that voters see.'),
+      clientId: TEXT.describe("This desk's client id at the provider."),
+      secretFile: TEXT.exactOptional().describe(
+        'A file with the client secret. For `private_key_jwt`, it has a private key in PEM, RSA or P-256.',
+      ),
+      authentication: z
+        .enum(AUTHENTICATIONS)
+        .exactOptional()
+        .describe('How the desk proves its identity. Without it, by `client_secret_basic` if offered.'),
+      keyId: TEXT.exactOptional().describe("The provider's name (`kid`) for the private key."),
+      omit: z
+        .array(z.enum(OMISSIONS))
+        .max(OMISSIONS.length)
+        .exactOptional()
+        .describe(
+          'Parameters to leave out. Without `max_age`, the desk asks for a new log-in with ' +
+            '`prompt=login`. Omit `pkce` only if the provider refuses it: a thief of an unused code ' +
+            "and its nonce can then read the person's claims.",
+        ),
+      prompt: TEXT.exactOptional().describe('Another value for the parameter `prompt`.'),
+      scopes: z
+        .array(TEXT)
+        .max(32)
+        .exactOptional()
+        .describe('The scopes to ask for. Without it or a `kind`: openid, profile and email.'),
+      acr: z.array(TEXT).max(16).exactOptional().describe('The ways of logging in that are strong enough.'),
+      signedUserinfo: z
+        .boolean()
+        .exactOptional()
+        .describe(
+          "Takes the claims from the provider's userinfo address, and keeps the answer as evidence. " +
+            'It must be signed, with `iss`, `aud`, `sub` and `iat`. Set it at all desks.',
+        ),
+      acceptsSessions: z
+        .boolean()
+        .exactOptional()
+        .describe('Accepts tokens without a new log-in. No `kind` sets this, because it weakens the proof.'),
+      assignsAddresses: z
+        .boolean()
+        .exactOptional()
+        .describe('The provider assigns e-mail addresses itself, so they count without `email_verified`.'),
+      assignsNames: z
+        .boolean()
+        .exactOptional()
+        .describe('Users cannot change their own names, at a provider that lets them by default.'),
+    })
+    .describe('The identity provider at which voters log in.'),
   desks: z
-    .array(z.strictObject({ address: ADDRESS, clientId: TEXT }))
+    .array(
+      z.strictObject({
+        address: ADDRESS.describe('The address of that desk.'),
+        clientId: TEXT.describe('Its client id at the provider.'),
+      }),
+    )
     .max(64)
-    .default([]),
-  voters: z.strictObject({
-    file: TEXT,
-    mapping: TEXT.exactOptional().describe(
-      'The file that says what the columns mean, as `--save-mapping` writes it.',
+    .default([])
+    .describe(
+      'All other desks. A log-in at one counts at each, so all desks need the same dates, ' +
+        'provider, `person` and client ids.',
     ),
-    nameColumn: TEXT.exactOptional(),
-    weightColumn: TEXT.exactOptional(),
-    sheet: TEXT.exactOptional(),
-    hiddenRows: z.enum(['keep', 'skip']).exactOptional(),
-    encoding: TEXT.exactOptional(),
-  }),
+  voters: z
+    .strictObject({
+      file: TEXT.describe('The file with the list.'),
+      mapping: TEXT.exactOptional().describe(
+        'The file that says what the columns mean, as `--save-mapping` writes it.',
+      ),
+      nameColumn: TEXT.exactOptional().describe('The column with the names.'),
+      weightColumn: TEXT.exactOptional().describe('The column with the numbers of votes.'),
+      sheet: TEXT.exactOptional().describe('The sheet of a workbook.'),
+      hiddenRows: z
+        .enum(['keep', 'skip'])
+        .exactOptional()
+        .describe('What happens to the rows that a filter hides in a workbook.'),
+      encoding: TEXT.exactOptional().describe('The encoding of a text file, such as windows-1252.'),
+    })
+    .describe('The list of the people who may enrol.'),
   person: z
     .record(TEXT, TEXT)
     .refine(
       (rule) => Object.keys(rule).length > 0,
       'name at least one claim and its column, like email: email',
-    ),
-  /** How people learn that somebody has enrolled in their name: by the registrar's letter, or by e-mail. */
-  confirmation: z.union([z.literal('post'), MAIL]),
-  logFormat: z.enum(LOG_FORMATS).default('auto'),
+    )
+    .describe('The claims that identify a person, each with its column, such as `{ email: email }`.'),
+  confirmation: z
+    .union([z.literal('post'), MAIL])
+    .describe('How people learn of an entry in their name: by your letter, or through a mail server.'),
+  logFormat: z.enum(LOG_FORMATS).default('auto').describe('The format of the log, as for a node.'),
 })
 
-type Written = Readonly<z.infer<typeof SETTINGS>>
+type Written = Readonly<z.infer<typeof ENROLMENT_SETTINGS>>
 
 /** The settings of an enrolment server. Paths are absolute, and times are in milliseconds since 1970. */
 export interface EnrolmentSettings extends Omit<Written, 'opens' | 'closes' | 'timeZone' | 'provider'> {
@@ -144,7 +188,7 @@ export function parseSettings(text: string, path: string): EnrolmentSettings {
   const { document, fault } = parseYaml(text)
   if (fault !== undefined) throw wrong(fault.reason, fault.line)
   const written = yamlValue(document, () => wrong('it has an alias (*name): repeat the value'))
-  const parsed = SETTINGS.safeParse(written)
+  const parsed = ENROLMENT_SETTINGS.safeParse(written)
   if (!parsed.success) throw wrong(parsed.error.issues.map((issue) => faultText(issue, written)).join('; '))
   const { opens, closes, timeZone, ...settings } = parsed.data
   const timeOf = (name: string, value: string): number => {

@@ -18,3 +18,4 @@ export {
 } from './parts.ts'
 export { COUNT_TEXTS, type CountTexts, type CountWords, PLAIN_ENGLISH } from './texts.ts'
 export { countView } from './view.ts'
+export type { CountJson } from './view-types.ts'

@@ -5,11 +5,12 @@
 
 import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
 import type { Counted } from './counted.ts'
+import type { CountJson } from './view-types.ts'
 
 /** Number of decimal places for fractional votes. */
 const PLACES = 5
 
-export function countView({ answers, method, outcome, grades, settings }: Counted): object {
+export function countView({ answers, method, outcome, grades, settings }: Counted): CountJson {
   const namesOf = (some: readonly number[]): readonly string[] => some.map((answer) => answers[answer]!)
   const { seats, valid, blank, invalid, winners, ties } = outcome
   const { withdrawn = [], mistakes } = settings
@@ -33,7 +34,7 @@ function tablesOf(
   namesOf: (some: readonly number[]) => readonly string[],
   standing: <T>(all: readonly T[]) => readonly T[],
   grades: readonly string[],
-): object {
+): CountJson {
   switch (outcome.kind) {
     case 'rounds':
       return {

@@ -1,10 +1,17 @@
 /**
  * The types of a decision for programs: `--json` and the HTTP API share them. Releases may
- * add fields and values, but never remove one. docs/decision-json.md describes them.
+ * add fields and values, but never remove one. docs/reference/http.md is generated from these comments.
  */
+import type { Gap } from '../result/index.ts'
 
-/** The decision of a tallied election, or of all electorates of a poll together. */
+/**
+ * The decision of a tallied election, or of all electorates of a poll together. With `--json`, the commands
+ * `election result`, `election show`, `records`, `verify` and `audit` give it as `decision`. It is missing
+ * before the tally, in an exchange of credentials, and in an audit with a failed check. It includes paper
+ * ballots even if `verify` says `lacksPaperBallots` of its own checks and `votes`.
+ */
 export interface ElectionDecision {
+  /** The verdict on each question, in the order of the draft. */
   readonly questions: readonly QuestionDecision[]
   /** Missing if the rules have no quorum, or if the verdict is withheld. */
   readonly quorum?: {
@@ -34,13 +41,16 @@ export interface ElectionDecision {
 
 /** An answer, list or candidate. Numbers begin at 0 in the draft's order, and the blank vote has none. */
 export interface NamedAnswer {
+  /** Its place in the draft, from 0. */
   readonly number: number
+  /** Its name on the ballot. */
   readonly name: string
 }
 
 export interface QuestionDecision {
   /** The names of the answers, lists or candidates that have withdrawn, if any have. */
   readonly withdrawn?: readonly string[]
+  /** The text of the question. */
   readonly question: string
   /** `none` if the question has no rule. `tied` if a tie leaves a seat or a project undecided. */
   readonly status:
@@ -53,12 +63,16 @@ export interface QuestionDecision {
     | 'no-quorum'
     | 'withheld'
     | 'none'
-  /** The reason for the status `withheld`, such as `paper`. */
-  readonly reason?: string
+  /** The reason for the status `withheld`. */
+  readonly reason?: Gap
   /** The verdict and its reasons in English. The wording may change. */
   readonly sentences: readonly string[]
-  /** The elected answers, the funded projects, the lists with seats, or the "yes" of a carried motion. */
+  /**
+   * The elected answers, the funded projects, the lists with seats, or the "yes" of a carried motion. With
+   * `tied`, those that are certain.
+   */
   readonly winners: readonly NamedAnswer[]
+  /** The ties, both open and settled. */
   readonly ties: readonly DecidedTie[]
   /** The votes of each answer or list, paper included, most first. Missing for rankings and grades. */
   readonly answers?: readonly (NamedAnswer & { readonly votes: number })[]
@@ -66,6 +80,7 @@ export interface QuestionDecision {
   readonly cannotWin?: readonly NamedAnswer[]
   /** The votes of which shares are computed, if their number is known. */
   readonly base?: {
+    /** `valid`, `forAndAgainst`, `lists`, `perSeat`, `ballots` or `eligible`. */
     readonly name: string
     /** What the base counts beyond its name: some of `abstentions`, `blank` and `invalid`. */
     readonly plus?: readonly string[]
@@ -80,7 +95,9 @@ export interface QuestionDecision {
     /** Can be a fraction if the base is `perSeat`. */
     readonly of: number
   }[]
+  /** The number of all seats, of those that a tie leaves undecided, and of those that stay empty. */
   readonly seats?: { readonly all: number; readonly undecided: number; readonly empty: number }
+  /** The seats and candidates of each list. */
   readonly lists?: readonly DecidedList[]
   /** The amounts of a budget, in units of the currency, with at most two decimal places. */
   readonly money?: {
@@ -94,10 +111,11 @@ export interface QuestionDecision {
 }
 
 export interface DecidedTie {
+  /** The tied answers. */
   readonly answers: readonly NamedAnswer[]
   /** The number of seats for which the answers are tied. */
   readonly seats?: number
-  /** For rankings and grades, the step of the count in which the tie occurred. */
+  /** For rankings and grades, what the tie decided: a `seat`, the `turn` of a surplus, or an `exclusion`. */
   readonly about?: string
   /** The answers that the rule or a lot chose; in an exclusion they drop out. Missing in an open tie. */
   readonly chosen?: readonly NamedAnswer[]
@@ -107,9 +125,12 @@ export interface DecidedTie {
 
 /** The seats of a list. Its candidates are numbered within the list. */
 export interface DecidedList extends NamedAnswer {
+  /** The number of its seats. */
   readonly seats: number
+  /** The candidates who take them. */
   readonly elected: readonly NamedAnswer[]
   /** The other candidates, in the order in which they move up. */
   readonly substitutes: readonly NamedAnswer[]
+  /** The ties between its candidates. */
   readonly ties: readonly DecidedTie[]
 }

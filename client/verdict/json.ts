@@ -5,6 +5,7 @@ import { exchangeIn } from '../../core/election/internal.ts'
 import type { Hurdle, ListsVerdict, SeatsVerdict } from '../../core/election/verdict/index.ts'
 import { blankIn, type Counted } from '../counting/counted.ts'
 import { countView } from '../counting/view.ts'
+import type { CountJson } from '../counting/view-types.ts'
 import { answerNames, namedBase } from '../rules/index.ts'
 import { countByRule } from './decide.ts'
 import type {
@@ -196,7 +197,7 @@ export function publishedCount(one: DecidedNumbers): Counted | undefined {
 }
 
 /** Returns {@link publishedCount} as JSON. An exchange or an unknown method has only numbers of ballots. */
-export function countJson(one: DecidedNumbers): object {
+export function countJson(one: DecidedNumbers): CountJson {
   const { question, ballots } = one
   if (exchangeIn([question]) !== undefined) return { exchanged: ballots.length }
   const counted = publishedCount(one)

@@ -32,7 +32,7 @@ import {
 } from './limits.ts'
 import { type Fault, parseYaml } from './yaml-file.ts'
 
-/** A node's settings. The schema `SETTINGS` describes each setting and its default. */
+/** A node's settings. The schema `NODE_SETTINGS` describes each setting and its default. */
 export interface NodeSettings {
   readonly name: string
   readonly listen: readonly string[]
@@ -58,7 +58,8 @@ const PEER_ADDRESS = z
     isPeerAddress,
     'expected the address of a peer with its peer id, like /ip4/192.0.2.1/tcp/7000/p2p/12D3KooW...',
   )
-const SETTINGS = z.strictObject({
+/** The schema of the file, with the description of each setting. */
+export const NODE_SETTINGS = z.strictObject({
   name: z.string().min(1).max(MAX_NAME_LENGTH).describe('For people: shown by psephos status.'),
   listen: z
     .array(LISTEN_ADDRESS)
@@ -123,11 +124,11 @@ export function inForce(
 }
 
 export const SETTING_NAMES: readonly (keyof NodeSettings)[] = Object.keys(
-  SETTINGS.shape,
+  NODE_SETTINGS.shape,
 ) as (keyof NodeSettings)[]
 
 export function describeSetting(name: keyof NodeSettings): string {
-  return SETTINGS.shape[name].description ?? ''
+  return NODE_SETTINGS.shape[name].description ?? ''
 }
 
 /** An error in the settings file. If `setting` is absent, the error concerns the whole file. */
@@ -155,7 +156,7 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
   if (fault !== undefined) return unread(fault)
   const at = (path: readonly PropertyKey[], reason: string): SettingFault =>
     present({ setting: path.join('.') || undefined, line: lineOf(path), reason })
-  const parsed = SETTINGS.safeParse(value)
+  const parsed = NODE_SETTINGS.safeParse(value)
   if (!parsed.success) {
     const faults = parsed.error.issues.flatMap((issue) => {
       if (issue.code === 'unrecognized_keys')

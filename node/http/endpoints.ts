@@ -4,6 +4,7 @@ import { checksOf, isReady } from '../health/checks.ts'
 import { type HomeFacts, tasksOf } from '../health/tasks.ts'
 import type { Vitals } from '../health/vitals.ts'
 import { type Endpoint, type HttpAnswer, jsonAnswer } from './server.ts'
+import type { ConsensusStatus } from './types.ts'
 
 /** Creates the operator's routes. Without `loadHome`, `/status` has only the tasks of the node. */
 export function endpointsOf(
@@ -61,12 +62,12 @@ function consensusView({
   situations,
   waiting,
   waitingElections,
-}: Diagnostics): object {
+}: Diagnostics): ConsensusStatus {
   const name = (index: number): string => validators[index]?.name ?? `validator ${index}`
   const names = (indexes: readonly number[]): readonly string[] => indexes.map(name)
   return {
     finalised: height,
-    waiting,
+    ...(waiting !== undefined && { waiting }),
     situations,
     ...(consensus && {
       ...consensus,
@@ -80,7 +81,7 @@ function consensusView({
         askedForIt: names(roundChanges),
       })),
     }),
-    lastHeight,
+    ...(lastHeight && { lastHeight }),
     validators: validators.map(({ publicKey: _, ...one }) => one),
     missingTrustees: [...new Set(waitingElections.flatMap(({ missing }) => missing))],
   }

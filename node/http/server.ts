@@ -15,6 +15,7 @@ import { sha256 } from '../../core/crypto/index.ts'
 import { NodeError } from '../error.ts'
 import { guardHttp, type HttpAddress, parseHttpListen } from '../web/index.ts'
 import { HTTP_REQUEST_TIMEOUT_MS, MAX_HTTP_CONNECTIONS } from './limits.ts'
+import type { OperatorAnswers } from './types.ts'
 
 export interface HttpAnswer {
   readonly status: number
@@ -23,7 +24,7 @@ export interface HttpAnswer {
 }
 
 export interface Endpoint {
-  readonly path: string
+  readonly path: keyof OperatorAnswers
   /** `query` holds the URL's query parameters. A parameter without a value maps to an empty string. */
   readonly answer: (query: Readonly<Record<string, unknown>>) => HttpAnswer | Promise<HttpAnswer>
 }

@@ -10,31 +10,39 @@ const MS = 1000
 export function createMeter(instruments: Instruments, now: () => number): Meter {
   const steps = instruments.histogram(
     'consensus_step_duration_seconds',
-    'How long agreement stayed at a step.',
+    'How long agreement stayed at a step. Bad: above 1 means slow proposers or links at ' +
+      'waiting-for-proposal, a slow machine at checking, and a slow disk at finalised.',
     LONG_TIMES,
     'step',
   )
   const lateVotes = instruments.counter(
     'consensus_late_votes_total',
-    'Votes that came after their height was over.',
+    'Votes that came after their height was over. Bad: if it grows as fast as blocks times validators, ' +
+      'links are slow.',
     'kind',
   )
   const offered = instruments.counter(
     'pool_transactions_total',
-    'Transactions that were offered, by outcome: accepted, known, busy, or why they were rejected.',
+    'Transactions that were offered, by outcome: accepted, known, busy, or why they were rejected. Bad: ' +
+      'with many busy, voters must retry; many ballot-invalid mean a broken client or an attack.',
     'outcome',
   )
   const ballots = instruments.counter('verification_ballots_total', 'Ballots whose proofs were verified.')
-  const refused = instruments.counter('verification_dropped_total', 'Ballots refused because too many wait.')
+  const refused = instruments.counter(
+    'verification_dropped_total',
+    'Ballots refused because too many wait. Bad: if it grows, give the node more cores.',
+  )
   const waits = instruments.histogram(
     'verification_wait_seconds',
-    'How long the first ballot of a batch waited for a thread.',
+    'How long the first ballot of a batch waited for a thread. Bad: urgent above 0.25 means that ' +
+      'proposals are checked late.',
     SHORT_TIMES,
     'urgency',
   )
   const jobs = instruments.histogram(
     'verification_job_seconds',
-    'How long a thread was busy with a batch.',
+    'How long a thread was busy with a batch. The rate of its sum is the number of busy threads. Bad: ' +
+      'that number is near verifierThreads.',
     SHORT_TIMES,
   )
   let current: { readonly step: AgreementStep; readonly since: number } | undefined
@@ -59,16 +67,21 @@ export function createMeter(instruments: Instruments, now: () => number): Meter 
 export function watchBlocks(chain: Chain, instruments: Instruments): void {
   const intervals = instruments.histogram(
     'consensus_block_interval_seconds',
-    'Time between a block and the one before, by the clocks of their proposers.',
+    'Time between a block and the one before, by the clocks of their proposers. Bad: above 2 while ' +
+      'people vote.',
     LONG_TIMES,
   )
   const size = instruments.gauge('consensus_block_size_bytes', 'Bytes of the last block.')
   const rounds = instruments.counter(
     'consensus_rounds_total',
-    'Rounds of the finalised heights, at least 1 each.',
+    'Rounds of the finalised heights, at least 1 each. Bad: if it grows faster than the blocks, ' +
+      'proposers are absent or slow.',
   )
-  const blocks = instruments.counter('consensus_blocks_total', 'Blocks that became final here.')
-  const transactions = instruments.counter('consensus_transactions_total', 'Transactions in them.')
+  const blocks = instruments.counter(
+    'consensus_blocks_total',
+    'Blocks that became final here. Bad: no growth.',
+  )
+  const transactions = instruments.counter('consensus_transactions_total', 'Transactions in final blocks.')
   let { time } = chain.state().head
   chain.onCommit(({ block, round }) => {
     // Skip the first block's interval, because weeks may pass between the genesis and the first block.
@@ -84,12 +97,16 @@ export function watchBlocks(chain: Chain, instruments: Instruments): void {
 export function meteredDatabase(database: Database, instruments: Instruments): Database {
   const reads = instruments.counter('storage_reads_total', 'Values read from the database.')
   const readBytes = instruments.counter('storage_read_bytes_total', 'Bytes of the values read.')
-  const readSeconds = instruments.histogram('storage_read_seconds', 'Time to read one value.', SHORT_TIMES)
+  const readSeconds = instruments.histogram(
+    'storage_read_seconds',
+    'Time to read one value. Bad: above 0.1.',
+    SHORT_TIMES,
+  )
   const writes = instruments.counter('storage_writes_total', 'Batches written and synced to disk.')
   const writtenBytes = instruments.counter('storage_written_bytes_total', 'Bytes of keys and values written.')
   const writeSeconds = instruments.histogram(
     'storage_write_seconds',
-    'Time to write and sync a batch.',
+    'Time to write and sync a batch. Bad: above 0.1, the disk delays every block.',
     SHORT_TIMES,
   )
   const noteRead = (value: Uint8Array | undefined): void => {
@@ -125,26 +142,29 @@ export function meteredDatabase(database: Database, instruments: Instruments): D
 export function meteredTransport(transport: Transport, instruments: Instruments): Transport {
   const heard = instruments.counter(
     'gossip_messages_total',
-    'Gossiped messages that were judged here, by verdict.',
+    'Gossiped messages that were judged here, by verdict. Bad: many reject mean that a peer sends what ' +
+      'no honest node forwards.',
     'topic',
     'verdict',
   )
-  const heardBytes = instruments.counter('gossip_received_bytes_total', 'Bytes of them.', 'topic')
+  const heardBytes = instruments.counter('gossip_received_bytes_total', 'Bytes of gossip received.', 'topic')
   const said = instruments.counter(
     'gossip_published_total',
     'Messages that this node gossiped itself.',
     'topic',
   )
-  const saidBytes = instruments.counter('gossip_published_bytes_total', 'Bytes of them.', 'topic')
+  const saidBytes = instruments.counter('gossip_published_bytes_total', 'Bytes of gossip published.', 'topic')
   const asked = instruments.counter(
     'network_requests_total',
-    'Requests to peers, by protocol and outcome: done, or the code of the error.',
+    'Requests to peers, by protocol and outcome: done, or the code of the error. Bad: many timeout or ' +
+      'unreachable.',
     'protocol',
     'outcome',
   )
   const served = instruments.counter(
     'network_served_total',
-    'Requests of peers and clients, by protocol and outcome: done, refused, or failed.',
+    'Requests of peers and clients, by protocol and outcome: done, refused, or failed. Bad: any failed; ' +
+      'see the log.',
     'protocol',
     'outcome',
   )

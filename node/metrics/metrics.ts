@@ -1,7 +1,7 @@
 /**
  * Serves a daemon's metrics in the Prometheus text format. The node behaves the same with and without
- * metrics. Metrics are off unless `httpListen` is set. docs/metrics.md lists every metric and explains which
- * values are alarming. A test compares that list with the metrics registered here.
+ * metrics. Metrics are off unless `httpListen` is set. A metric's help says what it is, and after "Bad:"
+ * which values are alarming. docs/reference/metrics.md is generated from these texts.
  */
 import { prometheusMetrics } from '@libp2p/prometheus-metrics'
 import { collectDefaultMetrics, Registry } from 'prom-client'
@@ -38,7 +38,8 @@ export function createMetrics(): Metrics {
   const hostRegistry = new Registry()
   const dropped = instruments.counter(
     'gossip_dropped_total',
-    'Gossip ignored because too much waits.',
+    'Gossip ignored because too much waits. Bad: if it grows, the node is too slow, or a peer floods ' +
+      'it.',
     'topic',
   )
   const meter = createMeter(instruments, () => performance.now())
@@ -87,24 +88,27 @@ export function createMetrics(): Metrics {
  * The libp2p metrics that `/metrics` shows. None of their labels identifies a peer (T38). If several daemons
  * run in one process, only the last daemon's values are complete.
  */
-const SHOWN = [
-  'libp2p_data_transfer_bytes_total',
-  'libp2p_protocol_streams_total',
-  'libp2p_connection_manager_connections',
-  'libp2p_connection_manager_dials_total',
-  'libp2p_connection_manager_dial_errors_total',
-  'libp2p_connection_manager_dials_inbound_errors_total',
-  'libp2p_connection_manager_dials_outbound_errors_total',
-  'libp2p_connection_monitor_ping_time_milliseconds',
-  'libp2p_noise_xxhandshake_error_total',
-  'libp2p_tcp_listener_events_total',
-  'libp2p_tcp_listener_errors_total',
-  'libp2p_websockets_listener_events_total',
-  'libp2p_websockets_listener_errors_total',
-]
+export const LIBP2P_METRICS: Readonly<Record<string, string>> = {
+  libp2p_data_transfer_bytes_total:
+    'Bytes by protocol and direction; global is the sum. Bad: near the capacity of the line.',
+  libp2p_protocol_streams_total: 'Open streams by protocol and direction. Bad: grows without end.',
+  libp2p_connection_manager_connections: 'Connections by direction. Bad: inbound pending near 256.',
+  libp2p_connection_manager_dials_total: 'Connections begun.',
+  libp2p_connection_manager_dial_errors_total:
+    'Failed connections. Bad: growth means a wrong peer address, or a firewall.',
+  libp2p_connection_manager_dials_inbound_errors_total: 'Failed inbound connections, by reason.',
+  libp2p_connection_manager_dials_outbound_errors_total: 'Failed outbound connections, by reason.',
+  libp2p_connection_monitor_ping_time_milliseconds: 'Response time of all peers. Bad: above 500.',
+  libp2p_noise_xxhandshake_error_total:
+    'Failed encryption handshakes. Bad: growth means that something other than a node connects.',
+  libp2p_tcp_listener_events_total: 'Events at the TCP ports.',
+  libp2p_tcp_listener_errors_total: 'Errors at the TCP ports. Bad: grows.',
+  libp2p_websockets_listener_events_total: 'Events at the WebSocket ports.',
+  libp2p_websockets_listener_errors_total: 'Errors at the WebSocket ports. Bad: grows.',
+}
 
 async function hostText(registry: Registry): Promise<string> {
-  const there = SHOWN.filter((name) => registry.getSingleMetric(name) !== undefined)
+  const there = Object.keys(LIBP2P_METRICS).filter((name) => registry.getSingleMetric(name) !== undefined)
   const texts = await Promise.all(there.map((name) => registry.getSingleMetricAsString(name)))
   return texts.map((text) => `${text}\n`).join('\n')
 }

@@ -61,39 +61,51 @@ const peerHeight = ({ report }: Moment, pick: (...heights: number[]) => number):
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
 const READINGS: Readonly<Record<string, Reading>> = {
-  consensus_height: one('Height of the last block that is final here.', ({ report }) => report.height),
+  consensus_height: one(
+    'Height of the last block that is final here. Bad: stands still, or is below that of the other ' +
+      'nodes.',
+    ({ report }) => report.height,
+  ),
   consensus_head_age_seconds: one(
-    'Time since the last block became final here.',
+    'Time since the last block became final here. Bad: above its limit, the network or this node stands ' +
+      'still.',
     ({ vitals }) => vitals.progressAgeMs / 1000,
   ),
   consensus_head_age_limit_seconds: one(
-    'How long that may be, by the timing in the genesis file, plus the time at rest.',
+    "The limit of the last block's age by the genesis file, plus the time at rest.",
     ({ vitals }) => vitals.progressLimitMs / 1000,
   ),
   consensus_resting: one('1 while the node rests because nothing is due.', ({ vitals }) =>
     Number(vitals.isResting),
   ),
-  consensus_round: one('Round of the current height, from 0.', ({ report }) => report.consensus?.round),
+  consensus_round: one(
+    'Round of the current height, from 0. Bad: above 0 for long means that proposals do not arrive.',
+    ({ report }) => report.consensus?.round,
+  ),
   consensus_validators: one('Validators of the network.', ({ vitals }) => vitals.validators.length),
   consensus_quorum: one('Validators that are needed to finalise a block.', ({ vitals }) => vitals.quorum),
   consensus_missing_validators: one(
-    'Validators that are silent for longer than an honest one.',
+    'Validators that are silent for longer than an honest one. Bad: above 0; if the others are fewer ' +
+      'than the quorum, nothing becomes final.',
     ({ vitals }) =>
       vitals.isCatchingUp ? undefined : vitals.validators.filter(({ isSilent }) => isSilent).length,
   ),
   consensus_byzantine_validators: one(
-    'Validators that contradicted themselves, with evidence on the chain.',
+    'Validators that contradicted themselves, with evidence on the chain. Bad: above 0 means a stolen ' +
+      'or copied key, or a manipulated node.',
     ({ report }) => report.validators.filter(({ contradiction }) => contradiction !== undefined).length,
   ),
   consensus_validator_silent_seconds: each(
     'Time since a validator was last heard.',
     ({ silentMs }) => silentMs / 1000,
   ),
-  consensus_validator_up: each('1 for a validator that is heard, 0 for a missing one.', ({ isSilent }) =>
-    Number(!isSilent),
+  consensus_validator_up: each(
+    '1 for a validator that is heard, 0 for a missing one. Bad: 0 means that it is down, or cut off ' +
+      'from this node.',
+    ({ isSilent }) => Number(!isSilent),
   ),
   consensus_validator_last_signed_height: each(
-    'Height of the last statement that was heard of a validator.',
+    'Height of the last statement that was heard of a validator. Bad: behind the others.',
     ({ isSelf, lastHeard }, { signedHeight }) => (isSelf ? signedHeight : lastHeard?.height),
   ),
 
@@ -104,7 +116,8 @@ const READINGS: Readonly<Record<string, Reading>> = {
   },
   protocol_version: one('Protocol version of the next block.', ({ report }) => report.protocol.version),
   protocol_decided_version: one(
-    'Version that the validators have decided on, otherwise the present one.',
+    'Version that the validators have decided on, otherwise the present one. Bad: above the known ' +
+      'version, this node will stop.',
     ({ report: { protocol } }) => protocol.upgrade?.version ?? protocol.version,
   ),
   protocol_known_version: one(
@@ -116,45 +129,63 @@ const READINGS: Readonly<Record<string, Reading>> = {
     ({ report: { protocol } }) => protocol.upgrade && protocol.upgrade.aboutMs / 1000,
   ),
 
-  pool_size: one('Transactions that wait for a block.', ({ report }) => report.pool.transactions),
-  pool_size_bytes: one('Bytes of them.', ({ report }) => report.pool.bytes),
+  pool_size: one(
+    'Transactions that wait for a block. Bad: if it grows for minutes, more comes in than the network ' +
+      'can take.',
+    ({ report }) => report.pool.transactions,
+  ),
+  pool_size_bytes: one('Bytes of the transactions that wait.', ({ report }) => report.pool.bytes),
   verification_queue_length: one(
-    'Transactions whose proofs are being verified or wait for it.',
+    'Transactions whose proofs are being verified or wait for it. Bad: above 256 for long; from about ' +
+      '450 on, clients must retry.',
     ({ report }) => report.pool.verifying,
   ),
-  queue_length: queue('Entries of a queue of this node.', ({ length }) => length),
+  queue_length: queue('Entries of a queue of this node. Bad: at its limit.', ({ length }) => length),
   queue_limit: queue('Most entries of this queue.', ({ limit }) => limit),
 
-  network_peers: one('Connected nodes.', ({ report }) => report.peers.length),
+  network_peers: one(
+    'Connected nodes. Bad: fewer than the other validators; at 0 the node is cut off.',
+    ({ report }) => report.peers.length,
+  ),
   network_clients: one('Other connections: voters, auditors, commands.', ({ report }) => report.clients),
 
-  sync_catching_up: one('1 while this node fetches missing blocks.', ({ report }) =>
+  sync_catching_up: one('1 while this node fetches missing blocks. Bad: 1 for long.', ({ report }) =>
     Number(report.isCatchingUp),
   ),
   sync_blocks_behind: one(
-    'Blocks that others have and this node has not.',
+    'Blocks that others have and this node has not. Bad: above 32.',
     ({ vitals: { othersHeight, height } }) => othersHeight && Math.max(0, othersHeight - height),
   ),
-  sync_lowest_peer_height: one('Lowest height of a peer.', (moment) => peerHeight(moment, Math.min)),
+  sync_lowest_peer_height: one('Lowest height of a peer. Bad: far below the highest.', (moment) =>
+    peerHeight(moment, Math.min),
+  ),
   sync_highest_peer_height: one('Highest height of a peer.', (moment) => peerHeight(moment, Math.max)),
   sync_proofs_verified_height: one(
-    'Height up to which this node has verified the proofs of all ballots itself.',
+    'Height up to which this node has verified the proofs of all ballots itself. Bad: far below the ' +
+      'height for long.',
     ({ report }) => report.proofsVerifiedTo,
   ),
 
   health_check: {
-    help: '1 for a check of /readyz that passes, 0 for one that fails.',
+    help:
+      '1 for a check of /readyz that passes, 0 for one that fails. Bad: 0; /readyz?verbose says what to ' +
+      'do.',
     label: 'check',
     read: ({ report }) => report.checks.map(({ name, ok }) => [name, Number(ok)]),
   },
-  process_disk_free_bytes: one('Bytes that the node can still write.', ({ vitals }) => vitals.diskFreeBytes),
-  process_disk_bytes: one('Bytes of that disk.', ({ vitals }) => vitals.diskBytes),
+  process_disk_free_bytes: one(
+    'Bytes that the node can still write. Bad: below 2 GiB.',
+    ({ vitals }) => vitals.diskFreeBytes,
+  ),
+  process_disk_bytes: one("Size of the home's disk.", ({ vitals }) => vitals.diskBytes),
   process_clock_offset_seconds: one(
-    "How far this machine's clock is ahead of those of the others.",
+    "How far this machine's clock is ahead of those of the others. Bad: beyond 0.5 either way; beyond " +
+      '2, its proposals are refused.',
     ({ vitals: { clockOffsetMs } }) => clockOffsetMs && clockOffsetMs / 1000,
   ),
   process_event_loop_lag_seconds: one(
-    'The longest recent delay of the event loop.',
+    'The longest recent delay of the event loop. It is up to 0.1 too low, and during a rest up to 1. ' +
+      'Bad: above 0.5 means that the machine is too slow or shared.',
     ({ vitals: { eventLoopLagMs } }) => eventLoopLagMs && eventLoopLagMs / 1000,
   ),
 
@@ -164,16 +195,21 @@ const READINGS: Readonly<Record<string, Reading>> = {
     read: ({ report }) => Object.entries(report.elections),
   },
   elections_by_status: {
-    help: 'Elections by status, which tells closed from open, declared from tallied, and failed from cancelled.',
+    help:
+      'Elections by status, which tells closed from open, declared from tallied, and failed from ' +
+      'cancelled. Bad: failed grows; if closed is above 0 after an outage, tell the registrars that their ' +
+      'counts wait.',
     label: 'status',
     read: ({ report }) => Object.entries(report.statuses ?? {}),
   },
   elections_waiting_for_trustees: one(
-    'Elections whose key or result waits for trustees.',
+    'Elections whose key or result waits for trustees. Bad: above 0 for long; psephos status names the ' +
+      'trustees.',
     ({ report }) => report.waitingElections.length,
   ),
-  elections_ballots: one('Ballots on the boards of all elections, replaced ones included.', ({ records }) =>
-    sum(records.map(({ ballots }) => ballots)),
+  elections_ballots: one(
+    'Ballots on the boards of all elections, replaced ones included. Bad: no growth while people vote.',
+    ({ records }) => sum(records.map(({ ballots }) => ballots)),
   ),
   elections_voted: one('Voters with a ballot that counts, in all elections.', ({ records }) =>
     sum(records.map(({ voted }) => voted)),
@@ -203,7 +239,12 @@ export function createReadings(instruments: Instruments): (moment: Moment) => vo
 
 /** Counts the operator's tasks. Each code and urgency has a series, so that an alert ends with its task. */
 function createTaskCounts(instruments: Instruments): (moment: Moment) => void {
-  const gauge = instruments.gauge('operator_tasks', 'Tasks that psephos status lists.', 'code', 'urgency')
+  const gauge = instruments.gauge(
+    'operator_tasks',
+    'Tasks that psephos status lists. Bad: above 0.',
+    'code',
+    'urgency',
+  )
   return ({ report, home }) => {
     for (const code of TASK_CODES) for (const urgency of URGENCIES) gauge.set({ code, urgency }, 0)
     for (const { code, urgency } of tasksOf(report, home, report.now)) gauge.inc({ code, urgency })
@@ -218,7 +259,7 @@ function createTaskCounts(instruments: Instruments): (moment: Moment) => void {
 export function createMissedBlocks(instruments: Instruments): (moment: Moment) => void {
   const missed = instruments.counter(
     'consensus_validator_missed_blocks_total',
-    'Blocks that became final without a vote of a validator.',
+    'Blocks that became final without a vote of a validator. Bad: grows.',
     'validator',
   )
   /** The height up to which blocks are counted. If undefined, counting starts at the next reading. */

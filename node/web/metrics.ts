@@ -10,28 +10,34 @@ export function createFigures(registry: Registry): (figures: Figures) => void {
   const registers = [registry]
   const requests = new Counter({
     name: 'psephos_pages_requests_total',
-    help: 'Requests to the web pages, by kind and outcome.',
+    help:
+      'Requests to the web pages, by kind (file, question, api) and outcome. Bad: many busy mean more ' +
+      'visitors than this node can answer; for any failed, see the log.',
     labelNames: ['kind', 'outcome'],
     registers,
   })
   const waiting = new Gauge({
     name: 'psephos_pages_waiting',
-    help: 'Questions of web pages that wait for this node.',
+    help:
+      'Questions of web pages that wait for this node. Bad: above 1,000, browsers are sent to other ' +
+      'nodes.',
     registers,
   })
   const connections = new Gauge({
     name: 'psephos_pages_connections',
-    help: 'Open connections to the web pages.',
+    help: 'Open connections to the web pages. Bad: near 8,192.',
     registers,
   })
   const expires = new Gauge({
     name: 'psephos_pages_certificate_seconds',
-    help: 'Time until the certificate of the web pages expires.',
+    help: 'Time until the certificate of the web pages expires. Bad: near 0; psephos status says what to do.',
     registers,
   })
   const failures = new Gauge({
     name: 'psephos_pages_certificate_failures',
-    help: 'Failed attempts to get a certificate by ACME since the last success.',
+    help:
+      'Failed attempts to get a certificate by ACME since the last success. Bad: above 0; the log gives ' +
+      'the cause.',
     registers,
   })
   return (figures) => {

@@ -11,33 +11,22 @@ export const LETS_ENCRYPT = 'https://acme-v02.api.letsencrypt.org/directory'
 
 /** How the node gets and renews its certificate by ACME (RFC 8555). */
 export interface AcmeSettings {
-  /** The address of the certificate authority's ACME directory. */
   readonly directory: string
-  /** The operator agrees to the certificate authority's terms of service. */
   readonly agreeToTerms: true
-  /** The contact address of the account at the certificate authority. */
   readonly email?: string | undefined
-  /** A file with the root certificates, in PEM, that the connection to `directory` trusts. */
   readonly trust?: string | undefined
-  /** Where the node answers challenges, as HOST:PORT. Default: port 80 of the pages' host. */
   readonly listen?: string | undefined
 }
 
+/** The schema {@link PAGES_SETTINGS} describes each setting. */
 export interface PagesSettings {
-  /** Where to listen, as HOST:PORT. */
   readonly listen: string
-  /** The public address, such as `https://vote.town.example/`. */
   readonly address?: string | undefined
-  /** Files with the certificate and its private key, in PEM. */
   readonly certificate?: string | undefined
   readonly key?: string | undefined
-  /** Replaces `certificate` and `key`. Without either, a proxy has to provide TLS. */
   readonly acme?: AcmeSettings | undefined
-  /** Web addresses of other institutions' nodes. The page sends its queries to these nodes, too. */
   readonly hosts?: readonly string[] | undefined
-  /** Web addresses of enrolment desks, at which voters log in to get on a roll. */
   readonly enrolment?: readonly string[] | undefined
-  /** The contact details of the office that helps voters. */
   readonly office?: Office | undefined
 }
 
@@ -55,28 +44,54 @@ const EMAIL = TEXT.regex(/^[^\s@]+@[^\s@]+$/, 'expected an e-mail address')
 const ACME_SETTINGS = z.strictObject({
   directory: z
     .url({ protocol: /^https$/, error: `expected the address of an ACME directory, like ${LETS_ENCRYPT}` })
-    .max(MAX_TEXT_LENGTH),
-  agreeToTerms: z.literal(true, "read the certificate authority's terms of service, then set this to true"),
-  email: EMAIL.optional(),
-  trust: TEXT.optional(),
-  listen: PLACE.optional(),
+    .max(MAX_TEXT_LENGTH)
+    .describe("The address of the certificate authority's ACME directory."),
+  agreeToTerms: z
+    .literal(true, "read the certificate authority's terms of service, then set this to true")
+    .describe("You agree to the certificate authority's terms of service."),
+  email: EMAIL.optional().describe("The contact address of your account. Let's Encrypt sends no reminders."),
+  trust: TEXT.optional().describe(
+    'For your own authority: a file in PEM. The connection to `directory` then trusts only ' +
+      'these root certificates.',
+  ),
+  listen: PLACE.optional().describe(
+    'Where the node answers challenges, as HOST:PORT. Without it, on port 80 of the host in ' +
+      '`pages.listen`.',
+  ),
 })
 
 export const PAGES_SETTINGS: z.ZodType<PagesSettings> = z.strictObject({
-  listen: PLACE,
-  address: WEB_ADDRESS.optional(),
-  certificate: TEXT.optional(),
-  key: TEXT.optional(),
-  acme: ACME_SETTINGS.optional(),
-  hosts: z.array(WEB_ADDRESS).max(MAX_HOSTS).optional(),
-  enrolment: z.array(WEB_ADDRESS).min(1).max(MAX_DESKS).optional(),
+  listen: PLACE.describe('Where the node serves the pages, as HOST:PORT.'),
+  address: WEB_ADDRESS.optional().describe(
+    'The address that people use. Letters and their QR codes contain it.',
+  ),
+  certificate: TEXT.optional().describe('A file with your own certificate, in PEM.'),
+  key: TEXT.optional().describe('A file with the private key of that certificate, in PEM.'),
+  acme: ACME_SETTINGS.optional().describe(
+    'Gets and renews the certificate, instead of `certificate` and `key`. Without either, a ' +
+      'proxy must provide TLS.',
+  ),
+  hosts: z
+    .array(WEB_ADDRESS)
+    .max(MAX_HOSTS)
+    .optional()
+    .describe("Web addresses of other institutions' nodes, which the pages also ask."),
+  enrolment: z
+    .array(WEB_ADDRESS)
+    .min(1)
+    .max(MAX_DESKS)
+    .optional()
+    .describe('Web addresses of the enrolment desks at which voters log in.'),
   office: z
     .strictObject({
-      name: TEXT,
-      telephone: TEXT.regex(/\d/, 'expected a telephone number').optional(),
-      email: EMAIL.optional(),
+      name: TEXT.describe('The name of the office.'),
+      telephone: TEXT.regex(/\d/, 'expected a telephone number')
+        .optional()
+        .describe("Its telephone number. An election's own number replaces it."),
+      email: EMAIL.optional().describe('Its e-mail address.'),
     })
-    .optional(),
+    .optional()
+    .describe('The office that helps voters. Every page shows it.'),
 })
 
 /** Returns the name or the IP address in a web address, without brackets. */

@@ -71,6 +71,7 @@ export function defineElection(program: Command): void {
     .option('--wait', 'wait until the election has a result, or has ended without one')
     .option('--ballots', 'with --save NAME.csv: write the rankings or grades instead of the table')
     .question('the question whose ballots or budget are saved, if several fit')
+    .explain(RESULT_HELP)
     .examples('psephos election result UUID --save result.xlsx --home ./town/node-1')
     .runs(async () => (await import('./read.ts')).runResult)
   election
@@ -183,10 +184,24 @@ Examples:
   $ psephos election result UUID --genesis genesis.json --peer \
 /dns4/vote.example.org/tcp/4001/p2p/12D3Koo...`
 
+const RESULT_HELP = `
+With --json, "decision" has the verdict, and "counts" the rounds or tables of rankings and grades.
+docs/reference/http.md describes both. --save writes one of these:
+  result.csv             a row for each answer, then "ballots" (with replaced ones), "voters" and the verdicts
+  result.xlsx            the sheet Result for people, and Sheet1 with those rows; without rules, Sheet1 is first
+  ballots.blt            the rankings, paper included, as far as they count
+  ballots.csv --ballots  a row for each ranking or grading, except paper ballots that were stated as invalid
+  budget.pb              a Pabulib file with each project's cost and votes, and no single ballots
+
+In a table, a ranked or graded question has a row for each number of its count, which the column "figure"
+names. The number is under "sum" if it includes paper ballots, and otherwise under "electronic". The last three
+files are refused while the verdict is withheld, because another program would name winners from them.`
+
 const DRAFT_HELP = `
-FILE is a JSON object with these fields; any other field is an error:
+FILE is YAML or JSON. docs/reference/drafts.md has a schema for editors. Any field but these is an error:
   name, questions          the name, and the questions (see below)
   opensAt, closesAt        2027-05-02T08:00:00+02:00, or +10m for ten minutes from now (s, m, h, d)
+  timeZone                 the voters' zone, such as Europe/Athens, also for times without an offset (optional)
   description, administrator, credentialAuthority      texts (optional); \
 readers mark names that are not the certified ones
   telephone                a number that voters can call; it ends the description (optional)
@@ -209,6 +224,8 @@ again (default: none)
   electorates              names, for one poll over several rolls: each gets an election with its own roll, \
 key and result, and there is a sum (optional; an electorate with its own registrars, trustees or thresholds \
 is an object with "name" and these fields)
+  papers                   instead of questions, several ballot papers with one code: [{name, questions, \
+for: {Ward: [3, 4]}}, ...]. To draft the same papers again, add nonce: 2
   exchange                 true, so that not even registrars learn who votes (optional, see below)
 
 These optional fields provide for changes of plans (\`psephos change\`). They need protocol version 4:

@@ -8,20 +8,31 @@ const TEXT = z.string().trim().min(1).max(300)
 
 export const MAIL = z
   .strictObject({
-    host: TEXT,
-    port: z.int().min(1).max(65_535).default(587),
-    encryption: z.enum(['starttls', 'tls', 'none']).default('starttls'),
-    user: z.string().default(''),
-    oauth: OAUTH.exactOptional(),
-    /** The file with the password, or with the secret for OAuth. */
-    passwordFile: TEXT.exactOptional(),
-    /** The sender's address and name. */
-    from: TEXT.regex(/^[^\s@]+@[^\s@]+$/, 'expected an e-mail address'),
-    name: TEXT,
-    subject: z.string().min(1).max(SUBJECT_LENGTH_MAX).exactOptional(),
-    text: z.string().min(1).max(TEXT_LENGTH_MAX).exactOptional(),
-    /** The warning before the text if the entry has replaced an earlier one. */
-    replacedText: z.string().trim().min(1).max(TEXT_LENGTH_MAX).exactOptional(),
+    host: TEXT.describe('The name of the SMTP server.'),
+    port: z.int().min(1).max(65_535).default(587).describe('Its port.'),
+    encryption: z
+      .enum(['starttls', 'tls', 'none'])
+      .default('starttls')
+      .describe('How the connection is encrypted.'),
+    user: z.string().default('').describe('The account at the server, if it needs one.'),
+    oauth: OAUTH.exactOptional().describe('Logs in with a token instead of a password.'),
+    passwordFile: TEXT.exactOptional().describe('A file with the password, or with the secret for OAuth.'),
+    from: TEXT.regex(/^[^\s@]+@[^\s@]+$/, 'expected an e-mail address').describe("The sender's address."),
+    name: TEXT.describe("The sender's name."),
+    subject: z.string().min(1).max(SUBJECT_LENGTH_MAX).exactOptional().describe('Your own subject.'),
+    text: z
+      .string()
+      .min(1)
+      .max(TEXT_LENGTH_MAX)
+      .exactOptional()
+      .describe("Your own text. `{voter}` stands for the voter's name."),
+    replacedText: z
+      .string()
+      .trim()
+      .min(1)
+      .max(TEXT_LENGTH_MAX)
+      .exactOptional()
+      .describe('The warning before the text if the entry has replaced an earlier one.'),
   })
   .refine((mail) => mail.oauth === undefined || mail.passwordFile !== undefined, {
     path: ['passwordFile'],

@@ -47,22 +47,8 @@ export async function serveMetrics(listen: string, server: MeteredServer): Promi
 /** Returns a function that reads all metrics as text. */
 export function createMetrics(server: MeteredServer): () => Promise<string> {
   const instruments = new Instruments()
-  const gauge = (name: string, help: string) => instruments.gauge(`enrolment_${name}`, help)
-  const open = gauge('open', 'Whether voters can log in now.')
-  const eligible = gauge('eligible', 'People on the list of voters.')
-  const enrolled = gauge(
-    'enrolled',
-    'People who had enrolled when the day began (UTC), or when the desk was started.',
-  )
-  const requests = instruments.gauge(
-    'enrolment_last_day',
-    'Entries and refusals of the last whole day.',
-    'what',
-  )
-  const provider = gauge('provider_up', 'Whether the identity provider answers.')
-  const mail = gauge('mail_up', 'Whether the mail server takes e-mails.')
-  const failing = gauge('failing', 'Whether requests failed in the last minutes because of this machine.')
-  const ballots = instruments.gauge('enrolment_exchange_ballots', 'Ballots of exchanges.', 'state')
+  const { open, eligible, enrolled, requests, provider, mail, failing, ballots } =
+    enrolmentGauges(instruments)
   let day = ''
   return () => {
     const now = server.now()
@@ -85,4 +71,42 @@ export function createMetrics(server: MeteredServer): () => Promise<string> {
     ballots.set({ state: 'not-on-roll' }, sum('notOnRoll'))
     return instruments.registry.metrics()
   }
+}
+
+/** Registers the metrics of an enrolment server. */
+export function enrolmentGauges(instruments: Instruments) {
+  const gauge = (name: string, help: string) => instruments.gauge(`enrolment_${name}`, help)
+  const open = gauge('open', 'Whether voters can log in now.')
+  const eligible = gauge('eligible', 'People on the list of voters.')
+  const enrolled = gauge(
+    'enrolled',
+    'People who had enrolled when the day began (UTC), or when the desk was started.',
+  )
+  const requests = instruments.gauge(
+    'enrolment_last_day',
+    'Entries, and refusals by their code, of the last whole day. Bad: many not-on-list mean that the ' +
+      'list or the setting person is wrong.',
+    'what',
+  )
+  const provider = gauge(
+    'provider_up',
+    'Whether the identity provider answers, and has not refused the desk in the last ten minutes. Bad: ' +
+      'at 0, voters cannot log in.',
+  )
+  const mail = gauge(
+    'mail_up',
+    'Whether the mail server takes e-mails. Bad: at 0, no confirmations are sent.',
+  )
+  const failing = gauge(
+    'failing',
+    'Whether requests failed in the last ten minutes because of this machine. Bad: at 1, see the log; ' +
+      'often the disk is full.',
+  )
+  const ballots = instruments.gauge(
+    'enrolment_exchange_ballots',
+    'Ballots of exchanges: all, on-board and not-on-roll. Bad: fewer on the board than in all, shortly ' +
+      'before an exchange closes.',
+    'state',
+  )
+  return { open, eligible, enrolled, requests, provider, mail, failing, ballots }
 }

@@ -17,6 +17,11 @@ import {
   type QuestionAppearance,
   type Translations,
 } from '../../../core/election/rules/index.ts'
+import type {
+  NamesOf,
+  Organiser as WrittenOrganiser,
+  Profile as WrittenProfile,
+} from '../drafts/file-types.ts'
 import { isFields } from '../drafts/rules.ts'
 import { translationsAmong } from '../drafts/translations.ts'
 import type { DraftFiles } from './load.ts'
@@ -92,7 +97,10 @@ function flagOf(json: unknown, where: string): true | undefined {
 
 function organiserOf(json: unknown, files: Files): Organiser {
   if (typeof json === 'string') return { name: json }
-  const { name, colour, logo } = object(json, 'organiser', ['name'], ['colour', 'logo'])
+  const { name, colour, logo } = object(json, 'organiser', ['name'], [
+    'colour',
+    'logo',
+  ] satisfies NamesOf<WrittenOrganiser>)
   return {
     name: text(name, 'organiser, name'),
     ...(colour !== undefined && { colour: typeof colour === 'string' ? colour.toLowerCase() : '' }),
@@ -144,7 +152,10 @@ function splitQuestion(
 
 function profileOf(json: object, where: string, files: Files): Profile {
   if (!('name' in json)) fault(where, 'must be a text, in quotes if it has a colon, or have a "name"')
-  const { statement = '', picture: path } = object(json, where, ['name'], ['statement', 'picture'])
+  const { statement = '', picture: path } = object(json, where, ['name'], [
+    'statement',
+    'picture',
+  ] satisfies NamesOf<WrittenProfile>)
   const picture = path === undefined ? undefined : decodePicture(files.find('picture', path, where))
   if (picture?.ok === false) fault(where, picture.error.detail)
   return present({

@@ -23,6 +23,7 @@ import { canShowTimesIn } from '../local-time.ts'
 import { textOf } from '../message.ts'
 import { readTime as readAnyTime } from '../reading/times.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
+import type { ElectionFile, FieldsOf } from './file-types.ts'
 import { collected, type DraftField, type DraftRefusal } from './problems.ts'
 import {
   makerNameOf,
@@ -71,7 +72,7 @@ const FILE = z.strictObject({
   credentialAuthority: z.string().optional(),
   organiser: z.unknown().optional(),
   exchange: z.undefined({ error: 'only `psephos election draft` drafts exchanges' }).optional(),
-})
+} satisfies FieldsOf<ElectionFile>)
 
 /** The context that is needed to read a draft file. */
 export interface DraftSurroundings {

@@ -6,14 +6,18 @@
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
+import type { ExchangeSize, ExchangeTimes, FieldsOf } from './file-types.ts'
 
 const VOTERS = z.int().min(1).max(MAX_VOTERS)
-const TIMES = z.strictObject({ opensAt: z.string().optional(), closesAt: z.string().optional() })
+const TIMES = z.strictObject({
+  opensAt: z.string().optional(),
+  closesAt: z.string().optional(),
+} satisfies FieldsOf<ExchangeTimes>)
 const WEIGHT = z.int().min(1).max(Number(MAX_TOTAL_WEIGHT))
 const SIZES = z.strictObject({
   voters: VOTERS.optional(),
   weights: z.union([z.array(WEIGHT).min(1), z.record(z.string().regex(/^\d+$/), VOTERS)]).optional(),
-})
+} satisfies FieldsOf<ExchangeSize>)
 const FIELD = z.union([
   z.boolean(),
   z.strictObject({ ...TIMES.shape, ...SIZES.shape, reserve: z.union([z.boolean(), TIMES]).optional() }),

@@ -19,6 +19,7 @@ import {
   provisionsOf,
 } from '../../../core/ledger/index.ts'
 import { readTime } from '../reading/times.ts'
+import type { ElectionFile, NamesOf } from './file-types.ts'
 import { collected, type DraftField } from './problems.ts'
 import { whole } from './shares.ts'
 
@@ -38,7 +39,7 @@ const NAMES = [
   'countWithin',
   'leastBallots',
   'maker',
-] as const
+] as const satisfies NamesOf<ElectionFile>
 type Field = (typeof NAMES)[number]
 export type WrittenProvisions = { readonly [Name in Field]?: unknown } & {
   readonly timeZone?: string | undefined

@@ -17,6 +17,14 @@ import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
 import { MAX_ANSWERS, MAX_NUMBERS, MAX_TEXT_BYTES } from '../../../core/ledger/index.ts'
 import { count } from '../text.ts'
 import { nameKey } from '../voters/names.ts'
+import type {
+  ChoiceQuestion,
+  FieldsOf,
+  ListsQuestion,
+  NamesOf,
+  Presentation,
+  RankedQuestion,
+} from './file-types.ts'
 import type { DraftField } from './problems.ts'
 
 const COUNTED = z.strictObject({
@@ -29,7 +37,7 @@ const COUNTED = z.strictObject({
   ties: z.literal('earlier-rounds').optional(),
   tieOrder: z.array(z.string()).optional(),
   blank: z.boolean().default(true),
-})
+} satisfies FieldsOf<Omit<RankedQuestion, 'mistakes' | keyof Presentation>>)
 /** The short form of a question in which voters give each answer a number. */
 type CountedQuestion = z.infer<typeof COUNTED>
 
@@ -37,9 +45,15 @@ const LISTS = z.strictObject({
   question: z.string(),
   lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).default([]) })),
   blank: z.boolean().optional(),
-})
+} satisfies Partial<FieldsOf<ListsQuestion>>)
 
-const PLAIN_FIELDS: readonly string[] = ['question', 'answers', 'min', 'max', 'blank']
+const PLAIN_FIELDS: readonly string[] = [
+  'question',
+  'answers',
+  'min',
+  'max',
+  'blank',
+] satisfies NamesOf<ChoiceQuestion>
 
 /** Maximum points that a voter can give an answer, unless the question sets `points`. */
 const SCORE_POINTS = 10

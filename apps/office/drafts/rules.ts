@@ -3,6 +3,7 @@
  * election's `quorum` and `eligible`. A field that could change a winner has no default, and a field that
  * does not belong to the question's rule is refused.
  */
+
 import type { Result } from '../../../core/base/index.ts'
 import { fault, object, oneOf } from '../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
@@ -22,13 +23,14 @@ import {
   type Rules,
 } from '../../../core/election/rules/index.ts'
 import { applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import type { ChoiceQuestion, ListsQuestion, RankedQuestion } from './file-types.ts'
 import { collected, type DraftField, type DraftRefusal } from './problems.ts'
 import { questionsIn, tieOrderOf } from './questions.ts'
 import { majorityOf, money, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, whole } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
-const CONTEST = ['ties', 'tieOrder', 'cannotWin']
+const CONTEST = ['ties', 'tieOrder', 'cannotWin'] as const
 /** The fields of each kind of rule. */
 const FIELDS = {
   motion: { needed: ['motion', 'majority'], optional: [] },
@@ -40,7 +42,7 @@ const FIELDS = {
 const RULE_FIELDS: readonly string[] = Object.values(FIELDS).flatMap((one) => [
   ...one.needed,
   ...one.optional,
-])
+]) satisfies (keyof ChoiceQuestion | keyof ListsQuestion | keyof RankedQuestion)[]
 
 /** An example of each field that a rule can need. */
 const EXAMPLES = {

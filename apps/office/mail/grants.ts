@@ -29,11 +29,18 @@ function isSafeEndpoint(text: string): boolean {
 /** The schema of {@link OAuth} in settings files. */
 export const OAUTH = z.discriminatedUnion('kind', [
   z.strictObject({
-    kind: z.literal('microsoft'),
-    tenant: z.string().refine(isTenant, "expected the tenant's id, or its token endpoint with https"),
-    clientId: z.string().min(1),
+    kind: z.literal('microsoft').describe('Microsoft 365. The secret is that of an application.'),
+    tenant: z
+      .string()
+      .refine(isTenant, "expected the tenant's id, or its token endpoint with https")
+      .describe('For Microsoft: the id or domain of the tenant, or its token endpoint.'),
+    clientId: z.string().min(1).describe('For Microsoft: the id of the application.'),
   }),
-  z.strictObject({ kind: z.literal('google') }),
+  z.strictObject({
+    kind: z
+      .literal('google')
+      .describe("Google. The secret is JSON with a service account's key or a refresh token."),
+  }),
 ])
 
 /** The service that issues a mail server's tokens. Its secret takes the place of the password. */

@@ -25,6 +25,7 @@ import {
   seriesId,
 } from '../../../core/ledger/index.ts'
 import { readDraft } from '../drafts/draft-file.ts'
+import { type FieldsOf, MEETING_FIELDS, type MeetingFile } from '../drafts/file-types.ts'
 import { type PlanContext, type PublicationPlan, publicationOf } from '../drafts/plan.ts'
 import { readRuled } from '../drafts/rules.ts'
 import { accompanied } from '../drafts/translations.ts'
@@ -32,29 +33,12 @@ import { OfficeError, orFail } from '../error.ts'
 import { oneLine } from '../text.ts'
 import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, MOTION_RELEASE_MS, USUAL_MOTIONS } from './limits.ts'
 
-/** The fields that a meeting's file shares with an election's file. `readDraft` checks them. */
-const SHARED = [
-  'description',
-  'organiser',
-  'opensAt',
-  'closesAt',
-  'timeZone',
-  'spares',
-  'oneBallot',
-  'registrars',
-  'registrarThreshold',
-  'maker',
-  'trustees',
-  'trusteeThreshold',
-  'mandatoryTrustees',
-]
-
 const FILE = z.strictObject({
   name: z.string(),
   motions: z.coerce.number().int().min(1).max(MAX_SERIES).default(USUAL_MOTIONS),
   leastVoters: z.coerce.number().int().min(MIN_EARLY_VOTERS).default(MIN_EARLY_VOTERS),
-  ...Object.fromEntries(SHARED.map((field) => [field, z.unknown().optional()])),
-})
+  ...Object.fromEntries(MEETING_FIELDS.map((field) => [field, z.unknown().optional()])),
+} satisfies Partial<FieldsOf<MeetingFile>>)
 
 /** Plans the roster for the JSON value of a meeting's file. `newUuid` gives the series' nonce. */
 export function planMeeting(json: unknown, around: PlanContext): PublicationPlan {

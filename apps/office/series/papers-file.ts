@@ -11,6 +11,7 @@ import { MAX_SERIES, type PaperSeries } from '../../../core/election/rules/index
 import { type AccompaniedDraft, companionOf, memberUuid, seriesId } from '../../../core/ledger/index.ts'
 import { bookletIn } from '../appearance/text.ts'
 import { type DraftSurroundings, readDraft } from '../drafts/draft-file.ts'
+import type { BallotPaper, FieldsOf } from '../drafts/file-types.ts'
 import { shortTexts, TRANSLATIONS_FIELD, translationsAmong } from '../drafts/translations.ts'
 
 const NONCE_LENGTH = 22
@@ -29,7 +30,7 @@ const PAPER = z.strictObject({
   questions: z.array(z.unknown()),
   quorum: z.unknown().optional(),
   eligible: z.unknown().optional(),
-})
+} satisfies FieldsOf<BallotPaper>)
 
 const absent = (error: string): z.ZodType<undefined> => z.undefined({ error }).optional()
 const COUNT_ADVICE = `write from 2 to ${MAX_SERIES} ballot papers`

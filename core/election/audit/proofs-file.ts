@@ -44,8 +44,24 @@ export interface FactorProofs {
   readonly proofs: readonly OwnedFactorProof[]
 }
 
+/** The file of factor proofs. */
+interface ProofsFile {
+  /** The name of this format. */
+  readonly format: typeof FORMAT
+  /** The version of this format. */
+  readonly version: typeof VERSION
+  /** The uuid of the election. */
+  readonly election: string
+  /** The hash of the election, in hexadecimal. */
+  readonly electionHash: string
+  /** The `proof` of each trustee in hexadecimal. `owner` is the trustee's number in the archive. */
+  readonly proofs: readonly { readonly owner: number; readonly proof: string }[]
+  /** Tells a damaged file from a false proof. */
+  readonly checksum: string
+}
+
 /** Returns the JSON value of the file, with the proofs sorted by the trustees' numbers. */
-export function proofsJson({ uuid, electionHash, proofs }: FactorProofs): object {
+export function proofsJson({ uuid, electionHash, proofs }: FactorProofs): ProofsFile {
   const sorted = [...proofs].sort((a, b) => a.owner - b.owner)
   return {
     format: FORMAT,

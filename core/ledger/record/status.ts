@@ -7,17 +7,29 @@ import type { ElectionRecord } from '../types.ts'
 
 /** Where an election stands. Later releases may add values, but each value keeps its meaning. */
 export type ElectionStatus =
+  /** The election waits for its key or its roll. */
   | 'draft'
+  /** It has both, and waits for its opening. */
   | 'frozen'
+  /** Voters can vote. */
   | 'open'
+  /** Like `closed`, in an election of protocol version 4. */
   | 'on-hold'
+  /** Ballots are refused, and the count waits. */
   | 'closed'
+  /** The ledger takes the ballots of struck-off voters and revoked codes off the board. */
   | 'sorting'
+  /** The trustees shuffle and decrypt. */
   | 'decrypting'
+  /** The electronic ballots are counted. From protocol version 5 on, the result is provisional. */
   | 'tallied'
+  /** The registrars have made the result final. */
   | 'declared'
+  /** Registrars cancelled the election, or the administrator withdrew its draft. No ballot counts. */
   | 'cancelled'
+  /** The election was not ready or never opened. Before protocol version 5, a failed count also ends so. */
   | 'abandoned'
+  /** The count has failed, and there is no result. */
   | 'failed'
 
 /** An election's record or summary, or an answer of the client that states the status. */
@@ -26,6 +38,7 @@ export type WithStatus =
   | { readonly status: ElectionStatus }
 
 type Fact =
+  /** The election waits for its key or its roll. */
   | 'draft'
   | 'upcoming'
   | 'beforeClosing'

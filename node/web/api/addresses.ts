@@ -13,6 +13,7 @@ import { API_SECONDS, MAX_API_BYTES } from '../limits.ts'
 import { SharedAnswers } from '../shared-answers.ts'
 import type { ReadyFile } from '../static.ts'
 import { ApiError, type Reading } from './reading.ts'
+import type { ApiAnswers, ApiErrorCode, ApiFailure, Table } from './types.ts'
 import {
   companionView,
   ELECTIONS_HEADING,
@@ -30,70 +31,54 @@ export interface ApiAnswer {
   readonly file: ReadyFile
 }
 
-/** The rows of a CSV table. */
-type Table = readonly (readonly string[])[]
-
 /** A value to write as JSON, a table, or the finished text of a JSON file. */
 type Content = object | Table | string
 
 /** Creates the content for a URL. `id` is the part of the URL that names an election or a poll. */
-type Make = (read: Reading, id: string) => Promise<Content>
+type Make<T> = (read: Reading, id: string) => Promise<T | string>
 
-const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
-  [/^elections\.json$/, async (read) => electionsView(await read((client) => asResult(client.elections())))],
-  [
-    /^elections\.csv$/,
-    async (read) => {
-      const { value } = await read((client) => asResult(client.elections()))
-      return [ELECTIONS_HEADING, ...electionRows(value.elections)]
-    },
-  ],
-  [
-    /^elections\/([^/]+)\.json$/,
-    async (read, uuid) => electionView(await read((client) => asResult(client.electionWithoutVotes(uuid)))),
-  ],
-  [
-    /^elections\/([^/]+)\/result\.json$/,
-    async (read, uuid) => resultView(await read((client) => asResult(client.result(uuid)))),
-  ],
-  [
-    /^elections\/([^/]+)\/result\.csv$/,
-    async (read, uuid) => {
-      const { record, result } = (await read((client) => asResult(client.result(uuid)))).value
-      return [resultHeading(record.draft.questions), ...resultRows(record, result)]
-    },
-  ],
-  [
-    /^elections\/([^/]+)\/proofs\.json$/,
-    async (read, uuid) => proofsView((await read((client) => asResult(client.result(uuid)))).value.record),
-  ],
-  [
-    /^elections\/([^/]+)\/companion\.json$/,
-    async (read, uuid) =>
-      companionView((await read((client) => asResult(client.electionWithoutVotes(uuid)))).value.record),
-  ],
-  [/^polls\/([^/]+)\.json$/, async (read, id) => pollView(await read((client) => asResult(client.poll(id))))],
-  [
-    /^polls\/([^/]+)\.csv$/,
-    async (read, id) => {
-      const poll = (await read((client) => asResult(client.poll(id)))).value
-      const questions = poll.electorates[0]?.read.record.draft.questions ?? []
-      return [resultHeading(questions, POLL_HEADING), ...pollRows(poll)]
-    },
-  ],
-]
+const ADDRESSES: { readonly [Path in keyof ApiAnswers]: Make<ApiAnswers[Path]> } = {
+  'elections.json': async (read) => electionsView(await read((client) => asResult(client.elections()))),
+  'elections.csv': async (read) => {
+    const { value } = await read((client) => asResult(client.elections()))
+    return [ELECTIONS_HEADING, ...electionRows(value.elections)]
+  },
+  'elections/{uuid}.json': async (read, uuid) =>
+    electionView(await read((client) => asResult(client.electionWithoutVotes(uuid)))),
+  'elections/{uuid}/result.json': async (read, uuid) =>
+    resultView(await read((client) => asResult(client.result(uuid)))),
+  'elections/{uuid}/result.csv': async (read, uuid) => {
+    const { record, result } = (await read((client) => asResult(client.result(uuid)))).value
+    return [resultHeading(record.draft.questions), ...resultRows(record, result)]
+  },
+  'elections/{uuid}/proofs.json': async (read, uuid) =>
+    proofsView((await read((client) => asResult(client.result(uuid)))).value.record),
+  'elections/{uuid}/companion.json': async (read, uuid) =>
+    companionView((await read((client) => asResult(client.electionWithoutVotes(uuid)))).value.record),
+  'polls/{id}.json': async (read, id) => pollView(await read((client) => asResult(client.poll(id)))),
+  'polls/{id}.csv': async (read, id) => {
+    const poll = (await read((client) => asResult(client.poll(id)))).value
+    const questions = poll.electorates[0]?.read.record.draft.questions ?? []
+    return [resultHeading(questions, POLL_HEADING), ...pollRows(poll)]
+  },
+}
+
+const PATTERNS = Object.entries(ADDRESSES).map(([path, make]) => ({
+  pattern: new RegExp(`^${path.replaceAll('.', '\\.').replace(/\{\w+\}/, '([^/]+)')}$`),
+  make,
+}))
 
 /** The message for every error that is caused by this node or its network, and not by the request. */
 const UNAVAILABLE =
   'this node cannot answer now; try again in a minute, or ask the node of another institution'
 /** Error codes that are answered with 404: the URL, the election, or a part of it does not exist. */
-const NOT_FOUND: ReadonlySet<string> = new Set([
+const NOT_FOUND: readonly ApiErrorCode[] = [
   'unknown-address',
   'unknown-election',
   'not-tallied',
   'no-proofs',
   'no-companion',
-])
+]
 
 /**
  * Answers a request for a path below `api/`, given without that prefix. `isRead` is false for methods other
@@ -111,17 +96,15 @@ export function createApi(reading: Reading): Api {
   )
   const make = async (address: string): Promise<ApiAnswer> => {
     try {
-      for (const [pattern, make] of ADDRESSES) {
+      for (const { pattern, make } of PATTERNS) {
         const found = pattern.exec(address)
         if (found !== null) return await answerOf(200, await make(reading, found[1] ?? ''))
       }
       throw new ApiError('unknown-address', 'there is no such address; begin with api/elections.json')
     } catch (error) {
       if (!(error instanceof ApiError)) throw error
-      const { code, message } = error
-      return NOT_FOUND.has(code)
-        ? errorAnswer(404, code, message)
-        : errorAnswer(503, 'unavailable', UNAVAILABLE)
+      const code = NOT_FOUND.find((one) => one === error.code)
+      return code ? errorAnswer(404, code, error.message) : errorAnswer(503, 'unavailable', UNAVAILABLE)
     }
   }
   return async (address, isRead) =>
@@ -130,8 +113,8 @@ export function createApi(reading: Reading): Api {
       : errorAnswer(405, 'read-only', 'these addresses can only be read: use GET')
 }
 
-function errorAnswer(status: number, code: string, message: string): Promise<ApiAnswer> {
-  return answerOf(status, { error: { code, message } })
+function errorAnswer(status: number, code: ApiErrorCode, message: string): Promise<ApiAnswer> {
+  return answerOf(status, { error: { code, message } } satisfies ApiFailure)
 }
 
 async function answerOf(status: number, value: Content): Promise<ApiAnswer> {

@@ -14,29 +14,30 @@ import {
   type PlanChange,
   successionsOf,
 } from '../../../core/ledger/index.ts'
+import type { AgreedAct, ChangeFields, CourseFields, EndingFields, PlanFields } from './types.ts'
 
 /** Returns the times that now apply, and the fields that qualify the status. */
 export function courseView(
   election: Pick<ElectionSummary, 'opensAt' | 'closesAt' | 'course' | 'ending'>,
-): object {
+): CourseFields {
   const { closesAt, cancelledAt, heldUntil, successor, awaitsOpening } = election.course ?? {}
   const { ending } = election
   return present({
     opensAt: isoTime(openingOf(election)),
     closesAt: isoTime(closingOf(election)),
-    draftedClosesAt: closesAt && isoTime(election.closesAt),
+    draftedClosesAt: closesAt ? isoTime(election.closesAt) : undefined,
     awaitsOpening,
-    heldUntil: heldUntil && isoTime(heldUntil),
+    heldUntil: heldUntil ? isoTime(heldUntil) : undefined,
     awaits: ending?.awaits,
     declaredAt: ending?.declaration && isoTime(ending.declaration.time),
     cause: ending?.cause?.code,
-    cancelledAt: cancelledAt && isoTime(cancelledAt),
+    cancelledAt: cancelledAt ? isoTime(cancelledAt) : undefined,
     successor,
   })
 }
 
 /** Like {@link courseView}, but also returns the series, provisions, standstills and the registrars' acts. */
-export function plansView(record: ElectionRecord): object {
+export function plansView(record: ElectionRecord): PlanFields {
   const { draft } = record
   const { provisions, corrects } = companionOf(record)
   const { standstills = [], unlistedStandstills = 0 } = record.changes ?? {}
@@ -44,7 +45,7 @@ export function plansView(record: ElectionRecord): object {
     ...changeView(made.request.change),
     ...agreedView(record, made),
     reason: made.request.reason,
-    ...(made.hadBallot && { hadBallot: true }),
+    ...(made.hadBallot && { hadBallot: true as const }),
   }))
   const periods = standstills.map(({ from, to }) => ({ from: isoTime(from), to: isoTime(to) }))
   return {
@@ -58,26 +59,29 @@ export function plansView(record: ElectionRecord): object {
   }
 }
 
-function agreedView(record: ElectionRecord, act: Agreed): object {
+function agreedView(record: ElectionRecord, act: Agreed): AgreedAct {
   return { time: isoTime(act.time), registrars: signingKeys(record, act).map(toHex) }
 }
 
-function endingView(record: ElectionRecord): object {
+function endingView(record: ElectionRecord): EndingFields {
   const { release, declaration, unfinishedStrikes } = record.ending ?? {}
   const successions = successionsOf(record).map((one) => {
     const { office, leaving, joining, name } = one
     return { office, leaving: toHex(leaving), joining: toHex(joining), name, ...agreedView(record, one) }
   })
-  const { lots, reason: remark } = declaration ?? {}
   return present({
     release: release && agreedView(record, release),
     unfinishedStrikes,
-    declaration: declaration && { ...agreedView(record, declaration), lots, remark },
+    declaration: declaration && {
+      ...agreedView(record, declaration),
+      lots: declaration.lots,
+      remark: declaration.reason,
+    },
     successions: successions.length > 0 ? successions : undefined,
   })
 }
 
-function changeView(change: PlanChange): object {
+function changeView(change: PlanChange): ChangeFields {
   if (change.kind === 'move') return { ...change, from: isoTime(change.from), to: isoTime(change.to) }
   return change.kind === 'withdraw' ? change : { kind: change.kind }
 }

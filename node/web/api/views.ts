@@ -1,7 +1,4 @@
-/**
- * Builds the JSON responses of the HTTP API (`api/`). docs/pages.md lists the fields. Releases may add
- * fields, but must never remove one.
- */
+/** Builds the JSON responses of the HTTP API (`api/`). `types.ts` describes their fields. */
 
 import {
   type Amounts,
@@ -33,16 +30,18 @@ import {
 import { decodeCertifiedAnswer, encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
 import { courseView, plansView } from './changes.ts'
 import { ApiError, type Read } from './reading.ts'
-
-/**
- * Proves an answer. It contains a block header, the validators' signatures on that header, and a proof that
- * the answer is part of the state that the header commits to.
- */
-interface Certificate {
-  readonly header: string
-  readonly signatures: string
-  readonly proof: string
-}
+import type {
+  Certificate,
+  ElectionDetails,
+  ElectionList,
+  ElectionResult,
+  ListCertificate,
+  ListedElection,
+  PollResult,
+  QuestionVotes,
+  Turnout,
+  Votes,
+} from './types.ts'
 
 /** Lists all elections, in the order in which their drafts were submitted. */
 export function electionsView(
@@ -53,7 +52,7 @@ export function electionsView(
     readonly height: number
     readonly time: number
   }>,
-): object {
+): ElectionList {
   const { elections, administrators, omitted = 0, height, time } = read.value
   return {
     elections: summaryViews(elections, administrators),
@@ -72,7 +71,7 @@ export function electionsView(
 function summaryViews(
   elections: readonly ElectionSummary[],
   administrators?: readonly string[],
-): readonly object[] {
+): readonly ListedElection[] {
   const exchanges = exchangesAmong(
     elections.map(({ uuid }) => uuid),
     administrators,
@@ -101,7 +100,7 @@ function summaryViews(
 }
 
 /** The columns of the CSV table of elections. */
-export const ELECTIONS_HEADING: readonly string[] = [
+export const ELECTIONS_HEADING: readonly (keyof ListedElection)[] = [
   'uuid',
   'name',
   'phase',
@@ -118,14 +117,11 @@ export const ELECTIONS_HEADING: readonly string[] = [
 
 /** Returns the rows of the CSV table of elections. */
 export function electionRows(elections: readonly ElectionSummary[]): readonly (readonly string[])[] {
-  return summaryViews(elections).map((view) => {
-    const cells = view as Readonly<Record<string, unknown>>
-    return ELECTIONS_HEADING.map((name) => String(cells[name] ?? ''))
-  })
+  return summaryViews(elections).map((view) => ELECTIONS_HEADING.map((name) => String(view[name] ?? '')))
 }
 
 /** Describes one election, without its result. */
-export function electionView(read: Read<CertifiedElection>): object {
+export function electionView(read: Read<CertifiedElection>): ElectionDetails {
   const { record, height, time } = read.value
   const { uuid, name, description, questions } = record.draft
   const { rules, timeZone } = companionOf(record)
@@ -151,7 +147,7 @@ export function electionView(read: Read<CertifiedElection>): object {
 }
 
 /** Describes the result of an election. */
-export function resultView(read: Read<CertifiedElection & { readonly result: Counts }>): object {
+export function resultView(read: Read<CertifiedElection & { readonly result: Counts }>): ElectionResult {
   const { record, height, time } = read.value
   const { uuid, name } = record.draft
   const decision = decide(recordFigures(record))
@@ -174,7 +170,7 @@ export function resultView(read: Read<CertifiedElection & { readonly result: Cou
  * Returns the proofs that the trustees' decryption factors are correct. The response is the file that
  * `psephos audit` reads together with the election's archive.
  */
-export function proofsView(record: ElectionRecord): object {
+export function proofsView(record: ElectionRecord): ReturnType<typeof proofsJson> {
   const proofs = factorProofsOf(record)
   if (proofs === undefined)
     throw new ApiError(
@@ -191,7 +187,7 @@ export function companionView({ companion }: ElectionRecord): string {
 }
 
 /** Describes a poll (elections with the same questions): each electorate, and the sum of their results. */
-export function pollView(read: Read<CertifiedPoll>): object {
+export function pollView(read: Read<CertifiedPoll>): PollResult {
   const { id, name, electorates, isComplete, otherDescriptions } = read.value
   const tallied = pollFigures(read.value)
   const figures = publishedPollFigures(read.value)
@@ -223,15 +219,12 @@ export function pollView(read: Read<CertifiedPoll>): object {
         ...(corrected && { corrected }),
       }
     }),
-    // `end` proves that the list of electorates is complete. It is a certificate for the uuid that the next
-    // electorate would have, and shows that no election with this uuid belongs to the poll: either none
-    // exists, or it is an unrelated election. The poll's id determines which elections belong to the poll.
     end: electionCertificate(read, electorateUuid(id, electorates.length)),
   }
 }
 
 /** Describes the turnout. Drops the result, because the record may lack the votes of a large count. */
-function turnoutView({ result: _, ...record }: ElectionRecord): object {
+function turnoutView({ result: _, ...record }: ElectionRecord): Turnout {
   const { roll = 0, voters, cast } = turnoutOf(recordFigures(record))
   const { electronic, paper = 0n } = voters
   return { voters: roll, voted: Number(electronic), votedOnPaper: Number(paper), ballots: cast }
@@ -241,7 +234,7 @@ function turnoutView({ result: _, ...record }: ElectionRecord): object {
  * Returns the votes for each answer. Rankings and grades are counted by the method that their question
  * specifies.
  */
-function votesView({ questions }: Decision): readonly object[] {
+function votesView({ questions }: Decision): readonly QuestionVotes[] {
   return questions.map((one) => {
     const { question } = one.question
     if (one.kind === 'numbers') {
@@ -256,7 +249,7 @@ function votesView({ questions }: Decision): readonly object[] {
   })
 }
 
-function amountsView({ electronic, paper, sum }: Amounts): object {
+function amountsView({ electronic, paper, sum }: Amounts): Votes {
   return {
     electronic: Number(electronic),
     ...(paper !== undefined && { paper: Number(paper) }),
@@ -273,8 +266,8 @@ function electionCertificate(read: Read<unknown>, uuid: string): Certificate | u
  * Returns a certificate for each page of the list of elections, because each page is proved against its own
  * block header.
  */
-function listCertificates(read: Read<unknown>, length: number): readonly object[] {
-  const found: object[] = []
+function listCertificates(read: Read<unknown>, length: number): readonly ListCertificate[] {
+  const found: ListCertificate[] = []
   let from = 0
   while (from < length) {
     const [first, ...others] = read.answerTo('elections', encodeElectionsRequest({ from }))

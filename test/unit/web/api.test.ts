@@ -46,6 +46,7 @@ import {
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
 import { aClosedCount, workInTurn } from '../../support/ledger/review-builders.ts'
 import { createMemoryHub } from '../../support/network/memory-hub.ts'
+import { assertDocumented } from '../../support/node/openapi.ts'
 
 interface Certified {
   readonly header: string
@@ -78,6 +79,8 @@ const textOf = async (api: Api, address: string, status = 200): Promise<string> 
   const text = Buffer.from(answer.file.content).toString()
   assert.equal(answer.status, status, text)
   assert.equal(answer.file.headers['access-control-allow-origin'], '*')
+  if (!text.includes('unknown-address'))
+    assertDocumented(`/api/${address}`, { status, type: answer.file.headers['content-type'], text })
   return text
 }
 // biome-ignore lint/suspicious/noExplicitAny: the fields are what the tests check

@@ -203,11 +203,11 @@ for (const one of CASES)
       }))
       const answers = rows.map(({ name }, i) => ({ answer: name, ...amounts[i] }))
       const value = { record, result: ELECTRONIC, height: 1, time: 0 }
-      const view = resultView({ value, answerTo: () => [] } as never) as Record<string, unknown>
+      const view = resultView({ value, answerTo: () => [] } as never)
       assert.deepEqual(view.questions, [
         { question: 'Build it?', answers: answers.slice(0, 2), blank: amounts[2] },
         { question: 'Council', answers: answers.slice(3) },
       ])
-      assert.equal(Number(view.voted) + Number(view.votedOnPaper), Number(plain(voted[0])))
+      assert.equal(view.voted + view.votedOnPaper, Number(plain(voted[0])))
     })
   })

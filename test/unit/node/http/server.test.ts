@@ -11,7 +11,7 @@ import { inTemporaryDirectory } from '../../../support/basics/temporary-director
 
 const LOOPBACK = { host: '127.0.0.1', port: 0, isLoopback: true }
 const ENDPOINTS: readonly Endpoint[] = [
-  { path: '/echo', answer: (query) => jsonAnswer(query, 'bad' in query ? 503 : 200) },
+  { path: '/status', answer: (query) => jsonAnswer(query, 'bad' in query ? 503 : 200) },
 ]
 
 async function serving<T>(token: string | undefined, use: (server: HttpServer) => Promise<T>): Promise<T> {
@@ -26,12 +26,12 @@ async function serving<T>(token: string | undefined, use: (server: HttpServer) =
 describe('the HTTP server of a daemon', () => {
   it('answers what can be read, and nothing that would change anything', () =>
     serving(undefined, async ({ url }) => {
-      const answer = await fetch(`${url}/echo?verbose`)
+      const answer = await fetch(`${url}/status?verbose`)
       assert.equal(answer.status, 200)
       assert.deepEqual(await answer.json(), { verbose: '' })
-      assert.equal((await fetch(`${url}/echo?bad=1`)).status, 503)
+      assert.equal((await fetch(`${url}/status?bad=1`)).status, 503)
       for (const method of ['POST', 'PUT', 'DELETE'])
-        assert.equal((await fetch(`${url}/echo`, { method })).status, 404, method)
+        assert.equal((await fetch(`${url}/status`, { method })).status, 404, method)
       assert.equal((await fetch(`${url}/else`)).status, 404)
     }))
 
@@ -41,15 +41,15 @@ describe('the HTTP server of a daemon', () => {
         (await fetch(`${url}${path}`, { headers: authorization === undefined ? {} : { authorization } }))
           .status
       for (const wrong of [undefined, '', 'Bearer', 'Bearer the right toke', 'the right token'])
-        for (const path of ['/echo', '/else'])
+        for (const path of ['/status', '/else'])
           assert.equal(await status(path, wrong), 401, `${path} ${wrong}`)
-      assert.equal(await status('/echo', 'Bearer the right token'), 200)
+      assert.equal(await status('/status', 'Bearer the right token'), 200)
     }))
 
   it('without a token answers nobody who asks for another host: a page whose name was made to lead here', async () => {
     const status = (url: string, host: string, authorization = ''): Promise<number | undefined> =>
       new Promise((resolve, reject) => {
-        const request = get(`${url}/echo`, { headers: { host, authorization } }, (answer) => {
+        const request = get(`${url}/status`, { headers: { host, authorization } }, (answer) => {
           answer.resume()
           resolve(answer.statusCode)
         })

@@ -12,12 +12,11 @@ describe('/metrics', () => {
   })
 
   it('is documented in full, and nothing else is', () => {
-    const manual = readFileSync(join(ROOT, 'docs/metrics.md'), 'utf8')
-    const rows = manual.split('\n').filter((line) => line.startsWith('|'))
-    const documented = rows.flatMap((row) =>
-      [...(row.split('|')[1] ?? '').matchAll(/`(\w+)`/g)].map((match) => match[1]!),
-    )
-    assert.deepEqual(documented.toSorted(), namesIn(text))
+    const manual = readFileSync(join(ROOT, 'docs/reference/metrics.md'), 'utf8')
+    const rows = [...manual.matchAll(/^\| `(?!psephos_enrolment_)([\w*]+)`/gm)].map((match) => match[1]!)
+    const rowOf = (name: string): string =>
+      rows.find((row) => new RegExp(`^${row.replace('*', '.+')}$`).test(name)) ?? name
+    assert.deepEqual(new Set(namesIn(text).map(rowOf)), new Set(rows))
   })
 
   it('has labels of which there are few values, and none for an election, a voter or a connection (T38)', () => {

@@ -1,0 +1,334 @@
+/**
+ * The answers of the HTTP API (`api/`). docs/reference/openapi.json is generated from these types and their
+ * comments. Releases may add fields and values, but must never remove one.
+ */
+import type { CountJson } from '../../../client/counting/index.ts'
+import type { DecisionField } from '../../../client/verdict/index.ts'
+import type { AnyQuestion, proofsJson } from '../../../core/election/index.ts'
+import type { Companion, Provisions, Rules } from '../../../core/election/rules/index.ts'
+import type {
+  Awaited,
+  Cause,
+  ElectionOffice,
+  ElectionStatus,
+  Lot,
+  Phase,
+  PlanChange,
+} from '../../../core/ledger/index.ts'
+
+/** The rows of a CSV table. */
+export type Table = readonly (readonly string[])[]
+
+/** The answer at each address below `api/`. */
+export interface ApiAnswers {
+  /** All elections, in the order in which their drafts were submitted. */
+  readonly 'elections.json': ElectionList
+  /** A table with a row for each election. Its columns are the main fields of `elections.json`. */
+  readonly 'elections.csv': Table
+  /** One election, without its result. */
+  readonly 'elections/{uuid}.json': ElectionDetails
+  /** The votes and the verdict of a tallied election. */
+  readonly 'elections/{uuid}/result.json': ElectionResult
+  /** The result as a table, as `psephos election result --save` writes it. */
+  readonly 'elections/{uuid}/result.csv': Table
+  /** The proofs that the trustees' decryption factors are correct, for `psephos audit --proofs`. */
+  readonly 'elections/{uuid}/proofs.json': ReturnType<typeof proofsJson>
+  /** The election's companion, byte for byte. Save it as NAME.companion beside the archive NAME.bel. */
+  readonly 'elections/{uuid}/companion.json': CompanionFile
+  /** A poll: the result of each electorate, and their sum. Only this address verifies a poll. */
+  readonly 'polls/{id}.json': PollResult
+  /**
+   * A poll as a table. It ends with a row `not in the sum` for each missing part, and a row `warning` for
+   * each other description. It gives the uuid for a name without a visible character.
+   */
+  readonly 'polls/{id}.csv': Table
+}
+
+export type ApiErrorCode =
+  /** The API has no such address. */
+  | 'unknown-address'
+  /** The network has no such election or poll. */
+  | 'unknown-election'
+  /** The election has no result. */
+  | 'not-tallied'
+  /** The election was decrypted before protocol version 4. */
+  | 'no-proofs'
+  /** The election has no companion. */
+  | 'no-companion'
+  /** The method is neither GET nor HEAD. */
+  | 'read-only'
+  /** The node cannot answer now. */
+  | 'unavailable'
+
+export interface ApiFailure {
+  /** Why there is no answer. */
+  readonly error: {
+    readonly code: ApiErrorCode
+    /** The same as a sentence. */
+    readonly message: string
+  }
+}
+
+/** Proves an answer, so that you need not trust the server. */
+export interface Certificate {
+  /** The header of a block, in Base64. */
+  readonly header: string
+  /** The validators' signatures on that header, in Base64. */
+  readonly signatures: string
+  /** The proof that the election is in the state of that block, in Base64. */
+  readonly proof: string
+}
+
+/** Proves one page of the list of elections. */
+export interface ListCertificate extends Omit<Certificate, 'proof'> {
+  /** The index of the page's first election. */
+  readonly from: number
+  /** A proof for each election of the page, in Base64. */
+  readonly proofs: readonly string[]
+}
+
+interface AtBlock {
+  /** The height of the block at which the node read this. */
+  readonly height: number
+  /** The time of that block. */
+  readonly time: string
+}
+
+interface Standing {
+  /** The id of the election. */
+  readonly uuid: string
+  /**
+   * The value that the ledger stores. It is `open` also while the count waits, `tallied` also after a
+   * declaration, and `abandoned` for every end without a result.
+   */
+  readonly phase: Phase
+  /** Where the election stands. */
+  readonly status: ElectionStatus
+}
+
+interface Named {
+  /** The name that voters see. */
+  readonly name: string
+}
+
+export interface Turnout {
+  /** The people who may vote, after all changes. */
+  readonly voters: number
+  /** The voters with an electronic ballot that counts. */
+  readonly voted: number
+  /** The people who voted on paper. */
+  readonly votedOnPaper: number
+  /** The electronic ballots, including replaced ones. */
+  readonly ballots: number
+}
+
+export interface CourseFields {
+  /** The opening, after all changes. */
+  readonly opensAt: string
+  /** The closing, after all changes. */
+  readonly closesAt: string
+  /** The closing before it was moved. */
+  readonly draftedClosesAt?: string
+  /** The registrars have not opened the election, so `opensAt` means nothing. */
+  readonly awaitsOpening?: true
+  /** The deadline of a count that waits. */
+  readonly heldUntil?: string
+  /** Why the count of a `closed` election waits. */
+  readonly awaits?: Awaited
+  /** When the result was declared. Until then, a result of protocol version 5 is provisional. */
+  readonly declaredAt?: string
+  /** The code of the reason why there is no result. */
+  readonly cause?: Cause['code']
+  /** When the election was cancelled. */
+  readonly cancelledAt?: string
+  /** The uuid of the corrected copy. */
+  readonly successor?: string
+}
+
+/** An act on which the registrars have agreed. */
+export interface AgreedAct {
+  /** When the act was made. */
+  readonly time: string
+  /** The public keys of the registrars who signed it, in hexadecimal. */
+  readonly registrars: readonly string[]
+}
+
+export interface ChangeFields {
+  /** What the registrars did. */
+  readonly kind: PlanChange['kind']
+  /** For `move`, the closing before. */
+  readonly from?: string
+  /** For `move`, the closing afterwards. */
+  readonly to?: string
+  /** For `withdraw`, the question, counted from 0. */
+  readonly question?: number
+  /** For `withdraw`, the answer or list, counted from 0. */
+  readonly answer?: number
+  /** For `withdraw`, the candidate on that list, counted from 0. */
+  readonly candidate?: number
+}
+
+interface MadeChange extends ChangeFields, AgreedAct {
+  /** The registrars' public reason. */
+  readonly reason: string
+  /** The change took a ballot out of the count. */
+  readonly hadBallot?: true
+}
+
+interface MadeDeclaration extends AgreedAct {
+  /** The lots that settle ties. */
+  readonly lots: readonly Lot[]
+  /** The registrars' remark, which may be empty. */
+  readonly remark: string
+}
+
+interface MadeSuccession extends AgreedAct {
+  /** The office that changed hands. */
+  readonly office: ElectionOffice
+  /** The key that left, in hexadecimal. */
+  readonly leaving: string
+  /** The successor's key, in hexadecimal. */
+  readonly joining: string
+  /** The successor's name. */
+  readonly name: string
+}
+
+export interface EndingFields {
+  /** The registrars' release of the count. */
+  readonly release?: AgreedAct
+  /** The number of strikes that were missing when the deadline began the count. */
+  readonly unfinishedStrikes?: number
+  /** The act that made the result final. */
+  readonly declaration?: MadeDeclaration
+  /** The offices of this election that have changed hands. */
+  readonly successions?: readonly MadeSuccession[]
+}
+
+export interface PlanFields extends CourseFields, EndingFields {
+  /** The id of its ballot papers or meeting. */
+  readonly series?: string
+  /** The changes that the draft allows. */
+  readonly provisions?: Provisions
+  /** The uuid of the election of which this is the corrected copy. */
+  readonly corrects?: string
+  /** The election only holds a meeting's roll. It is `abandoned` once the meeting is over. */
+  readonly isRoster?: true
+  /** The changes that the registrars have made. */
+  readonly changes?: readonly MadeChange[]
+  /** The periods in which the network stood still, with their beginning and end. */
+  readonly standstills?: readonly { readonly from: string; readonly to: string }[]
+  /** The number of standstills beyond the longest 256. */
+  readonly unlistedStandstills?: number
+}
+
+export interface ElectionList extends AtBlock {
+  /** The elections. Above 12,288, these are only the live ones and the newest 256. */
+  readonly elections: readonly ListedElection[]
+  /** A certificate for each page of the list. Empty if elections are omitted. */
+  readonly certificates: readonly ListCertificate[]
+  /** The number of elections that the list leaves out. */
+  readonly omitted?: number
+}
+
+export interface ListedElection extends Standing, Named, CourseFields, Omit<Turnout, 'votedOnPaper'> {
+  /** The id of its poll. This is only the beginning of the uuid, which any administrator can choose. */
+  readonly poll?: string
+  /** The id of its ballot papers or meeting. This, too, is only the beginning of the uuid. */
+  readonly series?: string
+  /** Marks an exchange of credentials, which is not a vote, with the uuid of its election. */
+  readonly exchangeFor?: string
+  /** The voters on the roll who voted on paper. */
+  readonly paperOnRoll: number
+  /** The voters on the roll who voted either way. */
+  readonly totalOnRoll: number
+}
+
+interface Certified extends Standing, PlanFields, Turnout, AtBlock {
+  /** The proof of this election. */
+  readonly certificate: Certificate | undefined
+}
+
+export interface ElectionDetails extends Named, Certified {
+  /** The text that introduces the election. */
+  readonly description: string
+  /** Why the election has no result, as a sentence. */
+  readonly reason?: string
+  /** What the election waits for, as a sentence. */
+  readonly waiting?: string
+  /** The names of the trustees for which it waits. */
+  readonly missing: readonly string[]
+  /** The questions, in the order of the draft. */
+  readonly questions: readonly AnyQuestion[]
+  /** The rules that turn the votes into a verdict. */
+  readonly rules?: Rules
+  /** The voters' time zone. */
+  readonly timeZone?: string
+}
+
+export interface ElectionResult extends Named, Certified {
+  /** The votes on each question. */
+  readonly questions: readonly QuestionVotes[]
+  /** The verdict. An exchange of credentials has none. */
+  readonly decision?: DecisionField['decision']
+}
+
+export interface Votes {
+  /** The electronic votes. */
+  readonly electronic: number
+  /** The votes on paper, if the registrars have stated them. */
+  readonly paper?: number
+  /** Both together. */
+  readonly sum: number
+}
+
+interface AnswerVotes extends Partial<Votes> {
+  /** The name of the answer, list or candidate. */
+  readonly answer: string
+}
+
+export interface QuestionVotes {
+  /** The text of the question. */
+  readonly question: string
+  /** The answers in the order of the draft. Ranked and graded ones have no votes here. */
+  readonly answers: readonly AnswerVotes[]
+  /** The blank votes, if the question allows them. */
+  readonly blank?: Votes
+  /** The count of a ranked or graded question. */
+  readonly count?: CountJson
+}
+
+interface CompanionFile extends Omit<Companion, 'translations'> {
+  /** The version of this format. */
+  readonly format: 1
+  /** Each language with its pairs of an original text and its translation. */
+  readonly translations?: readonly (readonly [string, readonly (readonly [string, string])[]])[]
+}
+
+export interface PollResult extends Named {
+  /** The id of the poll. */
+  readonly id: string
+  /** False if the sum lacks an electorate or its paper ballots. */
+  readonly isComplete: boolean
+  /** The electorates whose description differs from that of the first. */
+  readonly otherDescriptions?: readonly string[]
+  /** The sum of the electorates' votes. */
+  readonly questions?: readonly QuestionVotes[]
+  /** The verdict on the sum. One electorate alone decides nothing. */
+  readonly decision?: DecisionField['decision']
+  /** The election of each electorate. */
+  readonly electorates: readonly Electorate[]
+  /**
+   * Proves that no electorate is missing. It is the certificate for the uuid that the next electorate would
+   * have: either no such election exists, or it is an unrelated one.
+   */
+  readonly end: Certificate | undefined
+}
+
+interface Electorate extends Certified {
+  /** The name of the electorate. */
+  readonly electorate: string
+  /** Its votes, once they are counted. */
+  readonly questions?: readonly QuestionVotes[]
+  /** For a corrected copy, each election that it replaces. */
+  readonly corrected?: readonly Pick<Certified, 'uuid' | 'certificate'>[]
+}

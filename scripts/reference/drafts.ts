@@ -1,0 +1,28 @@
+/** Generates `draft.schema.json` and `drafts.md` from the types of draft files. */
+import type { Compiler } from './compiler.ts'
+import { page, paragraph } from './markdown.ts'
+import { definitionSections, editorAdvice, type Schema, valueText } from './schema-tables.ts'
+import { TypeSchemas } from './type-schemas.ts'
+
+export function draftSchema({ checker, typeOf }: Compiler): Schema {
+  const schemas = new TypeSchemas({ prefix: '#/definitions/', isClosed: true }, checker)
+  return {
+    $schema: 'http://json-schema.org/draft-07/schema#',
+    title: 'A draft file of psephos',
+    ...schemas.of(typeOf('apps/office/drafts/file-types.ts', 'DraftFile')),
+    definitions: schemas.definitions,
+  }
+}
+
+export function draftsPage(schema: Schema): string {
+  return page(
+    'Draft files',
+    paragraph(`A draft file is YAML or JSON with the fields of ${valueText(schema)}. Any other field is an error.
+      Paths are relative to the draft file, and the files that they name stay public for good.`),
+    '## In an editor',
+    editorAdvice('draft.schema.json', 'psephos election draft'),
+    '## Fields',
+    paragraph('A **bold** field is required wherever its parent is given.'),
+    definitionSections(schema.definitions ?? {}),
+  )
+}

@@ -1,0 +1,34 @@
+/** Generates the reference from the source. No file depends on the machine or on the version of Node.js. */
+import { commandsPage } from './commands.ts'
+import { withCompiler } from './compiler.ts'
+import { draftSchema, draftsPage } from './drafts.ts'
+import { httpPage } from './http.ts'
+import { libraryPage } from './library.ts'
+import { metricsPage } from './metrics.ts'
+import { openApi } from './openapi.ts'
+import { nodeSchema, settingsPage } from './settings.ts'
+
+/** Returns the text of each generated file, by its path in the checkout. */
+export async function referenceFiles(): Promise<ReadonlyMap<string, string>> {
+  const files = {
+    'commands.md': commandsPage(),
+    'settings.md': settingsPage(),
+    'node.schema.json': json(nodeSchema()),
+    'metrics.md': await metricsPage(),
+    ...withCompiler((compiler) => {
+      const [api, draft] = [openApi(compiler), draftSchema(compiler)]
+      return {
+        'library.md': libraryPage(compiler),
+        'openapi.json': json(api),
+        'http.md': httpPage(api),
+        'draft.schema.json': json(draft),
+        'drafts.md': draftsPage(draft),
+      }
+    }),
+  }
+  return new Map(Object.entries(files).map(([name, text]) => [`docs/reference/${name}`, text]))
+}
+
+function json(value: object): string {
+  return `${JSON.stringify(value, null, 2)}\n`
+}

@@ -1,0 +1,222 @@
+/**
+ * Generates `openapi.json`. The API's and the operator's routes come from the types that bind their handlers.
+ * `test/unit/web/openapi.test.ts` compares statuses and the other routes with the answers of a node.
+ */
+import { WEB_PROTOCOLS } from '../../network/index.ts'
+import { CHECKPOINT_FILE, GENESIS_FILE, SITE_FILE } from '../../node/web/index.ts'
+import { API_SECONDS } from '../../node/web/limits.ts'
+import manifest from '../../package.json' with { type: 'json' }
+import type { Compiler } from './compiler.ts'
+import { oneLine } from './markdown.ts'
+import type { Schema } from './schema-tables.ts'
+import { TypeSchemas } from './type-schemas.ts'
+
+export interface Answer {
+  readonly description: string
+  readonly content?: Readonly<Record<string, { readonly schema?: Schema }>>
+}
+
+interface Parameter {
+  readonly name: string
+  readonly in: 'path' | 'query'
+  readonly required: boolean
+  readonly description: string
+  readonly schema: Schema
+}
+
+export interface Operation {
+  readonly tags: readonly string[]
+  readonly description: string
+  readonly parameters: readonly Parameter[]
+  readonly responses: Readonly<Record<string, Answer>>
+}
+
+type Paths = Readonly<Record<string, Readonly<Record<string, Operation>>>>
+
+/** The parts of an OpenAPI document that its page and its tests read. */
+export interface OpenApi {
+  readonly [other: string]: unknown
+  readonly info: { readonly title: string; readonly version: string; readonly description: string }
+  readonly tags: readonly { readonly name: string; readonly description: string }[]
+  readonly paths: Paths
+  readonly components: {
+    readonly schemas: Readonly<Record<string, Schema>>
+    readonly securitySchemes: object
+  }
+}
+
+const TAGS = {
+  Results: `Any site may read these addresses below that of the pages. A node keeps an answer for ${API_SECONDS}
+    seconds. Times that are texts follow ISO 8601. A table begins with a byte order mark, and a cell that a
+    spreadsheet would take for a formula begins with an apostrophe.`,
+  Health: 'A node answers these requests of its operator at the address `httpListen`.',
+  Pages: 'Browsers load these files below the address of the pages.',
+  Clients: 'The pages, the commands and the library ask a node through this address below that of the pages.',
+  Certificates:
+    'With `pages.acme`, a node also listens on port 80. It redirects all other paths there to the pages.',
+}
+
+const TEXT: Schema = { type: 'string' }
+const PARAMETERS: Readonly<Record<string, string>> = {
+  uuid: 'The id of an election.',
+  id: 'The id of a poll.',
+  file: 'A name from `manifest.json`, which lists the hashes of the built files.',
+  hash: 'The SHA-256 hash of the file, in hexadecimal.',
+  network: 'The first 16 hexadecimal digits of the network id.',
+  protocol: 'The kind of request.',
+  version: 'The version of that kind of request.',
+  token: 'The token of an open challenge.',
+}
+const UNCHANGED: Answer = { description: 'The content still has the tag in `If-None-Match`.' }
+const BUSY: Answer = { description: 'The node is busy. Wait as `Retry-After` says, or ask another node.' }
+const NOT_READ = 'The method is neither GET nor HEAD.'
+
+export function openApi(compiler: Compiler): OpenApi {
+  const schemas = new TypeSchemas({ prefix: '#/components/schemas/', isClosed: false }, compiler.checker)
+  return {
+    openapi: '3.1.0',
+    info: {
+      title: 'The HTTP routes of a psephos node',
+      version: manifest.version,
+      description:
+        'Releases may add fields and values, and remove none. So ignore fields that you do not know.',
+    },
+    servers: server('https://vote.town.example', 'The address of the pages'),
+    tags: Object.entries(TAGS).map(([name, text]) => ({ name, description: oneLine(text) })),
+    paths: Object.assign(
+      {},
+      ...results(compiler, schemas),
+      ...health(compiler, schemas),
+      ...pages(compiler, schemas),
+      ...others(),
+    ),
+    components: {
+      schemas: schemas.definitions,
+      securitySchemes: { token: { type: 'http', scheme: 'bearer' } },
+    },
+  }
+}
+
+function results({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
+  const answers = schemas.propertiesOf(typeOf('node/web/api/types.ts', 'ApiAnswers'))
+  const failure = schemas.of(typeOf('node/web/api/types.ts', 'ApiFailure'))
+  return Object.entries(answers).map(([path, { description = '', ...schema }]) =>
+    route('Results', `/api/${path}`, description, {
+      200: path.endsWith('.csv') ? answer('The table.', TEXT, 'text/csv') : answer('The answer.', schema),
+      304: UNCHANGED,
+      404: answer('The address, the election or this part of it does not exist.', failure),
+      405: answer(NOT_READ, failure),
+      503: answer('The node cannot answer now. If it is overloaded, the body is empty.', failure),
+    }),
+  )
+}
+
+function health({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
+  const answers = schemas.propertiesOf(typeOf('node/http/types.ts', 'OperatorAnswers'))
+  const failure: Schema = { type: 'object', properties: { error: TEXT }, required: ['error'] }
+  const verbose: Parameter = {
+    name: 'verbose',
+    in: 'query',
+    required: false,
+    description: 'Adds all checks.',
+    schema: TEXT,
+  }
+  return Object.entries(answers).map(([path, { description = '', ...schema }]) => {
+    const responses = {
+      200: answer('The answer.', schema),
+      401: answer('The node has `httpTokenFile`, and `Authorization: Bearer` lacks that token.', failure),
+      403: answer('The node has no token, and `Host` is neither localhost nor a loopback address.', failure),
+      ...(path === '/readyz' && { 503: answer('The node is not ready.', schema) }),
+    }
+    return route('Health', path, description, responses, {
+      servers: server('http://127.0.0.1:9700', 'The address httpListen'),
+      security: [{}, { token: [] }],
+      ...(path === '/readyz' && { parameters: [verbose] }),
+    })
+  })
+}
+
+function pages({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
+  const file = (path: string, description: string, schema: Schema, type?: string): Paths =>
+    route('Pages', `/${path}`, description, {
+      200: answer('The file.', schema, type),
+      304: UNCHANGED,
+      404: answer('There is no such file.', TEXT),
+      405: answer(NOT_READ, TEXT),
+      503: BUSY,
+    })
+  const translations: Schema = {
+    type: 'object',
+    additionalProperties: { type: 'object', additionalProperties: TEXT },
+  }
+  return [
+    file('', 'The first page, `index.html`.', TEXT, 'text/html'),
+    file(SITE_FILE, 'The settings of this site.', schemas.of(typeOf('client/site.ts', 'Site'))),
+    file(GENESIS_FILE, 'The genesis file, byte for byte. Its SHA-256 hash is the network id.', {
+      type: 'object',
+    }),
+    file(CHECKPOINT_FILE, 'The certified changes of validators, as `--checkpoint` reads them.', {
+      type: 'object',
+    }),
+    file('translations/{hash}.json', "An election's texts, by language and by original text.", translations),
+    file(
+      '{file}',
+      'A page, script, style or icon. These files are the same on every node of a release.',
+      {},
+      '*/*',
+    ),
+  ]
+}
+
+function others(): readonly Paths[] {
+  const content = { 'application/octet-stream': {} }
+  return [
+    route(
+      'Clients',
+      '/psephos/{network}/{protocol}/{version}',
+      'Sends a binary request, as over libp2p. Use `psephos/client`, which also verifies the answer.',
+      {
+        200: { description: 'The frames of the answer, or of a refusal.', content },
+        404: answer('The node has another network, or does not know this request.', TEXT),
+        405: { description: 'The method is not POST.' },
+        413: { description: 'The request is too long.' },
+        503: BUSY,
+      },
+      { requestBody: { content } },
+    ),
+    route(
+      'Certificates',
+      '/.well-known/acme-challenge/{token}',
+      "Answers a certificate authority's challenge (RFC 8555, section 8.3).",
+      { 200: answer('The key authorization.', TEXT), 404: { description: 'No such challenge is open.' } },
+      { servers: server('http://vote.town.example', 'The address pages.acme.listen') },
+    ),
+  ]
+}
+
+/** Describes one route. It takes POST if `more` has a `requestBody`, and otherwise GET. */
+function route(
+  tag: keyof typeof TAGS,
+  path: string,
+  description: string,
+  responses: Operation['responses'],
+  more: object = {},
+): Paths {
+  const parameters = [...path.matchAll(/\{(\w+)\}/g)].map(([, name = '']): Parameter => {
+    const schema = name === 'protocol' ? { ...TEXT, enum: WEB_PROTOCOLS } : TEXT
+    return { name, in: 'path', required: true, description: PARAMETERS[name]!, schema }
+  })
+  const operation = { tags: [tag], description, parameters, ...more, responses }
+  return { [path]: { ['requestBody' in more ? 'post' : 'get']: operation } }
+}
+
+function answer(description: string, schema: Schema, type?: string): Answer {
+  return {
+    description,
+    content: { [type ?? (schema.type === 'string' ? 'text/plain' : 'application/json')]: { schema } },
+  }
+}
+
+function server(example: string, description: string): readonly object[] {
+  return [{ url: '{address}', description, variables: { address: { default: example } } }]
+}

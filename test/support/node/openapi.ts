@@ -1,0 +1,36 @@
+/** Compares HTTP answers with docs/reference/openapi.json. */
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { Ajv2020 } from 'ajv/dist/2020.js'
+import type { OpenApi } from '../../../scripts/reference/openapi.ts'
+import { ROOT } from '../source/source-files.ts'
+
+/** The document. It allows the fields of later releases, but this copy refuses every unknown field. */
+export const OPEN_API: OpenApi = JSON.parse(
+  readFileSync(join(ROOT, 'docs/reference/openapi.json'), 'utf8').replaceAll('#/components/schemas/', ''),
+  (_, value) => (value?.properties === undefined ? value : { ...value, additionalProperties: false }),
+)
+
+const AJV = new Ajv2020({ schemas: OPEN_API.components.schemas })
+
+export interface Received {
+  readonly status: number
+  readonly type: string | null | undefined
+  readonly text: string
+}
+
+/** Asserts that the document has the route, status, type and every field of an answer. Returns the route. */
+export function assertDocumented(path: string, { status, type, text }: Received): string {
+  const fits = (route: string): boolean =>
+    new RegExp(`^${route.replaceAll('.', '\\.').replace(/\{\w+\}/g, '[^/]+')}(?:\\?|$)`).test(path)
+  const route = Object.keys(OPEN_API.paths).find(fits) ?? assert.fail(`${path} is not documented`)
+  const { responses } = Object.values(OPEN_API.paths[route]!)[0]!
+  const { content } = responses[status] ?? assert.fail(`${route} has no status ${status}`)
+  if (content === undefined && text === '') return route
+  const media = type?.split(';')[0] ?? ''
+  const { schema = {} } = content?.[media] ?? content?.['*/*'] ?? assert.fail(`${route} has no type ${media}`)
+  if (!AJV.validate(schema, media === 'application/json' ? JSON.parse(text) : text))
+    assert.fail(`${path}: ${JSON.stringify(AJV.errors)}; declare the field, then: npm run reference`)
+  return route
+}

@@ -121,7 +121,7 @@ describe('a question with lists', () => {
       await assert.rejects(planOf(file), /are the same/)
   })
 
-  it('says why it has no blank vote and no vote for a list alone, and its remedy works', async () => {
+  it('says why it has no blank vote and no vote for a list alone, and its remedies work', async () => {
     for (const file of [
       withList('Elm', ['Di'], { blank: true }),
       withList('Elm', ['Di'], { min: 0 }),
@@ -130,6 +130,8 @@ describe('a question with lists', () => {
     ])
       await assert.rejects(planOf(file), /Belenios.*ordinary answers/)
     await planOf({ questions: [{ ...QUESTION, blank: true, seats: 5, method: 'dhondt' }] })
+    const rule = { seats: 2, method: 'dhondt', candidates: 'list-order', cannotWin: ['Blank'] }
+    assert.deepEqual((await planOf(withList('Blank', ['Blank'], rule))).problems, [])
   })
 })
 

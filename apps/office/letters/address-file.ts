@@ -1,5 +1,6 @@
 /** Keeps the roles of the address columns of `credentials.csv` in the mapping beside that file. */
 import { join } from 'node:path'
+import { utf8 } from '../../../core/base/index.ts'
 import { replaceFile } from '../../../node/file-system.ts'
 import { exists } from '../../../node/home/home.ts'
 import { loadMapping } from '../reading/mapping-file.ts'
@@ -17,5 +18,5 @@ export async function addressOfCodes(directory: string, columns: readonly string
 export async function saveAddress(directory: string, addressHeadings: Address): Promise<void> {
   const path = join(directory, MAPPING_FILE)
   const mapping = (await exists(path)) ? await loadMapping(path, VOTER_MAPPING) : { columns: {} }
-  await replaceFile(path, `${JSON.stringify({ ...mapping, addressHeadings }, undefined, 2)}\n`, 0o600)
+  await replaceFile(path, utf8(`${JSON.stringify({ ...mapping, addressHeadings }, undefined, 2)}\n`), 0o600)
 }

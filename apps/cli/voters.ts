@@ -38,7 +38,8 @@ export async function confirmVoters(
   const read = await readForRegisters(bytes, options, given.register ?? [])
   const show = (lines: readonly string[], doubts: readonly MappingDoubt[]): void => {
     for (const line of [`${path}:`, ...lines.map(indent)]) prompter.progress(line)
-    for (const doubt of doubts) if (!doubt.isBlocking) prompter.warn(oneLine(problemLine(doubt)))
+    const inError = doubts.find(({ isBlocking }) => isBlocking)
+    for (const doubt of doubts) if (doubt !== inError) prompter.warn(oneLine(problemLine(doubt)))
     if (doubts.length > 0)
       prompter.include({
         listDoubts: doubts.map(({ code, message, advice }) => ({ code, detail: textOf(message), advice })),

@@ -8,7 +8,7 @@ import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
 import { SEPARATORS } from './delimited.ts'
 import { headingKey } from './headings.ts'
 import type { ReadOptions } from './read.ts'
-import type { Row } from './table.ts'
+import { columnLetter, type Row } from './table.ts'
 
 /** A column's heading, or its number from 1. */
 export type ColumnName = string | number
@@ -112,6 +112,12 @@ export function typedColumns(typed: string, headings: readonly string[]): Found 
   if (columns.every((column) => column !== undefined)) return ok(columns)
   const whole = typedColumn(typed, headings)
   return whole === undefined ? missing(parts[columns.indexOf(undefined)]!, headings) : ok([whole])
+}
+
+/** Returns what an option must say for a column: its letter, or its number if that letter is a heading. */
+export function optionValue(column: number, headings: readonly string[]): string {
+  const ways = [columnLetter(column), `${column + 1}`]
+  return ways.find((way) => typedColumn(way, headings) === column) ?? `0${column + 1}`
 }
 
 function typedColumn(typed: string, headings: readonly string[]): number | undefined {

@@ -12,7 +12,7 @@ export type ListOption =
   | 'headingRow'
   | 'skipRows'
   | 'decimalSign'
-  | `${'name' | 'id' | 'email' | 'weight' | 'address'}Column`
+  | `${'name' | 'id' | 'email' | 'weight' | 'address' | 'city' | 'postcode'}Column`
 
 /** Returns an error for an ambiguous list, with the option that would resolve the ambiguity. */
 export function unclear<C extends string>(

@@ -305,17 +305,12 @@ export async function writeIssued(
     return path
   }
   const weight = isWeighted ? ['weight'] : []
+  const own = ['name', 'credential', ...weight, ...(linkOf ? ['voting link'] : []), ...personalHeadings]
   const credentialsFile = await write(
     'credentials',
     voters.filter(isPerson),
-    [
-      'name',
-      'credential',
-      ...weight,
-      ...(linkOf ? ['voting link'] : []),
-      ...personalHeadings,
-      ...otherColumns,
-    ],
+    // Letters find columns by their headings, so a copied column must not hide one of ours.
+    [...own, ...otherColumns.map((one) => (own.includes(one.toLowerCase()) ? `${one} 2` : one))],
     (voter, i) => [
       voter.name,
       credentials[i]!,

@@ -65,7 +65,8 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
     (mapping?.fileHash ?? cells.fileHash) === cells.fileHash && sheetName === (mapping?.sheet ?? sheetName)
   const chosen = sheetOf(cells.sheets, isSameFile || cells.sheets.length > 1 ? sheetName : options.sheet)
   if (!chosen.ok) return chosen
-  const isBelenios = !isByWords && isBeleniosText(chosen.value)
+  const isBelenios =
+    !isByWords && (options.idColumn ?? mapping?.columns.id) === undefined && isBeleniosText(chosen.value)
   const sheet = isBelenios ? withDefaults(chosen.value) : chosen.value
   const visible = visibleRows(sheet, isSameFile ? hiddenRows : options.hiddenRows)
   if (!visible.ok) return visible
@@ -98,7 +99,7 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
   )
   const notes: RowProposal = storedRows
     ? { skipped: new Set(storedRows), doubts: [] }
-    : proposeRows(table, heading, columns, isByWords)
+    : proposeRows({ ...table, rows: body }, heading, columns, isByWords)
   const keeps = new Set(options.keepRows)
   const isVoter = ({ number }: Row): boolean =>
     number > headingRow && !skips.has(number) && (keeps.has(number) || !notes.skipped.has(number))
@@ -122,7 +123,7 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
     doubts: [
       ...top.value.doubts,
       ...doubts,
-      ...notes.doubts.filter(({ lines = [] }) => !lines.some((line) => keeps.has(line))),
+      ...notes.doubts.filter(({ lines = [] }) => !lines.some((line) => keeps.has(line) || skips.has(line))),
       ...(isSameFile ? [] : [...otherFileDoubts(options, skippedRows), ...newColumnDoubts(table, options)]),
     ],
   })

@@ -6,6 +6,7 @@ import { isFailure, ofFile } from '../error.ts'
 import { readInput } from '../files.ts'
 import { VOTERS_BYTES_MAX } from '../limits.ts'
 import { loadMapping } from '../reading/mapping-file.ts'
+import { optionOf } from '../reading/unclear.ts'
 import { MAPPING_FILE, VOTER_MAPPING } from './mapping.ts'
 import { nameKey } from './names.ts'
 import { readRegister } from './register.ts'
@@ -30,7 +31,8 @@ export async function readForRegisters(
 ): Promise<Result<VoterList, VoterRefusal>> {
   const read = readVoterList(bytes, { isByWords: false, ...options })
   if (options.mapping !== undefined || options.isByWords) return read
-  if (!read.ok) return options.isInUse ? readVoterList(bytes, options) : read
+  if (!read.ok)
+    return options.isInUse && optionOf(read.error) !== 'skipRows' ? readVoterList(bytes, options) : read
   if (registers.length === 0 || read.value.layout.nameByWords === undefined) return read
   const nameColumn = read.value.layout.nameByWords.map((column) => column + 1).join('+')
   const other = readVoterList(bytes, { ...options, isByWords: false, nameColumn })
@@ -69,8 +71,5 @@ export async function readPeople(
     if (read?.ok && read.value.layout.mapping.fileHash === stored?.fileHash) return read.value.voters
   }
   const read = await readForRegisters(bytes, options, registers)
-  return ofFile(
-    path,
-    read.ok ? read : await readForRegisters(bytes, { ...options, weightColumn: 'none' }, registers),
-  ).voters
+  return ofFile(path, read.ok ? read : readVoterList(bytes, { ...options, weightColumn: 'none' })).voters
 }

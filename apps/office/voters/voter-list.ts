@@ -9,6 +9,7 @@ import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import type { Address } from '../letters/address-roles.ts'
 import { problemLine } from '../problem.ts'
 import { earlierSheet } from '../reading/earlier.ts'
+import { optionValue } from '../reading/mapping.ts'
 import { hasDoubtfulSign, wholeNumberIn } from '../reading/numbers.ts'
 import { type ListRefusal, readList } from '../reading/read.ts'
 import { cellName, columnLetter, extraCells, type UnclearCell, unclearText } from '../reading/table.ts'
@@ -158,7 +159,14 @@ function votersOf(layout: Layout, options: VoterOptions): Result<VoterList, Vote
     const voter = voterOf(cellsOf(row), columns, votes)
     if (!voter.ok) {
       const fault = { kind: voter.error.code, lines: [row.number], name: nameIn(row.cells, columns) }
-      return refuseLines(fault, `line ${row.number}: ${voter.error.detail}${skipAdvice([row.number])}`)
+      const other =
+        fault.kind === 'name-missing'
+          ? '. Otherwise add a further column with --name-column, as in A+B+C'
+          : ''
+      return refuseLines(
+        fault,
+        `line ${row.number}: ${voter.error.detail}${skipAdvice([row.number])}${other}`,
+      )
     }
     const earlier = row.earlier && voterOf(row.earlier, columns, votes)
     const differs = earlier?.ok && !isDeepStrictEqual(earlier.value, voter.value)
@@ -333,5 +341,5 @@ function namesakeAdvice(layout: Layout): string {
   )
   return column === -1
     ? 'give both lines different numbers or e-mail addresses'
-    : `name a column that tells them apart, such as --id-column ${columnLetter(column)}`
+    : `name a column that tells them apart, such as --id-column ${optionValue(column, layout.headings)}`
 }

@@ -26,10 +26,12 @@ type Fraction = readonly [numerator: bigint, denominator: bigint]
 /** Maximum of a weight and of the scale, far above what an election counts. It bounds the arithmetic. */
 const NUMBER_MAX = 10n ** 15n
 
-/** Reads numbers that are not negative. A percent sign is ignored if every cell has it. */
+/** Reads numbers that are not negative. A unit is ignored if every cell has it. */
 export function readWeights(cells: readonly string[], sign?: DecimalSign): Result<Weights, WeightFault> {
-  const isPercent = cells.every((cell) => cell.endsWith('%'))
-  const texts = cells.map((cell) => withoutExponent(plainSigns(isPercent ? cell.slice(0, -1) : cell)) ?? cell)
+  const hasOneUnit = new Set(cells.map((cell) => UNIT.exec(cell)?.[0].trim())).size === 1
+  const texts = cells.map(
+    (cell) => withoutExponent(plainSigns(hasOneUnit ? withoutUnit(cell) : cell)) ?? cell,
+  )
   const fault = (
     index: number,
     detail: string,
@@ -49,7 +51,7 @@ export function readWeights(cells: readonly string[], sign?: DecimalSign): Resul
   }
   const unclear = second?.findIndex(([n, d], i) => n * first[i]![1] !== d * first[i]![0]) ?? -1
   if (unclear >= 0) {
-    const grouped = BigInt(texts[unclear]!.replace(/\D/g, ''))
+    const grouped = BigInt(/\d+[.,]\d+/.exec(texts[unclear]!)![0].replace(/\D/, ''))
     return fault(
       unclear,
       `"${cells[unclear]}" can be ${grouped}, or ${grouped / 1000n} and a fraction`,
@@ -73,15 +75,28 @@ function faultOf(cell: string): string {
     : `"${cell}" is not a number of votes`
 }
 
+/** Matches a currency, a percent sign, or a short unit such as m². */
+const UNIT = /^\p{Sc}|[%‰\p{Sc}]$|\s\p{L}{1,3}[²2]?$/u
+
+export function withoutUnit(cell: string): string {
+  return cell.replace(UNIT, '').trim()
+}
+
 /** Whether a cell is a weight in the notation of some region. */
 export function isWeight(cell: string): boolean {
-  const text = plainSigns(cell.replace(/%$/, ''))
+  const text = withoutExponent(plainSigns(withoutUnit(cell))) ?? cell
   return (fractionIn(text, '.') ?? fractionIn(text, ',')) !== undefined
 }
 
 function fractionIn(text: string, sign: DecimalSign): Fraction | undefined {
-  const [, above, below] = /^(\d{1,15}) ?\/ ?([1-9]\d{0,14})$/.exec(text) ?? []
-  if (above !== undefined) return [BigInt(above), BigInt(below!)]
+  const parts = text.split('/')
+  if (parts.length === 2) {
+    // "1 125/500" can be a mixed number.
+    const [above, below] = parts.map((part) =>
+      /\d \d/.test(part) ? undefined : fractionIn(part.trim(), sign),
+    )
+    return above && below?.[0] ? [above[0] * below[1], above[1] * below[0]] : undefined
+  }
   const [before = '', after, ...more] = text.split(sign)
   if (more.length > 0 || (after !== undefined && !/^\d{1,30}$/.test(after))) return undefined
   const digits = before === '' && after !== undefined ? '0' : before

@@ -81,6 +81,6 @@ describe('the mapping of a list at the command line', () => {
       await generate(numbered, 'first_name,last_name,number\nIda,Ash,7\nJon,Eld,8', '--name-column', 'C')
       assert.doesNotMatch((await check(numbered)).stderr, /error/)
       await generate(summed, 'name,weight\nIda,4\nJon,3\nTotal held,7', '--keep-rows', '4')
-      assert.match((await check(summed)).stderr, /error: (?:people|roll)-differ/)
+      assert.match((await check(summed)).stderr, /error: voters-invalid: .*Total held/)
     }))
 })

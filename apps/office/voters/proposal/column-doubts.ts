@@ -1,7 +1,6 @@
 /** Finds the columns whose proposed role, or lack of one, the user should check. */
 import { headingKey } from '../../reading/headings.ts'
-import type { Roles } from '../../reading/mapping.ts'
-import { columnLetter } from '../../reading/table.ts'
+import { optionValue, type Roles } from '../../reading/mapping.ts'
 import type { VoterRole } from '../mapping.ts'
 import { type ColumnProposal, freeColumns, nameLike, type Table } from './columns.ts'
 import { columnsText, type MappingDoubt } from './doubt.ts'
@@ -15,7 +14,8 @@ const DOUBTS = {
   'weight-guessed': ['guessedWeight', 'weight'],
   'weight-unclear': ['unclearWeight', 'weight'],
   'numbers-unused': ['unusedNumbers', 'weight'],
-  'id-guessed': ['guessedId', 'id'],
+  'city-guessed': ['guessedPlace', 'city'],
+  'postcode-guessed': ['guessedPlace', 'postcode'],
   'email-guessed': ['guessedEmail', 'email'],
   'emails-unused': ['unusedAddresses', 'email'],
   'addresses-unused': ['unusedAddresses', 'address'],
@@ -27,12 +27,14 @@ export function columnDoubts(
   rivals: ColumnProposal['rivals'],
 ): readonly MappingDoubt[] {
   const { headings, hasHeading, profiles, stated } = table
-  const { name = [], id = [], email = [], weight = [], papers: _, ...address } = roles
+  const { name = [], id: _id, email = [], weight = [], papers: _papers, ...address } = roles
   const doubts: MappingDoubt[] = []
   const add = (code: keyof typeof DOUBTS, columns: readonly number[] = []): void => {
     const [key, field] = DOUBTS[code]
     if (columns.length === 0 || stated[field === 'address' ? 'line' : field] !== undefined) return
-    const letters = (code === 'name-guessed' ? columns : columns.slice(0, 1)).map(columnLetter).join('+')
+    const letters = (code === 'name-guessed' ? columns : columns.slice(0, 1))
+      .map((i) => optionValue(i, headings))
+      .join('+')
     const other = field === 'name' ? 'other columns, joined by +' : `--${field}-column none`
     doubts.push({
       code,
@@ -57,7 +59,11 @@ export function columnDoubts(
       'weight-guessed',
       weight.filter((i) => headingKey(headings[i]!) !== 'weight' || headings[i]!.includes('(')),
     )
-  add('id-guessed', id.filter(isUnknown))
+  // A list whose street the user had to name can have a second address, with better known headings.
+  if (stated.line?.length || stated.street?.length) {
+    add('city-guessed', address.city)
+    add('postcode-guessed', address.postcode)
+  }
   add(
     'email-guessed',
     email.filter((i) => isUnknown(i) && !name.includes(i)),

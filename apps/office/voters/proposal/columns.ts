@@ -4,6 +4,7 @@ import type { Roles } from '../../reading/mapping.ts'
 import type { Row } from '../../reading/table.ts'
 import type { VoterRole } from '../mapping.ts'
 import { nameKey } from '../names.ts'
+import { isTotal } from './notes.ts'
 import type { Profile } from './shapes.ts'
 import { compoundKindOf, mentions } from './words.ts'
 
@@ -108,10 +109,8 @@ function completed(table: Table, { roles: first, rivals }: ColumnProposal): Colu
     ...first.weight,
     ...compound.weight.filter((i) => free.includes(i) && profiles[i]!.shape === 'number'),
   ]
-  // A hint is enough for the voter number only if the list needs one, or if it had stood in for the name.
-  const hinted = free.filter(
-    (i) => mentions(headings[i]!, 'id') && !weights.includes(i) && !emails.includes(i),
-  )
+  // A hint is not enough for the voter number: "Invoice number" would give one person two codes.
+  const hinted = free.filter((i) => compoundKindOf(headings[i]!) === 'id' && !emails.includes(i))
   const needsId =
     first.id.length === 0 && hinted.length > 0 && (name[0] !== first.name[0] || !isUnique(table, name))
   const ids = needsId ? hinted.filter((i) => profiles[i]!.isFilled && isUnique(table, [i])) : first.id
@@ -138,8 +137,11 @@ function completedName(
   if (!hasHeading) return first
   const isNamed = (columns: readonly number[]): boolean =>
     columns.some((i) => !['id', 'email'].includes(compoundKindOf(headings[i]!) ?? 'id'))
-  const isComplete = (columns: readonly number[]): boolean => columns.every((i) => profiles[i]!.isFilled)
-  const named = [first, isComplete(compound) ? compound : []].find(isNamed)
+  const has = ({ cells }: Row, columns: readonly number[]): boolean => columns.some((i) => cells[i])
+  const isComplete = table.rows.every(
+    (row) => has(row, compound) || !has(row, first) || isTotal(row.cells[first[0]!] ?? ''),
+  )
+  const named = [first, isComplete ? compound : []].find(isNamed)
   if (named === undefined) {
     const varied = freeColumns(table, stated).filter(
       (i) => profiles[i]!.isVaried && kindOf(headings[i]!) !== 'weight',

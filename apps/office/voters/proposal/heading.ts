@@ -1,6 +1,6 @@
 /** Proposes the row with the headings. */
 import { headingKey, isHeading, kindOf } from '../../reading/headings.ts'
-import type { Row } from '../../reading/table.ts'
+import { columnLetter, type Row } from '../../reading/table.ts'
 import { type MappingDoubt, rowMessage } from './doubt.ts'
 import { filledIn, profileOf, sampleOf, shapeOf, usualFilling } from './shapes.ts'
 import { compoundKindOf } from './words.ts'
@@ -23,7 +23,9 @@ export function proposeHeading(
   const isFull = (row: Row): boolean => 2 * filledIn(row) > usual
   const first = rows.find(isFull) ?? rows[0]!
   // A column's letter can also be a voter's cell, such as ward B.
-  const names = named.filter((name) => isByWords || !/^[a-z]{1,2}$/i.test(name) || isNamed(first, [name]))
+  const isLetter = (name: string): boolean =>
+    first.cells.some((_, i) => columnLetter(i) === name.trim().toUpperCase())
+  const names = named.filter((name) => isByWords || !name.split(/[+,]/).every(isLetter))
   const worded = headingByWords(rows, names)
   if (worded !== undefined && (isByWords || isNamed(worded, names) || !isVoterLike(worded, first, rows))) {
     const titles = rows.slice(0, rows.indexOf(worded))

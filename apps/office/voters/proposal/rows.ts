@@ -1,21 +1,21 @@
 /** Proposes the rows below the heading that are no voters: sums, repeated headings and footers. */
 import type { Row } from '../../reading/table.ts'
 import { type Columns, nameIn } from '../columns.ts'
-import { isWeight, readWeights } from '../weights.ts'
 import type { Table } from './columns.ts'
 import { type MappingDoubt, rowMessage } from './doubt.ts'
 import { isDated, isTitle, isTotal } from './notes.ts'
 import { filledIn, usualFilling } from './shapes.ts'
+import { FOOTER_ROWS_MAX, sumsIn } from './sums.ts'
 
-/** Maximum number of rows at the end of a list that are checked for a footer. */
-const FOOTER_ROWS_MAX = 3
+/** Maximum number of nearly empty rows that are doubted. If there are more, they are usual in this list. */
+const BARE_ROWS_MAX = 30
 
 export interface RowProposal {
   readonly skipped: ReadonlySet<number>
   readonly doubts: readonly MappingDoubt[]
 }
 
-/** The table's rows must not include those that the user has left out. */
+/** The table must also have the rows that the user has left out, because a sum includes them. */
 export function proposeRows(
   table: Table,
   heading: Row | undefined,
@@ -27,21 +27,25 @@ export function proposeRows(
     heading !== undefined &&
     [columns.weight, columns.id, columns.email].some((i) => i !== undefined && !columns.name.includes(i))
   const words = heading?.cells.join('\n')
-  const isNote = (row: Row, i: number): boolean =>
-    row.cells.join('\n') === words ||
-    (isTotal(nameIn(row.cells, columns) || labelOf(row)) && !hasEmail(row)) ||
-    (isWide && i >= rows.length - FOOTER_ROWS_MAX && filledIn(row) === 1 && isDated(labelOf(row)))
-  const skipped = new Set(rows.filter(isNote).map(({ number }) => number))
+  const isCalledTotal = (row: Row): boolean =>
+    isTotal(nameIn(row.cells, columns) || labelOf(row)) && !hasEmail(row)
+  const notes = rows.filter(
+    (row, i) =>
+      row.cells.join('\n') === words ||
+      isCalledTotal(row) ||
+      (isWide && i >= rows.length - FOOTER_ROWS_MAX && filledIn(row) === 1 && isDated(labelOf(row))),
+  )
+  const skipped = new Set(notes.map(({ number }) => number))
   const voters = rows.filter(({ number }) => !skipped.has(number))
-  const doubts = new Map<Row, MappingDoubt>()
-  const usual = usualFilling(voters)
-  for (const row of [...voters.slice(0, 1), ...voters.slice(-FOOTER_ROWS_MAX)])
-    if ((filledIn(row) === 1 && usual > 2) || mentionsTotal(row, columns))
-      doubts.set(row, doubt('maybeNote', row))
+  const doubts = new Map(notes.filter(isCalledTotal).map((row) => [row, doubt('maybeVoter', row)]))
+  for (const row of oddRows(voters, columns)) doubts.set(row, doubt('maybeNote', row))
   for (const row of sumsAmong(voters, table, columns)) {
-    const isSure = !isByWords && (nameIn(row.cells, columns) === '' || mentionsTotal(row, columns))
-    if (isSure) skipped.add(row.number)
-    doubts.set(row, doubt(isSure ? 'maybeVoter' : 'maybeSum', row))
+    if (isByWords || !isLabelled(row, columns)) doubts.set(row, doubt('maybeSum', row))
+    else {
+      skipped.add(row.number)
+      // "Total Care Ltd" can hold half of the shares, so only the user may take a row with a name off the list.
+      doubts.set(row, { ...doubt('maybeVoter', row), isBlocking: nameIn(row.cells, columns) !== '' })
+    }
   }
   const odd = titleOrFooter(voters, heading !== undefined, isWide)
   if (odd !== undefined && !skipped.has(odd.number))
@@ -49,59 +53,37 @@ export function proposeRows(
   return { skipped, doubts: [...doubts.values()] }
 }
 
-/** Finds the rows with the sum of all others in a column of numbers, or with the sum of their section. */
-function sumsAmong(rows: readonly Row[], { profiles }: Table, columns: Columns): ReadonlySet<Row> {
-  const sums = new Set<Row>()
+function endsOf(rows: readonly Row[]): readonly Row[] {
+  return [...rows.slice(0, 1), ...rows.slice(-FOOTER_ROWS_MAX)]
+}
+
+/** Finds nearly empty rows, and rows at an end whose name has a word for a sum or is the only one with a digit. */
+function oddRows(rows: readonly Row[], columns: Columns): readonly Row[] {
+  const bare = usualFilling(rows) > 2 ? rows.filter((row) => filledIn(row) === 1) : []
+  const hasDigit = ({ cells }: Row): boolean => columns.name.some((i) => /\d/.test(cells[i] ?? ''))
+  const isDigitOdd = rows.length > 2 && rows.filter(hasDigit).length === 1
+  const isOdd = (row: Row): boolean =>
+    bare.includes(row) || isLabelled(row, columns) || (isDigitOdd && hasDigit(row) && !hasEmail(row))
+  return [...(bare.length <= BARE_ROWS_MAX ? bare : []), ...endsOf(rows).filter(isOdd)]
+}
+
+function sumsAmong(rows: readonly Row[], { profiles }: Table, columns: Columns): readonly Row[] {
   const usual = usualFilling(rows)
-  const isOdd = (row: Row): boolean => nameIn(row.cells, columns) === '' || mentionsTotal(row, columns)
-  const ends = [...rows.slice(0, 1), ...rows.slice(-FOOTER_ROWS_MAX)]
-  for (const [column, { shape }] of profiles.entries()) {
-    const isOfVotes = column === columns.weight
-    if (!isOfVotes && (shape !== 'number' || column === columns.id || columns.name.includes(column))) continue
-    // Outside the weights, only a row at an end that lacks cells is worth adding up a column.
-    if (
-      !isOfVotes &&
-      !ends.some((row) => row.cells[column] && (filledIn(row) < usual || usual < 3 || isOdd(row)))
-    )
-      continue
-    const values = valuesIn(rows, column)
-    const parts: Row[] = []
-    let [section, count, total, inParts] = [0n, 0, 0n, 0n]
-    for (const [i, row] of rows.entries()) {
-      const value = values[i] ?? 0n
-      const isPart = value > 0n && value === section && (count > 1 || isOdd(row))
-      if (isPart) parts.push(row)
-      if (isPart) inParts += value
-      if (isPart && isOdd(row)) sums.add(row)
-      else total += value
-      section = isPart ? 0n : section + value
-      count = isPart ? 0 : count + 1
-    }
-    // Sections that use up the list are no coincidence. A last row can have the sum of them all.
-    if (parts.length > 1 && (count === 0 || (count === 1 && section === inParts)))
-      for (const row of [...parts, rows.at(-1)!]) sums.add(row)
-    const isSum = (row: Row, i: number): boolean =>
-      total > 0n && 2n * (values[i] ?? 0n) === total && (rows.length > 2 || isOdd(row))
-    for (const row of rows.filter(isSum)) sums.add(row)
-  }
-  return sums
+  const hasLabel = (row: Row): boolean => isLabelled(row, columns)
+  // Outside the weights, only an unusual row at an end is worth adding up a column.
+  const suspects = endsOf(rows).filter((row) => filledIn(row) < usual || usual < 3 || hasLabel(row))
+  return profiles.flatMap(({ shape }, column) => {
+    const isAmount = shape === 'number' && column !== columns.id && !columns.name.includes(column)
+    const isWanted = column === columns.weight || (isAmount && suspects.some(({ cells }) => cells[column]))
+    return isWanted ? sumsIn(rows, column, hasLabel) : []
+  })
 }
 
-/** Returns a column's numbers at one scale, and 0 for other cells. */
-function valuesIn(rows: readonly Row[], column: number): readonly bigint[] {
-  const texts = rows.map(({ cells, stored = cells }) => stored[column]?.replace(/[%\p{Sc}]/gu, '') ?? '')
-  if (texts.every((text) => /^\d{0,15}$/.test(text))) return texts.map(BigInt)
-  const numbers = texts.map((text) => (isWeight(text) ? text : '0'))
-  // If 1.250 can be read in two ways, read it as a whole number.
-  for (const sign of [undefined, numbers.some((text) => text.includes('.')) ? ',' : '.'] as const) {
-    const read = readWeights(numbers, sign)
-    if (read.ok) return read.value.weights
-  }
-  return []
-}
-
-function mentionsTotal(row: Row, columns: Columns): boolean {
-  return !hasEmail(row) && nameIn(row.cells, columns).split(' ').some(isTotal)
+/** Whether a row is labelled like a sum: it has no number or address of a voter, and no ordinary name. */
+function isLabelled(row: Row, columns: Columns): boolean {
+  if (hasEmail(row) || /\d/.test(row.cells[columns.id ?? -1] ?? '')) return false
+  const name = nameIn(row.cells, columns)
+  return name === '' || name.split(' ').some(isTotal)
 }
 
 function hasEmail({ cells }: Row): boolean {

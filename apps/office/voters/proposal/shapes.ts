@@ -9,7 +9,7 @@ export function shapeOf(cell: string): Shape {
   if (cell === '') return 'empty'
   if (/\S@\S/.test(cell)) return 'email'
   if (!/\p{Nd}/u.test(cell)) return 'words'
-  if (isWeight(cell.replace(/\p{Sc}/u, ''))) return 'number'
+  if (isWeight(cell)) return 'number'
   return /\s/.test(cell) && /\p{L}{3}/u.test(cell) ? 'street' : 'code'
 }
 

@@ -44,7 +44,7 @@ const PROPOSALS: readonly (readonly [behaviour: string, text: string, outcome: s
   ['has no doubt about its own headings', 'name,weight\nIda,4\nJon,2', 'Ida 4; Jon 2'],
   [
     'leaves out sums of sections and of all',
-    'name,weight\nIda,4\nJon,3\nTotal north,7\nKai,5\nTotal south,5\n,12',
+    'name,weight\nIda,4\nJon,3\n,7\nKai,5\n,5\n,12',
     'Ida 4; Jon 3; Kai 5; sum-left-out; sum-left-out; sum-left-out',
   ],
   [
@@ -72,11 +72,7 @@ const PROPOSALS: readonly (readonly [behaviour: string, text: string, outcome: s
     'Apellido paterno;Apellido materno;Nombre\nPaz;Sol;Eva',
     'Eva Paz Sol 1; name-guessed',
   ],
-  [
-    'tells namesakes apart',
-    'Name,Passport no\nIda Ash,X1\nIda Ash,X2',
-    'Ida Ash X1 1; Ida Ash X2 1; id-guessed',
-  ],
+  ['tells namesakes apart', 'Name,voter_id\nIda Ash,X1\nIda Ash,X2', 'Ida Ash X1 1; Ida Ash X2 1'],
   [
     'finds e-mail addresses by their form',
     'Name,Contact\nIda Ash,i@a.example',
@@ -94,6 +90,18 @@ const PROPOSALS: readonly (readonly [behaviour: string, text: string, outcome: s
     'ida i@a.example 4; jon 1',
   ],
   ['lets the whole column decide the decimal sign', 'name;weight\nIda;1.204\nJon;0,25', 'Ida 120400; Jon 25'],
+  [
+    'keeps a voter whose name has a word for a sum',
+    'name,weight\nIda,1\nSuma Rao,1\nKai,1',
+    'Ida 1; Suma Rao 1; Kai 1; note-possible',
+  ],
+  [
+    'names a rounded sum before another figure',
+    'name,weight\nIda,333\nJon,666\nIssued,1000\nQuorum,7',
+    'Ida 333; Jon 666; Issued 1000; Quorum 7; sum-possible',
+  ],
+  ['names a count of the rows', 'name\nIda\nJon\n2 records', 'Ida 1; Jon 1; 2 records 1; note-possible'],
+  ['reads weights with a unit', 'name;weight\nIda;72 m²\nJon;55 m²', 'Ida 72; Jon 55'],
   ['scales fractions exactly', 'name;weight\nIda;1/3\nJon;1/4', 'Ida 4; Jon 3'],
 ]
 
@@ -101,11 +109,31 @@ describe('the proposal of a mapping', () => {
   for (const [behaviour, text, outcome] of PROPOSALS)
     it(behaviour, () => assert.equal(outcomeOf(text), outcome))
 
+  it('lets only the user drop a sum with a name, or split namesakes by an unknown number', () => {
+    assert.match(
+      outcomeOf('name,weight\nIda,4\nJon,3\nTotal Care Ltd,7'),
+      /^Line 4 .*--keep-rows 4 .*--skip-rows 4$/,
+    )
+    assert.match(outcomeOf('Name,Invoice number\nIda,101\nIda,102'), /--skip-rows 3.*--id-column B$/)
+  })
+
+  it("confuses a column's letter with no cell and no heading", () => {
+    assert.match(outcomeOf('Ash,Ida,A,71\nEld,Jon,B,72', { nameColumn: 'B+A' }), /^Ida Ash 1; Jon Eld 1/)
+    assert.match(read('Name,A,B\nIda Ash,10,2').layout.doubts[0]!.advice, /--weight-column 2 /)
+  })
+
+  it('still finds a sum after the user has left out one of its rows', () => {
+    assert.equal(
+      outcomeOf('name,weight\nIda,4\nJon,3\nKai,2\nAll,9', { skipRows: [3] }),
+      'Ida 4; Kai 2; All 9; sum-possible',
+    )
+  })
+
   it('yields to each option, which also settles its doubt', () => {
     assert.equal(outcomeOf('Name;Voix\nIda Ash;Alto', { weightColumn: 'none' }), 'Ida Ash 1')
     assert.equal(outcomeOf('Singers\nIda', { headingRow: 1 }), 'Ida 1')
     assert.equal(outcomeOf('name\nIda\nTotal', { keepRows: [3] }), 'Ida 1; Total 1')
-    assert.equal(outcomeOf('name\nIda\nJon\nTotal', { skipRows: [2] }), 'Jon 1')
+    assert.equal(outcomeOf('name\nIda\nJon\nTotal', { skipRows: [2] }), 'Jon 1; sum-left-out')
     assert.equal(outcomeOf('Xx;Yy\nAsh;Ida', { nameColumn: 'Yy+Xx' }), 'Ida Ash 1')
     assert.equal(outcomeOf('name;weight\nIda;1.204\nJon;1', { decimalSign: ',' }), 'Ida 1204; Jon 1')
     assert.equal(outcomeOf('name;weight\nIda;1.204\nJon;1', { decimalSign: '.' }), 'Ida 1204; Jon 1000')

@@ -39,8 +39,10 @@ const BROWSER: Platform = {
 
 /** A light client: follows and verifies the headers of a network. */
 export type LightClient = api.LightClient
+/** Opens a light client. It connects when it is first used. */
 export const LightClient: api.Opener<LightClient> = { open: (options) => openLightClient(options, BROWSER) }
 
 /** A voter's client: reads elections, casts ballots and verifies receipts. */
 export type Voter = api.Voter
+/** Opens a voter's client. It connects when it is first used. */
 export const Voter: api.Opener<Voter> = { open: (options) => openVoter(options, BROWSER) }

@@ -18,6 +18,7 @@ export type {
   DeskRefusalCode,
   DigitsOrder,
   Election,
+  ElectionDecision,
   ElectionStatus,
   Electorate,
   EnrolledAs,

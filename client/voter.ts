@@ -75,6 +75,9 @@ function lightClientOf({ network, reader, close }: Session): LightClient {
       const { head, from, peers } = orThrow(await reader().light.sync(options))
       return { head: headOf(head), from, peers: peers.map(({ peer }) => peer) }
     },
+    blocks: async function* ({ from, signal } = {}) {
+      for await (const head of (await follower()).followBlocks(reader, from, signal)) yield headOf(head)
+    },
     close,
   }
 }
@@ -181,6 +184,10 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
       const { readResult } = await results()
       return votesOf((await readResult(reader(), uuid)).result)
     },
+    decision: async (id) => (await follower()).readDecision(reader(), id),
+    follow: async function* (uuid, options) {
+      yield* (await follower()).followElection(reader, uuid, options?.signal)
+    },
     poll: async (id) => {
       const { sum, paper, electorates, ...poll } = await (await results()).readPoll(reader(), id)
       return {
@@ -218,6 +225,10 @@ function logIns(): Promise<typeof import('./enrolment/log-ins.ts')> {
 
 function results(): Promise<typeof import('./questions/results.ts')> {
   return loaded(import('./questions/results.ts'))
+}
+
+function follower(): Promise<typeof import('./questions/follow.ts')> {
+  return loaded(import('./questions/follow.ts'))
 }
 
 function digits(): Promise<typeof import('./voting/return-codes.ts')> {

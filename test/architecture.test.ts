@@ -62,6 +62,7 @@ const ENTRIES: readonly string[] = [
   'apps/office/voters/issue-worker.ts',
   'apps/office/appearance/picture-worker.ts',
   'node/web/web-worker.ts',
+  'apps/office/library/office.ts',
   'client/programs.ts',
   'client/pages.ts',
   'core/crypto/kernel/start-in-pages.ts',

@@ -63,10 +63,10 @@ function offers(released: Released): void {
       )
     })
 
-  for (const entry of ENTRIES)
+  for (const entry of Object.keys(released.exports) as readonly LibraryEntry[])
     it(`is there: the exports of psephos/${entry}`, async () => {
       const today = await import(`../${LIBRARY_ENTRIES[entry]}`)
-      const names = released.exports[entry]
+      const names = released.exports[entry]!
       assert.ok(names.length > 0)
       assert.deepEqual(
         names.filter((name) => !(name in today)),
@@ -87,7 +87,7 @@ describe('the entries of the package', () => {
   for (const entry of ENTRIES)
     it(`export the released names, those in test/promises/exports.ts, and no others: ${entry}`, () => {
       const released = Object.values(RELEASES).flatMap(({ exports, types }) => [
-        ...exports[entry],
+        ...(exports[entry] ?? []),
         ...(types?.[entry] ?? []),
       ])
       assert.deepEqual(namesIn(sourceOf(entry)), [...new Set(released), ...ADDED[entry]].sort())

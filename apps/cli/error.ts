@@ -1,5 +1,6 @@
 /** Converts any error into a one-line message, an error code and an exit code. */
 import { reasonOf } from '../../core/base/index.ts'
+import { hasStableCode } from '../office/error.ts'
 
 /**
  * The exit code of a failed command:
@@ -15,15 +16,6 @@ export interface Failure {
   readonly detail: string
   readonly exitCode: ExitCode
 }
-
-/** The names of the error classes that carry a stable code and a message meant for users. */
-const KNOWN: ReadonlySet<string> = new Set([
-  'OfficeError',
-  'PsephosError',
-  'NodeError',
-  'StorageError',
-  'NetworkError',
-])
 
 /**
  * The errors that restarting a daemon may fix. The daemon then exits with 75, which tells a supervisor to
@@ -43,8 +35,8 @@ const TRANSIENT: ReadonlySet<string> = new Set([
 ])
 
 export function failureOf(error: unknown, isDaemon = false): Failure {
-  const isKnown = error instanceof Error && KNOWN.has(error.name) && 'code' in error
-  const code = isKnown ? String(error.code) : 'internal'
+  const isKnown = hasStableCode(error)
+  const code = isKnown ? error.code : 'internal'
   const detail = reasonOf(error)
     .replace(/\s+/g, (blanks) => (/[\r\n]/.test(blanks) ? ' ' : blanks))
     .trim()

@@ -1,8 +1,10 @@
 /** Defines the error class for the tools that clerks, registrars and auditors use. */
 import type { Refusal, Result } from '../../core/base/index.ts'
 
+/** A refusal of the office. `message` says what to do, in the words of the command for the same act. */
 export class OfficeError extends Error {
   override readonly name: string = 'OfficeError'
+  /** The stable code that the commands print, such as `usage`, `no-peer`, `draft-invalid` or `plan-changed`. */
   readonly code: string
   constructor(code: string, message: string, cause?: unknown) {
     super(message, cause === undefined ? undefined : { cause })
@@ -39,4 +41,18 @@ export function interrupted(error: unknown): never {
 export function isFailure(error: unknown, ...codes: readonly string[]): error is OfficeError {
   const isOurs = error instanceof OfficeError || (error instanceof Error && error.name === 'PsephosError')
   return isOurs && (codes.length === 0 || codes.includes((error as OfficeError).code))
+}
+
+/** The names of the error classes that carry a stable code and a message meant for users. */
+const KNOWN: ReadonlySet<string> = new Set([
+  'OfficeError',
+  'PsephosError',
+  'NodeError',
+  'StorageError',
+  'NetworkError',
+])
+
+/** Whether any layer of psephos has thrown `error` on purpose. */
+export function hasStableCode(error: unknown): error is Error & { readonly code: string } {
+  return error instanceof Error && KNOWN.has(error.name) && 'code' in error
 }

@@ -162,3 +162,5 @@ export const HANDOVER_BYTES_MAX: number = 512 * 1024 * 1024
 export const DECLARATION_BYTES_MAX: number = 256 * 1024 * 1024
 /** Maximum size of a mapping's file: enough for the numbers of 100,000 rows that are left out. */
 export const MAPPING_BYTES_MAX: number = 1 << 20
+/** How long a program waits by default for its transaction to become final. */
+export const FINALITY_TIMEOUT_S = 60

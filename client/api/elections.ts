@@ -1,6 +1,7 @@
 /** The types of `psephos/client` for elections, polls and their results. */
 import type { Companion } from '../../core/election/rules/index.ts'
 import type { ElectionStatus, Ending, Lot } from '../../core/ledger/index.ts'
+import type { ElectionDecision } from '../verdict/json-types.ts'
 import type { ReadAt } from './light-client.ts'
 
 /** A question on the ballot. */
@@ -115,7 +116,11 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
   readonly status: ElectionStatus
   /** Why the election was abandoned, or its count has failed. */
   readonly reason?: string
-  /** Why the count has not begun. Set in the status `closed`. Later releases may add values. */
+  /**
+   * Why the count has not begun, in the status `closed`. It waits for `voting` elsewhere in its poll or series,
+   * more `ballots`, the `release`, `strikes`, a `request`, the time after a `standstill`, a `copy`, or the
+   * `others`. Later releases may add values.
+   */
   readonly awaits?: NonNullable<Ending['awaits']>
   /** When the registrars released the count, if they did. */
   readonly releasedAt?: number
@@ -144,6 +149,8 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
    * row. Present only if the election is tallied and has a question of kind `numbers`.
    */
   readonly numbers?: readonly Votes[]
+  /** The verified verdict at this height, once there is a result. Only `Voter.follow` sets it. */
+  readonly decision?: ElectionDecision
   /** Number of voters struck off the roll after voting on paper. */
   readonly struckOff: number
   /**

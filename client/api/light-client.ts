@@ -107,6 +107,14 @@ export interface LightClient {
    * the promise rejects.
    */
   sync(options?: { readonly signal?: AbortSignal }): Promise<Followed>
+  /**
+   * Yields the verified header of every block once, in order and without gaps. It begins at the height `from`,
+   * which is at least 1, or else at the newest block. A network that rests makes no block for minutes.
+   *
+   * The loop never ends by itself. Leave it with `break`, or abort the signal, which throws the signal's reason.
+   * It fails if no peer answers at the start. In a later outage, it calls `onWarning` once and goes on trying.
+   */
+  blocks(options?: { readonly from?: number; readonly signal?: AbortSignal }): AsyncIterable<Head>
   /** Disconnects from all peers and closes the store. */
   close(): Promise<void>
 }

@@ -2,6 +2,7 @@
 import type { Booklet, Picture } from '../../core/election/files/index.ts'
 import type { Custody } from '../custody/types.ts'
 import type { LogInVoter } from '../enrolment/types.ts'
+import type { ElectionDecision } from '../verdict/json-types.ts'
 import type {
   CastBallot,
   CastOptions,
@@ -20,7 +21,10 @@ import type { Election, ListedElection, Poll, Votes } from './elections.ts'
 import type { LightClient } from './light-client.ts'
 import type { Following, OwnPaper, OwnPapers, SeriesLetter } from './series.ts'
 
-/** A voter's client. Its methods fail with a `PsephosError`, and none of them waits for ever. */
+/**
+ * A client that reads elections and casts ballots. Reading needs no credential. Its methods fail with a
+ * `PsephosError`, and only those that follow something can wait for ever.
+ */
 export interface Voter extends LogInVoter {
   /** The network id, 64 hexadecimal digits: the hash of the genesis file. */
   readonly network: string
@@ -40,7 +44,10 @@ export interface Voter extends LogInVoter {
   booklet(election: Election): Promise<Booklet | undefined>
   /** Fetches the organiser's logo, and checks it. Undefined if there is none. */
   logo(election: Election): Promise<Picture | undefined>
-  /** Fetches the PDF document of a question, counted from 0, and checks it. Undefined if there is none. */
+  /**
+   * Fetches the PDF document of a question, counted from 0, and checks it. Undefined if there is none. Offer it
+   * only as a download.
+   */
   document(election: Election, question: number): Promise<Uint8Array | undefined>
   /**
    * Finds the ballot papers or motions for a voting code. The peers that are asked can tell that the public
@@ -71,12 +78,13 @@ export interface Voter extends LogInVoter {
   }): Promise<PreparedExchange>
   /**
    * Whether a credential is on the election's roll. False until the network has accepted a roll. Check this
-   * before the election opens.
+   * before the election opens. False can also mean a typing error.
    */
   isOnRoll(voter: { readonly election: string; readonly credential: string }): Promise<boolean>
   /**
    * Reads an election and the status of a credential before the voter votes. After `election`, this usually
-   * takes one request, and `custody` and `prepare` then need none. To check a vote, use `ballotOf`.
+   * takes one request, and `custody` and `prepare` then need none for 15 minutes. To check a vote, use
+   * `ballotOf`.
    */
   lookUp(voter: { readonly election: string; readonly credential: string }): Promise<OwnPaper>
   /**
@@ -87,11 +95,16 @@ export interface Voter extends LogInVoter {
    * If the ballot is not final in time, `cast` fails with `not-final-in-time`, and the error message names
    * the peers that accepted the ballot. In that case, cast again through other peers.
    *
+   * One peer's refusal does not end a cast. It fails with `not-open`, `struck-off`, `code-invalid`,
+   * `already-voted`, `other-ballot` or `unknown-credential` only if certified state shows it. It fails with
+   * `refused`, `slowed-down` or `board-full` only if most peers give the same reason and none is busy.
+   *
    * The unfinished ballot cannot override a later one, because each ballot names the one that it replaces. If
    * it arrives first, the later `cast` fails with `other-ballot`, and the voter decides again.
    *
    * In an election drafted before protocol version 5, the next `cast` on this device first waits until the
-   * unfinished ballot is final. If that takes too long, it fails with `earlier-not-final`.
+   * unfinished ballot is final. If that takes too long, it fails with `earlier-not-final`. Both ballots share
+   * `timeoutMs`. Without a `store`, the client knows an unfinished ballot only while it is open.
    */
   cast(order: Order): Promise<CastBallot>
   /** Encrypts the choices but sends nothing yet. The voter can then challenge this device before casting. */
@@ -99,7 +112,7 @@ export interface Voter extends LogInVoter {
   /**
    * Resends a ballot until it is final, for example after the program was closed while casting it. Resending
    * needs neither the credential nor the choices. Returns undefined if the store does not have the ballot
-   * with this tracker.
+   * with this tracker, because its casting has ended; use `find` then.
    */
   resume(
     ballot: { readonly election: string; readonly tracker: string; readonly timeoutMs?: number } & Pick<
@@ -110,7 +123,10 @@ export interface Voter extends LogInVoter {
   /**
    * Gets the return codes of a final ballot from the trustees, in an election with `provisions.returnCodes`.
    * Fails with `no-peer` if too few trustees answer for this ballot. The voter must then call the number on
-   * her letter.
+   * her letter, and not wait. The client's peers must include enough trustees' nodes.
+   *
+   * Show the digits under their question, without the answers, and never ask the voter to type digits. Keep the
+   * `opening` only in memory or `sessionStorage`; `resume` does not return it.
    */
   returnCodes(order: DigitsOrder): Promise<readonly QuestionDigits[]>
   /** Verifies a receipt, then reads the current certified status of its ballot. */
@@ -131,13 +147,32 @@ export interface Voter extends LogInVoter {
    */
   result(uuid: string): Promise<Votes>
   /**
+   * Returns the verdict of an election or a poll: who is elected, or whether a motion is carried. It recomputes
+   * the result like `result`, adds the registrars' paper totals, and applies the draft's rules on this device.
+   * Fails with `not-tallied` if there is no result yet. A poll's verdict is `withheld` while an electorate lacks
+   * its result.
+   */
+  decision(id: string): Promise<ElectionDecision>
+  /**
+   * Yields one election as it is now, and again whenever it has changed, at most once a second. Changes between
+   * two reads arrive together, and no state is older than the one before. With its result, the election has its
+   * `decision`. For a poll or a series, follow each of its elections.
+   *
+   * Paper totals and a lot can still change a provisional verdict. So the loop ends only after the status
+   * `declared`, `cancelled`, `abandoned` or `failed`. An election from before protocol version 5 is never
+   * declared. To leave earlier, use `break`, or abort the signal, which throws the signal's reason.
+   *
+   * It fails if no peer answers at the start. In a later outage, it calls `onWarning` once and goes on trying.
+   */
+  follow(uuid: string, options?: { readonly signal?: AbortSignal }): AsyncIterable<Election>
+  /**
    * Reads a poll with all its electorates, and recomputes their results on this device. Fails with
    * `unknown-election` if an electorate is missing.
    */
   poll(id: string): Promise<Poll>
   /**
    * Reads who can decrypt an election's ballots. The client recognises the network's trustees by their keys,
-   * never by their names.
+   * never by their names. Show it before a voter casts.
    */
   custody(uuid: string): Promise<Custody>
   /** Verifies a receipt offline and returns what it proves. */

@@ -117,7 +117,8 @@ export interface EnrolmentStanding {
 export interface LogInVoter {
   /**
    * Creates a new credential for an election in which voters enrol by logging in. Reads the election's
-   * exchanges from the network.
+   * exchanges from the network. Call it anew for each log-in, because an enrolment server that knows the nonce
+   * can have an accomplice log in with it first.
    *
    * Fails with `not-enrolling` if the roll is already complete, or if the trustees are still generating the
    * keys. Fails with `exchange-invalid` if an exchange would not hide who votes.
@@ -149,7 +150,8 @@ export interface LogInVoter {
   takeToken(logIn: { readonly desk: string; readonly reference: string }): Promise<string>
   /**
    * Sends an entry to every enrolment server in `desks`, and verifies their receipts. A server that fails is
-   * listed in `refusals`, and does not make the call fail. It is safe to send the same entry again.
+   * listed in `refusals`, and does not make the call fail. It is safe to send the same entry again. Wait
+   * more than a second after the log-in, so that no server can get an equally old token for the nonce.
    */
   handIn(entry: LoggedIn & { readonly desks: readonly string[] }): Promise<HandedIn>
   /** Asks an enrolment server whether it already has an entry for the person who has logged in. */

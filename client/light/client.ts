@@ -17,9 +17,10 @@ import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { HEADS_REMEMBERED, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
 import type { ClientDependencies, ClientOptions } from '../options.ts'
-import { createPeers, type Peers } from '../peers.ts'
+import { createPeers, type Peers, type Question } from '../peers.ts'
 import {
   type Checkpoint,
+  certifiedHead,
   isEnd,
   type LightBlock,
   type LightHead,
@@ -28,6 +29,7 @@ import {
   signedHead,
 } from './block.ts'
 import { isOutdated, refuseOutdated, trustedStart } from './checkpoint.ts'
+import { lightBlocksOf, lightQuestion } from './climb.ts'
 import { findWay } from './find-way.ts'
 import { Lineage } from './lineage.ts'
 import { type Fork, forkError, type LightStore, memoryLightStore } from './store.ts'
@@ -215,6 +217,21 @@ export class LightClient {
   async verifyPast(head: CertifiedHead, peer: PeerName): Promise<Result<SignedHead, Refusal>> {
     const signed = signedHead(head)
     return signed.ok ? this.#verify(signed.value, head, peer, true) : signed
+  }
+
+  /** Returns the question for the verified header of a block that is known to exist. */
+  headerQuestion(height: number): Question<LightBlock> {
+    const request = { from: height - 1, to: height }
+    return {
+      ...lightQuestion(request),
+      check: async (chunks, peer) => {
+        const path = lightBlocksOf(chunks, request)
+        if (!path.ok) return path
+        const block = path.value.at(-1)!
+        const verified = await this.verifyPast(certifiedHead(block), peer)
+        return verified.ok ? ok(block) : verified
+      },
+    }
   }
 
   /**

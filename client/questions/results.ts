@@ -47,7 +47,7 @@ export async function readResult(
 }
 
 /** Recomputes the result of an election; undefined if it has none yet. */
-function resultOf({ record, ceremony, height }: CertifiedElection): Counts | undefined {
+export function resultOf({ record, ceremony, height }: CertifiedElection): Counts | undefined {
   const counts = recount(record, ceremony)
   if (counts.ok) return counts.value
   if (counts.error.code === 'no-result') return undefined

@@ -1,7 +1,8 @@
 /**
  * Bundles the library's entry points (`exports` in package.json) and their dependencies into
  * `dist/library/node/` and `dist/library/browser/`. All entry points for a platform share one copy of each
- * module, so that a value created by one entry point can be passed to any other.
+ * module, so that a value created by one entry point can be passed to any other. `program.ts` bundles
+ * `psephos/office`.
  */
 import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
@@ -9,7 +10,7 @@ import { build, type Plugin } from 'esbuild'
 import { OPTIONAL_WEBASSEMBLY } from './optional-webassembly.ts'
 import { bundledIn, EXTERNAL, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
 
-const { 'client (browser)': CLIENT_IN_PAGES, ...FOR_PROGRAMS } = LIBRARY_ENTRIES
+const { 'client (browser)': CLIENT_IN_PAGES, office: _, ...FOR_PROGRAMS } = LIBRARY_ENTRIES
 const FOR_PAGES = {
   ...FOR_PROGRAMS,
   election: `with-kernel:${FOR_PROGRAMS.election}`,

@@ -6,12 +6,14 @@
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { build, type Plugin } from 'esbuild'
-import { bundledIn, EXTERNAL, NODE_TARGET, ROOT } from './settings.ts'
+import { bundledIn, EXTERNAL, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
 import { buildWideKernel } from './wide-kernel.ts'
 
 /** The entry points of the command and of its worker threads. */
 const PROGRAMS = [
   'apps/cli/main.ts',
+  // It needs the command's worker threads, and shares nearly all its code with the command.
+  LIBRARY_ENTRIES.office,
   'apps/office/audit/audit-worker.ts',
   'apps/office/voters/issue-worker.ts',
   'apps/office/appearance/picture-worker.ts',

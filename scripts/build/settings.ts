@@ -23,6 +23,7 @@ export const LIBRARY_ENTRIES = {
   consensus: 'consensus/public.ts',
   client: 'client/programs.ts',
   'client (browser)': 'client/pages.ts',
+  office: 'apps/office/library/office.ts',
 } as const
 
 export type LibraryEntry = keyof typeof LIBRARY_ENTRIES

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { LibraryEntry } from '../../scripts/build/settings.ts'
 
-const ADDED_TO_CLIENT: readonly string[] = ['ElectionStatus']
+const ADDED_TO_CLIENT: readonly string[] = ['ElectionDecision', 'ElectionStatus']
 
 /** Values and types that are new since the last release. The next release promises them for good. */
 export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
@@ -26,6 +26,18 @@ export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
     'wholeRequest',
   ],
   consensus: [],
+  office: [
+    'Administrator',
+    'Change',
+    'OfficeError',
+    'OfficeOptions',
+    'Plan',
+    'Registrar',
+    'RequestPlan',
+    'RequestStatus',
+    'RollFiles',
+    'VoterRecord',
+  ],
   client: ADDED_TO_CLIENT,
   'client (browser)': ADDED_TO_CLIENT,
 }

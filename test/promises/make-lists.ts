@@ -34,6 +34,7 @@ const exported: Record<string, readonly string[]> = {}
 const types: Record<string, readonly string[]> = {}
 for (const entry of Object.keys(LIBRARY_ENTRIES)) {
   const files = entries[`./${entry.split(' ')[0]}`]
+  if (files === undefined) continue
   const values = Object.keys(await import(at(entry.endsWith('(browser)') ? files.browser : files.default)))
   const source = files.types.replace(/dist\/library\/types\/(.*)\.d/, '$1')
   exported[entry] = values

@@ -18,9 +18,9 @@ export interface ReleasedCommand {
 export interface Released {
   readonly commands: readonly ReleasedCommand[]
   /** Names of values by entry point of the package. */
-  readonly exports: Readonly<Record<LibraryEntry, readonly string[]>>
+  readonly exports: Readonly<Partial<Record<LibraryEntry, readonly string[]>>>
   /** Names of types. The last release has those of all earlier ones. */
-  readonly types?: Readonly<Record<LibraryEntry, readonly string[]>>
+  readonly types?: Readonly<Partial<Record<LibraryEntry, readonly string[]>>>
   readonly settings: readonly string[]
   readonly routes: readonly string[]
   /** `name kind`, as in the `# TYPE` lines of `/metrics`. */

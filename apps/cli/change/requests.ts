@@ -4,10 +4,10 @@ import { madeText } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
-import { requireInTime, signChange } from '../../office/changes/plan.ts'
+import { requireInTime, settledOutcomes, signChange } from '../../office/changes/plan.ts'
 import { electionName } from '../../office/changes/requests.ts'
 import { electionsOf } from '../../office/changes/scope.ts'
-import { type AnyStatus, dormantRequests, outcomeOf, waitingActs } from '../../office/changes/standing.ts'
+import { dormantRequests, outcomeOf, waitingActs } from '../../office/changes/standing.ts'
 import { outcomeJson, outcomeLines, requestLines } from '../../office/changes/text.ts'
 import { ENGLISH_CHANGES } from '../../office/english.ts'
 import type { NetworkOptions } from '../../office/network.ts'
@@ -97,9 +97,8 @@ export function runRetract(
     if (named === ROLL) return retractFromRoll(session, id, context)
     const plan = await planNamedRetraction(session, id, named)
     const lines = retractionLines(plan, session)
-    let outcomes: readonly AnyStatus[] = plan.requests.map((one) => outcomeOf(one))
-    if (outcomes.some(({ state }) => state !== 'made'))
-      outcomes = await signChange(await requireAgreement(plan, lines, context), session)
+    const outcomes =
+      settledOutcomes(plan) ?? (await signChange(await requireAgreement(plan, lines, context), session))
     const reported = report(outcomes, session.genesis, context)
     requireInTime(plan, outcomes)
     context.say('Your signature no longer counts.')

@@ -1,8 +1,14 @@
 /** The steps that all commands for requests share: show the requests, ask, sign, and report. */
 
 import type { CertifiedGenesis } from '../../../client/index.ts'
-import { type AnyPlan, requireInTime, signChange } from '../../office/changes/plan.ts'
-import { type AnyStatus, outcomeOf } from '../../office/changes/standing.ts'
+import {
+  type AnyPlan,
+  isMade,
+  requireInTime,
+  settledOutcomes,
+  signChange,
+} from '../../office/changes/plan.ts'
+import type { AnyStatus } from '../../office/changes/standing.ts'
 import { outcomeJson, outcomeLines } from '../../office/changes/text.ts'
 import { OfficeError } from '../../office/error.ts'
 import type { Session } from '../../office/offices.ts'
@@ -26,21 +32,17 @@ export async function confirmAndSign(
   notes: readonly string[],
   context: Context,
 ): Promise<Reported> {
-  const warnings = leftOutLines(plan)
-  if (plan.requests.length === 0) {
+  const settled = settledOutcomes(plan)
+  if (settled !== undefined) {
     warnOfProblems(context, plan)
     context.say('Nothing is left to sign.')
-    const made = plan.fulfilled.map((one) => outcomeOf(one))
-    const reported = report(made, session.genesis, context)
-    if (warnings.length > 0) context.say(...warnings)
-    return { ...reported, made: reported.made && warnings.length === 0 }
   }
   const lines = previewLines(plan, notes, session)
-  const outcomes = await signChange(await requireAgreement(plan, lines, context), session)
+  const outcomes = settled ?? (await signChange(await requireAgreement(plan, lines, context), session))
   const reported = report(outcomes, session.genesis, context)
   requireInTime(plan, outcomes)
-  if (warnings.length > 0) context.say(...warnings)
-  return { ...reported, made: reported.made && warnings.length === 0 }
+  if (plan.leftOut.length > 0) context.say(...leftOutLines(plan))
+  return { ...reported, made: isMade(plan, outcomes) }
 }
 
 /** Returns the JSON of the elections that a plan does not reach. */

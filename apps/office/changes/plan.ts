@@ -258,6 +258,18 @@ export async function signChange<A extends WholeAct>(
   return []
 }
 
+/** Returns how the requests of a plan stand if nothing is left to sign or to retract; otherwise undefined. */
+export function settledOutcomes({ act, requests, fulfilled }: AnyPlan): readonly AnyStatus[] | undefined {
+  if (requests.length === 0) return fulfilled.map((one) => outcomeOf(one))
+  const outcomes = requests.map((one) => outcomeOf(one))
+  return act === 'retraction' && outcomes.every(({ state }) => state === 'made') ? outcomes : undefined
+}
+
+/** Whether the act of a plan is made in all the elections that were named. */
+export function isMade({ leftOut }: AnyPlan, outcomes: readonly AnyStatus[]): boolean {
+  return leftOut.length === 0 && outcomes.every(({ state }) => state === 'made')
+}
+
 /** Fails if a signature or retraction came too late in some election. */
 export function requireInTime({ act }: AnyPlan, outcomes: readonly AnyStatus[]): void {
   const late = outcomes.find(({ state }) => state === (act === 'retraction' ? 'made' : 'lapsed'))

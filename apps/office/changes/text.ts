@@ -4,6 +4,7 @@ import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { awaitsCount, isPlanChange, pollIdIn, seriesIdIn, type WholeAct } from '../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../english.ts'
+import type { RequestStatus } from '../library/api.ts'
 import { localTime } from '../local-time.ts'
 import { nameOf } from '../names.ts'
 import { count, oneLine, toIntegers } from '../text.ts'
@@ -126,7 +127,7 @@ export function lapseLine(asked: AnyRequested): string {
   return `Request ${idOf(asked)} has changed nothing: ${fault}.`
 }
 
-export function outcomeJson(outcome: AnyStatus, genesis: Names): object {
+export function outcomeJson(outcome: AnyStatus, genesis: Names): RequestStatus {
   const { record, request, state, missing } = outcome
   return {
     election: record.draft.uuid,
@@ -141,10 +142,11 @@ export function outcomeJson(outcome: AnyStatus, genesis: Names): object {
   }
 }
 
-function changeJson(change: WholeAct): object {
+function changeJson(change: WholeAct): RequestStatus['change'] {
   if (change.kind === 'move') return { ...change, from: isoTime(change.from), to: isoTime(change.to) }
   if (change.kind === 'totals')
     return { kind: change.kind, ballots: change.totals.ballots, result: toIntegers(change.totals.counts) }
   const fields = Object.entries(change)
-  return Object.fromEntries(fields.map(([key, one]) => [key, one instanceof Uint8Array ? toHex(one) : one]))
+  const plain = fields.map(([key, one]) => [key, one instanceof Uint8Array ? toHex(one) : one])
+  return { kind: change.kind, ...Object.fromEntries(plain) }
 }

@@ -35,7 +35,7 @@ interface NamedCandidate {
 
 export type NamedChange =
   | { readonly kind: 'cancel' | 'close' }
-  | { readonly kind: 'move'; readonly to: string }
+  | { readonly kind: 'move'; readonly to: string; readonly now?: number }
   | ({ readonly kind: 'withdraw' } & NamedCandidate)
 
 export interface NamedRelease extends ReleasePlan {
@@ -130,7 +130,7 @@ function isOnlyCountLeft(all: readonly ElectionRecord[]): boolean {
 function intentOf(all: readonly ElectionRecord[], id: string, change: NamedChange): Intent {
   if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: candidateIn(all, id, change) }
   if (change.kind !== 'move') return { kind: change.kind }
-  const to = readTime(change.to, Date.now(), companionOf(all[0]!).timeZone ?? machineTimeZone())
+  const to = readTime(change.to, change.now ?? Date.now(), companionOf(all[0]!).timeZone ?? machineTimeZone())
   if (!to.ok) throw usageError(`--to: ${to.error.detail}`)
   return { kind: 'move', to: to.value }
 }

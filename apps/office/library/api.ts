@@ -1,0 +1,196 @@
+/** The types of `psephos/office`. They are plain data, so that the office's own types stay free to change. */
+import type { ElectionDecision } from '../../../client/api.ts'
+
+/** The network and the key with which an administrator or a registrar works. */
+export interface OfficeOptions {
+  /** The path of the network's genesis file. All trust starts from this file. */
+  readonly genesisFile: string
+  /** The path of the key file. A registrar's notes of the signed registers are kept beside it. */
+  readonly keyFile: string
+  /** The passphrase, if the key file is encrypted. */
+  readonly passphrase?: string | undefined
+  /** The path of a checkpoint. Default: `checkpoint.json` beside the genesis file, if it exists. */
+  readonly checkpointFile?: string | undefined
+  /** The web addresses or multiaddrs of the peers to ask. Default: the validators. */
+  readonly peers?: readonly string[] | undefined
+  /** How long `sign` waits until a transaction is final, in milliseconds. Default: one minute. */
+  readonly timeoutMs?: number | undefined
+  /** Called with each warning that is no problem of a plan. Default: `process.emitWarning`. */
+  readonly onWarning?: ((warning: string) => void) | undefined
+}
+
+/** A person who may vote. Any other field is an error. Messages call the first voter "line 2", as in a file. */
+export interface VoterRecord {
+  readonly name: string
+  /** A number or other text that tells voters of the same name apart. */
+  readonly id?: string | number | null | undefined
+  readonly email?: string | null | undefined
+  /** The number of votes, a whole number from 1 on. Give it for all voters or for none. */
+  readonly weight?: number | bigint | undefined
+  /** Further cells by their headings, such as the ward that a ballot paper names, or an address for letters. */
+  readonly columns?: Readonly<Record<string, string>> | undefined
+}
+
+/** An act that is checked, but not signed. Nothing reaches the network before `sign`. */
+export interface Plan<Outcome = void> {
+  /** The uuids of the elections that the signature is for. Empty if nothing is left to sign. */
+  readonly elections: readonly string[]
+  /** The hash of all that the signature will mean, with the codes of the problems. */
+  readonly hash: string
+  /** The act in English, as the command shows it before it asks. The wording may change. */
+  readonly text: string
+  /** The doubts about this act. A `code` is stable, and stands for a kind of doubt, such as `weights`. */
+  readonly problems: readonly {
+    readonly code: string
+    readonly message: string
+    /** The path of the value in question, such as `['closesAt']`. */
+    readonly field?: readonly (string | number)[]
+  }[]
+  /**
+   * Signs the plan, and waits until the signature is final. Fails with `not-confirmed` unless `accept` has the
+   * code of each problem. A registrar's plan is made again first, and fails with `plan-changed` if its hash
+   * differs. After `not-final-in-time`, the signature may still become final, so read the election first.
+   */
+  sign(options?: { readonly accept?: readonly string[] }): Promise<Outcome>
+}
+
+/** How a request stands in one election. `psephos change list --json` prints the same. */
+export interface RequestStatus {
+  /** The uuid of the election. */
+  readonly election: string
+  /** The id of the request, for `planSignature` and `planRetraction`. */
+  readonly request: string
+  /** The act, such as `{ kind: 'move', from, to }`. Its times are in ISO 8601. */
+  readonly change: { readonly kind: string; readonly [field: string]: unknown }
+  readonly reason: string
+  /** When the request expires, in ISO 8601. */
+  readonly expiresAt: string
+  readonly state: 'waiting' | 'made' | 'lapsed'
+  /** The names of the registrars who have signed. */
+  readonly signers: readonly string[]
+  /** The number of signatures that are missing. */
+  readonly missing: number
+  /** The names of the registrars who can still sign. */
+  readonly awaited: readonly string[]
+}
+
+/** The plan of a request. After `sign`, `isMade` says whether the act is made in all its elections. */
+export interface RequestPlan
+  extends Plan<{ readonly isMade: boolean; readonly requests: readonly RequestStatus[] }> {
+  /** The request in each election, as it stands without this signature. */
+  readonly requests: readonly RequestStatus[]
+  /** For a release, the figures of each election that the signature confirms. Otherwise empty. */
+  readonly reconciliations: readonly {
+    readonly election: string
+    /** The number of electronic ballots that count. */
+    readonly counting: number
+    /** The number of voters who are struck off, because they voted on paper. */
+    readonly struckOff: number
+  }[]
+  /** For a declaration, the verdicts that it makes final. A poll has one. Otherwise empty. */
+  readonly decisions: readonly ElectionDecision[]
+}
+
+/**
+ * A change of plans: cancel the election, close it now, move its closing, or withdraw a candidate. `to` can be
+ * any time that a draft takes. `question` counts from 1, and is needed only if several questions have the name.
+ */
+export type Change =
+  | { readonly kind: 'cancel' | 'close' }
+  | { readonly kind: 'move'; readonly to: Date | string }
+  | { readonly kind: 'withdraw'; readonly name: string; readonly question?: number }
+
+/** The files with which each registrar checks a roll. They contain no voting code. */
+export interface RollFiles {
+  /** The path of `roll.json`. For ballot papers, that of the confidential `registers.zip`. */
+  readonly roll: string
+  /** The path of the confidential `register.csv`. Missing only for ballot papers. */
+  readonly register?: string
+}
+
+/** An administrator's open key and connection. The methods fail with an `OfficeError`. */
+export interface Administrator {
+  /**
+   * Plans to publish an election, a poll or several ballot papers, like `psephos election draft`. `draft` has the
+   * fields of a draft file. Times such as `+1h` count from this call. With `voters`, the plan also checks their
+   * weights and ballot papers. Paths of pictures count from `directory`, by default the working directory.
+   *
+   * Store the plan's `id` before you sign. An election gets a random one, so a program that plans again after a
+   * crash must give it as the draft's `uuid`, or else it publishes a second election.
+   */
+  planDraft(
+    draft: object,
+    options?: { readonly voters?: readonly VoterRecord[]; readonly directory?: string },
+  ): Promise<Plan & { readonly id: string }>
+  /** Disconnects from all peers. */
+  close(): Promise<void>
+}
+
+/**
+ * A registrar's open key and connection. The methods fail with an `OfficeError`. An `id` is that of an election,
+ * a poll or a series. Only codes and rolls are made for each electorate of a poll separately. A `reason` stays
+ * public for ever. Without one, a plan takes the reason of an equal request that waits.
+ */
+export interface Registrar {
+  /**
+   * Makes a voting code for each voter, and the draft's spare codes, like `psephos credentials generate`. It signs
+   * nothing. `codes` is in the order of `voters`; send them out when the roll is accepted. With the address of
+   * the voters' `page`, each also has a `link` that opens the page with the code.
+   *
+   * The directory `out` gets the command's files, so letters, e-mails and strikes by command work with it. Its
+   * `credentials.csv` has all codes until you run `psephos credentials forget`, and is never overwritten. Codes
+   * for corrected copies, and for elections with exchanges or return codes, need the commands.
+   */
+  makeCodes(
+    id: string,
+    options: { readonly voters: readonly VoterRecord[]; readonly out: string; readonly page?: string },
+  ): Promise<{
+    readonly files: RollFiles
+    readonly codes: readonly {
+      readonly voter: VoterRecord
+      readonly credential: string
+      readonly link?: string
+    }[]
+  }>
+  /**
+   * Plans to publish and sign a roll, like `psephos roll publish`. Fails unless it has exactly these voters with
+   * their weights. After `sign`, `isAccepted` says whether enough registrars have signed.
+   */
+  planRoll(
+    id: string,
+    files: RollFiles,
+    voters: readonly VoterRecord[],
+  ): Promise<Plan<{ readonly isAccepted: boolean }>>
+  /**
+   * Plans to sign a roll that another registrar has published, like `psephos roll sign`. Take `voters` from your
+   * own records, never from that registrar.
+   */
+  planRollSignature(
+    id: string,
+    files: RollFiles,
+    voters: readonly VoterRecord[],
+  ): Promise<Plan<{ readonly isAccepted: boolean }>>
+  /**
+   * Plans a change of plans, like `psephos change`. A new request needs a reason. If all voting has ended,
+   * `close` plans a release.
+   */
+  planChange(id: string, change: Change, options?: { readonly reason?: string }): Promise<RequestPlan>
+  /** Plans to let the count of a closed election begin, like `psephos election release`. */
+  planRelease(id: string, options?: { readonly reason?: string }): Promise<RequestPlan>
+  /**
+   * Plans to make a result final, like `psephos election declare`. A tie fails with `tie-open`, unless `lot` has
+   * the tied names in the order in which they win, or `leaveTie` is true.
+   */
+  planDeclaration(
+    id: string,
+    options?: { readonly reason?: string; readonly lot?: readonly string[]; readonly leaveTie?: boolean },
+  ): Promise<RequestPlan>
+  /** Lists the requests that wait for signatures, without rolls and strikes. */
+  requests(id: string): Promise<readonly RequestStatus[]>
+  /** Plans to sign another registrar's request, like `psephos change sign`. Check what it asks for first. */
+  planSignature(id: string, request: string): Promise<RequestPlan>
+  /** Plans to take back a signature under a waiting request, like `psephos change retract`. */
+  planRetraction(id: string, request: string): Promise<RequestPlan>
+  /** Disconnects from all peers. */
+  close(): Promise<void>
+}

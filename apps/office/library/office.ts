@@ -1,0 +1,27 @@
+/** The entry point of `psephos/office`, with which Node.js programs do the work of administrators and registrars. */
+import { openAdministrator } from './administrator.ts'
+import type * as api from './api.ts'
+import { openRegistrar } from './registrar.ts'
+
+export { OfficeError } from '../error.ts'
+export type {
+  Change,
+  OfficeOptions,
+  Plan,
+  RequestPlan,
+  RequestStatus,
+  RollFiles,
+  VoterRecord,
+} from './api.ts'
+
+/** An administrator, who drafts elections. */
+export type Administrator = api.Administrator
+/** Opens an administrator's key, and checks that the network knows it. */
+export const Administrator: { open(options: api.OfficeOptions): Promise<Administrator> } = {
+  open: openAdministrator,
+}
+
+/** A registrar, who makes codes, and signs rolls and requests. */
+export type Registrar = api.Registrar
+/** Opens a registrar's key, and checks that the network knows it. */
+export const Registrar: { open(options: api.OfficeOptions): Promise<Registrar> } = { open: openRegistrar }

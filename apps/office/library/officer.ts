@@ -1,0 +1,125 @@
+/** Connects a program's key to the network, and hands the office's plans to the program. */
+import * as z from 'zod'
+import { present } from '../../../core/base/index.ts'
+import { isWebSocket } from '../../../network/multiaddrs.ts'
+import { loadKey } from '../../../node/keys/keys.ts'
+import { hasStableCode, OfficeError } from '../error.ts'
+import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import { knownPeers, openClient, readTrust } from '../network.ts'
+import { openSession, type Session, type SigningOffice } from '../offices.ts'
+import { type Approved, approve, hashOfPlan, type Plan } from '../plan.ts'
+import { problemLine } from '../problem.ts'
+import type * as api from './api.ts'
+import { checked } from './arguments.ts'
+
+const OPTIONS = z.strictObject({
+  genesisFile: z.string(),
+  keyFile: z.string(),
+  passphrase: z.string().optional(),
+  checkpointFile: z.string().optional(),
+  peers: z.array(z.string()).min(1).optional(),
+  timeoutMs: z
+    .number()
+    .positive()
+    .default(1000 * FINALITY_TIMEOUT_S),
+  onWarning: z.custom<(line: string) => void>((value) => typeof value === 'function').optional(),
+})
+const SIGNING = z.strictObject({ accept: z.array(z.string()).default([]) })
+
+export interface Officer {
+  readonly keyFile: string
+  /** Runs `work` if the key still holds its office. */
+  run<T>(work: (session: Session) => Promise<T>): Promise<T>
+  close(): Promise<void>
+}
+
+/** Opens a key and connects. Fails unless the key holds this office. */
+export async function openOfficer(office: SigningOffice, options: api.OfficeOptions): Promise<Officer> {
+  const { genesisFile, keyFile, passphrase, checkpointFile, peers, timeoutMs, onWarning } = checked(
+    'options',
+    OPTIONS,
+    options,
+  )
+  const ask = async (): Promise<string> => {
+    if (passphrase !== undefined) return passphrase
+    throw new OfficeError('passphrase-missing', `${keyFile} is encrypted; give the option "passphrase"`)
+  }
+  const key = { office, privateKey: await loadKey(keyFile, office, ask).catch(rethrown), path: keyFile }
+  const trust = await readTrust(genesisFile, checkpointFile).catch(rethrown)
+  const closing = new AbortController()
+  const reporter = {
+    progress: () => {},
+    warn: (line: string) => (onWarning ?? process.emitWarning)(line),
+    signal: () => closing.signal,
+  }
+  const more = peers ? {} : { canDial: (address: string) => !isWebSocket(address) }
+  const connection = await openClient(trust, peers ?? knownPeers(trust), reporter, more).catch(rethrown)
+  const officer: Officer = {
+    keyFile,
+    run: async (work) => {
+      if (closing.signal.aborted) throw new OfficeError('closed', `this ${office} was closed; open it again`)
+      return openSession(connection, key, { timeoutS: timeoutMs / 1000, reporter })
+        .then(work)
+        .catch(rethrown)
+    },
+    close: () => {
+      closing.abort()
+      return connection.close()
+    },
+  }
+  try {
+    return await officer.run(async () => officer)
+  } catch (error) {
+    await officer.close()
+    throw error
+  }
+}
+
+/** Gives the errors of all layers one class. */
+function rethrown(error: unknown): never {
+  if (error instanceof OfficeError || !hasStableCode(error)) throw error
+  throw new OfficeError(error.code, error.message, error)
+}
+
+/** The three steps of an act. */
+interface Steps<P extends Plan, Shown, Outcome> {
+  /** Runs again before the signature, because a program can keep a plan for long. */
+  plan(session: Session): Promise<P>
+  show(plan: P, session: Session): Shown
+  sign(plan: Approved<P>, session: Session): Promise<Outcome>
+}
+
+/** Makes a plan, and returns it in the form that programs see. */
+export function offer<P extends Plan, Shown extends { readonly text: string }, Outcome>(
+  officer: Officer,
+  steps: Steps<P, Shown, Outcome>,
+): Promise<api.Plan<Outcome> & Shown> {
+  return officer.run(async (session) => {
+    const plan = await steps.plan(session)
+    const hash = hashOfPlan(plan)
+    const problems = plan.problems.map((one) => ({
+      code: one.code,
+      message: problemLine(one),
+      ...present({ field: one.field }),
+    }))
+    const sign: api.Plan<Outcome>['sign'] = async (options = {}) => {
+      requireAccepted(plan, checked('options', SIGNING, options).accept)
+      return officer.run(async (now) => steps.sign(approve(await steps.plan(now), hash), now))
+    }
+    return {
+      ...structuredClone({ ...steps.show(plan, session), elections: plan.elections, problems }),
+      hash,
+      sign,
+    }
+  })
+}
+
+function requireAccepted({ problems }: Plan, accepted: readonly string[]): void {
+  const open = problems.filter(({ code }) => !accepted.includes(code))
+  if (open.length === 0) return
+  const lines = open.map((one) => `\n${one.code}: ${problemLine(one)}`).join('')
+  throw new OfficeError(
+    'not-confirmed',
+    `nothing was signed. Solve these problems, or name their codes in sign({ accept: [...] }):${lines}`,
+  )
+}

@@ -1,0 +1,102 @@
+/** Implements `Registrar` of `psephos/office`. */
+import * as z from 'zod'
+import { reconciliationOf } from '../../../client/index.ts'
+import { decisionJson } from '../../../client/verdict/index.ts'
+import { isMade, requireInTime, settledOutcomes, signChange } from '../changes/plan.ts'
+import { electionsOf } from '../changes/scope.ts'
+import { outcomeOf, waitingActs } from '../changes/standing.ts'
+import { outcomeJson } from '../changes/text.ts'
+import type { Session } from '../offices.ts'
+import {
+  planNamedChange,
+  planNamedDeclaration,
+  planNamedRelease,
+  planNamedRetraction,
+  planNamedSignature,
+} from '../requests/by-name.ts'
+import type { CosigningPlan } from '../requests/cosign.ts'
+import { leftOutLines, notesOf, previewLines, retractionLines } from '../requests/preview.ts'
+import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
+import { checked } from './arguments.ts'
+import { type Officer, offer, openOfficer } from './officer.ts'
+import { codeMaker, rollPlanner } from './rolls.ts'
+
+const ID = z.string()
+const REASON = z.strictObject({ reason: z.string().optional() })
+const DECLARING = REASON.extend({ lot: z.array(z.string()).optional(), leaveTie: z.boolean().optional() })
+const TIME = z.union([z.string(), z.date().transform((date) => date.toISOString())], 'give a Date or a text')
+const CHANGE = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.enum(['cancel', 'close']) }),
+  z.strictObject({ kind: z.literal('move'), to: TIME }),
+  z.strictObject({ kind: z.literal('withdraw'), name: z.string(), question: z.int().positive().optional() }),
+])
+
+export async function openRegistrar(options: OfficeOptions): Promise<Registrar> {
+  const officer = await openOfficer('registrar', options)
+  const ask = <T>(
+    plan: (session: Session, id: string, input: T) => Promise<CosigningPlan>,
+    id: string,
+    input: T,
+  ) => offerRequest(officer, checked('id', ID, id), (session) => plan(session, id, input))
+  return {
+    makeCodes: codeMaker(officer),
+    planRoll: rollPlanner(officer, true),
+    planRollSignature: rollPlanner(officer, false),
+    planChange: async (id, change, more = {}) => {
+      const { reason } = checked('options', REASON, more)
+      // A time such as +1h must stay the same when the plan is made again.
+      const named = { ...checked('change', CHANGE, change), now: Date.now() }
+      return offerRequest(officer, checked('id', ID, id), (session) =>
+        planNamedChange(session, id, named, reason),
+      )
+    },
+    planRelease: async (id, more = {}) => ask(planNamedRelease, id, checked('options', REASON, more).reason),
+    planDeclaration: async (id, more = {}) =>
+      ask(planNamedDeclaration, id, checked('options', DECLARING, more)),
+    planSignature: async (id, request) => ask(planNamedSignature, id, checked('request', ID, request)),
+    planRetraction: async (id, request) => ask(planNamedRetraction, id, checked('request', ID, request)),
+    requests: (id) =>
+      officer.run(async ({ client, genesis }) =>
+        waitingActs(await electionsOf(client, checked('id', ID, id))).map((one) => outcomeJson(one, genesis)),
+      ),
+    close: officer.close,
+  }
+}
+
+function offerRequest(
+  officer: Officer,
+  id: string,
+  planOf: (session: Session) => Promise<CosigningPlan>,
+): Promise<RequestPlan> {
+  return offer(officer, {
+    plan: async (session) => {
+      const plan = await planOf(session)
+      const missed = leftOutLines(plan).map((line) => ({ code: 'left-out', message: () => line }))
+      return { ...plan, problems: [...plan.problems, ...missed] }
+    },
+    show: (plan, session) => ({
+      text: linesOf(plan, id, session).join('\n'),
+      requests: plan.requests.map((one) => outcomeJson(outcomeOf(one), session.genesis)),
+      reconciliations: plan.requests.flatMap(({ record, request }) => {
+        const { counting, struckOff } = reconciliationOf(record)
+        return request.change.kind === 'release' ? [{ election: record.draft.uuid, counting, struckOff }] : []
+      }),
+      decisions: (plan.contests ?? []).map(({ decision }) => decisionJson(decision)),
+    }),
+    sign: async (plan, session) => {
+      const outcomes = settledOutcomes(plan) ?? (await signChange(plan, session))
+      requireInTime(plan, outcomes)
+      return {
+        isMade: isMade(plan, outcomes),
+        requests: outcomes.map((one) => outcomeJson(one, session.genesis)),
+      }
+    },
+  })
+}
+
+function linesOf(plan: CosigningPlan, id: string, session: Session): readonly string[] {
+  if (plan.requests.length === 0) return ['Nothing is left to sign.']
+  return plan.act === 'retraction'
+    ? retractionLines(plan, session)
+    : previewLines(plan, notesOf(plan, id), session)
+}

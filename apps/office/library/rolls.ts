@@ -1,0 +1,124 @@
+/** Makes codes and plans rolls for programs. */
+import * as z from 'zod'
+import type { Client } from '../../../client/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  isDraft,
+  isSeriesId,
+  membershipOf,
+  provisionsOf,
+  statusOf,
+} from '../../../core/ledger/index.ts'
+import { electionName } from '../changes/requests.ts'
+import { electionsOf } from '../changes/scope.ts'
+import { usageError } from '../error.ts'
+import type { Session } from '../offices.ts'
+import { custodyText } from '../records/custody.ts'
+import { allot } from '../series/allot.ts'
+import { generatePapers } from '../series/codes.ts'
+import { fetchPapers } from '../series/papers.ts'
+import { generateCredentials, linksFor, tableOf } from '../voters/credentials.ts'
+import { allCodesIn } from '../voters/credentials-file.ts'
+import { doubtsOf } from '../voters/doubts.ts'
+import { planRolls, signRolls } from '../voters/roll-signing.ts'
+import { standingOf } from '../voters/roll-transactions.ts'
+import type { Registrar } from './api.ts'
+import { checked } from './arguments.ts'
+import { type Officer, offer } from './officer.ts'
+import { listOf } from './voters.ts'
+
+const MAKING = z.strictObject({ voters: z.unknown(), out: z.string().min(1), page: z.string().optional() })
+const REGISTERS = z.strictObject({ roll: z.string(), register: z.undefined().optional() })
+const FILES = REGISTERS.extend({ register: z.string() })
+
+/** Returns `makeCodes` of a registrar. */
+export function codeMaker(officer: Officer): Registrar['makeCodes'] {
+  return async (id, making) => {
+    const { out, page } = checked('options', MAKING, making)
+    const list = listOf(making.voters)
+    const voters = [...making.voters]
+    const options = {
+      election: checked('id', z.string(), id),
+      voters: list.path,
+      out,
+      listOnly: true,
+      ...(page && { page: [page] }),
+    }
+    const write = async ({ client, reporter }: Session) => {
+      const records = await electionsOf(client, id)
+      for (const record of records) {
+        const obstacle = await obstacleToCodes(client, id, record)
+        if (obstacle !== undefined)
+          throw usageError(`no codes were made: ${electionName(record)} ${obstacle}`)
+      }
+      if (isSeriesId(id))
+        return {
+          roll: (await generatePapers(await fetchPapers(client, id), tableOf(list), options, reporter)).roll,
+        }
+      const { spares = 0 } = provisionsOf(records[0]!)
+      const { roll, files } = await generateCredentials(tableOf(list), { ...options, spares }, reporter)
+      return { roll, register: files.register }
+    }
+    const files = await officer.run(write)
+    const [credentials, linkOf] = [await allCodesIn(out), linksFor(options)]
+    const codes = voters.map((voter, i) => {
+      const credential = credentials[i]!
+      return { voter, credential, ...(linkOf && { link: linkOf(credential) }) }
+    })
+    return { files, codes }
+  }
+}
+
+/** Says why new codes that a program hands out would be the wrong ones for this election. */
+async function obstacleToCodes(
+  client: Client,
+  id: string,
+  record: ElectionRecord,
+): Promise<string | undefined> {
+  const { uuid, questions } = record.draft
+  const member = membershipOf(record)
+  if (member?.series.kind === 'papers' && member.id !== id)
+    return `is a ballot paper; give the id of all, ${member.id}`
+  if (!isSeriesId(id) && uuid !== id)
+    return 'is one electorate of this poll; make the codes for the uuid of each'
+  if (record.roll !== undefined) return 'has accepted its roll already'
+  if (!isDraft(record)) return `is ${statusOf(record)}; it needs a new draft`
+  if (companionOf(record).corrects !== undefined) return 'is a corrected copy; use psephos credentials copy'
+  if (provisionsOf(record).returnCodes)
+    return 'has return codes, which need printed letters; use psephos credentials generate'
+  const hasExchanges =
+    exchangeIn(questions) || (await client.exchanges(await client.election(uuid))).length > 0
+  return hasExchanges ? 'needs tickets for an exchange; use psephos credentials tickets' : undefined
+}
+
+/** Returns `planRoll` or `planRollSignature` of a registrar. */
+export function rollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
+  return async (id, files, voters) => {
+    const hasPapers = isSeriesId(checked('id', z.string(), id))
+    const { roll, register } = hasPapers ? checked('files', REGISTERS, files) : checked('files', FILES, files)
+    const list = listOf(voters)
+    return offer(officer, {
+      plan: async ({ client, key, reporter }) => {
+        const own = { registrar: key.publicKey, signer: { key: officer.keyFile, signingKey: key } }
+        const input = { ...own, list, publishes, ...(register !== undefined && { register: [register] }) }
+        const plan = await planRolls(client, id, roll, input, reporter)
+        const ofPapers = hasPapers ? allot((await fetchPapers(client, id)).series, list).doubts : []
+        const problems = [
+          ...plan.problems,
+          ...doubtsOf(list).map((message) => ({ code: 'voters', message })),
+          ...ofPapers.map((message) => ({ code: 'papers', message })),
+        ]
+        return { ...plan, problems }
+      },
+      show: ({ rolls, custody }) => ({
+        text: [...rolls.flatMap(({ terms }) => terms), ...custodyText(custody)].join('\n'),
+      }),
+      sign: async (plan, session) => {
+        const signed = await signRolls(plan, session)
+        return { isAccepted: signed.every((one) => standingOf(one.record, one.roll)?.accepted) }
+      },
+    })
+  }
+}

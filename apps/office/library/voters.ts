@@ -1,0 +1,55 @@
+/**
+ * Turns a program's records into a list of voters. They go through the reader of lists, so they get the checks of
+ * a file. The mapping is complete, so the reader guesses nothing and leaves no row out.
+ */
+import * as z from 'zod'
+import { utf8 } from '../../../core/base/index.ts'
+import { ofFile, usageError } from '../error.ts'
+import { readVoterList } from '../voters/voter-list.ts'
+import type { VotersFile } from '../voters/voters-in.ts'
+import { checked } from './arguments.ts'
+
+const FIELDS = ['name', 'id', 'email', 'weight'] as const
+const WHOLE = 'give a whole number from 1 on'
+
+const RECORDS = z
+  .array(
+    z.strictObject({
+      name: z.string().trim().min(1),
+      id: z.union([z.string(), z.int()], 'give a text or a whole number').nullish(),
+      email: z.string().nullish(),
+      weight: z.union([z.int(WHOLE).positive(WHOLE), z.bigint().positive(WHOLE)], WHOLE).optional(),
+      columns: z.record(z.string().min(1), z.string()).optional(),
+    }),
+  )
+  .min(1)
+
+/** Returns the list with one voter for each record, in the same order. */
+export function listOf(voters: unknown): VotersFile {
+  const records = checked('voters', RECORDS, voters)
+  const fields = FIELDS.filter((field) => records.some((one) => (one[field] ?? '') !== ''))
+  const unweighted = records.findIndex(({ weight }) => weight === undefined)
+  if (fields.includes('weight') && unweighted >= 0)
+    throw usageError(`voters[${unweighted}] has no weight; give one for all voters or for none`)
+  const others = [...new Set(records.flatMap(({ columns = {} }) => Object.keys(columns)))]
+  const taken = FIELDS.find((field) => others.includes(field))
+  if (taken !== undefined)
+    throw usageError(`give "${taken}" as a field of the voter, not among its "columns"`)
+  const rows = records.map((one) => [
+    ...fields.map((field) => `${one[field] ?? ''}`),
+    ...others.map((heading) => one.columns?.[heading] ?? ''),
+  ])
+  const text = [[...fields, ...others], ...rows].map((row) => row.map(quoted).join()).join('\n')
+  const columns = Object.fromEntries(fields.map((field, i) => [field, [i + 1]]))
+  const options = { encoding: 'utf-8', mapping: { separator: ',', headingRow: 1, skippedRows: [], columns } }
+  const path = 'the list of voters'
+  const list = ofFile(path, readVoterList(utf8(text), options))
+  if (list.voters.length === records.length) return { ...list, path }
+  throw usageError(
+    `only ${list.voters.length} of the ${records.length} records name a voter; correct the others`,
+  )
+}
+
+function quoted(cell: string): string {
+  return `"${cell.replaceAll('"', '""')}"`
+}

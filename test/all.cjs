@@ -10,7 +10,7 @@ const { dirname, join } = require('node:path')
 const WAITING = /^test\/(?:e2e|release)\//
 /** These files take longest, so they begin first. */
 const LONGEST =
-  /^test\/(?:kernel|release\/(?:town|container|released|upgrade)|scenarios\/(?:simulator|elections-under|limits-of|long-list)|e2e\/(?:founding|demo|ceremony|membership|trustees|desk-killed))/
+  /^test\/(?:kernel|release\/(?:town|installed|container|released|upgrade)|scenarios\/(?:simulator|elections-under|limits-of|long-list)|e2e\/(?:founding|demo|ceremony|membership|trustees|desk-killed))/
 
 const isOnlyLong =
   process.argv.includes('@long') && !process.argv.some((word) => /^(?:-i|--invert)$/.test(word))

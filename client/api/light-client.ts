@@ -114,7 +114,7 @@ export interface LightClient {
    * The loop never ends by itself. Leave it with `break`, or abort the signal, which throws the signal's reason.
    * It fails if no peer answers at the start. In a later outage, it calls `onWarning` once and goes on trying.
    */
-  blocks(options?: { readonly from?: number; readonly signal?: AbortSignal }): AsyncIterable<Head>
+  blocks(options?: { readonly from?: number | undefined; readonly signal?: AbortSignal }): AsyncIterable<Head>
   /** Disconnects from all peers and closes the store. */
   close(): Promise<void>
 }

@@ -3,14 +3,12 @@
  * uses it.
  */
 import { strict as assert } from 'node:assert'
-import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
-import { promisify } from 'node:util'
 import { API } from 'typescript/unstable/sync'
-import { requireBuild } from '../e2e/processes.ts'
+import { compile, install, NPM_FLAGS, pack, run } from '../support/releases/package.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
 /** Everything that a user of the package gets, and nobody else's things. */
@@ -27,8 +25,6 @@ const CONTENT = [
 /** What an installation may bring: psephos, and what has a binary for each platform. */
 const PACKAGES_MAX = 15
 const BYTES_MAX = 42_000_000
-
-const NPM_FLAGS = ['--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error']
 
 const PROGRAM = `
 import { PsephosError, Voter } from 'psephos/client'
@@ -51,20 +47,13 @@ import type { Block, MixJob } from 'psephos/ledger'
 import { quorum, wasPrepared } from 'psephos/consensus'
 `
 
-const run = async (cwd: string, command: string, ...args: readonly string[]): Promise<string> =>
-  (await promisify(execFile)(command, args, { cwd, timeout: 300_000, maxBuffer: 1 << 24 })).stdout
-
 describe('the package @long', () => {
   let directory = ''
   let packed = ''
 
   before('npm packs the build', async () => {
-    requireBuild()
     directory = await mkdtemp(join(tmpdir(), 'psephos-package-'))
-    // Without scripts, of which `prepack` would build everything again. CI installs the package from git,
-    // which runs them.
-    await run(ROOT, 'npm', 'pack', '--ignore-scripts', '--silent', '--pack-destination', directory)
-    packed = join(directory, (await readdir(directory)).find((name) => name.endsWith('.tgz')) ?? '')
+    packed = await pack(directory)
   })
   after(() => rm(directory, { recursive: true, force: true }))
 
@@ -88,8 +77,7 @@ describe('the package @long', () => {
   it('installs in a project, where programs import it with its types, and brings no more than it needs', async () => {
     const project = join(directory, 'project')
     await mkdir(project)
-    await writeFile(join(project, 'package.json'), '{ "type": "module", "private": true }')
-    await run(project, 'npm', 'install', ...NPM_FLAGS, packed)
+    await install(project, packed)
     const installed = join(project, 'node_modules/psephos')
     assert.deepEqual((await readdir(installed)).sort(), CONTENT)
 
@@ -101,12 +89,7 @@ describe('the package @long', () => {
     assert.ok(bytes <= BYTES_MAX, `${bytes} bytes`)
 
     await writeFile(join(project, 'program.ts'), PROGRAM)
-    const options = ['--strict', '--target', 'es2023', '--module', 'nodenext', '--types', 'node']
-    const types = ['--typeRoots', join(ROOT, 'node_modules/@types')]
-    const compiler = join(ROOT, 'node_modules/typescript/bin/tsc')
-    await run(project, process.execPath, compiler, ...options, ...types, 'program.ts').catch((error) =>
-      assert.fail(`${error.stdout}`),
-    )
+    await compile(project, 'program.ts')
     await run(project, join(project, 'node_modules/.bin/psephos'), 'testnet', 'town', '--validators', '1')
     for (const condition of ['node', 'browser'])
       assert.equal(

@@ -17,6 +17,8 @@ export interface ChainCommands {
   readonly run: (...args: readonly string[]) => Promise<CommandRun>
   /** The same, with a person at the terminal. */
   readonly runAt: (person: Terminal, ...args: readonly string[]) => Promise<CommandRun>
+  /** The web address of the peer. */
+  readonly peer: string
   readonly path: (name: string) => string
   /** Writes a file and returns its path. */
   readonly write: (name: string, text: string) => string
@@ -64,7 +66,14 @@ export function withChainCommands(
     }
     try {
       const runAt: ChainCommands['runAt'] = (person, ...args) => runCommand([...args, ...network], '', person)
-      await use({ run: (...args) => runCommand([...args, ...network]), runAt, path, write, key })
+      await use({
+        run: (...args) => runCommand([...args, ...network]),
+        runAt,
+        peer: peer.address,
+        path,
+        write,
+        key,
+      })
     } finally {
       await peer.stop()
     }

@@ -99,6 +99,7 @@ export const SECOND_DOORS: readonly string[] = [
   SITE,
   'core/base/json/index.ts',
   'core/base/ssz/index.ts',
+  'client/api.ts',
   'core/crypto/ccm/index.ts',
   'core/election/audit/index.ts',
   'core/election/counting/index.ts',

@@ -28,8 +28,8 @@ const SETTINGS = {
   logLevel: 'silent',
 } as const
 
-/** An entry: a path relative to the checkout, or source text. */
-export type BundleEntry = { readonly path: string } | { readonly text: string }
+/** An entry: a path relative to the checkout, or source text. `without` names imports to leave out. */
+export type BundleEntry = { readonly path: string; readonly without?: string[] } | { readonly text: string }
 
 const made = new Map<string, Promise<Bundle>>()
 
@@ -50,7 +50,7 @@ export function bundleForBrowsers(
 async function makeBundle(entry: BundleEntry, aliases: Readonly<Record<string, string>>): Promise<Bundle> {
   const result = await build({
     ...('path' in entry
-      ? { entryPoints: [entry.path] }
+      ? { entryPoints: [entry.path], external: entry.without ?? [] }
       : { stdin: { contents: entry.text, resolveDir: ROOT, loader: 'ts' } }),
     ...SETTINGS,
     alias: { ...aliases },

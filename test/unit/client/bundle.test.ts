@@ -3,7 +3,11 @@ import { runInNewContext } from 'node:vm'
 import { bundleForBrowsers, loadedFirst } from '../../support/source/bundle.ts'
 
 const ENTRY = { path: 'client/pages.ts' }
-/** What a page loads that dials WebSockets, compressed: a second at 2.5 Mbit/s. */
+/** A page that only votes never loads the verdicts and iterators. */
+const VOTING = { ...ENTRY, without: ['*/questions/follow.ts'] }
+/** What those add, compressed. */
+const FOLLOWING_GZIP_BYTES_MAX = 30_000
+/** What a voting page loads that dials WebSockets, compressed: a second at 2.5 Mbit/s. */
 const GZIP_BYTES_MAX = 368_000
 /**
  * What every page loads at first, compressed. Who adds a package, or a codec that every page carries, sees it
@@ -107,7 +111,9 @@ describe('the library for pages', () => {
   })
 
   it('stays small', async () => {
-    const { gzipBytes } = await bundleForBrowsers(ENTRY)
+    const { gzipBytes } = await bundleForBrowsers(VOTING)
+    const added = (await bundleForBrowsers(ENTRY)).gzipBytes - gzipBytes
+    assert.ok(added <= FOLLOWING_GZIP_BYTES_MAX, `${added} bytes more, compressed`)
     assert.ok(gzipBytes <= GZIP_BYTES_MAX, `${gzipBytes} bytes, compressed`)
   })
 
@@ -130,7 +136,7 @@ describe('the library for pages', () => {
   })
 
   it('has no records and archives, and pages that only check ballots or results load no casting', async () => {
-    const whole = await bundleForBrowsers(ENTRY)
+    const whole = await bundleForBrowsers(VOTING)
     assert.ok(whole.files.includes('client/voting/cast.ts'))
     assert.deepEqual(
       whole.files.filter((path) => /^client\/(?:records|archive)\//.test(path)),

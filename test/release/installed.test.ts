@@ -1,0 +1,144 @@
+/**
+ * The examples and the demo in a project outside the checkout, with nodes of the installed package. The project
+ * installs a tarball of the build, or whatever `PSEPHOS_PACKAGE` names, such as a git URL.
+ */
+import { strict as assert } from 'node:assert'
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Voter } from '../../client/programs.ts'
+import { psephosJson, until } from '../e2e/processes.ts'
+import { aStartedTown, skipToClosing, skipToOpening, someOffices, type Town } from '../e2e/town.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+import { compile, install, pack, run } from '../support/releases/package.ts'
+
+const EXAMPLES = ['light-client.mjs', 'live-result.mjs', 'members-election.mjs']
+const OWN_LIST = 'name,number\nAda Okafor,17\nBen Larsen,23\nCleo Marin,31\n'
+
+/** Makes enough codes to start worker threads, which the library must find in the package. */
+const MANY_CODES = `
+import { Administrator, Registrar } from 'psephos/office'
+const [genesisFile, ...keys] = process.argv.slice(2)
+const administrator = await Administrator.open({ genesisFile, keyFile: keys[0] })
+const registrar = await Registrar.open({ genesisFile, keyFile: keys[1] })
+const questions = [{ question: 'Who?', answers: ['Ada', 'Ben'], min: 1, max: 1 }]
+const draft = await administrator.planDraft({ name: 'Chair', timeZone: 'UTC', opensAt: '+1h', closesAt: '+2h', questions })
+await draft.sign({ accept: ['midnight'] })
+const voters = Array.from({ length: 4000 }, (_, id) => ({ name: 'Member', id }))
+const { codes } = await registrar.makeCodes(draft.id, { voters, out: 'many' })
+console.log(new Set(codes.map((one) => one.credential)).size)
+await Promise.all([administrator.close(), registrar.close()])
+`
+
+describe('the installed package @long', () => {
+  let project = ''
+  const children: ChildProcess[] = []
+  const command = (): string => join(project, 'node_modules/.bin/psephos')
+
+  before('npm installs it', async () => {
+    project = await mkdtemp(join(tmpdir(), 'psephos-installed-'))
+    await install(project, process.env.PSEPHOS_PACKAGE ?? (await pack(project)))
+    await cp(join(project, 'node_modules/psephos/docs/examples'), project, { recursive: true })
+  })
+  after(async () => {
+    for (const child of children) child.kill('SIGKILL')
+    await rm(project, { recursive: true, force: true })
+  })
+
+  function start(...args: readonly string[]) {
+    const child = spawn(process.execPath, args, { cwd: project })
+    children.push(child)
+    let [output, hasEnded] = ['', false]
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text))
+    void once(child, 'close').then(() => (hasEnded = true))
+    return {
+      interrupt: () => child.kill('SIGINT'),
+      says: (text: RegExp) =>
+        until(
+          `${args[0]} says ${text}`,
+          async () => text.exec(output) ?? (hasEnded ? assert.fail(output) : undefined),
+        ),
+      ends: async () => {
+        await until(`${args[0]} ends`, async () => hasEnded || undefined)
+        assert.equal(child.exitCode, 0, output)
+        return output
+      },
+    }
+  }
+
+  async function vote(
+    town: Town,
+    election: string,
+    member: number,
+    answer: readonly number[],
+  ): Promise<void> {
+    const credential = await readFile(join(project, `code-${member}.txt`), 'utf8')
+    const voter = await Voter.open({ genesis: await readFile(town.genesis) })
+    await voter.cast({ election, credential, answers: [answer] }).finally(voter.close)
+  }
+
+  it('has types with which the examples compile under --strict', () =>
+    compile(project, '--checkJs', '--noEmit', ...EXAMPLES))
+
+  it('runs the examples through a whole election, and through a restart of all nodes', () =>
+    withDirectoryAndClock(async (directory, skipTo) => {
+      const offices = await someOffices(directory, 3)
+      const town = await aStartedTown(offices, offices.homes.map(command))
+      const { genesis, administratorKey, registrarKeys } = town
+      const keys = [genesis, administratorKey, registrarKeys[0]]
+      const cosign = (...args: readonly string[]) =>
+        psephosJson([...args, '--yes', '--genesis', genesis, '--key', registrarKeys[1]])
+      try {
+        const club = start('members-election.mjs', ...keys)
+        const [, codes = '', id = ''] = await club.says(/must sign (codes-(\w+))\//)
+        await writeFile(join(directory, 'own.csv'), OWN_LIST)
+        const lists = [
+          '--voters',
+          join(directory, 'own.csv'),
+          '--register',
+          join(project, codes, 'register.csv'),
+        ]
+        await cosign('roll', 'sign', id, join(project, codes, 'roll.json'), ...lists)
+        const light = start('light-client.mjs', genesis, '1')
+        const paper = start('live-result.mjs', genesis, id)
+        await skipToOpening(town, id, skipTo)
+        await club.says(/status: open/)
+        await vote(town, id, 17, [1, 0])
+        await Promise.all([paper.says(/1 of 3/), light.says(/^3 /m)])
+
+        await Promise.all(town.homes.map((_, place) => town.kill(place)))
+        await Promise.all([light, paper].map(({ says }) => says(/goes on trying/)))
+        await Promise.all(town.homes.map((_, place) => town.start(place)))
+        await Promise.all([vote(town, id, 23, [1, 0]), vote(town, id, 31, [0, 1])])
+        await paper.says(/\(open\): 3 of 3/)
+
+        await skipToClosing(town, id, skipTo)
+        await club.says(/status: closed/)
+        await cosign('election', 'release', id)
+        await Promise.all([club.says(/status: tallied/), paper.says(/PROVISIONAL/)])
+        await cosign('election', 'declare', id)
+        assert.match(await club.ends(), /status: declared The motion is carried/)
+        assert.match(await paper.ends(), /FINAL: .*The motion is carried.*\n +Yes: 2\n +No: 1\n$/)
+
+        await light.says(new RegExp(`^${(await town.client.election(id)).height} `, 'm'))
+        light.interrupt()
+        const heights = (await light.ends()).match(/^\d+/gm)!.map(Number)
+        assert.deepEqual(
+          heights,
+          heights.map((_, i) => i + 1),
+        )
+
+        await writeFile(join(project, 'many.mjs'), MANY_CODES)
+        assert.equal(await run(project, process.execPath, 'many.mjs', ...keys), '4000\n')
+      } finally {
+        await town.close()
+      }
+    }))
+
+  it('runs the demo', async () => {
+    const output = await run(project, command(), 'demo', '--validators', '1', '--voters', '3', '--json')
+    assert.equal(JSON.parse(output).ok, true)
+  })
+})

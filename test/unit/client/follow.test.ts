@@ -1,0 +1,212 @@
+/** The library's verdicts and iterators, on virtual time. */
+import { strict as assert } from 'node:assert'
+import { createReader } from '../../../client/connect.ts'
+import { followBlocks, followElection } from '../../../client/questions/follow.ts'
+import { aHub, aPeer, flipped, viewOf } from '../../support/client/certified-peers.ts'
+import { aVoterOf } from '../../support/client/chain-voter.ts'
+import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
+import { watchingPeers } from '../../support/client/watching-peers.ts'
+import { castVotes } from '../../support/ledger/endings.ts'
+import { aChain, anOpenElection, extend } from '../../support/ledger/ledger-builders.ts'
+import { aTalliedPoll } from '../../support/ledger/polls.ts'
+
+/** Runs a loop in the background. `ended` has its error, or 'done'. */
+function looping<T>(values: AsyncIterable<T>, isLast = (_: T) => false) {
+  const loop = { seen: [] as T[], ended: undefined as unknown }
+  const run = async (): Promise<string> => {
+    for await (const value of values) {
+      loop.seen.push(value)
+      if (isLast(value)) break
+    }
+    return 'done'
+  }
+  const end = (how: unknown): unknown => (loop.ended = how)
+  return Object.assign(loop, { ending: run().then(end, end) })
+}
+
+describe('the verdict of the library', () => {
+  it('comes with the count, and includes paper totals and the lot', async () => {
+    const { chain, uuid } = aClosedMayor()
+    const voter = await aVoterOf(chain)
+    await assert.rejects(voter.decision(uuid), { code: 'not-tallied' })
+    countMayor(chain, uuid)
+    assert.equal((await voter.decision(uuid)).questions[0]?.status, 'tied')
+    declareMayor(chain, uuid)
+    const { finality, questions } = await voter.decision(uuid)
+    assert.deepEqual([finality, questions[0]?.winners[0]?.number], ['declared', 1])
+    await voter.close()
+  })
+
+  it('adds up the electorates of a poll @long', async () => {
+    const chain = aChain()
+    const { id, uuids } = aTalliedPoll(chain)
+    const voter = await aVoterOf(chain)
+    const parts = await Promise.all(uuids.map(voter.election))
+    assert.equal(
+      (await voter.decision(id)).turnout.voted,
+      parts.reduce((sum, { voted }) => sum + voted, 0),
+    )
+    await voter.close()
+  })
+})
+
+describe('following an election', () => {
+  it('yields each change once, reads nothing at rest, outlasts an outage, and ends with the declaration', async () => {
+    const { chain, uuid } = aClosedMayor()
+    const { reader, run, requests, setDead, restart } = await watchingPeers(chain, [{}, {}])
+    const warnings: string[] = []
+    const loop = looping(
+      followElection(() => ({ ...reader, onWarning: (line) => warnings.push(line) }), uuid),
+    )
+    await run(5000)
+    requests.length = 0
+    extend(chain, [])
+    await run(60_000)
+    assert.deepEqual([...new Set(requests)], ['watch'])
+    setDead(true)
+    countMayor(chain, uuid)
+    await run(120_000)
+    await restart(0)
+    setDead(false)
+    await run(60_000)
+    declareMayor(chain, uuid)
+    await run(5000)
+    assert.deepEqual(
+      loop.seen.map(({ status, decision }) => [status, decision?.questions[0]?.status]),
+      [
+        ['closed', undefined],
+        ['tallied', 'tied'],
+        ['declared', 'elected'],
+      ],
+    )
+    assert.deepEqual([loop.ended, warnings.length], ['done', 1])
+  })
+
+  it('never goes back to the state of a peer that is behind', async () => {
+    const chain = aChain()
+    const uuid = anOpenElection(chain)
+    let view = viewOf(chain)
+    const old = view
+    castVotes(chain, uuid, 0)
+    view = viewOf(chain)
+    castVotes(chain, uuid, 1)
+    const coming = [old, old, old]
+    const { hub, transport } = await aHub()
+    const { address } = await aPeer(hub, 'peer', () => view)
+    const sleep = async (): Promise<void> => {
+      view = coming.shift() ?? viewOf(chain)
+      await new Promise(setImmediate)
+    }
+    const reader = createReader({ trust: chain, peers: [address] }, { transport, sleep })
+    const loop = looping(
+      followElection(() => reader, uuid),
+      ({ voted }) => voted === 2,
+    )
+    assert.deepEqual([await loop.ending, loop.seen.map(({ voted }) => voted)], ['done', [1, 2]])
+  })
+
+  for (const way of ['break', 'abort'])
+    it(`ends the requests that peers hold on ${way}`, async () => {
+      const chain = aChain()
+      const uuid = anOpenElection(chain)
+      const held: AbortSignal[] = []
+      const watch = async function* (_from: unknown, _request: unknown, signal: AbortSignal) {
+        held.push(signal)
+        await new Promise((resolve) => signal.addEventListener('abort', resolve))
+        yield* []
+      }
+      const { reader, run } = await watchingPeers(chain, [{}, { watch }])
+      const stopping = new AbortController()
+      const loop = looping(
+        followElection(() => reader, uuid, stopping.signal),
+        ({ voted }) => voted > 0,
+      )
+      await run(2000)
+      if (way === 'abort') stopping.abort('enough')
+      else castVotes(chain, uuid, 0)
+      await run(1000)
+      assert.deepEqual(
+        [loop.ended, held.map(({ aborted }) => aborted)],
+        [way === 'abort' ? 'enough' : 'done', [true]],
+      )
+    })
+
+  it('ends for a failed election, and fails for an unknown one', async () => {
+    const { chain, uuid } = aFailedCount()
+    const voter = await aVoterOf(chain)
+    const loop = looping(voter.follow(uuid))
+    assert.deepEqual([await loop.ending, loop.seen.map(({ status }) => status)], ['done', ['failed']])
+    assert.match(String(await looping(voter.follow('22222222222222')).ending), /there is no election/)
+    await voter.close()
+  })
+})
+
+describe('following the blocks', () => {
+  function aChainOfThree() {
+    const chain = aChain()
+    for (let i = 0; i < 3; i++) extend(chain, [])
+    return chain
+  }
+
+  it('leaves no gap after a rest and an outage', async () => {
+    const chain = aChainOfThree()
+    const { reader, run, setDead } = await watchingPeers(chain, [{}, {}])
+    const loops = [undefined, 1, 5].map((from) =>
+      looping(
+        followBlocks(() => reader, from),
+        ({ height }) => height === 6,
+      ),
+    )
+    await run(10_000)
+    setDead(true)
+    for (let i = 0; i < 3; i++) extend(chain, [])
+    await run(60_000)
+    setDead(false)
+    await run(60_000)
+    assert.deepEqual(
+      loops.map(({ seen }) => seen.map(({ height }) => height).join('')),
+      ['3456', '123456', '56'],
+    )
+  })
+
+  it('yields no earlier header without a valid certificate', async () => {
+    const chain = aChainOfThree()
+    const { hub, transport } = await aHub()
+    const { address } = await aPeer(hub, 'liar', () => viewOf(chain), {
+      light: (blocks, { to }) =>
+        blocks.map((one) =>
+          to === 2 ? { ...one, certificate: flipped(one.certificate, one.certificate.length - 9) } : one,
+        ),
+    })
+    const stopping = new AbortController()
+    const reader = createReader(
+      { trust: chain, peers: [address] },
+      { transport, onWarning: (line) => stopping.abort(line) },
+    )
+    const loop = looping(
+      followBlocks(() => reader, 1, stopping.signal),
+      ({ height }) => height === 3,
+    )
+    assert.match(String(await loop.ending), /liar is left out/)
+    assert.equal(loop.seen.length, 1)
+  })
+
+  it('fails if no peer answers at the start', async () => {
+    const { reader, run, setDead } = await watchingPeers(aChainOfThree(), [{}])
+    setDead(true)
+    const loop = looping(followBlocks(() => reader))
+    await run(60_000)
+    assert.match(String(loop.ended), /no peer answers/)
+  })
+
+  it('refuses the height 0, and stops when the client is closed', async () => {
+    const { light } = await aVoterOf(aChainOfThree())
+    assert.ok((await looping(light.blocks({ from: 0 })).ending) instanceof RangeError)
+    await assert.rejects(
+      async () => {
+        for await (const _ of light.blocks()) await light.close()
+      },
+      { code: 'closed' },
+    )
+  })
+})

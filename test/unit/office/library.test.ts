@@ -1,0 +1,261 @@
+/** `psephos/office` against a chain in memory. */
+import { strict as assert } from 'node:assert'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { Administrator, OfficeError, Registrar } from '../../../apps/office/library/office.ts'
+import { listOf } from '../../../apps/office/library/voters.ts'
+import { credentialOf } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { closingOf, statusOf, withdrawalsOf } from '../../../core/ledger/index.ts'
+import { aClosedMayor, countMayor } from '../../support/client/declared.ts'
+import { aVotedElection, removeRegistrar } from '../../support/client/ending-scenes.ts'
+import { strikeOff } from '../../support/ledger/endings.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
+import { inTown, type Town } from '../../support/office/town.ts'
+
+const questions = [{ question: 'Chair?', answers: ['Ada', 'Ben', 2027], min: 1, max: 1, seats: 1 }]
+const TERMS = { name: 'Club', timeZone: 'UTC', opensAt: '+1h', closesAt: '+2h' }
+const DRAFT = { ...TERMS, questions }
+const voters = ['Zoe', 'Ada', 'Ben', 'Cy'].map((name, id) => ({ name, id, columns: { Ward: `${id % 2}` } }))
+
+interface Office extends Town {
+  readonly administrator: Administrator
+  readonly first: Registrar
+  readonly second: Registrar
+  publish(draft: object): Promise<string>
+}
+
+function inOffice(use: (office: Office) => Promise<void>, chain?: b.TestChain): Promise<void> {
+  return inTown(async (town) => {
+    const network = { genesisFile: town.path('genesis.json'), peers: [town.peer], onWarning: () => {} }
+    const administrator = await Administrator.open({ ...network, keyFile: town.path('administrator 1.key') })
+    const first = await Registrar.open({ ...network, keyFile: await town.key('registrar 1') })
+    const second = await Registrar.open({ ...network, keyFile: await town.key('registrar 2') })
+    const publish = async (draft: object): Promise<string> => {
+      const plan = await administrator.planDraft(draft)
+      await plan.sign()
+      return plan.id
+    }
+    await use({ ...town, administrator, first, second, publish }).finally(() =>
+      Promise.all([administrator, first, second].map((one) => one.close())),
+    )
+  }, chain)
+}
+
+async function acceptRoll({ first, second, path }: Office, id: string): Promise<void> {
+  const { files } = await first.makeCodes(id, { voters, out: path(id) })
+  assert.deepEqual(await (await first.planRoll(id, files, voters)).sign(), { isAccepted: false })
+  assert.deepEqual(await (await second.planRollSignature(id, files, voters)).sign(), { isAccepted: true })
+}
+
+describe('psephos/office', () => {
+  it('shows the draft as the command does, and sends nothing until its problems are accepted', () =>
+    inOffice(async ({ administrator, administer, write, chain }) => {
+      const draft = { ...DRAFT, closesAt: new Date(new Date(Date.now()).setUTCHours(48, 0, 0, 0)) }
+      const plan = await administrator.planDraft(draft)
+      const { stdout, stderr } = await administer(
+        'draft',
+        write('draft.json', JSON.stringify(draft)),
+        '--dry-run',
+      )
+      assert.ok(plan.text.includes('2027') && (stdout + stderr).includes(plan.text), stdout + stderr)
+      await assert.rejects(plan.sign({ accept: ['weights'] }), {
+        code: 'not-confirmed',
+        message: /\nmidnight: /,
+      })
+      assert.equal(chain.blocks.length, 1)
+      await plan.sign({ accept: ['midnight'] })
+      assert.equal(closingOf(b.recordOf(chain, plan.id)), draft.closesAt.getTime())
+    }))
+
+  it('publishes no draft whose opening has passed since the plan', () =>
+    inOffice(async ({ administrator, chain }) => {
+      const plan = await administrator.planDraft(DRAFT)
+      b.extend(chain, [], Date.now() + 3_700_000)
+      await assert.rejects(plan.sign(), { code: 'draft-invalid' })
+    }))
+
+  it("gives each voter the code of the register, and compares a roll with the signer's own voters", () =>
+    inOffice(async ({ first, second, publish, path, chain }) => {
+      const id = await publish({ ...DRAFT, spares: 2 })
+      const making = { voters, out: path('codes'), page: 'https://vote.example.org/' }
+      const { files, codes } = await first.makeCodes(id, making)
+      await assert.rejects(first.makeCodes(id, making), { code: 'file-exists' })
+      assert.deepEqual(
+        codes.map(({ voter }) => voter),
+        voters,
+      )
+      for (const { voter, credential, link } of codes) {
+        assert.ok(
+          readFileSync(files.register!, 'utf8').includes(
+            `${voter.name},${toHex(credentialOf(id, credential).credential)}`,
+          ),
+        )
+        assert.ok(link?.startsWith(making.page))
+      }
+      await (await first.planRoll(id, files, voters)).sign()
+      await assert.rejects(
+        second.planRollSignature(id, files, [...voters.slice(1), { name: 'Eve', id: 9 }]),
+        /Zoe/,
+      )
+      await assert.rejects(second.planRollSignature(id, { roll: files.roll }, voters), /files\.register/)
+      await (await second.planRollSignature(id, files, voters)).sign()
+      assert.equal(b.recordOf(chain, id).changes?.unusedSpares.length, 2)
+      assert.ok(readdirSync(path('.')).some((name) => /^registrar 2.*registers/.test(name)))
+      await assert.rejects(first.makeCodes(id, { voters, out: path('late') }), /accepted its roll/)
+    }))
+
+  it('makes the rolls of ballot papers and of electorates, and no codes for an exchange @long', () =>
+    inOffice(async (office) => {
+      const { administrator, first, publish, path, chain } = office
+      const papers = [
+        { name: 'All', questions },
+        { name: 'Ward 1', voters: { Ward: 1 }, questions },
+      ]
+      const series = await administrator.planDraft({ ...TERMS, papers }, { voters })
+      await series.sign({ accept: ['papers'] })
+      const { files } = await first.makeCodes(series.id, { voters, out: path('papers') })
+      await (await first.planRoll(series.id, files, voters)).sign({ accept: ['papers'] })
+      await (await office.second.planRollSignature(series.id, files, voters)).sign({ accept: ['papers'] })
+      assert.deepEqual(
+        series.elections.map((uuid) => b.recordOf(chain, uuid).roll?.voters),
+        [4, 2],
+      )
+      const poll = await administrator.planDraft({ ...DRAFT, electorates: ['North', 'South'] })
+      await poll.sign()
+      await acceptRoll(office, poll.elections[1]!)
+      const exchanged = await publish({
+        ...DRAFT,
+        opensAt: '+241h',
+        closesAt: '+243h',
+        exchange: { voters: 100 },
+      })
+      for (const [id, why] of [
+        [poll.id, /one electorate/],
+        [series.elections[0]!, /ballot paper/],
+        [exchanged, /tickets/],
+      ] as const)
+        await assert.rejects(first.makeCodes(id, { voters, out: path('none') }), why)
+      assert.ok(!existsSync(path('none')))
+    }))
+
+  it('asks for changes, which another registrar signs or the first one retracts', () =>
+    inOffice(async (office) => {
+      const { first, second, publish, chain } = office
+      const id = await publish({ ...DRAFT, latestClosing: '+5h', withdrawals: true })
+      await acceptRoll(office, id)
+      const why = { reason: 'Storm' }
+      const { requests } = await (await first.planChange(id, { kind: 'cancel' }, why)).sign()
+      await (await first.planRetraction(id, requests[0]!.request)).sign()
+      assert.deepEqual(await second.requests(id), [])
+
+      const to = Date.now() + 3 * 3_600_000
+      const move = await first.planChange(id, { kind: 'move', to: '+3h' }, why)
+      b.extend(chain, [], Date.now() + 2000)
+      assert.equal((await move.sign()).isMade, false)
+      const [waiting] = await second.requests(id)
+      assert.deepEqual([waiting?.signers, waiting?.reason], [['registrar 1'], 'Storm'])
+      assert.equal((await (await second.planSignature(id, waiting!.request)).sign()).isMade, true)
+      assert.equal(closingOf(b.recordOf(chain, id)), to)
+      await assert.rejects(async () => (await first.planRetraction(id, waiting!.request)).sign(), {
+        code: 'change-made',
+      })
+      const again = await first.planChange(id, { kind: 'move', to: new Date(to) })
+      assert.deepEqual([again.elections, (await again.sign()).isMade], [[], true])
+
+      for (const one of [first, second])
+        await (await one.planChange(id, { kind: 'withdraw', name: 'Ben' }, why)).sign()
+      assert.deepEqual(
+        withdrawalsOf(b.recordOf(chain, id)).map(({ answer }) => answer),
+        [1],
+      )
+    }))
+
+  it('signs no release whose figures have changed, and nothing with a removed key', () => {
+    const scene = aVotedElection({ paper: true, release: true }, [2, 1])
+    const { chain, uuid } = scene
+    b.closeElection(chain, uuid)
+    return inOffice(async ({ first, second }) => {
+      const stale = await first.planRelease(uuid)
+      strikeOff(chain, uuid, 0)
+      await assert.rejects(stale.sign(), { code: 'plan-changed' })
+      const plan = await first.planRelease(uuid)
+      assert.deepEqual(plan.reconciliations, [{ election: uuid, counting: 2, struckOff: 1 }])
+      assert.equal((await plan.sign()).requests[0]?.missing, 1)
+      const late = await second.planRelease(uuid)
+      removeRegistrar(scene, 2)
+      await assert.rejects(late.sign(), { code: 'unknown-registrar' })
+    }, chain)
+  })
+
+  it('declares a tie only with a lot, and shows the second registrar its winner', () => {
+    const { chain, uuid } = aClosedMayor()
+    countMayor(chain, uuid)
+    const lot = b.recordOf(chain, uuid).draft.questions[0]!.answers.flat().reverse()
+    return inOffice(async ({ first, second }) => {
+      await assert.rejects(first.planDeclaration(uuid), { code: 'tie-open' })
+      const { requests } = await (await first.planDeclaration(uuid, { lot })).sign()
+      const plan = await second.planSignature(uuid, requests[0]!.request)
+      assert.equal(plan.decisions[0]?.questions[0]?.winners[0]?.name, lot[0])
+      await plan.sign()
+      assert.equal(statusOf(b.recordOf(chain, uuid)), 'declared')
+    }, chain)
+  })
+
+  it('has one class for the errors of all layers', () =>
+    inOffice(async ({ first, path, peer, write }) => {
+      const fails = (work: Promise<unknown>, code: string) =>
+        assert.rejects(work, (error) => error instanceof OfficeError && error.code === code)
+      const network = { genesisFile: path('genesis.json'), peers: [peer] }
+      await fails(Registrar.open({ ...network, keyFile: write('no.key', 'no') }), 'key-invalid')
+      await fails(Registrar.open({ ...network, keyFile: path('administrator 1.key') }), 'unknown-registrar')
+      await fails(first.planRelease('22222222222222'), 'unknown-election')
+      await fails(first.planDeclaration('22222222222222', { lots: [] } as object), 'usage')
+      await first.close()
+      await fails(first.requests('22222222222222'), 'closed')
+    }))
+})
+
+describe("a program's voters", () => {
+  it('are read as given, even if they look like a heading, a sum or a footer', () => {
+    const names = ['name', 'Total', 'Doe; "J", Jr.', '# 4', 'ada@example.org', '王小明', 'Page 1 of 2']
+    const plain = listOf(names.map((name) => ({ name })))
+    assert.deepEqual(
+      plain.voters.map(({ name }) => name),
+      names,
+    )
+    const list = listOf(
+      names.map((name, i) => ({
+        name,
+        id: `00${i}`,
+        email: null,
+        columns: { shares: '5', address: 'Flat 1,\nHigh St' },
+      })),
+    )
+    assert.deepEqual(
+      list.voters.map(({ name, id, weight }) => [name, id, weight]),
+      names.map((name, i) => [name, `00${i}`, 1n]),
+    )
+    const weighted = listOf([
+      { name: 'Ada', weight: 1 },
+      { name: 'Ben', weight: 2n },
+      { name: 'Total', weight: 3 },
+    ])
+    assert.deepEqual(
+      weighted.voters.map(({ weight }) => weight),
+      [1n, 2n, 3n],
+    )
+  })
+
+  it('are refused if a field is unknown, a weight is missing or not whole, or a voter is there twice', () => {
+    for (const [second, message] of [
+      [{ name: 'Ben', votes: 2 }, /voters\[1\].*"votes"/],
+      [{ name: 'Ben', weight: 2 }, /voters\[0\] has no weight/],
+      [{ name: 'Ben', weight: 1.5 }, /voters\[1\]\.weight.*whole number/],
+      [{ name: 'Ben', weight: 0 }, /whole number/],
+      [{ name: 'Ben', columns: { weight: '2' } }, /as a field/],
+      [{ name: ' ' }, /voters\[1\]\.name/],
+      [{ name: 'ada' }, /same name on lines 2 and 3/],
+    ] as const)
+      assert.throws(() => listOf([{ name: 'Ada' }, second]), message)
+  })
+})

@@ -92,6 +92,10 @@ export interface Voter extends LogInVoter {
    * ballot if the first one brings no proof. A voter can cast again: the new ballot replaces the old one. With
    * `provisions.oneBallot`, a second ballot fails with `already-voted` instead.
    *
+   * A further peer gets the ballot at once if one fails. Without a proof, one more gets it after 1.9 s, two more
+   * 1.8 s later, and four more 3 s later. Then one peer gets it about every 5 s, or every 20 s if peers stay busy.
+   * Up to eight get it at once after a refusal, in the last minute, with `leaving` and in `resume`.
+   *
    * If the ballot is not final in time, `cast` fails with `not-final-in-time`, and the error message names
    * the peers that accepted the ballot. In that case, cast again through other peers.
    *

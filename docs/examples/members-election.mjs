@@ -48,7 +48,9 @@ try {
 
   const { files, codes } = await registrar.makeCodes(id, { voters, out: `codes-${id}` })
   const roll = await registrar.planRoll(id, files, voters)
-  if (!(await roll.sign()).isAccepted) console.log(`further registrars must sign ${files.roll}`)
+  // With three voters, the result may show how each has voted. Do not accept that for real members.
+  const { isAccepted } = await roll.sign({ accept: ['weights'] })
+  if (!isAccepted) console.log(`further registrars must sign ${files.roll}`)
 
   let previous = ''
   for await (const { status, decision } of client.follow(id)) {

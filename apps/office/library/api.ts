@@ -27,7 +27,9 @@ export interface VoterRecord {
   readonly email?: string | null | undefined
   /** The number of votes, a whole number from 1 on. Give it for all voters or for none. */
   readonly weight?: number | bigint | undefined
-  /** Further cells by their headings, such as the ward that a ballot paper names, or an address for letters. */
+  /** The lines of the postal address below the name, for printed letters. */
+  readonly address?: readonly string[] | undefined
+  /** Further cells by their headings, such as the ward that the `for` of a ballot paper names. */
   readonly columns?: Readonly<Record<string, string>> | undefined
 }
 

@@ -3,8 +3,9 @@
  * a file. The mapping is complete, so the reader guesses nothing and leaves no row out.
  */
 import * as z from 'zod'
-import { utf8 } from '../../../core/base/index.ts'
+import { assert, utf8 } from '../../../core/base/index.ts'
 import { ofFile, usageError } from '../error.ts'
+import type { VoterMapping } from '../voters/mapping.ts'
 import { readVoterList } from '../voters/voter-list.ts'
 import type { VotersFile } from '../voters/voters-in.ts'
 import { checked } from './arguments.ts'
@@ -19,6 +20,7 @@ const RECORDS = z
       id: z.union([z.string(), z.int()], 'give a text or a whole number').nullish(),
       email: z.string().nullish(),
       weight: z.union([z.int(WHOLE).positive(WHOLE), z.bigint().positive(WHOLE)], WHOLE).optional(),
+      address: z.array(z.string()).default([]),
       columns: z.record(z.string().min(1), z.string()).optional(),
     }),
   )
@@ -32,22 +34,23 @@ export function listOf(voters: unknown): VotersFile {
   if (fields.includes('weight') && unweighted >= 0)
     throw usageError(`voters[${unweighted}] has no weight; give one for all voters or for none`)
   const others = [...new Set(records.flatMap(({ columns = {} }) => Object.keys(columns)))]
-  const taken = FIELDS.find((field) => others.includes(field))
+  const length = records.reduce((most, { address }) => Math.max(most, address.length), 0)
+  const lines = Array.from({ length }, (_, i) => `address ${i + 1}`)
+  const taken = [...FIELDS, ...lines].find((field) => others.includes(field))
   if (taken !== undefined)
     throw usageError(`give "${taken}" as a field of the voter, not among its "columns"`)
   const rows = records.map((one) => [
     ...fields.map((field) => `${one[field] ?? ''}`),
+    ...lines.map((_, i) => one.address[i] ?? ''),
     ...others.map((heading) => one.columns?.[heading] ?? ''),
   ])
-  const text = [[...fields, ...others], ...rows].map((row) => row.map(quoted).join()).join('\n')
-  const columns = Object.fromEntries(fields.map((field, i) => [field, [i + 1]]))
-  const options = { encoding: 'utf-8', mapping: { separator: ',', headingRow: 1, skippedRows: [], columns } }
+  const text = [[...fields, ...lines, ...others], ...rows].map((row) => row.map(quoted).join()).join('\n')
+  const columns = { ...Object.fromEntries(fields.map((field) => [field, [field]])), line: lines }
+  const mapping: VoterMapping = { encoding: 'utf-8', separator: ',', headingRow: 1, skippedRows: [], columns }
   const path = 'the list of voters'
-  const list = ofFile(path, readVoterList(utf8(text), options))
-  if (list.voters.length === records.length) return { ...list, path }
-  throw usageError(
-    `only ${list.voters.length} of the ${records.length} records name a voter; correct the others`,
-  )
+  const list = ofFile(path, readVoterList(utf8(text), { mapping }))
+  assert(list.voters.length === records.length, 'a complete mapping leaves no voter out')
+  return { ...list, path }
 }
 
 function quoted(cell: string): string {

@@ -16,6 +16,8 @@ const questions = [{ question: 'Chair?', answers: ['Ada', 'Ben', 2027], min: 1, 
 const TERMS = { name: 'Club', timeZone: 'UTC', opensAt: '+1h', closesAt: '+2h' }
 const DRAFT = { ...TERMS, questions }
 const voters = ['Zoe', 'Ada', 'Ben', 'Cy'].map((name, id) => ({ name, id, columns: { Ward: `${id % 2}` } }))
+/** A unanimous result of so few voters would show their votes. */
+const FEW = { accept: ['weights'] }
 
 interface Office extends Town {
   readonly administrator: Administrator
@@ -24,7 +26,10 @@ interface Office extends Town {
   publish(draft: object): Promise<string>
 }
 
-function inOffice(use: (office: Office) => Promise<void>, chain?: b.TestChain): Promise<void> {
+function inOffice(
+  use: (office: Office) => Promise<void>,
+  chain = b.aChain(b.aGenesis({ trustees: [1, 2, 3].map((n) => b.aTrustee(`trustee ${n}`)) })),
+): Promise<void> {
   return inTown(async (town) => {
     const network = { genesisFile: town.path('genesis.json'), peers: [town.peer], onWarning: () => {} }
     const administrator = await Administrator.open({ ...network, keyFile: town.path('administrator 1.key') })
@@ -43,8 +48,8 @@ function inOffice(use: (office: Office) => Promise<void>, chain?: b.TestChain): 
 
 async function acceptRoll({ first, second, path }: Office, id: string): Promise<void> {
   const { files } = await first.makeCodes(id, { voters, out: path(id) })
-  assert.deepEqual(await (await first.planRoll(id, files, voters)).sign(), { isAccepted: false })
-  assert.deepEqual(await (await second.planRollSignature(id, files, voters)).sign(), { isAccepted: true })
+  assert.deepEqual(await (await first.planRoll(id, files, voters)).sign(FEW), { isAccepted: false })
+  assert.deepEqual(await (await second.planRollSignature(id, files, voters)).sign(FEW), { isAccepted: true })
 }
 
 describe('psephos/office', () => {
@@ -92,13 +97,13 @@ describe('psephos/office', () => {
         )
         assert.ok(link?.startsWith(making.page))
       }
-      await (await first.planRoll(id, files, voters)).sign()
+      await (await first.planRoll(id, files, voters)).sign(FEW)
       await assert.rejects(
         second.planRollSignature(id, files, [...voters.slice(1), { name: 'Eve', id: 9 }]),
         /Zoe/,
       )
       await assert.rejects(second.planRollSignature(id, { roll: files.roll }, voters), /files\.register/)
-      await (await second.planRollSignature(id, files, voters)).sign()
+      await (await second.planRollSignature(id, files, voters)).sign(FEW)
       assert.equal(b.recordOf(chain, id).changes?.unusedSpares.length, 2)
       assert.ok(readdirSync(path('.')).some((name) => /^registrar 2.*registers/.test(name)))
       await assert.rejects(first.makeCodes(id, { voters, out: path('late') }), /accepted its roll/)
@@ -109,13 +114,13 @@ describe('psephos/office', () => {
       const { administrator, first, publish, path, chain } = office
       const papers = [
         { name: 'All', questions },
-        { name: 'Ward 1', voters: { Ward: 1 }, questions },
+        { name: 'Ward 1', for: { Ward: 1 }, questions },
       ]
       const series = await administrator.planDraft({ ...TERMS, papers }, { voters })
-      await series.sign({ accept: ['papers'] })
+      await series.sign(FEW)
       const { files } = await first.makeCodes(series.id, { voters, out: path('papers') })
-      await (await first.planRoll(series.id, files, voters)).sign({ accept: ['papers'] })
-      await (await office.second.planRollSignature(series.id, files, voters)).sign({ accept: ['papers'] })
+      await (await first.planRoll(series.id, files, voters)).sign(FEW)
+      await (await office.second.planRollSignature(series.id, files, voters)).sign(FEW)
       assert.deepEqual(
         series.elections.map((uuid) => b.recordOf(chain, uuid).roll?.voters),
         [4, 2],
@@ -202,11 +207,11 @@ describe('psephos/office', () => {
   })
 
   it('has one class for the errors of all layers', () =>
-    inOffice(async ({ first, path, peer, write }) => {
+    inOffice(async ({ first, path, peer }) => {
       const fails = (work: Promise<unknown>, code: string) =>
         assert.rejects(work, (error) => error instanceof OfficeError && error.code === code)
       const network = { genesisFile: path('genesis.json'), peers: [peer] }
-      await fails(Registrar.open({ ...network, keyFile: write('no.key', 'no') }), 'key-invalid')
+      await fails(Registrar.open({ ...network, keyFile: path('no.key') }), 'key-missing')
       await fails(Registrar.open({ ...network, keyFile: path('administrator 1.key') }), 'unknown-registrar')
       await fails(first.planRelease('22222222222222'), 'unknown-election')
       await fails(first.planDeclaration('22222222222222', { lots: [] } as object), 'usage')
@@ -228,13 +233,15 @@ describe("a program's voters", () => {
         name,
         id: `00${i}`,
         email: null,
-        columns: { shares: '5', address: 'Flat 1,\nHigh St' },
+        address: ['Flat 1', 'High St'],
+        columns: { shares: '5', note: 'a,\nb' },
       })),
     )
     assert.deepEqual(
       list.voters.map(({ name, id, weight }) => [name, id, weight]),
       names.map((name, i) => [name, `00${i}`, 1n]),
     )
+    assert.deepEqual(list.address, { line: ['address 1', 'address 2'] })
     const weighted = listOf([
       { name: 'Ada', weight: 1 },
       { name: 'Ben', weight: 2n },

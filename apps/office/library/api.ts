@@ -49,7 +49,7 @@ export interface Plan<Outcome = void> {
     readonly field?: readonly (string | number)[]
   }[]
   /**
-   * Signs the plan, and waits until the signature is final. Fails with `not-confirmed` unless `accept` has the
+   * Signs the plan, and waits until the signature is final. Fails with `not-accepted` unless `accept` has the
    * code of each problem. A registrar's plan is made again first, and fails with `plan-changed` if its hash
    * differs. After `not-final-in-time`, the signature may still become final, so read the election first.
    */

@@ -119,7 +119,7 @@ function requireAccepted({ problems }: Plan, accepted: readonly string[]): void 
   if (open.length === 0) return
   const lines = open.map((one) => `\n${one.code}: ${problemLine(one)}`).join('')
   throw new OfficeError(
-    'not-confirmed',
+    'not-accepted',
     `nothing was signed. Solve these problems, or name their codes in sign({ accept: [...] }):${lines}`,
   )
 }

@@ -64,7 +64,7 @@ describe('psephos/office', () => {
       )
       assert.ok(plan.text.includes('2027') && (stdout + stderr).includes(plan.text), stdout + stderr)
       await assert.rejects(plan.sign({ accept: ['weights'] }), {
-        code: 'not-confirmed',
+        code: 'not-accepted',
         message: /\nmidnight: /,
       })
       assert.equal(chain.blocks.length, 1)
@@ -117,10 +117,12 @@ describe('psephos/office', () => {
         { name: 'Ward 1', for: { Ward: 1 }, questions },
       ]
       const series = await administrator.planDraft({ ...TERMS, papers }, { voters })
-      await series.sign(FEW)
+      await series.sign({ accept: ['weights', 'papers'] })
       const { files } = await first.makeCodes(series.id, { voters, out: path('papers') })
-      await (await first.planRoll(series.id, files, voters)).sign(FEW)
-      await (await office.second.planRollSignature(series.id, files, voters)).sign(FEW)
+      await (await first.planRoll(series.id, files, voters)).sign({ accept: ['weights', 'papers'] })
+      await (await office.second.planRollSignature(series.id, files, voters)).sign({
+        accept: ['weights', 'papers'],
+      })
       assert.deepEqual(
         series.elections.map((uuid) => b.recordOf(chain, uuid).roll?.voters),
         [4, 2],

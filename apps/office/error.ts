@@ -4,7 +4,9 @@ import type { Refusal, Result } from '../../core/base/index.ts'
 /** A refusal of the office. `message` says what to do, in the words of the command for the same act. */
 export class OfficeError extends Error {
   override readonly name: string = 'OfficeError'
-  /** The stable code that the commands print, such as `usage`, `no-peer`, `draft-invalid` or `plan-changed`. */
+  /**
+   * The stable code that the commands print, such as `usage`, `no-peer`, `draft-invalid` or `plan-changed`.
+   */
   readonly code: string
   constructor(code: string, message: string, cause?: unknown) {
     super(message, cause === undefined ? undefined : { cause })
@@ -35,8 +37,8 @@ export function interrupted(error: unknown): never {
 }
 
 /**
- * Whether the office or the client has thrown `error`, with one of `codes` if any are given. Compares the name,
- * so that a command without a network need not load the client.
+ * Whether the office or the client has thrown `error`, with one of `codes` if any are given. Compares the
+ * name, so that a command without a network need not load the client.
  */
 export function isFailure(error: unknown, ...codes: readonly string[]): error is OfficeError {
   const isOurs = error instanceof OfficeError || (error instanceof Error && error.name === 'PsephosError')

@@ -79,8 +79,8 @@ export interface CastOptions {
 /** A voter's answers, to be encrypted and cast in one step. */
 export interface Order extends Choice, CastOptions {
   /**
-   * How long to wait, in milliseconds, until the ballot is final. Default: one minute, and up to ten while the
-   * peers are busy. Before that, it also limits the wait for busy peers to show the election.
+   * How long to wait, in milliseconds, until the ballot is final. Default: one minute, and up to ten while
+   * the peers are busy. Before that, it also limits the wait for busy peers to show the election.
    */
   readonly timeoutMs?: number
 }

@@ -117,9 +117,9 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
   /** Why the election was abandoned, or its count has failed. */
   readonly reason?: string
   /**
-   * Why the count has not begun, in the status `closed`. It waits for `voting` elsewhere in its poll or series,
-   * more `ballots`, the `release`, `strikes`, a `request`, the time after a `standstill`, a `copy`, or the
-   * `others`. Later releases may add values.
+   * Why the count has not begun, in the status `closed`. It waits for `voting` elsewhere in its poll or
+   * series, more `ballots`, the `release`, `strikes`, a `request`, the time after a `standstill`, a `copy`,
+   * or the `others`. Later releases may add values.
    */
   readonly awaits?: NonNullable<Ending['awaits']>
   /** When the registrars released the count, if they did. */

@@ -25,8 +25,8 @@ export interface OpenOptions {
    */
   readonly peers?: readonly string[]
   /**
-   * The first of `peers`, if that node has served the running code, and so is trusted anyway. Its recent answer
-   * that a voter can vote is then not compared with another peer's. It is verified as usual.
+   * The first of `peers`, if that node has served the running code, and so is trusted anyway. Its recent
+   * answer that a voter can vote is then not compared with another peer's. It is verified as usual.
    */
   readonly ownNode?: string
   /**
@@ -108,11 +108,13 @@ export interface LightClient {
    */
   sync(options?: { readonly signal?: AbortSignal }): Promise<Followed>
   /**
-   * Yields the verified header of every block once, in order and without gaps. It begins at the height `from`,
-   * which is at least 1, or else at the newest block. A network that rests makes no block for minutes.
+   * Yields the verified header of every block once, in order and without gaps. It begins at the height
+   * `from`, which is at least 1, or else at the newest block. A network that rests makes no block for
+   * minutes.
    *
-   * The loop never ends by itself. Leave it with `break`, or abort the signal, which throws the signal's reason.
-   * It fails if no peer answers at the start. In a later outage, it calls `onWarning` once and goes on trying.
+   * The loop never ends by itself. Leave it with `break`, or abort the signal, which throws the signal's
+   * reason. It fails if no peer answers at the start. In a later outage, it calls `onWarning` once and goes
+   * on trying.
    */
   blocks(options?: { readonly from?: number | undefined; readonly signal?: AbortSignal }): AsyncIterable<Head>
   /** Disconnects from all peers and closes the store. */

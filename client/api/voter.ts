@@ -45,8 +45,8 @@ export interface Voter extends LogInVoter {
   /** Fetches the organiser's logo, and checks it. Undefined if there is none. */
   logo(election: Election): Promise<Picture | undefined>
   /**
-   * Fetches the PDF document of a question, counted from 0, and checks it. Undefined if there is none. Offer it
-   * only as a download.
+   * Fetches the PDF document of a question, counted from 0, and checks it. Undefined if there is none. Offer
+   * it only as a download.
    */
   document(election: Election, question: number): Promise<Uint8Array | undefined>
   /**
@@ -89,12 +89,13 @@ export interface Voter extends LogInVoter {
   lookUp(voter: { readonly election: string; readonly credential: string }): Promise<OwnPaper>
   /**
    * Encrypts the choices on this device, sends the ballot and waits until it is final. More peers get the
-   * ballot if the first one brings no proof. A voter can cast again: the new ballot replaces the old one. With
-   * `provisions.oneBallot`, a second ballot fails with `already-voted` instead.
+   * ballot if the first one brings no proof. A voter can cast again: the new ballot replaces the old one.
+   * With `provisions.oneBallot`, a second ballot fails with `already-voted` instead.
    *
-   * A further peer gets the ballot at once if one fails. Without a proof, one more gets it after 1.9 s, two more
-   * 1.8 s later, and four more 3 s later. Then one peer gets it about every 5 s, or every 20 s if peers stay busy.
-   * Up to eight get it at once after a refusal, in the last minute, with `leaving` and in `resume`.
+   * A further peer gets the ballot at once if one fails. Without a proof, one more gets it after 1.9 s, two
+   * more 1.8 s later, and four more 3 s later. Then one peer gets it about every 5 s, or every 20 s if peers
+   * stay busy. Up to eight get it at once after a refusal, in the last minute, with `leaving` and in
+   * `resume`.
    *
    * If the ballot is not final in time, `cast` fails with `not-final-in-time`, and the error message names
    * the peers that accepted the ballot. In that case, cast again through other peers.
@@ -129,8 +130,8 @@ export interface Voter extends LogInVoter {
    * Fails with `no-peer` if too few trustees answer for this ballot. The voter must then call the number on
    * her letter, and not wait. The client's peers must include enough trustees' nodes.
    *
-   * Show the digits under their question, without the answers, and never ask the voter to type digits. Keep the
-   * `opening` only in memory or `sessionStorage`; `resume` does not return it.
+   * Show the digits under their question, without the answers, and never ask the voter to type digits. Keep
+   * the `opening` only in memory or `sessionStorage`; `resume` does not return it.
    */
   returnCodes(order: DigitsOrder): Promise<readonly QuestionDigits[]>
   /** Verifies a receipt, then reads the current certified status of its ballot. */
@@ -151,22 +152,23 @@ export interface Voter extends LogInVoter {
    */
   result(uuid: string): Promise<Votes>
   /**
-   * Returns the verdict of an election or a poll: who is elected, or whether a motion is carried. It recomputes
-   * the result like `result`, adds the registrars' paper totals, and applies the draft's rules on this device.
-   * Fails with `not-tallied` if there is no result yet. A poll's verdict is `withheld` while an electorate lacks
-   * its result.
+   * Returns the verdict of an election or a poll: who is elected, or whether a motion is carried. It
+   * recomputes the result like `result`, adds the registrars' paper totals, and applies the draft's rules on
+   * this device. Fails with `not-tallied` if there is no result yet. A poll's verdict is `withheld` while an
+   * electorate lacks its result.
    */
   decision(id: string): Promise<ElectionDecision>
   /**
-   * Yields one election as it is now, and again whenever it has changed, at most once a second. Changes between
-   * two reads arrive together, and no state is older than the one before. With its result, the election has its
-   * `decision`. For a poll or a series, follow each of its elections.
+   * Yields one election as it is now, and again whenever it has changed, at most once a second. Changes
+   * between two reads arrive together, and no state is older than the one before. With its result, the
+   * election has its `decision`. For a poll or a series, follow each of its elections.
    *
    * Paper totals and a lot can still change a provisional verdict. So the loop ends only after the status
    * `declared`, `cancelled`, `abandoned` or `failed`. An election from before protocol version 5 is never
    * declared. To leave earlier, use `break`, or abort the signal, which throws the signal's reason.
    *
-   * It fails if no peer answers at the start. In a later outage, it calls `onWarning` once and goes on trying.
+   * It fails if no peer answers at the start. In a later outage, it calls `onWarning` once and goes on
+   * trying.
    */
   follow(uuid: string, options?: { readonly signal?: AbortSignal }): AsyncIterable<Election>
   /**

@@ -117,8 +117,8 @@ export interface EnrolmentStanding {
 export interface LogInVoter {
   /**
    * Creates a new credential for an election in which voters enrol by logging in. Reads the election's
-   * exchanges from the network. Call it anew for each log-in, because an enrolment server that knows the nonce
-   * can have an accomplice log in with it first.
+   * exchanges from the network. Call it anew for each log-in, because an enrolment server that knows the
+   * nonce can have an accomplice log in with it first.
    *
    * Fails with `not-enrolling` if the roll is already complete, or if the trustees are still generating the
    * keys. Fails with `exchange-invalid` if an exchange would not hide who votes.

@@ -1,5 +1,5 @@
 // An election from a members' database: drafts it, makes the codes and the roll, releases the count, and
-// declares the result. It opens in two minutes and closes in ten. Further registrars sign with their own keys.
+// declares the result. It opens in two minutes and closes in ten. Further registrars sign separately.
 //
 //   node members-election.mjs town/genesis.json town/administrator.key town/registrar-1.key
 import { readFile, writeFile } from 'node:fs/promises'

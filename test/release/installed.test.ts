@@ -1,6 +1,6 @@
 /**
- * The examples and the demo in a project outside the checkout, with nodes of the installed package. The project
- * installs a tarball of the build, or whatever `PSEPHOS_PACKAGE` names, such as a git URL.
+ * The examples and the demo in a project outside the checkout, with nodes of the installed package. The
+ * project installs a tarball of the build, or whatever `PSEPHOS_PACKAGE` names, such as a git URL.
  */
 import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn } from 'node:child_process'

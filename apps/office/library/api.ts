@@ -19,7 +19,9 @@ export interface OfficeOptions {
   readonly onWarning?: ((warning: string) => void) | undefined
 }
 
-/** A person who may vote. Any other field is an error. Messages call the first voter "line 2", as in a file. */
+/**
+ * A person who may vote. Any other field is an error. Messages call the first voter "line 2", as in a file.
+ */
 export interface VoterRecord {
   readonly name: string
   /** A number or other text that tells voters of the same name apart. */
@@ -94,8 +96,9 @@ export interface RequestPlan
 }
 
 /**
- * A change of plans: cancel the election, close it now, move its closing, or withdraw a candidate. `to` can be
- * any time that a draft takes. `question` counts from 1, and is needed only if several questions have the name.
+ * A change of plans: cancel the election, close it now, move its closing, or withdraw a candidate. `to` can
+ * be any time that a draft takes. `question` counts from 1, and is needed only if several questions have the
+ * name.
  */
 export type Change =
   | { readonly kind: 'cancel' | 'close' }
@@ -113,12 +116,13 @@ export interface RollFiles {
 /** An administrator's open key and connection. The methods fail with an `OfficeError`. */
 export interface Administrator {
   /**
-   * Plans to publish an election, a poll or several ballot papers, like `psephos election draft`. `draft` has the
-   * fields of a draft file. Times such as `+1h` count from this call. With `voters`, the plan also checks their
-   * weights and ballot papers. Paths of pictures count from `directory`, by default the working directory.
+   * Plans to publish an election, a poll or several ballot papers, like `psephos election draft`. `draft` has
+   * the fields of a draft file. Times such as `+1h` count from this call. With `voters`, the plan also checks
+   * their weights and ballot papers. Paths of pictures count from `directory`, by default the working
+   * directory.
    *
-   * Store the plan's `id` before you sign. An election gets a random one, so a program that plans again after a
-   * crash must give it as the draft's `uuid`, or else it publishes a second election.
+   * Store the plan's `id` before you sign. An election gets a random one, so a program that plans again after
+   * a crash must give it as the draft's `uuid`, or else it publishes a second election.
    */
   planDraft(
     draft: object,
@@ -129,19 +133,19 @@ export interface Administrator {
 }
 
 /**
- * A registrar's open key and connection. The methods fail with an `OfficeError`. An `id` is that of an election,
- * a poll or a series. Only codes and rolls are made for each electorate of a poll separately. A `reason` stays
- * public for ever. Without one, a plan takes the reason of an equal request that waits.
+ * A registrar's open key and connection. The methods fail with an `OfficeError`. An `id` is that of an
+ * election, a poll or a series. Only codes and rolls are made for each electorate of a poll separately. A
+ * `reason` stays public for ever. Without one, a plan takes the reason of an equal request that waits.
  */
 export interface Registrar {
   /**
-   * Makes a voting code for each voter, and the draft's spare codes, like `psephos credentials generate`. It signs
-   * nothing. `codes` is in the order of `voters`; send them out when the roll is accepted. With the address of
-   * the voters' `page`, each also has a `link` that opens the page with the code.
+   * Makes a voting code for each voter, and the draft's spare codes, like `psephos credentials generate`. It
+   * signs nothing. `codes` is in the order of `voters`; send them out when the roll is accepted. With the
+   * address of the voters' `page`, each also has a `link` that opens the page with the code.
    *
-   * The directory `out` gets the command's files, so letters, e-mails and strikes by command work with it. Its
-   * `credentials.csv` has all codes until you run `psephos credentials forget`, and is never overwritten. Codes
-   * for corrected copies, and for elections with exchanges or return codes, need the commands.
+   * The directory `out` gets the command's files, so letters, e-mails and strikes by command work with it.
+   * Its `credentials.csv` has all codes until you run `psephos credentials forget`, and is never overwritten.
+   * Codes for corrected copies, and for elections with exchanges or return codes, need the commands.
    */
   makeCodes(
     id: string,
@@ -155,8 +159,8 @@ export interface Registrar {
     }[]
   }>
   /**
-   * Plans to publish and sign a roll, like `psephos roll publish`. Fails unless it has exactly these voters with
-   * their weights. After `sign`, `isAccepted` says whether enough registrars have signed.
+   * Plans to publish and sign a roll, like `psephos roll publish`. Fails unless it has exactly these voters
+   * with their weights. After `sign`, `isAccepted` says whether enough registrars have signed.
    */
   planRoll(
     id: string,
@@ -164,8 +168,8 @@ export interface Registrar {
     voters: readonly VoterRecord[],
   ): Promise<Plan<{ readonly isAccepted: boolean }>>
   /**
-   * Plans to sign a roll that another registrar has published, like `psephos roll sign`. Take `voters` from your
-   * own records, never from that registrar.
+   * Plans to sign a roll that another registrar has published, like `psephos roll sign`. Take `voters` from
+   * your own records, never from that registrar.
    */
   planRollSignature(
     id: string,
@@ -180,8 +184,8 @@ export interface Registrar {
   /** Plans to let the count of a closed election begin, like `psephos election release`. */
   planRelease(id: string, options?: { readonly reason?: string }): Promise<RequestPlan>
   /**
-   * Plans to make a result final, like `psephos election declare`. A tie fails with `tie-open`, unless `lot` has
-   * the tied names in the order in which they win, or `leaveTie` is true.
+   * Plans to make a result final, like `psephos election declare`. A tie fails with `tie-open`, unless `lot`
+   * has the tied names in the order in which they win, or `leaveTie` is true.
    */
   planDeclaration(
     id: string,

@@ -1,4 +1,7 @@
-/** The entry point of `psephos/office`, with which Node.js programs do the work of administrators and registrars. */
+/**
+ * The entry point of `psephos/office`, with which Node.js programs do the work of administrators and
+ * registrars.
+ */
 import { openAdministrator } from './administrator.ts'
 import type * as api from './api.ts'
 import { openRegistrar } from './registrar.ts'

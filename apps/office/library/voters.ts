@@ -1,6 +1,6 @@
 /**
- * Turns a program's records into a list of voters. They go through the reader of lists, so they get the checks of
- * a file. The mapping is complete, so the reader guesses nothing and leaves no row out.
+ * Turns a program's records into a list of voters. They go through the reader of lists, so they get the
+ * checks of a file. The mapping is complete, so the reader guesses nothing and leaves no row out.
  */
 import * as z from 'zod'
 import { assert, utf8 } from '../../../core/base/index.ts'

@@ -1,6 +1,6 @@
 /**
- * Plans the requests of commands and programs, which give elections and requests by their ids, and candidates by
- * their names. `id` is always that of an election, a poll or a series.
+ * Plans the requests of commands and programs, which give elections and requests by their ids, and candidates
+ * by their names. `id` is always that of an election, a poll or a series.
  */
 
 import { withdrawnName } from '../../../client/changes/index.ts'
@@ -108,7 +108,9 @@ async function withPoll(client: Client, id: string): Promise<Family> {
   return whole.isPoll ? whole : { all: await electionsOf(client, id), isPoll: false }
 }
 
-/** Reads the elections that have a request, and those that must follow it. `id` names at least one of them. */
+/**
+ * Reads the elections that have a request, and those that must follow it. `id` names at least one of them.
+ */
 async function placesOf({ client }: Session, id: string, named: string): Promise<Family> {
   const all = await electionsOf(client, id)
   const { whole, request } = requestsCalled(named, all)[0]!

@@ -8,7 +8,7 @@ import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
 import { build, type Plugin } from 'esbuild'
 import { OPTIONAL_WEBASSEMBLY } from './optional-webassembly.ts'
-import { bundledIn, EXTERNAL, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
+import { BROWSER_ALIASES, bundledIn, EXTERNAL, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
 
 const { 'client (browser)': CLIENT_IN_PAGES, office: _, ...FOR_PROGRAMS } = LIBRARY_ENTRIES
 const FOR_PAGES = {
@@ -81,6 +81,7 @@ async function bundle(
     target,
     metafile: true,
     logLevel: 'warning',
+    alias: platform === 'node' ? {} : BROWSER_ALIASES,
     external: EXTERNAL,
     plugins: platform === 'node' ? [BUILTINS] : [WITH_KERNEL, OPTIONAL_WEBASSEMBLY],
   })

@@ -14,7 +14,7 @@ import { LANGUAGES } from '../../apps/locales/languages.ts'
 import { WITH_DRAWING_STYLES } from './drawing-styles.ts'
 import { fewFiles } from './few-files.ts'
 import { OPTIONAL_WEBASSEMBLY } from './optional-webassembly.ts'
-import { bundledIn, ROOT } from './settings.ts'
+import { BROWSER_ALIASES, bundledIn, ROOT } from './settings.ts'
 
 const TARGET = join(ROOT, 'dist/pages')
 
@@ -89,8 +89,7 @@ async function buildPage({
     // Paths affect the hashes in the file names. Without this option, the hashes would differ if
     // `node_modules` is a symbolic link.
     preserveSymlinks: true,
-    // One dependency imports SHA-256 from an older `@noble/hashes`. Give it our newer version instead.
-    alias: { '@noble/hashes/sha256': '@noble/hashes/sha2.js' },
+    alias: BROWSER_ALIASES,
     plugins: [...plugins, WITH_DRAWING_STYLES, OPTIONAL_WEBASSEMBLY],
     metafile: true,
     logLevel: 'warning',

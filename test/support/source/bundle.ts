@@ -2,6 +2,7 @@
 import { relative } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { build, type Metafile } from 'esbuild'
+import { BROWSER_ALIASES } from '../../../scripts/build/settings.ts'
 import { ROOT } from './source-files.ts'
 
 /** The output of the bundler. */
@@ -17,6 +18,8 @@ export interface Bundle {
 
 const SETTINGS = {
   absWorkingDir: ROOT,
+  // The published library is built with these.
+  alias: BROWSER_ALIASES,
   bundle: true,
   format: 'esm',
   platform: 'browser',
@@ -53,7 +56,7 @@ async function makeBundle(entry: BundleEntry, aliases: Readonly<Record<string, s
       ? { entryPoints: [entry.path], external: entry.without ?? [] }
       : { stdin: { contents: entry.text, resolveDir: ROOT, loader: 'ts' } }),
     ...SETTINGS,
-    alias: { ...aliases },
+    alias: { ...BROWSER_ALIASES, ...aliases },
     outfile: 'bundle.js',
   })
   const [file] = result.outputFiles

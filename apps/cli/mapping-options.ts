@@ -22,6 +22,11 @@ function lineNumber(typed: string): number {
   return typed === 'none' ? 0 : Number(typed)
 }
 
+function weightScale(typed: string): number {
+  if (!/^[1-9]\d{0,12}$/.test(typed)) throw new InvalidArgumentError('Give a whole number, such as 100.')
+  return Number(typed)
+}
+
 /** Returns the options that lists of voters and sheets of ballots share. */
 export function mappingOptions(): readonly Option[] {
   return [
@@ -66,6 +71,9 @@ export function listOptions(): readonly Option[] {
       'lines that are voters, although they look like sums or notes',
     ).argParser(lineNumbers),
     new Option('--decimal-sign <sign>', 'the decimal sign in numbers of votes').choices(['.', ',']),
+    new Option('--weight-scale <n>', "the draft's weightScale, if this list has fewer decimals").argParser(
+      weightScale,
+    ),
     new Option('--sheet <name>', 'the sheet of a workbook'),
     new Option('--hidden-rows <what>', 'rows that a filter hides in a workbook').choices(['keep', 'skip']),
     new Option('--encoding <name>', 'the encoding of a text file, such as windows-1252'),

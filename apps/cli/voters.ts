@@ -14,6 +14,7 @@ import { type CredentialsOptions, tableOf, type VoterTable } from '../office/vot
 import { doubtsOf, postalDoubtsOf } from '../office/voters/doubts.ts'
 import type { MappingDoubt } from '../office/voters/proposal/doubt.ts'
 import { readForRegisters } from '../office/voters/registered-list.ts'
+import { listAtScale } from '../office/voters/scale.ts'
 import { mapVoters } from '../office/voters/voter-list.ts'
 import { type VoterFileOptions, type VotersFile, withMapping } from '../office/voters/voters-in.ts'
 import type { Context } from './context.ts'
@@ -24,6 +25,7 @@ export interface ListOption extends VoterFileOptions {
   readonly voters?: string | undefined
   readonly register?: readonly string[]
   readonly saveMapping?: string
+  readonly weightScale?: number
 }
 
 export type ListPrompter = Pick<Context, 'confirms' | 'warn' | 'progress' | 'include'>
@@ -50,7 +52,7 @@ export async function confirmVoters(
     const layout = mapVoters(bytes, options)
     if (layout.ok) show(layoutLines(layout.value), layout.value.doubts)
   }
-  const list = ofFile(path, read)
+  const list = listAtScale(ofFile(path, read), given.weightScale)
   show([...layoutLines(list.layout), ...accountOf(list)], list.layout.doubts)
   for (const doubt of doubtsOf(list)) warn(prompter, doubt)
   if (!(await prompter.confirms([])))

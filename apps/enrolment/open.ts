@@ -16,6 +16,7 @@ import type { VoterList } from '../office/index.ts'
 import { type Connection, knownPeers, readTrust, withClient } from '../office/network.ts'
 import { unclearText } from '../office/reading/table.ts'
 import type { Reporter } from '../office/reporter.ts'
+import { listAtScale } from '../office/voters/scale.ts'
 import { readVoters } from '../office/voters/voters-in.ts'
 import { missingColumn } from './entries/people.ts'
 import { missing, readEnrolmentKey } from './key.ts'
@@ -121,7 +122,13 @@ export async function openEnrolmentServer(
   await makePrivateDirectory(settings.data)
   const facts = await factsFor(settings, files, reporter, logger)
   const registrar = registrarOf(facts, files.key)
-  const options: EnrolmentOptions = { ...files, ...facts, settings, registrar }
+  const options: EnrolmentOptions = {
+    ...files,
+    ...facts,
+    voters: votersFor(facts, files),
+    settings,
+    registrar,
+  }
   const database = await openLevelDatabase(join(settings.data, 'entries'))
   const withNetwork: SubmitterOptions['withNetwork'] = (use) =>
     askNetwork(settings, files, reporter, ({ client }) => use(client))
@@ -147,6 +154,11 @@ export function askNetwork<T>(
   use: (connection: Connection) => Promise<T>,
 ): Promise<T> {
   return withClient(trust, peers ?? knownPeers(trust), { signal, warn: () => {} }, use)
+}
+
+/** Returns the list with its weights in the scale of the election and its exchanges. */
+export function votersFor({ weightScale, exchanges }: ElectionFacts, { voters }: ServerFiles): VoterList {
+  return listAtScale(voters, weightScale ?? (exchanges.length > 0 ? 1 : undefined))
 }
 
 export function registrarOf({ registrars }: ElectionFacts, key: EnrolmentSigner): string {

@@ -5,6 +5,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { listText, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { ownVotes } from '../office/voters/scale.ts'
 import { personOf } from './entries/entry.ts'
 import { type Claims, type Listed, People } from './entries/people.ts'
 import { termsOf } from './entries/terms.ts'
@@ -47,8 +48,8 @@ export async function tryLogIn(
     const [claims, userinfo] = unverifiedParts(token)
     const person = await judge(token, request.nonce, new ProviderKeys(await provider.keys()), settings, files)
     if (!person.ok) return { ...failed(`a desk would refuse it: ${person.error.detail}`), claims, userinfo }
-    const { name, weight } = person.value
-    const text = `it fits "${name}" (votes: ${weight}). This trial has enrolled no one`
+    const { name } = person.value
+    const text = `it fits "${name}" (votes: ${ownVotes(person.value)}). This trial has enrolled no one`
     return { verdict: { about: 'log-in', result: 'ok', text }, claims, userinfo }
   } catch (error) {
     if (!(error instanceof ProviderError)) throw error

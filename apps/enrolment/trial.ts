@@ -20,7 +20,7 @@ import { exchangesOf } from './entries/terms.ts'
 import { PROVIDER_TIMEOUT_MS, UNFINDABLE_MAX } from './limits.ts'
 import { impostureOf, obstacleOf, SESSIONS_RISK } from './log-in/kinds.ts'
 import { Provider } from './log-in/provider.ts'
-import { askNetwork, registrarOf, type ServerFiles, tryServerFiles } from './open.ts'
+import { askNetwork, registrarOf, type ServerFiles, tryServerFiles, votersFor } from './open.ts'
 import { readFacts } from './serving/facts.ts'
 import { messagesOf } from './serving/notice-text.ts'
 import type { EnrolmentSettings } from './settings.ts'
@@ -141,7 +141,7 @@ async function tryNetwork(
       ? []
       : [problem('enrolment ends after the election has opened: set an earlier closes')]),
     ...keyGapWarnings(settings.opensAt, opensAt).map(warning),
-    ...weightProblem(exchanges, files.voters),
+    ...weightProblem(exchanges, votersFor(facts, files)),
   ]
 }
 

@@ -4,3 +4,4 @@
  */
 export { createFormat, type Format, joinSentences } from './format.ts'
 export { type Notice, placeNotices } from './notices.ts'
+export { votesText } from './votes.ts'

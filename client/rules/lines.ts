@@ -14,8 +14,9 @@ import {
   type Share,
   type StatedBase,
 } from '../../core/election/rules/index.ts'
+import { votesText } from '../format/index.ts'
 import { amountText } from './money.ts'
-import type { RuleTexts, RuleWords } from './words.ts'
+import { type RuleTexts, type RuleWords, weightText } from './words.ts'
 
 /** The answers of a question. A question with lists has a row for each list, which begins with its name. */
 export interface Answers {
@@ -35,7 +36,7 @@ export function ruleLines(
   words: RuleWords,
 ): readonly string[] {
   if (rule === undefined) return []
-  const { rules: t, format } = words
+  const { rules: t } = words
   const names = answerNames(question).map(words.name)
   const portion = (majority: Majority): string => majorityText(majority, rule.kind, words)
   switch (rule.kind) {
@@ -62,7 +63,7 @@ export function ruleLines(
         t.tooCostly[rule.tooCostly],
         ...(rule.minimumVotes === undefined
           ? []
-          : [t.minimumVotes({ votes: format.number(rule.minimumVotes) })]),
+          : [t.minimumVotes({ votes: weightText(rule.minimumVotes, words) })]),
         ...meaningLines(question, rule, words),
         tieLine(rule, names, words),
       ]
@@ -137,25 +138,33 @@ function tieLine(
   return t.tieOrder({ order: format.all(order.map((answer) => names[answer]!)) })
 }
 
+/** A count for which each language takes its plural of decimal numbers. */
+const FRACTIONAL = 2.5
+
 /** Returns the sentences that hold for the whole election: its quorum, and who counts as eligible. */
 export function quorumLines(rules: Rules | undefined, words: RuleWords): readonly string[] {
   if (rules === undefined) return []
   const { rules: t, format } = words
-  const { quorum, eligible } = rules
+  const { quorum, eligible, weightScale } = rules
   const lines: string[] = []
   if (quorum !== undefined) {
     const { counts, needs } = quorum
+    const scale = counts === 'weights' ? weightScale : undefined
     const portion =
       typeof needs === 'number'
-        ? t.atLeast[counts]({ count: needs, number: format.number(needs) })
+        ? t.atLeast[counts]({ count: scale ? FRACTIONAL : needs, number: votesText(needs, scale, format) })
         : portionText(needs, t.of[counts === 'people' ? 'people' : 'eligible'], words)
     lines.push(t.quorum({ portion }))
   }
   if (eligible !== undefined)
     lines.push(
-      t.eligibleStated({ people: format.number(eligible.people), weight: format.number(eligible.weight) }),
+      t.eligibleStated({
+        people: format.number(eligible.people),
+        weight: votesText(eligible.weight, weightScale, format),
+      }),
     )
   else if (dependsOnEligible(rules)) lines.push(t.eligibleOnRoll)
+  if (weightScale !== undefined) lines.push(t.smallestVote({ votes: votesText(1, weightScale, format) }))
   return lines
 }
 

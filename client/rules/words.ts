@@ -1,6 +1,8 @@
 /** The texts of rules. The build compiles the English ones from `apps/locales/en/rules.json`. */
+
+import type { Rules } from '../../core/election/rules/index.ts'
 import { TEXTS, type Texts } from '../compiled/rules.ts'
-import { createFormat, type Format } from '../format/index.ts'
+import { createFormat, type Format, votesText } from '../format/index.ts'
 
 export type RuleTexts = Texts
 
@@ -10,6 +12,18 @@ export interface RuleWords {
   readonly format: Format
   /** Prepares an answer for use inside a sentence, for example so that it keeps its writing direction. */
   readonly name: (name: string) => string
+  /** The `weightScale` of the election's rules. */
+  readonly weightScale?: number | undefined
+}
+
+/** Returns words that write numbers of votes in the unit of these rules. */
+export function wordsFor<Words extends RuleWords>(rules: Rules | undefined, words: Words): Words {
+  return { ...words, weightScale: rules?.weightScale }
+}
+
+/** Writes a weight, or a sum of weights, as a number of votes. */
+export function weightText(weight: number | bigint, { weightScale, format }: RuleWords): string {
+  return votesText(weight, weightScale, format)
 }
 
 /** The English words. */

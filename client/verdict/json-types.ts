@@ -13,6 +13,8 @@ import type { Gap } from '../result/index.ts'
 export interface ElectionDecision {
   /** The verdict on each question, in the order of the draft. */
   readonly questions: readonly QuestionDecision[]
+  /** If set, all votes and weights are multiplied by this number, except in sentences. */
+  readonly weightScale?: number
   /** Missing if the rules have no quorum, or if the verdict is withheld. */
   readonly quorum?: {
     readonly counts: 'people' | 'weights'

@@ -45,6 +45,7 @@ export function decisionJson(decision: Decision): ElectionDecision {
         ...verdictFields(one),
       }
     }),
+    ...(decision.rules?.weightScale !== undefined && { weightScale: decision.rules.weightScale }),
     ...(quorum && {
       quorum: {
         counts: quorum.counts,

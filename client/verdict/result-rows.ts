@@ -3,6 +3,7 @@
  */
 import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/index.ts'
 import { type ElectionRecord, lacksTotals } from '../../core/ledger/index.ts'
+import { votesText } from '../format/index.ts'
 import { pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
 import { type Amounts, inChoiceOrder, rowName } from '../result/index.ts'
 import type { CertifiedPoll, Electorate } from '../types.ts'
@@ -99,11 +100,8 @@ function rowsOf(decision: Decision): readonly (readonly string[])[] {
   const { questions, turnout } = decision
   const views = resultView(decision, ENGLISH_VERDICTS).questions
   const hasPaper = (turnout.ballots.paper ?? 0n) > 0n
-  const cells = ({ electronic, paper, sum }: Amounts): readonly string[] => [
-    `${electronic}`,
-    `${paper ?? ''}`,
-    `${sum}`,
-  ]
+  const cells = ({ electronic, paper, sum }: Amounts, scale?: number): readonly string[] =>
+    [electronic, paper, sum].map((one) => (one === undefined ? '' : votesText(one, scale)))
   return [
     ...questions.flatMap((one, i) =>
       one.kind === 'numbers'
@@ -111,7 +109,7 @@ function rowsOf(decision: Decision): readonly (readonly string[])[] {
         : inChoiceOrder(one.rows).map((row) => [
             one.question.question,
             rowName(row, '(blank)'),
-            ...cells(row),
+            ...cells(row, decision.rules?.weightScale),
           ]),
     ),
     ['', 'ballots', ...cells(turnout.ballots)],

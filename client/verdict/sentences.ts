@@ -9,7 +9,7 @@ import type {
   SeatsVerdict,
   SeatTie,
 } from '../../core/election/verdict/index.ts'
-import { type Answers, amountText, answerNames, majorityText } from '../rules/index.ts'
+import { type Answers, amountText, answerNames, majorityText, weightText } from '../rules/index.ts'
 import { candidateNames } from './rows.ts'
 import type { DecidedVotes } from './types.ts'
 import type { QuestionView } from './view-types.ts'
@@ -27,7 +27,7 @@ export function verdictSentences(
   verdict: DecidedVotes['verdict'],
   words: VerdictWords,
 ): Sentences {
-  const { verdict: t, format } = words
+  const { verdict: t } = words
   const names = namesAmong(answerNames(question), words)
   switch (verdict.kind) {
     case 'withheld':
@@ -38,7 +38,7 @@ export function verdictSentences(
       return {
         headline: [],
         reasons: verdict.equal.map(({ answers, votes }) =>
-          t.equalVotes({ names: names(answers), votes: format.number(votes) }),
+          t.equalVotes({ names: names(answers), votes: weightText(votes, words) }),
         ),
       }
     case 'motion':
@@ -67,19 +67,19 @@ function motionSentences(
   names: Names,
   words: VerdictWords,
 ): Sentences {
-  const { verdict: t, format } = words
+  const { verdict: t } = words
   const { yes, no, status } = verdict
   const reasons = [
     t.sides({
       yesName: names([rule.yes]),
-      yes: format.number(yes),
+      yes: weightText(yes, words),
       noName: names([rule.no]),
-      no: format.number(no),
+      no: weightText(no, words),
     }),
     ...hurdleLines(verdict, words),
   ]
   if (yes === no && yes > 0n)
-    reasons.push(t.equalVotes({ names: names([rule.yes, rule.no]), votes: format.number(yes) }))
+    reasons.push(t.equalVotes({ names: names([rule.yes, rule.no]), votes: weightText(yes, words) }))
   return { headline: [t[status]], reasons }
 }
 
@@ -141,9 +141,9 @@ function hurdleLines(
   const { verdict: t, format } = words
   return hurdles.map((hurdle) =>
     t.needed({
-      needed: format.number(hurdle.needed),
+      needed: weightText(hurdle.needed, words),
       portion: majorityText(hurdle, kind, words),
-      of: [hurdle.of, ...(hurdle.per > 1 ? [hurdle.per] : [])].map((one) => format.number(one)).join(' ÷ '),
+      of: [weightText(hurdle.of, words), ...(hurdle.per > 1 ? [format.number(hurdle.per)] : [])].join(' ÷ '),
     }),
   )
 }

@@ -3,7 +3,7 @@ import { abstentionsOf } from '../../core/election/rules/index.ts'
 import { compareVotes } from '../../core/election/verdict/index.ts'
 import { sideOf } from '../format/shares.ts'
 import { type Amounts, amountsOf, barPercent, type ResultRow, rowCells, rowName } from '../result/index.ts'
-import { baseText, costText } from '../rules/index.ts'
+import { baseText, costText, weightText } from '../rules/index.ts'
 import { openTieOf } from './lots.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
 import type { DecidedVotes, Decision } from './types.ts'
@@ -30,7 +30,7 @@ const UNMARKED: Mark = { isWinner: false }
 
 /** Builds the table of one of a decision's questions. */
 export function votesTable(question: DecidedVotes, decision: Decision, words: VerdictWords): VotesTable {
-  const { verdict: t, format } = words
+  const { verdict: t } = words
   const columns = columnsOf(question, decision, words)
   const whole = question.base?.votes ?? 0n
   const needed = whole === 0n ? [] : neededVotes(question)
@@ -48,7 +48,7 @@ export function votesTable(question: DecidedVotes, decision: Decision, words: Ve
     rows,
     lines: needed.map((votes) => ({
       percent: barPercent(votes, scale),
-      label: t.line({ needed: format.number(votes) }),
+      label: t.line({ needed: weightText(votes, words) }),
     })),
     notes: notesOf(question, decision, words),
   }
@@ -158,7 +158,7 @@ function columnsOf(question: DecidedVotes, decision: Decision, words: VerdictWor
   const columns = decision.columns.map(
     (name, i): Column => ({
       heading: t.columns[name],
-      cell: ({ votes }) => format.number(rowCells(votes)[i]!),
+      cell: ({ votes }) => weightText(rowCells(votes)[i]!, words),
     }),
   )
   if (base !== undefined && base.votes > 0n)
@@ -196,10 +196,10 @@ function notesOf(
   decision: Decision,
   words: VerdictWords,
 ): readonly string[] {
-  const { verdict: t, format } = words
+  const { verdict: t } = words
   const notes = decision.mayLackPaper || decision.lacksPaperTotals ? [t.onlyElectronic] : []
   if (base !== undefined && base.votes > 0n) {
-    notes.push(t.base({ of: baseText(base, words), total: format.number(base.votes) }))
+    notes.push(t.base({ of: baseText(base, words), total: weightText(base.votes, words) }))
     if (!('type' in question) && question.max > 1 && base.name !== 'lists') notes.push(t.several)
   }
   if (decision.turnout.weights !== undefined) notes.push(t.byWeight)

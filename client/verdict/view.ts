@@ -2,7 +2,8 @@
 
 import { explainDetails, explainNumbers, givenNumbers, tieLines, winnersPart } from '../counting/explain.ts'
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
-import { answerNames, quorumLines, ruleLines } from '../rules/index.ts'
+import { votesText } from '../format/index.ts'
+import { answerNames, quorumLines, ruleLines, wordsFor } from '../rules/index.ts'
 import { withdrawnNames } from './rows.ts'
 import { verdictSentences } from './sentences.ts'
 import { votesTable } from './table.ts'
@@ -16,7 +17,9 @@ type Content = Omit<QuestionView, 'question' | 'rule'>
 export function resultView(decision: Decision, words: VerdictWords): ResultView {
   return {
     finality: finalityLines(decision, words),
-    questions: decision.questions.map((question) => questionView(question, decision, words)),
+    questions: decision.questions.map((question) =>
+      questionView(question, decision, wordsFor(decision.rules, words)),
+    ),
     turnout: turnoutLines(decision, words),
   }
 }
@@ -155,11 +158,14 @@ function turnoutLines(decision: Decision, words: VerdictWords): readonly string[
   return decision.mayLackPaper ? byElectronic(lines, words) : lines
 }
 
-function quorumFigureLines({ quorum }: Decision, { verdict: t, format }: VerdictWords): readonly string[] {
+function quorumFigureLines(
+  { quorum, rules }: Decision,
+  { verdict: t, format }: VerdictWords,
+): readonly string[] {
   if (quorum === undefined) return []
-  return [
-    t.quorum[quorum.counts]({ needed: format.number(quorum.needed), reached: format.number(quorum.reached) }),
-  ]
+  const text = (number: bigint): string =>
+    votesText(number, quorum.counts === 'weights' ? rules?.weightScale : 1, format)
+  return [t.quorum[quorum.counts]({ needed: text(quorum.needed), reached: text(quorum.reached) })]
 }
 
 /** Says so if strikes are unfinished, or if the paper count was restated or does not fit the strikes. */

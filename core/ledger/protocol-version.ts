@@ -80,7 +80,7 @@ const BLOCK_RULES = {
   auditableBoards: 'hasEndings',
   /** A validator publishes new addresses, and an admission may take effect before its height. */
   membership: 'hasEndings',
-  /** A rule may list what its base counts, name answers that cannot win, and have amounts with cents. */
+  /** A rule may list what its base counts, name answers that cannot win, and have cents or a scale. */
   finerRules: 'hasEndings',
 } as const
 

@@ -32,10 +32,7 @@ export function defineVoterChanges(change: Command): void {
   )
   about('add', 'give a spare code to a person who is missing on the list of voters', 'Forgotten')
     .option('--number <text>', 'the voter number; all registrars must type the same name and number')
-    .number('--weight <n>', "the voter's number of votes (default: 1)", {
-      min: 1,
-      max: Number.MAX_SAFE_INTEGER,
-    })
+    .option('--weight <n>', "the voter's number of votes, as on the list of voters (default: 1)")
     .option('--paper <name...>', 'for several ballot papers: the names of all that the voter gets')
     .runs(async () => (await import('./voters.ts')).runAdd)
   about('remove', "revoke a voter's code with its ballot, for good", 'Ineligible').runs(

@@ -12,12 +12,14 @@ import { oneLine } from '../../office/text.ts'
 import { labelOf } from '../../office/voters/compare.ts'
 import { Directory, type Person, personKey } from '../../office/voters/directory.ts'
 import { cleanName, faultOfName, nameKey } from '../../office/voters/names.ts'
+import { scaleOf } from '../../office/voters/scale.ts'
 import { checkRegisters } from '../../office/voters/strike.ts'
 import {
   loadVoterRegister,
   type VoterChangeRow,
   type VoterRegister,
 } from '../../office/voters/voter-register.ts'
+import { weightIn } from '../../office/voters/weights.ts'
 import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { confirmAndSign } from './signing.ts'
@@ -26,11 +28,17 @@ interface Options extends OfficeOptions {
   readonly register: readonly string[]
   readonly reason?: string
   readonly number?: string
-  readonly weight?: number
+  readonly weight?: string
   readonly paper?: readonly string[]
 }
 
 type Run = (id: string, voter: string, options: Options, context: Context) => Promise<void>
+
+function weightOf({ spares }: VoterRegister, { weight: typed = '1' }: Options): bigint {
+  const weight = weightIn(typed, scaleOf(spares))
+  if (weight) return BigInt(weight)
+  throw usageError(`--weight: no spare code has ${typed} votes; give a number as on the list of voters`)
+}
 
 const changing =
   (kind: Decision['kind']): Run =>
@@ -54,7 +62,7 @@ const changing =
         kind,
         person,
         reason: options.reason,
-        ...(typed && { weight: BigInt(options.weight ?? 1), papers: papersOf(voters, options) }),
+        ...(typed && { weight: weightOf(voters, options), papers: papersOf(voters, options) }),
       }
       const plan = await planVoterChange(client, voters, decision, key)
       const notes = plan.summary.map((line) => textOf(line))

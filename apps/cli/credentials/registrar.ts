@@ -4,6 +4,7 @@
  */
 
 import { join } from 'node:path'
+import { votesText } from '../../../client/format/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { loadElection } from '../../office/letters/election-file.ts'
@@ -27,6 +28,7 @@ import { forgetCredentials, planForgetting } from '../../office/voters/forget.ts
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/voters/matches.ts'
 import { requireKeysSent } from '../../office/voters/return-key.ts'
 import { returnSecretsIn } from '../../office/voters/return-secret.ts'
+import { scaleOf } from '../../office/voters/scale.ts'
 import { generateTickets, type TicketsOptions } from '../../office/voters/tickets.ts'
 import { testTrustees } from '../../office/voters/trustees-test.ts'
 import { withNetwork } from '../connect.ts'
@@ -45,7 +47,7 @@ export async function runGenerate(typed: GenerateOptions, context: Context): Pro
   const options = await withReturnCodes(given)
   const voters = await votersForLetters(options, context)
   const { files, isWeighted, ...made } = await generateCredentials(voters, options, context)
-  const weighted = isWeighted ? `, total weight ${made.totalWeight}` : ''
+  const weighted = isWeighted ? `, total weight ${votesText(made.totalWeight, scaleOf(voters.voters))}` : ''
   context.say(
     `${made.voters} credentials for election ${election}${weighted}:`,
     ...filesText(election, made.roll, files),

@@ -208,6 +208,7 @@ readers mark names that are not the certified ones
   translations             for other languages: {de: {"Yes": "Ja"}}, each text by its original (optional)
   quorum                   "at least 1/4 of eligible voters", "more than 50% of total weight", "at least 30 \
 voters" or "at least 500 weight" (optional)
+  weightScale              the parts of one vote, such as 100 for two decimals (default: that of --voters)
   eligible                 how many may vote: 240, or {people: 240, weight: 900} (default: the roll). State \
 it if a rule refers to them and the roll will only have those who log in or exchange a ticket
   registrars               names, as psephos governance show lists them (default: all)

@@ -14,7 +14,7 @@ import type { Session } from '../../office/offices.ts'
 import { planTotals, signTotals, type TotalsPlan } from '../../office/records/paper-count.ts'
 import { type CountingSheet, differencesOf, sheetOf } from '../../office/records/paper-figures.ts'
 import { readPaperCount, totalsFrom } from '../../office/records/paper-files.ts'
-import { countLines, figureText } from '../../office/records/paper-lines.ts'
+import { countLines, figureText, valueText } from '../../office/records/paper-lines.ts'
 import { fateOf } from '../../office/records/paper-standing.ts'
 import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
 import { timeAfter } from '../../office/requests/send.ts'
@@ -29,12 +29,12 @@ export async function runPaper(
   options: OfficeOptions,
   context: Context,
 ): Promise<void> {
-  const count = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, (bytes) =>
-    readPaperCount(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`)),
-  )
   await withOffice('registrar', options, context, async (session) => {
     const { client, genesis, key } = session
     let { record, time } = await client.election(uuid)
+    const count = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, (bytes) =>
+      readPaperCount(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`), sheetOf(record).weightScale),
+    )
     const { totals, account } = await totalsFrom(file, count, record, context)
     const plan = planTotals(record, key.publicKey, totals, timeAfter(time))
     if (sheetOf(record).hasDetails && totals.details === undefined) context.warn(WITHOUT_RANKINGS)
@@ -88,7 +88,7 @@ function differenceLines(sheet: CountingSheet, own: PaperTotals, other: PaperTot
   const differences = differencesOf(sheet, own, other)
   const lines = differences.slice(0, PAPER_DIFFERENCES_MAX).map((one) => {
     const place = one.question === undefined ? '' : `question ${one.question + 1}, `
-    return `  ${place}${figureText(sheet, one)} (theirs: ${one.other ?? 'missing'})`
+    return `  ${place}${figureText(sheet, one)} (theirs: ${valueText(sheet, one, one.other)})`
   })
   const more = differences.length - lines.length
   return more === 0 ? lines : [...lines, `  and ${more} more`]

@@ -47,7 +47,15 @@ export async function publishFile(
   const weights = list && warnOfWeights(list.voters, context)
   const listed = list?.voters.map(({ weight }) => weight)
   return withOffice('administrator', options, context, async (session) => {
-    const plan = ofFile(file, await planFile(json, { ...(await planContextOf(session)), files, listed }))
+    const plan = ofFile(
+      file,
+      await planFile(json, {
+        ...(await planContextOf(session)),
+        files,
+        listed,
+        listedScale: list?.weightScale,
+      }),
+    )
     if (plan.papers && list) await confirmAllotment(plan.papers.series, list, context)
     for (const line of planWarnings(plan)) context.warn(line)
     const lines = planLines(plan, timeZoneOf(json) ?? machineTimeZone())

@@ -54,7 +54,7 @@ The file needs the first three fields:
   leastVoters: 3                # ballots that a motion needs before it can be closed or counted
   spares: 20                    # spare codes for lost letters, new members and proxies
 
-It may also have description, timeZone, oneBallot, and the registrars, maker and trustees of an
+It may also have description, timeZone, oneBallot, weightScale, and the registrars, maker and trustees of an
 election's draft.`)
     .examples(`psephos meeting draft meeting.yaml --key administrator.key ${NETWORK}`)
     .runs(async () => (await import('./setup.ts')).runDraft)

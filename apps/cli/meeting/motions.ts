@@ -140,7 +140,7 @@ function wordingLines(motion: WithCompanion): readonly string[] {
   const lines = questions.flatMap((question, i) => [
     `${oneLine(question.question)} (${ruleText(question)})`,
     ...answerLines(question, rules?.questions[i]),
-    ...rulePreview(question, rules?.questions[i]),
+    ...rulePreview(question, rules, i),
   ])
   return [oneLine(readDescription(description).text), ...lines, ...quorumPreview(uuid, rules)].filter(Boolean)
 }

@@ -1,5 +1,6 @@
 /** Implements `psephos roll check`, `publish` and `sign`. */
 
+import { votesText } from '../../../client/format/index.ts'
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
@@ -77,7 +78,8 @@ function saySound(
   const hash = toHex(roll.hash)
   const { voters, totalWeight } = withoutSpares(roll)
   context.say(
-    `${file} is a sound roll: ${voters} different credentials, total weight ${totalWeight}, hash ${hash}.`,
+    `${file} is a sound roll: ${voters} different credentials, total weight ` +
+      `${votesText(totalWeight, roll.weightScale)}, hash ${hash}.`,
     ...sparesText(roll),
     ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
   )

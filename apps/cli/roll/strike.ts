@@ -1,5 +1,6 @@
 /** Implements `psephos roll strike`. */
 
+import { votesText } from '../../../client/format/index.ts'
 import { type CertifiedElection, readSeries } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import {
@@ -23,6 +24,7 @@ import {
   readPaperVoters,
   scannedVoters,
 } from '../../office/voters/paper-voters.ts'
+import { statedScale } from '../../office/voters/scale.ts'
 import { readScans } from '../../office/voters/scans.ts'
 import {
   answerFor,
@@ -234,7 +236,8 @@ async function codesText({ client }: Session, { records, content }: StrikePlan):
   for (const [i, record] of records.entries())
     for (const { voter, key } of content[i]!.credentials.filter((one) => one.voter.isCode)) {
       const standing = record.roll?.isWeighted ? await client.voter(record.draft.uuid, key) : undefined
-      if (standing?.isOnRoll) weights.push(`  "${voter.name}" has weight ${standing.weight}`)
+      if (standing?.isOnRoll)
+        weights.push(`  "${voter.name}" has weight ${votesText(standing.weight, statedScale(record))}`)
       if (provisionsOf(record).spares && (await client.status(record.draft.uuid, key)).whyInvalid)
         invalid.push(
           `NOT VALID: "${voter.name}" is revoked or an unused spare. Hand out no paper ballot for it.`,

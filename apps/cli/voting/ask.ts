@@ -7,7 +7,7 @@ import { gradeLabels } from '../../../client/counting/index.ts'
 import { chosenIn, methodOf, type QuestionMethod, shownQuestion } from '../../../client/index.ts'
 import { amountText, ENGLISH_RULES } from '../../../client/rules/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
-import { type BudgetRule, costOf, type QuestionRule } from '../../../core/election/rules/index.ts'
+import { type BudgetRule, costOf, type QuestionRule, type Rules } from '../../../core/election/rules/index.ts'
 import { profileLines } from '../../office/appearance/text.ts'
 import { rulePreview, ruleText, tieLines, withCosts } from '../../office/drafts/preview.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -36,7 +36,7 @@ export async function askAnswers(
   questions: readonly AnyQuestion[],
   terminal: Terminal,
   context: Progress,
-  rules: readonly QuestionRule[] = [],
+  rules?: Rules,
   layouts: readonly Layout[] = [],
 ): Promise<readonly Choice[]> {
   const answers: Choice[] = []
@@ -44,12 +44,12 @@ export async function askAnswers(
     const place = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
     context.progress(`\n${place}${oneLine(question.question)}`)
     const { notes = [], rows = rowsOf(question.answers.flat()) } = layouts[i] ?? {}
-    for (const line of [...rulePreview(question, rules[i]), ...notes]) context.progress(line)
-    answers.push(await askOne(question, rules[i], rows, terminal, context))
+    for (const line of [...rulePreview(question, rules, i), ...notes]) context.progress(line)
+    answers.push(await askOne(question, rules?.questions[i], rows, terminal, context))
   }
   context.progress('\nYour vote:')
   for (const [i, question] of questions.entries()) {
-    const rule = rules[i]
+    const rule = rules?.questions[i]
     context.progress(`  ${oneLine(question.question)}  ${oneLine(choiceText(question, answers[i]!))}`)
     if (rule?.kind === 'budget') context.progress(`    ${sumText(rule, answers[i]!)}`)
   }

@@ -235,13 +235,7 @@ async function askVoter(
   if (closed !== undefined) throw new OfficeError('not-open', closed)
   const { rules } = companionOf(record)
   for (const line of quorumPreview(draft.uuid, rules)) context.progress(line)
-  return askAnswers(
-    draft.questions,
-    terminal,
-    context,
-    rules?.questions,
-    await layoutsOf(client, record, context),
-  )
+  return askAnswers(draft.questions, terminal, context, rules, await layoutsOf(client, record, context))
 }
 
 /**

@@ -5,6 +5,7 @@
 
 import { asResult } from '../../../client/index.ts'
 import { present, toHex, utf8 } from '../../../core/base/index.ts'
+import { writtenVotes } from '../../office/drafts/copy.ts'
 import { type PublicationPlan, planPublication } from '../../office/drafts/plan.ts'
 import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
 import { isFailure } from '../../office/error.ts'
@@ -19,7 +20,7 @@ import { lacksEligible, leastBallotsOf } from './draft.ts'
 import { keepGroups } from './groups.ts'
 import type { DeskElection } from './situation.ts'
 import { planContext, takesEndings } from './surroundings.ts'
-import { viewList } from './voters/list.ts'
+import { hasList, viewList } from './voters/list.ts'
 
 /**
  * The error codes that mean the network has permanently refused a draft. After such a refusal, the clerk may
@@ -40,14 +41,24 @@ export async function planDraft(
   let draft = await folder.draft.read()
   // The groups of a poll get their lists later.
   const needsList = accessOf(draft) !== 'letters' && draft.electorates === undefined
-  const list = needsList && journal.voters ? (await viewList(folder, journal.voters)).list : undefined
-  const listed = list?.ok ? list.value.voters.map(({ weight }) => weight) : undefined
+  const { voters } = journal
+  const list =
+    voters && (needsList || (await hasList(folder, voters)))
+      ? (await viewList(folder, voters)).list
+      : undefined
+  const listed = needsList && list?.ok ? list.value.voters.map(({ weight }) => weight) : undefined
+  const listedScale = list?.ok ? list.value.weightScale : 1n
   // An interrupted publication must go on with the same draft.
+  if (listedScale > 1n && draft.weightScale === undefined && !journal.isPublishing)
+    draft = { ...draft, weightScale: Number(listedScale) }
   if (listed && lacksEligible(draft) && !journal.isPublishing) {
     const weight = listed.reduce((sum, one) => sum + Number(one), 0)
-    draft = { ...draft, eligible: { people: listed.length, weight } }
+    draft = {
+      ...draft,
+      eligible: { people: listed.length, weight: writtenVotes(weight, Number(listedScale)) },
+    }
   }
-  const context = { ...(await planContext(desk, draft, folder.path)), listed }
+  const context = { ...(await planContext(desk, draft, folder.path)), listed, listedScale }
   if (!journal.isPublishing && (await takesEndings(desk))) draft = withEnding(draft)
   const file = draft.paperHeads
     ? papersFile(draft)

@@ -121,7 +121,12 @@ export interface DraftOrganiser {
 
 /** The fields that hold what the clerk has typed, even if it is wrong. */
 export type TypedFields = {
-  readonly [Key in keyof typeof PROVISION_FIELDS | 'quorum' | 'eligible' | 'printer']?: unknown
+  readonly [Key in
+    | keyof typeof PROVISION_FIELDS
+    | 'quorum'
+    | 'eligible'
+    | 'weightScale'
+    | 'printer']?: unknown
 }
 
 /**
@@ -287,7 +292,7 @@ export function methodFor(seats: number): Pick<CountedQuestion, 'method' | 'seat
 
 /** Returns the questions and rules in the network's format. Returns no questions if any is unfinished. */
 export function finishedQuestions(
-  draft: Pick<DraftContent, 'questions' | 'quorum' | 'eligible'>,
+  draft: Pick<DraftContent, 'questions' | 'quorum' | 'eligible' | 'weightScale'>,
 ): RuledQuestions {
   const read = readRuled({ ...draft, questions: draft.questions.map(withoutLook) })
   return read.ok ? read.value : { questions: [] }

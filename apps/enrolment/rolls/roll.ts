@@ -3,6 +3,7 @@
  * each credential or ticket on a roll.
  */
 import { join } from 'node:path'
+import { votesText } from '../../../client/format/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -15,6 +16,7 @@ import type { TableFormat } from '../../office/table-format.ts'
 import { writeRoll } from '../../office/voters/credentials.ts'
 import { warnOfWeights } from '../../office/voters/roll.ts'
 import { formHash } from '../../office/voters/roll-forms.ts'
+import { scaleOf } from '../../office/voters/scale.ts'
 import type { VoterList } from '../../office/voters/voter-list.ts'
 import { mappingBeside } from '../../office/voters/voters-in.ts'
 import type { WeightReport } from '../../office/voters/weight-report.ts'
@@ -144,7 +146,7 @@ export async function makeRolls(
   for (const { election, enrollees, unnamed, owners } of rolls) {
     const directory = placeOf(election)
     const entries = [...entriesOf(enrollees), ...unnamed.map((one) => entryOf(one.credential, one.weight))]
-    const roll = await writeRoll(directory, entries, isWeighted)
+    const roll = await writeRoll(directory, entries, isWeighted, list.weightScale)
     const register = join(directory, `register.${format}`)
     await writeRegister(register, [...enrollees, ...owners])
     warnOfUnnamed(election, unnamed.length - owners.length, reporter)
@@ -234,9 +236,9 @@ async function writeMissing(
   absent: readonly Listed[],
   { otherColumns, isWeighted, address, paperColumns }: VoterList,
 ): Promise<void> {
-  const rows = absent.map(({ name, weight, id = '', email = '', others = [] }) => [
+  const rows = absent.map(({ name, weight, weightScale, id = '', email = '', others = [] }) => [
     name,
-    ...(isWeighted ? [`${weight}`] : []),
+    ...(isWeighted ? [votesText(weight, weightScale)] : []),
     id,
     email,
     ...others,
@@ -256,6 +258,7 @@ async function writeMissing(
   }
   await saveMapping(mappingBeside(path), {
     headingRow: 1,
+    ...(scaleOf(absent) > 1n && { decimalSign: '.' }),
     skippedRows: [],
     headings: heading,
     columns: namedColumns(roles, heading),

@@ -18,6 +18,7 @@ import {
 import { Budget, RecentMap, toHex } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { RequestQueue } from '../../../node/web/index.ts'
+import { ownVotes } from '../../office/voters/scale.ts'
 import { type Book, type Entered, entryId } from '../entries/book.ts'
 import { type EntryCheck, type Identified, readEntry } from '../entries/entry.ts'
 import { RefusedEntry } from '../error.ts'
@@ -284,7 +285,7 @@ export class EnrolmentServer {
   #person({ entry: { tickets, token }, person }: Identified): EntryAnswer['person'] {
     const { key, check } = this.#parts
     const { network, election } = check.terms
-    const named = { name: person.name, votes: String(person.weight) }
+    const named = { name: person.name, votes: ownVotes(person) }
     const signature = sign(personBytes({ network, election, tickets, token }, named), key.privateKey)
     return { ...named, signature: toHex(signature) }
   }

@@ -6,9 +6,10 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Client } from '../../../client/index.ts'
-import { fromJson, toHex } from '../../../core/base/index.ts'
+import { fromJson, present, toHex } from '../../../core/base/index.ts'
 import {
   cancellationOf,
+  companionOf,
   isVoid,
   membershipOf,
   provisionsOf,
@@ -30,6 +31,7 @@ const FACTS = z.object({
   registrars: z.array(z.tuple([z.string(), z.string()]).readonly()).readonly(),
   /** Each exchange as a Belenios election in JSON. */
   exchanges: z.array(z.string()).readonly(),
+  weightScale: z.int().min(1).exactOptional(),
   /** The server's own note of {@link refusesMisread}. Release 0.5 saved none. */
   refusesMisread: z.boolean().exactOptional(),
 })
@@ -67,6 +69,7 @@ export async function readFacts(
       electionName: draft.name,
       opensAt: draft.opensAt,
       exchanges,
+      ...present({ weightScale: companionOf(election.record).rules?.weightScale }),
       registrars: registrarsOf(election.record).map((key) => [toHex(key), nameOf(genesis, 'registrar', key)]),
     }
   )

@@ -1,4 +1,6 @@
 /** Writes a published election as a draft file again, so that its administrator can correct it. */
+
+import { votesText } from '../../../client/format/index.ts'
 import { readDescription, splitTelephone, withoutTelephone } from '../../../client/index.ts'
 import { equalBytes, isoTime, present, toHex } from '../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../core/election/index.ts'
@@ -103,16 +105,18 @@ export function contentFields(record: ElectionRecord): Fields {
   const { spares, withdrawals, oneBallot, returnCodes, paper, release, releaseMs, countMs, leastBallots } =
     provisionsOf(record)
   const { description, telephone } = splitTelephone(readDescription(draft.description).text)
+  const { eligible, weightScale } = rules ?? {}
   return present({
     name: draft.name,
     description,
     telephone,
     questions: draft.questions.map((one, i) => ({
       ...questionFields(one),
-      ...ruleFields(one, rules?.questions[i]),
+      ...ruleFields(one, rules?.questions[i], weightScale),
     })),
-    quorum: rules?.quorum && quorumText(rules.quorum),
-    eligible: rules?.eligible,
+    quorum: rules?.quorum && quorumText(rules.quorum, weightScale),
+    eligible: eligible && { ...eligible, weight: writtenVotes(eligible.weight, weightScale) },
+    weightScale,
     timeZone,
     opensAt: isoTime(draft.opensAt),
     ...closingFields(record),
@@ -190,7 +194,7 @@ function questionFields(asked: AnyQuestion): Fields {
 }
 
 /** Writes a rule in the form that `rules.ts` reads. */
-function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }): Fields {
+function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }, scale?: number): Fields {
   const names = question.answers.map((answer) => [answer].flat()[0]!)
   const tieOrder = 'tieOrder' in rule ? rule.tieOrder.map((answer) => names[answer]) : undefined
   const cannotWin = 'cannotWin' in rule ? rule.cannotWin.map((answer) => names[answer]) : undefined
@@ -224,7 +228,8 @@ function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }
       })
     }
     case 'budget': {
-      const { amount, currency, tooCostly, minimumVotes } = rule
+      const { amount, currency, tooCostly } = rule
+      const minimumVotes = rule.minimumVotes && writtenVotes(rule.minimumVotes, scale)
       const costs = Object.fromEntries(names.map((name, k) => [name, rule.costs[k]]))
       return present({ budget: amount, currency, costs, tooCostly, minimumVotes, tieOrder, cannotWin })
     }
@@ -240,8 +245,13 @@ function majorityText(share: Share | Majority): string {
   return 'base' in share ? `${shareText(share)} ${baseWords(share.base)}` : shareText(share)
 }
 
-function quorumText({ counts, needs }: Quorum): string {
+/** Writes a weight as a draft file has it. */
+export function writtenVotes(weight: number, scale = 1): number | string {
+  return scale === 1 ? weight : votesText(weight, scale)
+}
+
+function quorumText({ counts, needs }: Quorum, scale?: number): string {
   return typeof needs === 'number'
-    ? `at least ${needs} ${QUORUM_WORDS.fixed[counts]}`
+    ? `at least ${counts === 'weights' ? writtenVotes(needs, scale) : needs} ${QUORUM_WORDS.fixed[counts]}`
     : `${shareText(needs)} ${QUORUM_WORDS.share[counts]}`
 }

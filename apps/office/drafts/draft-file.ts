@@ -22,6 +22,7 @@ import { isVacancy } from '../founding/vacancy.ts'
 import { canShowTimesIn } from '../local-time.ts'
 import { textOf } from '../message.ts'
 import { readTime as readAnyTime } from '../reading/times.ts'
+import { commonMultiple } from '../voters/weights.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
 import type { ElectionFile, FieldsOf } from './file-types.ts'
 import { collected, type DraftField, type DraftRefusal } from './problems.ts'
@@ -56,6 +57,7 @@ const FILE = z.strictObject({
   questions: z.array(z.unknown()),
   quorum: z.unknown().optional(),
   eligible: z.unknown().optional(),
+  weightScale: z.unknown().optional(),
   opensAt: z.string(),
   closesAt: z.string(),
   timeZone: z.string().optional(),
@@ -86,6 +88,8 @@ export interface DraftSurroundings {
   readonly now: number
   /** Generates a uuid if the file does not specify one. */
   readonly newUuid: () => string
+  /** The scale of the list of voters, which is the default of `weightScale`. */
+  readonly listedScale?: bigint | undefined
   /** The series to which the election belongs. */
   readonly series?: Series
   /** Provisions that are added to those of the file. */
@@ -108,11 +112,12 @@ export function readDraft(
     provisions: added,
     files: loaded,
     vacantSeats = [],
+    listedScale = 1n,
   }: DraftSurroundings,
 ): Result<AccompaniedDraft, DraftRefusal> {
   const parsed = FILE.safeParse(json)
   if (!parsed.success) return refuse('draft-invalid', issueOf(parsed.error))
-  const file = parsed.data
+  const file = { ...parsed.data, weightScale: parsed.data.weightScale ?? Number(listedScale) }
   const split = splitAppearance(file, loaded)
   if (!split.ok) return split
   const content = collected((root) =>
@@ -120,6 +125,12 @@ export function readDraft(
   )
   if (!content.ok) return content
   const { questions, rules, opensAt, closesAt } = content.value
+  const scale = commonMultiple(listedScale, BigInt(rules?.weightScale ?? 1))
+  if (scale > (rules?.weightScale ?? 1))
+    return refuse(
+      'draft-invalid',
+      `the list of voters has finer numbers of votes; write weightScale: ${scale}`,
+    )
   if (rules !== undefined && pollIdIn(file.uuid ?? '') !== undefined)
     return refuse(
       'draft-invalid',

@@ -2,6 +2,8 @@
  * Checks that a draft states its eligible voters if a rule needs them. A roll that has only the voters who
  * enrol or exchange a ticket would make a quorum or a majority of all voters too easy to reach.
  */
+
+import { votesText } from '../../../client/format/index.ts'
 import { dependsOnEligible } from '../../../client/rules/index.ts'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import type { Rules } from '../../../core/election/rules/index.ts'
@@ -29,9 +31,10 @@ export function checkEligible(
   if (eligible.people < listed.length || eligible.weight < weight)
     return refuse(
       'draft-invalid',
-      `the list has more voters or weight; write eligible: {people: ${listed.length}, weight: ${weight}}`,
+      'the list has more voters or weight; ' +
+        `write eligible: {people: ${listed.length}, weight: ${votesText(weight, rules.weightScale)}}`,
     )
-  if (eligible.weight === eligible.people && exchanges.some(hasWeights))
+  if (rules.weightScale === undefined && eligible.weight === eligible.people && exchanges.some(hasWeights))
     return refuse(
       'draft-invalid',
       `the voters have weights, so state their sum: eligible: {people: ${eligible.people}, weight: SUM}`,

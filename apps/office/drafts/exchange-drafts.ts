@@ -1,4 +1,6 @@
 /** Builds the drafts of an election's exchanges, and the preview and warnings for the administrator. */
+
+import { votesText } from '../../../client/format/index.ts'
 import { bigEndian, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { anyQuestionsJson, base58Digits } from '../../../core/election/index.ts'
@@ -9,6 +11,7 @@ import { EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { fieldTime, localTimeText } from '../local-time.ts'
 import type { Problem } from '../problem.ts'
 import { count } from '../text.ts'
+import { ownVotes, scaleOf } from '../voters/scale.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import type { ExchangePlan, ExchangeSize } from './exchange-plan.ts'
 import { durationText } from './preview.ts'
@@ -63,7 +66,7 @@ export function exchangeDrafts(
     return {
       ...election,
       uuid: exchangeUuid(election.uuid, number),
-      name: exchangeName(election.name, exchange, sizes.length > 1),
+      name: exchangeName(election.name, exchange, sizes),
       description: `Makes the roll of election ${election.uuid}. Nobody votes here.`,
       questions: [exchangeQuestion(exchange)],
       opensAt,
@@ -76,14 +79,14 @@ export function exchangeDrafts(
 function exchangeName(
   election: string,
   { weight, group, groups, isReserve }: Exchange,
-  isWeighted: boolean,
+  sizes: readonly ExchangeSize[],
 ): string {
   const characters = [...election]
   const isLong = characters.length > NAME_CHARACTERS_MAX
   const name = isLong ? `${characters.slice(0, NAME_CHARACTERS_MAX).join('')}…` : election
   const parts = [
     'exchange of credentials',
-    ...(isWeighted ? [`weight ${weight}`] : []),
+    ...(sizes.length > 1 ? [`weight ${votesText(weight, scaleOf(sizes))}`] : []),
     ...(groups > 1 ? [`group ${group + 1} of ${groups}`] : []),
     ...(isReserve ? ['in reserve'] : []),
   ]
@@ -123,9 +126,9 @@ export function sizesPreview({ sizes }: Pick<ExchangePlan, 'sizes'>): readonly s
   return sizes.map((size) => `   ${sizeText(size, sizes.length > 1)}`)
 }
 
-function sizeText({ weight, voters, groups }: ExchangeSize, isWeighted: boolean): string {
+function sizeText({ weight, weightScale, voters, groups }: ExchangeSize, isWeighted: boolean): string {
   const voterCount = voters === undefined ? 'all voters' : count(voters, 'voter')
-  const ofWeight = isWeighted ? ` of weight ${weight}` : ''
+  const ofWeight = isWeighted ? ` of weight ${votesText(weight, weightScale)}` : ''
   const who = `${voterCount}${ofWeight}`
   const how = groups === 1 ? 'shuffled together' : `shuffled in ${groups} groups`
   return `${who}: ${how}`
@@ -143,7 +146,7 @@ export function exchangeProblems(
       code: 'few-alike',
       message: (t) => t.publish.fewAlike({ sizes: few.map(({ voters }) => voters).join(', ') }),
       ...(sizes.length > 1 && {
-        advice: `round the weights (${few.map(({ weight }) => weight).join(', ')})`,
+        advice: `round the weights (${few.map(ownVotes).join(', ')})`,
       }),
     })
   if (safeOpensAt !== undefined)

@@ -13,10 +13,11 @@ const TIMES = z.strictObject({
   opensAt: z.string().optional(),
   closesAt: z.string().optional(),
 } satisfies FieldsOf<ExchangeTimes>)
-const WEIGHT = z.int().min(1).max(Number(MAX_TOTAL_WEIGHT))
+const VOTES = z.string().regex(/^\d+(?:[.,/]\d+)?$/)
+const WEIGHT = z.union([z.number().positive().max(Number(MAX_TOTAL_WEIGHT)), VOTES])
 const SIZES = z.strictObject({
   voters: VOTERS.optional(),
-  weights: z.union([z.array(WEIGHT).min(1), z.record(z.string().regex(/^\d+$/), VOTERS)]).optional(),
+  weights: z.union([z.array(WEIGHT).min(1), z.record(VOTES, VOTERS)]).optional(),
 } satisfies FieldsOf<ExchangeSize>)
 const FIELD = z.union([
   z.boolean(),
@@ -31,7 +32,7 @@ interface Sizes {
   /** The number of voters, if all have the same weight. */
   readonly voters?: number | undefined
   /** A list of the weights, or the number of voters for each weight. */
-  readonly weights?: readonly number[] | Readonly<Record<string, number>> | undefined
+  readonly weights?: readonly (number | string)[] | Readonly<Record<string, number>> | undefined
 }
 
 /** The `exchange` field of a draft file, after validation against its schema. */

@@ -17,6 +17,7 @@ import {
   reserveFault,
 } from '../../../core/ledger/index.ts'
 import { ASSUMED_VOTERS, EXCHANGE_SIGNING_MS, GROUP_VOTERS_MAX, HAND_SIGNING_MS } from '../limits.ts'
+import { weightIn } from '../voters/weights.ts'
 import { readTime } from './draft-file.ts'
 import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
 
@@ -32,6 +33,7 @@ export interface ExchangeTimes {
  */
 export interface ExchangeSize {
   readonly weight: bigint
+  readonly weightScale?: bigint
   /** The number of voters; undefined if the file does not specify it. */
   readonly voters?: number
   readonly groups: number
@@ -85,6 +87,7 @@ export interface ExchangeSurroundings {
   readonly parameters: Parameters
   /** Whether one exchange holds any number of voters, as it does from protocol version 4 on. */
   readonly isLarge?: boolean
+  readonly weightScale?: number
   /** The weight of each voter, if a list of voters was given. */
   readonly listed?: readonly bigint[] | undefined
   /** The times of an exchange that an earlier, interrupted run of the command has already drafted. */
@@ -298,34 +301,40 @@ function timesOf(
     : refuse('draft-invalid', `"${field}": closesAt must be after opensAt`)
 }
 
-const isList = (weights: ExchangeFields['weights']): weights is readonly number[] => Array.isArray(weights)
+const isList = (weights: ExchangeFields['weights']): weights is readonly (number | string)[] =>
+  Array.isArray(weights)
 
 function sizesOf(
   { voters, weights }: ExchangeFields,
-  { listed, isLarge }: ExchangeSurroundings,
+  { listed, isLarge, weightScale = 1 }: ExchangeSurroundings,
 ): Result<readonly ExchangeSize[], PlanRefusal> {
   if (listed !== undefined && (voters ?? weights) !== undefined)
     return refuse(
       'draft-invalid',
       '"exchange": leave out voters and weights, because the list of voters has them',
     )
+  const scaled = (votes: number | string): bigint => BigInt(weightIn(votes, weightScale) ?? 0)
   const counts = new Map<bigint, number | undefined>()
   if (listed !== undefined) for (const weight of listed) counts.set(weight, (counts.get(weight) ?? 0) + 1)
-  else if (isList(weights)) for (const weight of weights) counts.set(BigInt(weight), undefined)
-  else for (const [weight, count] of Object.entries(weights ?? {})) counts.set(BigInt(weight), count)
+  else if (isList(weights)) for (const weight of weights) counts.set(scaled(weight), undefined)
+  else for (const [weight, count] of Object.entries(weights ?? {})) counts.set(scaled(weight), count)
   if (voters !== undefined && counts.size > 0)
     return refuse(
       'draft-invalid',
       '"exchange": say with weights how many voters have each weight, and leave out voters',
     )
-  if (counts.size === 0) counts.set(1n, voters)
+  if (counts.size === 0) counts.set(scaled(1), voters)
   if ([...counts.keys()].some((weight) => weight < 1n || weight > MAX_TOTAL_WEIGHT))
-    return refuse('draft-invalid', `"exchange": a weight is a number from 1 to ${MAX_TOTAL_WEIGHT}`)
+    return refuse(
+      'draft-invalid',
+      `"exchange": a weight is a number from 1 to ${MAX_TOTAL_WEIGHT}; decimals need a weightScale`,
+    )
   return ok(
     [...counts]
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([weight, of]) => ({
         weight,
+        ...(weightScale > 1 && { weightScale: BigInt(weightScale) }),
         ...(of !== undefined && { voters: of }),
         ...(isLarge
           ? ({ groups: 1, isLarge: true } as const)

@@ -70,9 +70,14 @@ interface Content {
     | {
         /** The number of people. @integer */
         readonly people: number
-        /** The sum of their weights. @integer */
-        readonly weight: number
+        /** The sum of their weights. */
+        readonly weight: number | string
       }
+  /**
+   * The parts of one vote, if weights are not whole: 100 for two decimal places, 3 for thirds. All numbers of
+   * votes are then written as in the list of voters. Default: that of `--voters`. @integer @minimum 1
+   */
+  readonly weightScale?: number
 }
 
 interface Offices {
@@ -175,7 +180,7 @@ export interface ExchangeSize {
   /** The number of voters, if all have the same weight. @integer @minimum 1 */
   readonly voters?: number
   /** The weights, or how many voters have each: `{ 1: 200, 5: 40 }`. */
-  readonly weights?: readonly number[] | Readonly<Record<string, number>>
+  readonly weights?: readonly (number | string)[] | Readonly<Record<string, number>>
 }
 
 interface Exchange extends ExchangeTimes, ExchangeSize {
@@ -269,8 +274,8 @@ export interface ChoiceQuestion extends Answered, Seats, Presentation {
   readonly costs?: Readonly<Record<string, number | string>> | readonly (number | string)[]
   /** Whether the count skips a project that costs more than is left, or stops there. */
   readonly tooCostly?: BudgetRule['tooCostly']
-  /** The votes that a project needs to be funded. @integer @minimum 1 */
-  readonly minimumVotes?: number
+  /** The votes that a project needs to be funded. */
+  readonly minimumVotes?: number | string
 }
 
 /**
@@ -374,6 +379,7 @@ export const MEETING_FIELDS = [
   'closesAt',
   'timeZone',
   'spares',
+  'weightScale',
   'oneBallot',
   'registrars',
   'registrarThreshold',

@@ -195,12 +195,15 @@ async function readElections(json: unknown, context: PlanContext): Promise<Plann
   const read = (isPollFile(json) ? readPoll : readSingle)(file.value, context)
   if (!read.ok) return read
   const first = read.value.drafts[0]!
-  const checks = [
-    checkSpares(first, fields.length > 0),
-    checkEligible(rulesIn(first), fields, context.listed),
-  ]
+  const { weightScale = 1 } = rulesIn(first) ?? {}
+  const factor = BigInt(weightScale) / (context.listedScale ?? 1n)
+  const listed = context.listed?.map((weight) => weight * factor)
+  const checks = [checkSpares(first, fields.length > 0), checkEligible(rulesIn(first), fields, listed)]
   const plan = { json, ...read.value }
-  return checks.find((check) => !check.ok) ?? (exchange ? addExchanges(plan, fields, context) : ok(plan))
+  return (
+    checks.find((check) => !check.ok) ??
+    (exchange ? addExchanges(plan, fields, { ...context, listed, weightScale }) : ok(plan))
+  )
 }
 
 function readSingle({ draft, exchange }: DividedFile, context: PlanContext): Planned {
@@ -229,7 +232,7 @@ function readPoll({ draft, exchange }: DividedFile, context: PlanContext): Plann
 async function addExchanges(
   plan: Elections,
   fields: readonly ExchangeFields[],
-  context: PlanContext,
+  context: PlanContext & { readonly weightScale: number },
 ): Promise<Planned> {
   const { version, genesis, administrator, findRecord } = context
   if (!applies('allQuestions', version))

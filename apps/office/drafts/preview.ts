@@ -3,7 +3,14 @@
 import { originLines, provisionLines } from '../../../client/changes/index.ts'
 import { PLAIN_ENGLISH, tieRules } from '../../../client/counting/index.ts'
 import { readDescription } from '../../../client/index.ts'
-import { costText, ENGLISH_RULES, impliedLines, quorumLines, ruleLines } from '../../../client/rules/index.ts'
+import {
+  costText,
+  ENGLISH_RULES,
+  impliedLines,
+  quorumLines,
+  ruleLines,
+  wordsFor,
+} from '../../../client/rules/index.ts'
 import type { Method } from '../../../core/election/counting/index.ts'
 import type { Booklet, Profile } from '../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
@@ -49,7 +56,8 @@ export function draftPreview(
       '',
       ...questionPreview(
         question,
-        rules?.questions[i],
+        rules,
+        i,
         questions.length === 1 ? '' : `${i + 1}. `,
         booklet?.profiles[i],
       ),
@@ -81,9 +89,16 @@ export function quorumPreview(uuid: string, rules: Rules | undefined): readonly 
 }
 
 /** Returns a question's rule as indented lines. */
-export function rulePreview(question: AnyQuestion, rule: QuestionRule | undefined): readonly string[] {
+export function rulePreview(
+  question: AnyQuestion,
+  rules: Rules | undefined,
+  place: number,
+): readonly string[] {
+  const rule = rules?.questions[place]
   const note = rule?.kind === 'budget' ? ['The projects on one ballot may cost more than the budget.'] : []
-  return [...ruleLines(question, rule, ENGLISH_RULES), ...note].map((line) => `   ${oneLine(line)}`)
+  return [...ruleLines(question, rule, wordsFor(rules, ENGLISH_RULES)), ...note].map(
+    (line) => `   ${oneLine(line)}`,
+  )
 }
 
 /** Returns the answers, in a budget each after its cost. The cost comes first, so no name can pose as it. */
@@ -96,16 +111,18 @@ export function withCosts(answers: readonly string[], rule: QuestionRule | undef
 
 function questionPreview(
   question: AnyQuestion,
-  rule: QuestionRule | undefined,
+  rules: Rules | undefined,
+  place: number,
   number: string,
   profiles: readonly Profile[] = [],
 ): readonly string[] {
+  const rule = rules?.questions[place]
   return [
     `${number}${oneLine(question.question)}  (${ruleText(question)})`,
     ...answerLines(question, rule).flatMap((line, answer) => [line, ...profileLines(profiles[answer])]),
     ...gradeLines(question),
     ...tieLines(question),
-    ...rulePreview(question, rule),
+    ...rulePreview(question, rules, place),
     ...impliedLines(question, rule, ENGLISH_RULES).map((line) => `   ${oneLine(line)}`),
     ...abstainingNote(question, rule),
   ]

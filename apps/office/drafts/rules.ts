@@ -16,6 +16,7 @@ import {
   faultOfBase,
   MAX_CURRENCY_LENGTH,
   MAX_SEATS,
+  MAX_WEIGHT_SCALE,
   type Majority,
   newerForms,
   parseRules,
@@ -26,7 +27,7 @@ import { applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import type { ChoiceQuestion, ListsQuestion, RankedQuestion } from './file-types.ts'
 import { collected, type DraftField, type DraftRefusal } from './problems.ts'
 import { questionsIn, tieOrderOf } from './questions.ts'
-import { majorityOf, money, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, whole } from './shares.ts'
+import { majorityOf, money, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, votes, whole } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -70,6 +71,7 @@ export interface WrittenRules {
   readonly questions: readonly unknown[]
   readonly quorum?: unknown
   readonly eligible?: unknown
+  readonly weightScale?: unknown
 }
 
 export interface RuledQuestions {
@@ -96,13 +98,17 @@ export function ruledIn(
     parts.map(({ question }) => question),
     field,
   )
-  if (!statesRules(file)) return questions && { questions }
+  const scale = scaleIn(file, draft.at('weightScale'), version)
+  if (!statesRules(file) && scale === 1) return questions && { questions }
   const isFixed = Object.values(QUORUM_WORDS.fixed).includes(phraseOf(quorum).ending)
   const code = isFixed ? 'number-invalid' : 'share-invalid'
   const json = {
-    questions: questions?.map((question, i) => ruleOf(parts[i]!.rule, field.at(i), question)),
-    ...(quorum !== undefined && { quorum: draft.at('quorum').read((at) => quorumOf(quorum, at), code) }),
-    ...(eligible !== undefined && { eligible: eligibleOf(eligible, quorum, draft.at('eligible')) }),
+    questions: questions?.map((question, i) => ruleOf(parts[i]!.rule, field.at(i), question, scale)),
+    ...(quorum !== undefined && {
+      quorum: draft.at('quorum').read((at) => quorumOf(quorum, at, scale), code),
+    }),
+    ...(eligible !== undefined && { eligible: eligibleOf(eligible, quorum, draft.at('eligible'), scale) }),
+    ...(scale > 1 && { weightScale: scale }),
   }
   if (questions === undefined || !draft.isValid) return undefined
   const rules = field.take(parseRules(json, questions))
@@ -110,6 +116,12 @@ export function ruledIn(
     for (const [i, rule] of rules?.questions.entries() ?? [])
       for (const place of newerForms(rule)) field.at(i, ...place).note('needs-upgrade', { version })
   return rules && { questions, rules }
+}
+
+function scaleIn({ weightScale = 1 }: WrittenRules, field: DraftField, version: number): number {
+  const scale = field.read(whole(weightScale, 1, MAX_WEIGHT_SCALE), 'number-invalid') ?? 1
+  if (scale > 1 && !applies('finerRules', version)) field.note('needs-upgrade', { version })
+  return scale
 }
 
 /** Whether a draft file has any field of a rule. */
@@ -144,7 +156,7 @@ interface Asked {
 }
 
 /** Converts a question's rule to the JSON that `parseRules` checks. */
-function ruleOf(fields: Fields, field: DraftField, question: AnyQuestion): Fields {
+function ruleOf(fields: Fields, field: DraftField, question: AnyQuestion, scale: number): Fields {
   const { where } = field
   if (Object.keys(fields).length === 0) return { kind: 'none' }
   const kind = kindOf(fields, where, question)
@@ -165,7 +177,7 @@ function ruleOf(fields: Fields, field: DraftField, question: AnyQuestion): Field
     case 'lists':
       return { kind, ...listsOf(fields, field, asked), ...contestOf(fields, field, asked) }
     case 'budget':
-      return { kind, ...budgetOf(fields, field, asked) }
+      return { kind, ...budgetOf(fields, field, asked, scale) }
     case 'ranked':
       return { kind, ...fields }
   }
@@ -266,7 +278,7 @@ function listsOf(fields: Fields, field: DraftField, asked: Asked): Fields {
   }
 }
 
-function budgetOf(fields: Fields, field: DraftField, asked: Asked): Fields {
+function budgetOf(fields: Fields, field: DraftField, asked: Asked, scale: number): Fields {
   const { budget, currency, tooCostly, minimumVotes } = fields
   const amount = field.at('budget').read(money(budget, 1), 'budget-invalid')
   const costs = costsOf(fields.costs, field.at('costs').where, asked).map(
@@ -279,7 +291,7 @@ function budgetOf(fields: Fields, field: DraftField, asked: Asked): Fields {
     costs,
     tooCostly,
     ...(minimumVotes !== undefined && {
-      minimumVotes: field.at('minimumVotes').read(whole(minimumVotes, 1), 'number-invalid'),
+      minimumVotes: field.at('minimumVotes').read(votes(minimumVotes, 1, scale), 'number-invalid'),
     }),
     ...contestOf(fields, field, asked, costs),
   }
@@ -326,11 +338,12 @@ function answerOf(name: unknown, where: string, names: readonly string[]): numbe
   return fault(where, `the question has no answer ${JSON.stringify(name)}; write it exactly as there`)
 }
 
-function eligibleOf(written: unknown, quorum: unknown, field: DraftField): Fields {
+function eligibleOf(written: unknown, quorum: unknown, field: DraftField, scale: number): Fields {
   const stated = isFields(written) ? object(written, 'eligible', ['people', 'weight']) : { people: written }
   const people = field.read(whole(stated.people, 1), 'number-invalid')
   const weightOf = (where: string): number | undefined => {
-    if ('weight' in stated) return whole(stated.weight, people ?? 1)(where)
+    if ('weight' in stated) return votes(stated.weight, people ?? 1, scale)(where)
+    if (scale > 1) fault(where, 'the voters have weights, so state their sum too: {people: 240, weight: 900}')
     if (phraseOf(quorum).ending !== QUORUM_WORDS.share.weights) return people
     return fault(where, 'the quorum counts weights, so state their sum too: {people: 240, weight: 900}')
   }

@@ -4,6 +4,8 @@
  *
  * The functions that take `where` throw a `fault`, so call them only inside `checkedJson`.
  */
+
+import { votesText } from '../../../client/format/index.ts'
 import { fault } from '../../../core/base/json/index.ts'
 import {
   BASE_PARTS,
@@ -15,6 +17,7 @@ import {
   type StatedBase,
   statedBase,
 } from '../../../core/election/rules/index.ts'
+import { weightIn } from '../voters/weights.ts'
 
 /** The words with which a share begins. */
 export const COMPARISON_WORDS: Readonly<Record<Share['comparison'], string>> = {
@@ -97,6 +100,14 @@ export function whole(written: unknown, min: number, max = Infinity): (where: st
     number >= min && number <= max ? number : fault(where, `must be a whole number ${range}, in digits only`)
 }
 
+/** Returns a reader of a number of votes. It gives their weight, which must be at least `min`. */
+export function votes(written: unknown, min: number, scale: number): (where: string) => number {
+  if (scale === 1) return whole(written, min)
+  const weight = weightIn(written, scale) ?? -1
+  const range = `from ${votesText(min, scale)} on, in steps of ${votesText(1, scale)}`
+  return (where) => (weight >= min ? weight : fault(where, `must be a number ${range}`))
+}
+
 /** Returns a reader of an amount of money. It refuses three decimal places, because 1.000 has two meanings. */
 export function money(written: unknown, min: number, max = Infinity): (where: string) => number {
   const text = typeof written === 'string' || typeof written === 'number' ? plainDigits(String(written)) : ''
@@ -146,11 +157,11 @@ function baseIn({ ending, plus }: Phrase, where: string): StatedBase {
 }
 
 /** Reads a quorum, such as "at least 1/4 of eligible voters" or "at least 30 voters". */
-export function quorumOf(written: unknown, where: string): Quorum {
+export function quorumOf(written: unknown, where: string, scale = 1): Quorum {
   const phrase = phraseOf(written)
   if (phrase.plus.length > 0) fault(where, 'counts all ballots already; leave out the words from "plus" on')
-  const number = wholeIn(phrase.amount)
   for (const counts of ['people', 'weights'] as const) {
+    const number = counts === 'weights' && scale > 1 ? weightIn(phrase.amount, scale) : wholeIn(phrase.amount)
     if (phrase.ending === QUORUM_WORDS.share[counts]) return { counts, needs: shareOf(phrase, where) }
     if (phrase.ending === QUORUM_WORDS.fixed[counts] && number !== undefined && number > 0)
       return { counts, needs: comparisonOf(phrase, where) === 'more-than' ? number + 1 : number }

@@ -4,6 +4,7 @@ import type { Client } from '../../../client/index.ts'
 import { OfficeError } from '../error.ts'
 import type { Reporter } from '../reporter.ts'
 import { writeRoll } from '../voters/credentials.ts'
+import { atScale, statedScale } from '../voters/scale.ts'
 import type { VotersFile } from '../voters/voters-in.ts'
 import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } from './credentials.ts'
 
@@ -31,8 +32,10 @@ export async function writeExchangedRoll(
   options: ExchangeRollOptions,
   reporter: Reporter,
 ): Promise<WrittenRoll> {
-  const { list } = options
-  const all = await client.exchanges(await client.election(uuid))
+  const election = await client.election(uuid)
+  const scale = statedScale(election.record) ?? 1n
+  const list = options.list && { ...options.list, voters: atScale(options.list.voters, scale) }
+  const all = await client.exchanges(election)
   if (all.length === 0)
     throw new OfficeError(
       'no-exchange',
@@ -50,7 +53,7 @@ export async function writeExchangedRoll(
     )
   if (roll.entries.length === 0)
     throw new OfficeError('roll-empty', 'nobody handed in a credential, so nobody could vote')
-  const file = await writeRoll(options.out, roll.entries, roll.isWeighted)
+  const file = await writeRoll(options.out, roll.entries, roll.isWeighted, scale)
   return { ...roll, file, hash: rollHash(roll), ...(eligible !== undefined && { eligible }) }
 }
 

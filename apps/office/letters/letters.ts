@@ -7,6 +7,7 @@
  */
 
 import { dirname, join } from 'node:path'
+import { votesText } from '../../../client/format/index.ts'
 import { ok, refuse } from '../../../core/base/index.ts'
 import {
   credentialSecret,
@@ -118,11 +119,13 @@ export async function readLetters(
     const { address: _, ...unaddressed } = content
     return {
       content: { ...unaddressed, isSpare: true },
-      voters: (await readSpareCodes(directory)).map(({ name, number, weight, credential }) => ({
-        name: phrasesIn(content.language.tag).spare({ number: number ?? name }),
-        credential,
-        columns: { weight: `${weight}` },
-      })),
+      voters: (await readSpareCodes(directory)).map(
+        ({ name, number, weight = 1n, weightScale, credential }) => ({
+          name: phrasesIn(content.language.tag).spare({ number: number ?? name }),
+          credential,
+          columns: { weight: votesText(weight, weightScale) },
+        }),
+      ),
       roll,
       doubts: [],
       assumedZone,

@@ -109,7 +109,11 @@ export function motionDraft(meeting: Proceedings, wording: Wording): Accompanied
       `all ${number - 1} motions of this meeting are used; draft a new meeting`,
     )
   const { questions, rules } = orFail(
-    readRuled({ questions: [writtenQuestion(wording)], quorum: wording.quorum }),
+    readRuled({
+      questions: [writtenQuestion(wording)],
+      quorum: wording.quorum,
+      weightScale: companionOf(record).rules?.weightScale,
+    }),
   )
   const draft = {
     ...presentDraft(record),
@@ -148,6 +152,7 @@ export function unusualTerms(roster: ElectionRecord, { record, number }: Motion)
     closesAt !== roster.draft.closesAt && 'another closing than the meeting',
     !isDeepStrictEqual(provisions, motionProvisions(roster, wordedAt)) && 'other provisions than the meeting',
     (translations ?? readDescription(description).file) !== undefined && 'translations',
+    rules?.weightScale !== companionOf(roster).rules?.weightScale && 'another weightScale than the meeting',
     rules?.eligible !== undefined && 'its own number of eligible voters',
     !isDeepStrictEqual(appearance, motionAppearance(roster)) && 'another appearance than the meeting',
     corrects !== undefined && 'a link to another election',

@@ -4,6 +4,7 @@
 
 import { awaitedLines } from '../../../client/changes/index.ts'
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
+import { votesText } from '../../../client/format/index.ts'
 import {
   type CertifiedElection,
   type CertifiedExchange,
@@ -55,6 +56,7 @@ import { localTime, machineTimeZone } from '../local-time.ts'
 import { namesOf } from '../names.ts'
 import { requestsJson, requestsText } from '../requests/text.ts'
 import { count, indent, oneLine, pairs, table, toIntegers } from '../text.ts'
+import { statedScale } from '../voters/scale.ts'
 import { paperText, paperView } from './paper-text.ts'
 import { resultFields, verdictLines } from './result-text.ts'
 
@@ -140,6 +142,7 @@ export function electionJson(
     ballots: record.ballots,
     voted: record.voted,
     votedWeight: record.votedWeight,
+    ...present({ weightScale: statedScale(record) }),
     ...(record.result && { result: toIntegers(record.result) }),
     ...resultFields(decide(recordFigures(record))),
     ...(exchanges.length > 0 && { exchanges: exchanges.map(standingView) }),
@@ -181,7 +184,12 @@ export function electionText(
     ['ceremony', isMade ? ceremonyText(read) : undefined],
     ['key', `${thresholdText(read, genesis)} can decrypt ${custody.alone.length > 0 ? 'alone' : 'together'}`],
     ['registrars', `${registrars} (${draft.registrarThreshold} must sign)`],
-    ['roll', roll ? `${roll.voters} voters, total weight ${roll.totalWeight}` : pendingRolls(record)],
+    [
+      'roll',
+      roll
+        ? `${roll.voters} voters, total weight ${votesText(roll.totalWeight, statedScale(record))}`
+        : pendingRolls(record),
+    ],
     ['ballots', turnout(record, decision)],
     ['paper', paperText(record, time)],
     ['result', finalityLines(decision, ENGLISH_VERDICTS).join(' ') || undefined],
@@ -239,7 +247,7 @@ export function questionsText(uuid: string, decision: Decision): string {
     ...verdicts[i]!,
     ...answerLines(question, rule),
     ...tieLines(question),
-    ...rulePreview(question, rule),
+    ...rulePreview(question, decision.rules, i),
   ])
   return [...questions, quorumPreview(uuid, decision.rules)]
     .map((lines) => lines.join('\n'))

@@ -18,6 +18,7 @@ import {
   pilesOf,
 } from '../../../core/ledger/index.ts'
 import { KINDS, type Kind } from '../counting/kinds.ts'
+import { statedScale } from '../voters/scale.ts'
 
 /** Says which figures the paper totals of an election have. */
 export interface CountingSheet {
@@ -25,6 +26,7 @@ export interface CountingSheet {
   /** Whether the totals have invalid ballots, rankings and grades. */
   readonly hasDetails: boolean
   readonly isWeighted: boolean
+  readonly weightScale?: bigint | undefined
 }
 
 /** Whether the election has rankings or grades, and the ledger takes them from paper ballots. */
@@ -38,7 +40,13 @@ export function sheetOf(record: ElectionRecord): CountingSheet {
     questions: record.draft.questions,
     hasDetails: needsDetails(record) || takesPaperRankings(record),
     isWeighted: record.roll?.isWeighted === true,
+    weightScale: statedScale(record),
   }
+}
+
+/** Returns the scale of a row's number. Numbers of ballots have none. */
+export function rowScale({ weightScale }: CountingSheet, { kind }: Row): bigint | undefined {
+  return kind === 'ballots' || kind === 'pile' ? undefined : weightScale
 }
 
 /** One number of the totals. `question` and `choice` count from 0, as in the election's result. */

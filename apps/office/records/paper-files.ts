@@ -2,6 +2,7 @@
 
 import { dirname, resolve } from 'node:path'
 import * as z from 'zod'
+import { votesText } from '../../../client/format/index.ts'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
 import { statedMethod } from '../../../core/election/internal.ts'
@@ -25,6 +26,7 @@ import { loadMapping } from '../reading/mapping-file.ts'
 import { readStructured } from '../reading/structured.ts'
 import type { Reporter } from '../reporter.ts'
 import { count, oneLine } from '../text.ts'
+import { weightIn } from '../voters/weights.ts'
 import { ballotsIn, sheetOf } from './paper-figures.ts'
 
 /** The content of a count file. */
@@ -56,16 +58,28 @@ const FILE = z.strictObject({
   mappings: z.record(z.string(), z.string(), 'expected files, such as {"1": "mayor.json"}').optional(),
 })
 
+/** Returns the schema of a count whose votes are in the unit of a list with decimals. */
+function scaledFile(scale: bigint): z.ZodType<z.infer<typeof FILE>> {
+  const error = `expected a number of votes in steps of ${votesText(1, scale)}`
+  const votes = z.preprocess((typed) => weightIn(typed, scale) ?? '', z.int({ error }))
+  return FILE.extend({
+    result: z.array(z.array(votes)),
+    weight: votes.optional(),
+    invalid: z.array(votes).optional(),
+  })
+}
+
 /** Parses a count file; an error says what is wrong. `warn` gets numbers that may be misread. */
 export function readPaperCount(
   bytes: Uint8Array,
   warn?: (line: string) => void,
+  scale?: bigint,
 ): Result<PaperCount, Refusal<'totals-invalid'>> {
   const invalid = (detail: string): ReturnType<typeof readPaperCount> =>
     refuse('totals-invalid', `${detail}; write it like {"ballots": 312, "result": [[200, 100]]}`)
   const json = readStructured(bytes, warn)
   if (!json.ok) return invalid(json.error.detail)
-  const parsed = FILE.safeParse(json.value)
+  const parsed = (scale === undefined ? FILE : scaledFile(scale)).safeParse(json.value)
   if (!parsed.success) {
     const [issue] = parsed.error.issues
     return invalid(`${issue?.path.join('.') || 'the file'}: ${issue?.message ?? 'wrong'}`)

@@ -1,9 +1,18 @@
 /** Writes the figures of paper totals in English, for a registrar who is about to sign them. */
 
+import { votesText } from '../../../client/format/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'
 import type { PaperTotals } from '../../../core/ledger/index.ts'
 import { oneLine } from '../text.ts'
-import { type CountingSheet, type Figure, figuresOf, labelParts, type RowWords } from './paper-figures.ts'
+import {
+  type CountingSheet,
+  type Figure,
+  figuresOf,
+  labelParts,
+  type Row,
+  type RowWords,
+  rowScale,
+} from './paper-figures.ts'
 
 const WORDS: RowWords = {
   ballots: 'paper ballots',
@@ -16,7 +25,13 @@ const WORDS: RowWords = {
 export function figureText(sheet: CountingSheet, figure: Figure): string {
   const label = oneLine(labelParts(sheet, figure, WORDS).join(', '))
   const { kind, value } = figure
-  return kind === 'pile' && value !== undefined ? `${value} x ${label}` : `${label}: ${value ?? 'missing'}`
+  return kind === 'pile' && value !== undefined
+    ? `${value} x ${label}`
+    : `${label}: ${valueText(sheet, figure, value)}`
+}
+
+export function valueText(sheet: CountingSheet, row: Row, value: bigint | undefined): string {
+  return value === undefined ? 'missing' : votesText(value, rowScale(sheet, row))
 }
 
 /** Writes totals with a line for each figure. */

@@ -2,11 +2,13 @@
 
 import { methodText, tieRules } from '../../../client/counting/index.ts'
 import { drawQuestion, paragraphs } from '../../../client/drawing/index.ts'
-import type { Figures, PaperFigures, ResultRow, ResultTurnout } from '../../../client/index.ts'
+import { votesText } from '../../../client/format/index.ts'
+import type { Figures, PaperFigures, ResultRow } from '../../../client/index.ts'
 import { costText, quorumLines } from '../../../client/rules/index.ts'
 import {
   countWordsOf,
   type DecidedQuestion,
+  type Decision,
   decide,
   type QuestionView,
   resultView,
@@ -36,12 +38,7 @@ export function resultSections(
   })
   const note = figures.paper?.totals && html`<p class="note">${words.results.paperUnchecked}</p>`
   const lines = figures.roll === undefined ? quorumLines(figures.rules, words.verdicts) : view.turnout
-  const numbers = turnoutTable(
-    decision.turnout,
-    source === 'archive' ? 'unknown' : figures.paper,
-    exceptions,
-    words,
-  )
+  const numbers = turnoutTable(decision, source === 'archive' ? 'unknown' : figures.paper, exceptions, words)
   return { questions: html`${questions}${note}`, turnout: html`${drawingHtml(paragraphs(lines))}${numbers}` }
 }
 
@@ -89,7 +86,7 @@ function labelHtml(row: ResultRow, blank: string): Html {
  * alone.
  */
 function turnoutTable(
-  turnout: ResultTurnout,
+  { turnout, rules }: Decision,
   paper: PaperFigures | 'unknown' | undefined,
   { isOneBallot, isCancelled, hasFailed, hasRevoked }: Exceptions,
   words: Words,
@@ -107,8 +104,9 @@ function turnoutTable(
   )
   const hasPaper = typeof paper === 'object'
   if (hasPaper) rows.push(...paperRows(paper, words))
+  const votes = (weight: bigint): string => votesText(weight, rules?.weightScale, words.format)
   if (weights !== undefined)
-    rows.push(pair(t.weightOfAll, number(weights.roll)), pair(t.weightOfVoted, number(weights.voted)))
+    rows.push(pair(t.weightOfAll, votes(weights.roll)), pair(t.weightOfVoted, votes(weights.voted)))
   const rule = isOneBallot ? words.changes.changes.provisions.oneBallot : t.note({ hasPaper })
   const note = isCancelled ? words.results.recount.cancelled : rule
   return html`<table class="pairs"><tbody>${rows}</tbody></table>

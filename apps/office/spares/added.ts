@@ -90,6 +90,7 @@ export async function notePerson({ all, origin = all }: Registers, { name, id = 
 /** An added voter, with the spare's credential in the register of all voters. */
 export interface Added extends Registered {
   readonly weight: bigint
+  readonly weightScale: bigint
   /** If this registrar has not typed the person, the name only says which spare the person has. */
   readonly isSeen: boolean
 }
@@ -125,8 +126,15 @@ export async function addedVoters(registers: Registers, only?: Paper): Promise<r
   const lines = only ? (await readRegisterFile('', only.register)).spares : spares
   return lines
     .filter(({ number }) => people.has(number))
-    .map(({ number, weight, credentialOf }) => {
+    .map(({ number, weight, weightScale = 1n, credentialOf }) => {
       const person = people.get(number)
-      return { name: `[spare ${number}]`, ...person, weight, credentialOf, isSeen: person !== undefined }
+      return {
+        name: `[spare ${number}]`,
+        ...person,
+        weight,
+        weightScale,
+        credentialOf,
+        isSeen: person !== undefined,
+      }
     })
 }

@@ -20,12 +20,13 @@ import { allCodesIn } from '../voters/credentials-file.ts'
 import { type Person, personKey } from '../voters/directory.ts'
 import { POINT_BYTES, pointsFor } from '../voters/issue.ts'
 import { readRegisterFile } from '../voters/register.ts'
+import { atScale, requiredScale, scaleOf } from '../voters/scale.ts'
 import type { Voter } from '../voters/voter-list.ts'
 import { loadVoterRegister, type VoterRegister } from '../voters/voter-register.ts'
 import type { VotersFile } from '../voters/voters-in.ts'
 import { lookalikesIn, singleRegister } from './added.ts'
 import { type OtherRegisters, withLaterRevocations } from './later-changes.ts'
-import { fittingSpares, newSpares } from './lines.ts'
+import { fittingSpares, newSpares, spareLine } from './lines.ts'
 
 /** The registrar's files of the election that a copy corrects. */
 export interface OldFiles extends OtherRegisters {
@@ -82,7 +83,7 @@ function formerPeople(list: readonly Voter[], former: VoterRegister): ReadonlyMa
   return people
 }
 
-/** Returns a list without the removed voters, and with the added ones. */
+/** Returns a list without the removed voters, and with the added ones, who keep their own scale. */
 export function correctedList(
   list: readonly Voter[],
   former: VoterRegister,
@@ -107,7 +108,10 @@ export function correctedList(
     warn(reporter, (t) => t.spares.leftOut({ count: lost.length, names: lost.map(labelOf).join(', ') }))
   const count = added.filter(({ isSeen }) => !isSeen).length
   if (count > 0) warn(reporter, (t) => t.spares.unseen({ count }))
-  return [...kept, ...added.map(({ name, id = '', weight }) => ({ name, id, weight }))]
+  return [
+    ...kept,
+    ...added.map(({ name, id = '', weight, weightScale }) => ({ name, id, weight, weightScale })),
+  ]
 }
 
 /** Fails if a list now has an added voter in another spelling. That voter would get a second code. */
@@ -161,7 +165,8 @@ export async function copyCodes(
   const original = former.elections[0]!
   const oldCodes = keepsCodes(original.record, record) ? options.oldCodes : undefined
   const table = tableOf(list)
-  const voters = correctedList(table.voters, former, reporter)
+  const scale = requiredScale(record) ?? scaleOf([...table.voters, ...former.spares])
+  const voters = atScale(correctedList(table.voters, former, reporter), scale)
   const old = pointsFor(original.record.draft.uuid, oldCodes === undefined ? [] : await allCodesIn(oldCodes))
   const codes = new Map(
     old.credentials.map((code, i) => [
@@ -171,7 +176,9 @@ export async function copyCodes(
   )
   const { spares: most = 0, returnCodes = false } = provisionsOf(record)
   const keepsSpares = oldCodes !== undefined && former.spares.length > 0
-  const unused = keepsSpares ? fittingSpares(voters, former.unusedSpares).slice(0, most) : []
+  const unused = keepsSpares
+    ? fittingSpares(voters, atScale(former.unusedSpares, scale).map(spareLine)).slice(0, most)
+    : []
   const current = new Map<Voter, Uint8Array | undefined>([
     ...[...formerPeople(voters, former)].map(
       ([voter, person]) => [voter, former.currentCode(person)] as const,

@@ -8,11 +8,13 @@ import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { usageError } from '../error.ts'
 import type { Person } from '../voters/directory.ts'
+import { scaleOf } from '../voters/scale.ts'
 import type { Voter } from '../voters/voter-list.ts'
 
 export interface Spare {
   readonly number: number
   readonly weight: bigint
+  readonly weightScale?: bigint
   /** The key of the tags by which registrars name an added voter in public. */
   readonly secret: string
 }
@@ -22,11 +24,20 @@ export const SPARE_CODES_FILE = 'spare-codes.csv'
 /** The people whom a registrar has asked to add. The file lies beside the register. */
 export const ADDED_FILE = 'register-added.json'
 
-const LINE = /^\[spare ([1-9]\d{0,5}) weight ([1-9]\d{0,15}) key ([\da-f]{32})\]$/
+const LINE = /^\[spare ([1-9]\d{0,5}) weight ([1-9]\d{0,15})(?:\/([1-9]\d{0,15}))? key ([\da-f]{32})\]$/
 
 export function spareIn({ name }: Person): Spare | undefined {
-  const [, number, weight = '', secret = ''] = LINE.exec(name) ?? []
-  return number === undefined ? undefined : { number: Number(number), weight: BigInt(weight), secret }
+  const [, number, weight = '', scale, secret = ''] = LINE.exec(name) ?? []
+  return number === undefined
+    ? undefined
+    : { number: Number(number), weight: BigInt(weight), ...(scale && { weightScale: BigInt(scale) }), secret }
+}
+
+/** Returns a spare with the name under which a register lists it. */
+export function spareLine<T extends Spare>(spare: T): T & Voter {
+  const { number, weight, weightScale = 1n, secret } = spare
+  const votes = weightScale === 1n ? weight : `${weight}/${weightScale}`
+  return { ...spare, name: `[spare ${number} weight ${votes} key ${secret}]` }
 }
 
 export function isPerson(line: Person): boolean {
@@ -59,9 +70,9 @@ export function newSpares(voters: readonly Voter[], count = 0): readonly Voter[]
   const length = count - kinds.length
   const rest = Array.from({ length }, (_, i) => all[Math.floor(((i + 0.5) * all.length) / length)]!)
   const secret = toHex(systemRandom(16))
+  const weightScale = scaleOf(voters)
   const wanted = [...kinds.map(([weight]) => weight), ...rest].map((weight) => ({ weight }))
-  return fittingSpares(voters, wanted).map(({ weight }, i) => ({
-    name: `[spare ${i + 1} weight ${weight} key ${secret}]`,
-    weight,
-  }))
+  return fittingSpares(voters, wanted).map(({ weight }, i) =>
+    spareLine({ number: i + 1, weight, weightScale, secret }),
+  )
 }

@@ -2,6 +2,8 @@
  * Turns a registrar's decision about one person into a change for each of that person's elections. All of
  * them give out the same spare letter. If an earlier attempt reached only some, the plan completes it.
  */
+
+import { votesText } from '../../../client/format/index.ts'
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
@@ -26,6 +28,7 @@ import { oneLine } from '../text.ts'
 import { labelOf } from '../voters/compare.ts'
 import { type Person, personKey } from '../voters/directory.ts'
 import type { SpareLine } from '../voters/register.ts'
+import { scaleOf } from '../voters/scale.ts'
 import {
   type ElectionCodes,
   isLive,
@@ -38,7 +41,7 @@ import { lookalikesIn, tagOf } from './added.ts'
 export interface Decision {
   readonly kind: VoterChange['kind']
   readonly person: Person
-  /** The weight of a new voter. */
+  /** The weight of a new voter, in the scale of the spares. */
   readonly weight?: bigint
   /** The uuids of a new voter's ballot papers. Default: all. */
   readonly papers?: readonly string[]
@@ -76,7 +79,8 @@ export async function planVoterChange(
   )
   const reason = decision.reason ?? (newReason && (waiting?.request.reason ?? newReason))
   const summary: Message[] = [(t) => t.spares.acts[kind]({ name: labelOf(person) })]
-  if (kind === 'add') summary.push((t) => t.spares.weight({ weight: `${weight}` }))
+  if (kind === 'add')
+    summary.push((t) => t.spares.weight({ weight: votesText(weight, scaleOf(register.spares)) }))
   const hasReturnCodes =
     ['replace', 'proxy'].includes(kind) && wishes.some(({ record }) => provisionsOf(record).returnCodes)
   return { ...changePlan(planRequests(wishes, reason, signer)), problems, summary, spare, hasReturnCodes }
@@ -147,7 +151,7 @@ async function chooseCodes(
   for (const { record, spares } of elections) {
     const entry = spare === undefined ? undefined : await client.voter(record.draft.uuid, spares.get(spare)!)
     if (!entry?.isOnRoll || entry.weight !== weight)
-      throw new Impossible((t) => t.spares.usedUp({ weight: `${weight}` }))
+      throw new Impossible((t) => t.spares.usedUp({ weight: votesText(weight, scaleOf(register.spares)) }))
   }
   for (const { record } of elections.filter(({ hasOwnLetters }) => hasOwnLetters))
     problems.push({

@@ -22,7 +22,8 @@ export function compareSpares(roll: RollFile, lines: readonly SpareLine[]): read
   const listed = found.map(({ credential, weight }) => `${credential} ${weight}`)
   const isNumbered = new Set(lines.map(({ number }) => number)).size === lines.length
   const hasOneSecret = new Set(lines.map(({ secret }) => secret)).size <= 1
-  if (isNumbered && hasOneSecret && marked.sort().join() === listed.sort().join()) return found
+  const hasScale = lines.every(({ weightScale = 1n }) => weightScale === (roll.weightScale ?? 1n))
+  if (isNumbered && hasOneSecret && hasScale && marked.sort().join() === listed.sort().join()) return found
   throw new OfficeError(
     'register-unfit',
     `the ${marked.length} spare codes of the roll are not the ${lines.length} of the register. ` +

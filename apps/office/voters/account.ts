@@ -1,9 +1,12 @@
 /**
  * Describes how a list of voters was parsed, so that the user can check the result before the list is used.
  */
+
+import { votesText } from '../../../client/format/index.ts'
 import { mappingTable } from '../reading/mapping-table.ts'
 import { count } from '../text.ts'
 import type { Layout } from './layout.ts'
+import { ownVotes } from './scale.ts'
 import type { VoterList } from './voter-list.ts'
 
 /** Maximum number of skipped lines that the description quotes. */
@@ -24,12 +27,13 @@ export function accountOf(list: VoterList): readonly string[] {
   const { voters, leftOut, weightScale } = list
   const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
   return [
-    `${count(voters.length, 'voter')}, ${count(Number(total), 'vote')}; ` +
+    `${count(voters.length, 'voter')}, ${weightScale === 1n ? count(Number(total), 'vote') : `${votesText(total, weightScale)} votes`}; ` +
       `the first is "${voters[0]?.name}", the last "${voters.at(-1)?.name}"`,
     ...(weightScale === 1n
       ? []
       : [
-          `all votes are multiplied by ${weightScale}: ${voters[0]!.typedWeight} counts as ${voters[0]!.weight}`,
+          `all votes are multiplied by ${weightScale}: ${voters[0]!.typedWeight ?? ownVotes(voters[0]!)} counts as ${voters[0]!.weight}; ` +
+            `state weightScale: ${weightScale} in the draft`,
         ]),
     ...(leftOut.length === 0 ? [] : [`left out: ${leftOutText(list)}`]),
   ]

@@ -95,7 +95,7 @@ export async function collectRoll(
     files: await writeIssued(out, table, made, { ...options, linkOf }),
   }
   warnOfSharedFiles(matches, reporter)
-  const roll = await writeRoll(out, entries, isWeighted)
+  const roll = await writeRoll(out, entries, isWeighted, list.weightScale)
   return {
     voters: entries.length,
     enrolled: enrolled.length,

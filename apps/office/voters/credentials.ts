@@ -41,6 +41,7 @@ import { MAPPING_FILE, type VoterMapping } from './mapping.ts'
 import { writeReturnSecret } from './return-secret.ts'
 import { warnOfWeights } from './roll.ts'
 import { rollText } from './roll-forms.ts'
+import { ownVotes, scaleOf } from './scale.ts'
 import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
 import type { Voter, VoterList } from './voter-list.ts'
 import type { VoterFileOptions } from './voters-in.ts'
@@ -131,7 +132,8 @@ export async function generateCredentials(
     inReserve,
   })
   const reserveRoll =
-    inReserve && (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted))
+    inReserve &&
+    (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted, scaleOf(voters)))
   const totalWeight = voters.reduce((sum, { weight }) => sum + weight, 0n)
   return {
     voters: voters.length,
@@ -174,12 +176,16 @@ export async function writeCodeSet(
   const entries = entriesOf(table.voters, made)
   const first = table.voters.filter(isPerson).length
   const spares = new Set(entries.slice(first))
-  if (spares.size === 0) return { ...files, roll: await writeRoll(directory, entries, table.isWeighted) }
+  if (spares.size === 0)
+    return { ...files, roll: await writeRoll(directory, entries, table.isWeighted, scaleOf(table.voters)) }
   const rows = table.voters.slice(first).map(({ name }, i) => [name, made.credentials[first + i]!])
   await writeTable(join(directory, SPARE_CODES_FILE), ['name', 'credential'], rows, 0o600)
   const sorted = entries.toSorted((a, b) => compareCredentials(a.credential, b.credential))
   const places = sorted.flatMap((entry, place) => (spares.has(entry) ? [place] : []))
-  return { ...files, roll: await writeRoll(directory, entries, table.isWeighted, places) }
+  return {
+    ...files,
+    roll: await writeRoll(directory, entries, table.isWeighted, scaleOf(table.voters), places),
+  }
 }
 
 /**
@@ -259,11 +265,12 @@ export async function writeRoll(
   directory: string,
   entries: readonly RollEntry[],
   isWeighted: boolean,
+  weightScale = 1n,
   spares: readonly number[] = [],
 ): Promise<string> {
   await makePrivateDirectory(directory)
   const roll = join(directory, 'roll.json')
-  await writeNewFile(roll, rollText(publicCredentialsJson(entries, isWeighted), spares), 0o644)
+  await writeNewFile(roll, rollText(publicCredentialsJson(entries, isWeighted), spares, weightScale), 0o644)
   return roll
 }
 
@@ -314,7 +321,7 @@ export async function writeIssued(
     (voter, i) => [
       voter.name,
       credentials[i]!,
-      ...(isWeighted ? [voter.typedWeight ?? `${voter.weight}`] : []),
+      ...(isWeighted ? [voter.typedWeight ?? ownVotes(voter)] : []),
       ...(linkOf ? [linkOf(credentials[i]!)] : []),
       ...personal(voter),
       ...(voter.others ?? []),

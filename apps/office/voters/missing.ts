@@ -24,7 +24,7 @@ export async function missingBeside(registers: readonly string[]): Promise<reado
   for (const folder of new Set(folders))
     for (const path of [join(folder, 'missing.csv'), join(folder, 'missing.xlsx')]) {
       if (!(await exists(path))) continue
-      const list = await readVoters(path, { nameColumn: 'name', isInUse: true })
+      const list = await readVoters(path, { nameColumn: 'name', decimalSign: '.', isInUse: true })
       for (const voter of list.voters) voters.set(personKey(voter), voter)
     }
   return [...voters.values()]

@@ -25,14 +25,23 @@ export function isRollOf(text: string, hash: string): boolean {
   return formHash(text, hash) === hash
 }
 
-/** Splits a roll file into Belenios' list and the places of the spares. */
-export function rollParts(text: string): { readonly json: string; readonly spares: readonly number[] } {
+/** Splits a roll file into Belenios' list, the places of the spares, and the scale of its list (`scale.ts`). */
+export function rollParts(text: string): {
+  readonly json: string
+  readonly spares: readonly number[]
+  readonly weightScale?: bigint
+} {
   const whole = text.trimEnd()
-  const [head, places = ''] = /^\{"spares":\[([\d,]+)\],"roll":/.exec(whole) ?? []
+  const [head, places, scale] =
+    /^\{(?:"spares":\[([\d,]+)\],)?(?:"weightScale":([1-9]\d{0,15}),)?"roll":/.exec(whole) ?? []
   if (head === undefined || !whole.endsWith('}')) return { json: whole, spares: [] }
-  return { json: whole.slice(head.length, -1), spares: places.split(',').map(Number) }
+  const spares = places?.split(',').map(Number) ?? []
+  return { json: whole.slice(head.length, -1), spares, ...(scale && { weightScale: BigInt(scale) }) }
 }
 
-export function rollText(json: string, spares: readonly number[]): string {
-  return spares.length === 0 ? json : `{"spares":[${spares.join()}],"roll":${json}}`
+export function rollText(json: string, spares: readonly number[], weightScale = 1n): string {
+  const head =
+    (spares.length > 0 ? `"spares":[${spares.join()}],` : '') +
+    (weightScale > 1n ? `"weightScale":${weightScale},` : '')
+  return head === '' ? json : `{${head}"roll":${json}}`
 }

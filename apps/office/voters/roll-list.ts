@@ -28,6 +28,7 @@ import { canBeExchanged, heldExchanges } from './fixed-registers.ts'
 import { withFingerprint } from './maker.ts'
 import { linesIn, type Registered, type RegisterFile, readRegisterFile } from './register.ts'
 import { type RollFile, withoutSpares } from './roll.ts'
+import { atScale } from './scale.ts'
 import type { SealedFor } from './seal.ts'
 import { checkRegisters } from './strike.ts'
 import type { VoterList } from './voter-list.ts'
@@ -92,7 +93,8 @@ export async function compareWithList(
 ): Promise<Comparison> {
   const { file, hash } = roll
   if (place !== undefined) requireSpares(roll, place.record, findings.under('no-spares'))
-  const list = await expectedVoters(place, options, findings.under('original-voters'))
+  const expected = await expectedVoters(place, options, findings.under('original-voters'))
+  const list = expected && atScale(expected, roll.weightScale)
   const { register: files = [], despiteExchange = false, signer } = options
   const path = options.list?.path
   if (path === undefined && files.length > 0)

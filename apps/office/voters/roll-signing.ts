@@ -38,6 +38,7 @@ import { afterSigning, requireFitForReturnCodes, requirePrintersRoll } from './r
 import { asAccepted, type RollFile, readRoll, warnOfWeights, withoutSpares } from './roll.ts'
 import { type Comparison, compareWithList, type ListInput } from './roll-list.ts'
 import { despiteCopies, publishRoll, signRoll, standingOf } from './roll-transactions.ts'
+import { atScale, requiredScale, requireScale, scaleOf } from './scale.ts'
 import type { WeightReport } from './weight-report.ts'
 
 export interface RollInput extends ListInput, ListedExchangeOptions {
@@ -156,8 +157,9 @@ async function checkFor(
     async () => (await client.election(uuid)).record,
     (now) => !registrar || publishes || isVoid(now) || (now.roll ?? standingOf(now, given)) !== undefined,
   )
-  const roll = { ...given, ...asAccepted(given, record) }
-  requireTakes(record, roll, input)
+  const accepted = { ...given, ...asAccepted(given, record) }
+  requireTakes(record, accepted, input)
+  const roll = await withScale(client, record, accepted, input)
   const made = provisionsOf(record).maker && { client, record, registrar }
   if (made) await requireMakersTurn(made, roll, input)
   requireEnoughVoters(record, withoutSpares(roll).voters)
@@ -184,6 +186,19 @@ async function checkFor(
     isExchange ? { warn: () => {} } : findings.under('weights'),
   )
   return { ...comparison, roll: sealed, record, terms, weights, isExchanged }
+}
+
+/** Fails unless the roll has the scale that its election needs. A roll without one has that of the list. */
+async function withScale(
+  client: Client,
+  record: ElectionRecord,
+  roll: NamedRoll,
+  { list }: ListInput,
+): Promise<NamedRoll> {
+  const exchange = exchangeIn(record.draft.questions)
+  const required = requiredScale(record, exchange && (await client.election(exchange.election)).record)
+  if (record.roll === undefined) requireScale(roll.weightScale ?? scaleOf(list?.voters ?? []), required)
+  return required === undefined ? roll : { ...roll, weightScale: required }
 }
 
 /** Fails unless the election has accepted this roll, or can still get the registrar's signature for it. */
@@ -245,8 +260,8 @@ async function checkExchanges(
     reporter.warn('this roll is not compared with the exchanges of the election, as you asked')
     return false
   }
-  if (!(await requireExchanged(client, uuid, roll, { listed: input.list?.voters, ...input }, reporter)))
-    return false
+  const listed = input.list && atScale(input.list.voters, roll.weightScale)
+  if (!(await requireExchanged(client, uuid, roll, { listed, ...input }, reporter))) return false
   reporter.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
   if (input.signer)
     await warnOfUncomparedGroups(client, uuid, input.signer.key, findings.under('other-groups'))

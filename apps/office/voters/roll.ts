@@ -22,13 +22,15 @@ import { type WeightReport, weightReport, weightWarning } from './weight-report.
 export interface RollFile extends HashedRoll {
   /** The places of the spare codes among the entries, ascending. */
   readonly spares?: readonly number[]
+  /** The weight of one vote in the list from which the roll was made, unless it is 1. */
+  readonly weightScale?: bigint
   /** The fingerprint of the sealed register, if the draft names a maker and the register was checked. */
   readonly fingerprint?: Uint8Array
 }
 
 /** Reads and checks a roll file. If an entry is invalid, the error says which one. */
 export async function readRoll(file: string): Promise<RollFile> {
-  const { json, spares } = rollParts(await readText(file, ROLL_BYTES_MAX))
+  const { json, spares, ...scale } = rollParts(await readText(file, ROLL_BYTES_MAX))
   const hash = payloadHash(json)
   const roll = ofFile(file, parseRoll(json))
   const { voters, totalWeight } = roll
@@ -41,7 +43,7 @@ export async function readRoll(file: string): Promise<RollFile> {
     )
   if (spares.some((place, i) => place >= voters || place <= (spares[i - 1] ?? -1)))
     throw new OfficeError('roll-invalid', `${file}: its list of spare codes is damaged; get the file again`)
-  return { ...roll, hash, ...(spares.length > 0 && { spares }) }
+  return { ...roll, ...scale, hash, ...(spares.length > 0 && { spares }) }
 }
 
 /** Returns the part of a roll that belongs to people. */

@@ -11,6 +11,7 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
+import { votesText } from '../../../client/format/index.ts'
 import { bigEndian, fromJson, listText, utf8 } from '../../../core/base/index.ts'
 import { isUuid, type RollEntry } from '../../../core/election/index.ts'
 import { exchangeQuestion, isReserveOf } from '../../../core/election/internal.ts'
@@ -30,6 +31,7 @@ import {
   writeRoll,
 } from './credentials.ts'
 import { issueOnThreads, type NewCredentials, pointsFor } from './issue.ts'
+import { listAtScale } from './scale.ts'
 import type { VoterList } from './voter-list.ts'
 
 export type TicketsOptions = Omit<CredentialsOptions, 'election' | 'reserve' | 'listOnly'> & {
@@ -51,6 +53,7 @@ const FILE = z.object({
   name: z.string(),
   timeZone: z.string().optional(),
   organiser: z.unknown().optional(),
+  weightScale: z.int().min(1).default(1),
   exchanges: z.array(LISTED).min(1),
 })
 
@@ -80,13 +83,13 @@ export async function generateTickets(
   const { out } = options
   const shown = await readElection(file)
   const { election, exchanges } = shown
-  const table = tableOf(list)
+  const table = tableOf(listAtScale(list, shown.weightScale))
   const left = weightsWithoutExchange(exchanges, table.voters)
   if (left.length > 0)
     throw new OfficeError(
       'voters-invalid',
       `${options.voters}: the election has no exchange for voters with ` +
-        `${listText(left.map((weight) => `weight ${weight}`))}, so they could not vote; ` +
+        `${listText(left.map((weight) => `weight ${votesText(weight, shown.weightScale)}`))}, so they could not vote; ` +
         'correct the list, or draft the election again with --voters',
     )
   requireAllGroups(exchanges.filter(({ isReserve }) => !isReserve))
@@ -109,7 +112,7 @@ export async function generateTickets(
       inReserve,
     })
     const rollOf = (uuid: string, tickets: NewCredentials): Promise<string> =>
-      writeRoll(join(out, uuid), ticketsOf(tickets), false)
+      writeRoll(join(out, uuid), ticketsOf(tickets), false, BigInt(shown.weightScale))
     const draft = join(directory, 'exchange.json')
     await writeNewFile(draft, draftText(shown, exchange), 0o644)
     made.push({

@@ -31,6 +31,8 @@ export interface Voter {
   readonly weight: bigint
   /** The weight as the list shows it. Set only if the weights were scaled. */
   readonly typedWeight?: string
+  /** The weight of one vote (`scale.ts`). The default is 1. */
+  readonly weightScale?: bigint
   /** A voter number or other text that distinguishes voters with the same name. */
   readonly id?: string
   readonly email?: string
@@ -154,7 +156,7 @@ function votersOf(layout: Layout, options: VoterOptions): Result<VoterList, Vote
   for (const [i, row] of rows.entries()) {
     const votes = {
       weight: weights.value.weights[i]!,
-      ...(scale > 1n && { typedWeight: row.cells[columns.weight!]! }),
+      ...(scale > 1n && { typedWeight: row.cells[columns.weight!]!, weightScale: scale }),
     }
     const voter = voterOf(cellsOf(row), columns, votes)
     if (!voter.ok) {

@@ -60,7 +60,7 @@ export function readWeights(cells: readonly string[], sign?: DecimalSign): Resul
   }
   let scale = 1n
   for (const [index, [, denominator]] of first.entries()) {
-    scale *= denominator / commonDivisor(scale, denominator)
+    scale = commonMultiple(scale, denominator)
     if (scale > NUMBER_MAX) return fault(index, `"${cells[index]}" has too many decimals; round the votes`)
   }
   return ok({ weights: first.map(([n, d]) => (n * scale) / d), scale })
@@ -105,6 +105,23 @@ function fractionIn(text: string, sign: DecimalSign): Fraction | undefined {
   if (whole === undefined || whole !== BigInt(digits.replace(/\D/g, ''))) return undefined
   const decimals = after?.replace(/0+$/, '') ?? ''
   return [BigInt(`${whole}${decimals}`), 10n ** BigInt(decimals.length)]
+}
+
+/**
+ * Reads one typed number of votes, such as 125.5, 125,5 or 4/3, as a weight. Undefined unless that is whole.
+ * 1.250 may mean thousands, so it is read only if the scale has three decimal places.
+ */
+export function weightIn(typed: unknown, scale: bigint | number = 1): number | undefined {
+  const text = typeof typed === 'string' || typeof typed === 'number' ? plainSigns(`${typed}`) : ''
+  if (!/^(?:0|[1-9]\d*)(?:[.,/]\d+)?$/.test(text)) return undefined
+  if (/^[1-9]\d{0,2}[.,]\d{3}$/.test(text) && BigInt(scale) % 1000n !== 0n) return undefined
+  const [above, below] = fractionIn(text.replace(',', '.'), '.') ?? [NUMBER_MAX, 1n]
+  const scaled = above * BigInt(scale)
+  return scaled % below === 0n && scaled / below < NUMBER_MAX ? Number(scaled / below) : undefined
+}
+
+export function commonMultiple(a: bigint, b: bigint): bigint {
+  return (a * b) / commonDivisor(a, b)
 }
 
 function commonDivisor(a: bigint, b: bigint): bigint {

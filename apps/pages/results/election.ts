@@ -200,7 +200,7 @@ export function questionsSection(words: Words, { questions, rules }: Figures): H
     element('h3', {}, foreign(question.question)),
     choiceOf(question),
     (isNumbers(question) || rules !== undefined) &&
-      drawnLater(words, (drawer) => drawer.rule(question, rules?.questions[i])),
+      drawnLater(words, (drawer) => drawer.rule(question, rules, i)),
     element(
       'ul',
       {},

@@ -12,6 +12,7 @@ import {
   quorumLines,
   type RuleWords,
   ruleLines,
+  wordsFor,
 } from '../../../client/rules/index.ts'
 import { type BudgetRule, costOf } from '../../../core/election/rules/index.ts'
 import { loadTexts as loadRules, TEXTS as RULES } from '../../locales/compiled/rules.ts'
@@ -52,7 +53,11 @@ export async function openRules(visit: Visit, seatsOf: (question: Question) => n
     sides: (place) => sidesIn(RULES, place) && sidesIn(rules(), place),
     counting: (place) => {
       const count = seatsOf(questionAt(place))
-      const lines = ruleLines({ answers: rowsOf(questionAt(place)) }, ruleAt(place), words())
+      const lines = ruleLines(
+        { answers: rowsOf(questionAt(place)) },
+        ruleAt(place),
+        wordsFor(electionOf(visit).rules, words()),
+      )
       const all = drawn(count > 1 ? [rules().seats({ count }), ...lines] : lines)
       return all && folded(texts().counting, all)
     },

@@ -41,3 +41,6 @@ export const MAX_PICTURE_SIDE = 512
 export const MAX_STATEMENT_LENGTH = 4000
 /** Maximum length of the name of an organiser or a document. */
 export const MAX_LABEL_LENGTH = 120
+
+/** Maximum weight of one vote. It allows twelve decimal places, which a double still writes exactly. */
+export const MAX_WEIGHT_SCALE = 1_000_000_000_000

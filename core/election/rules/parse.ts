@@ -11,7 +11,13 @@ import { statedMethod } from '../numbers/stated-method.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import type { Question } from '../types.ts'
 import { BASE_FAULTS, faultOfBase, statedBase } from './base.ts'
-import { MAX_BUDGET_WITH_CENTS, MAX_CURRENCY_LENGTH, MAX_DENOMINATOR, MAX_SEATS } from './limits.ts'
+import {
+  MAX_BUDGET_WITH_CENTS,
+  MAX_CURRENCY_LENGTH,
+  MAX_DENOMINATOR,
+  MAX_SEATS,
+  MAX_WEIGHT_SCALE,
+} from './limits.ts'
 import { hasCents } from './money.ts'
 import {
   APPORTIONMENTS,
@@ -50,12 +56,15 @@ export function parseRules(
 
 /** Reads rules like {@link parseRules}. Call it only inside `checkedJson`. */
 export function rulesOf(json: unknown, questions: readonly AnyQuestion[]): Rules {
-  const fields = object(json, 'rules', ['questions'], ['quorum', 'eligible'])
+  const fields = object(json, 'rules', ['questions'], ['quorum', 'eligible', 'weightScale'])
   const rules = list(fields.questions, 'rules', [questions.length, questions.length], (rule) => rule)
   return {
     questions: questions.map((question, i) => ruleOf(rules[i], `question ${i + 1}`, question)),
     ...(fields.quorum !== undefined && { quorum: quorumOf(fields.quorum) }),
     ...(fields.eligible !== undefined && { eligible: eligibleOf(fields.eligible) }),
+    ...(fields.weightScale !== undefined && {
+      weightScale: wholeNumber(fields.weightScale, 'weightScale', [2, MAX_WEIGHT_SCALE]),
+    }),
   }
 }
 

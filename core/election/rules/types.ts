@@ -60,6 +60,11 @@ export interface Rules {
    * the voters who enrol or exchange a ticket. If the roll turns out larger, the roll counts.
    */
   readonly eligible?: { readonly people: number; readonly weight: number }
+  /**
+   * The weight of one vote, if the list of voters has decimals or fractions: with 100, a weight of 12550 is
+   * 125.50 votes. All weights in rules, rolls and totals are whole. It needs protocol version 5.
+   */
+  readonly weightScale?: number
 }
 
 export type QuestionRule = NoRule | MotionRule | SeatsRule | ListsRule | BudgetRule | RankedRule

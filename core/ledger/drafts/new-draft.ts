@@ -72,8 +72,12 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
       'wrong-version',
       'provisions for paper ballots, for the count and for a maker need protocol version 5',
     )
-  if (!applies('finerRules', at) && companionOf(transaction).rules?.questions.flatMap(newerForms).length)
-    return refuse('wrong-version', 'further bases, answers that cannot win and cents need protocol version 5')
+  const { rules } = companionOf(transaction)
+  if (!applies('finerRules', at) && (rules?.weightScale ?? rules?.questions.flatMap(newerForms).length))
+    return refuse(
+      'wrong-version',
+      'further bases, answers that cannot win, cents and weightScale need protocol version 5',
+    )
   const seated = checkRegistrars(transaction, at)
   if (!seated.ok) return seated
   if (draft.opensAt <= time) return refuse('draft-invalid', 'opensAt must be in the future')

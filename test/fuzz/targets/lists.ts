@@ -7,8 +7,7 @@ import { readRankings } from '../../../apps/office/counting/read.ts'
 import { readStructured } from '../../../apps/office/reading/structured.ts'
 import { readTime } from '../../../apps/office/reading/times.ts'
 import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
-import { readVotes } from '../../../apps/office/voters/votes.ts'
-import { readWeights } from '../../../apps/office/voters/weights.ts'
+import { readWeights, weightIn } from '../../../apps/office/voters/weights.ts'
 import { ok, type Result, refuse } from '../../../core/base/index.ts'
 import { aRankedArchive } from '../../support/counting/ranked-archive.ts'
 import { anOds, anXlsx } from '../../support/office/workbooks.ts'
@@ -134,11 +133,11 @@ export function peoplesLists(): readonly Target[] {
     ofText(
       {
         name: 'number of votes',
-        covers: 'apps/office/voters/votes.ts readVotes',
+        covers: 'apps/office/voters/weights.ts weightIn',
         form: 'text',
         samples: ['1', '1 204', '2,0', '１２', '2E+00'],
       },
-      readVotes,
+      (text) => weightIn(text, 100),
     ),
     ofText(
       {

@@ -29,7 +29,10 @@ describe('a vote in words', () => {
     ).questions
     const layout = { notes: [], rows: [{ answer: 1, statement: 'Mine\n  1  Yes' }, { answer: 0 }] }
     const context = { progress: (line: string) => void lines.push(line) }
-    const answers = await askAnswers(questions, aPerson('2', '9', '3', 'yes'), context, [], [layout, layout])
+    const answers = await askAnswers(questions, aPerson('2', '9', '3', 'yes'), context, undefined, [
+      layout,
+      layout,
+    ])
     assert.deepEqual(answers, [
       [0, 1],
       [3, 9],
@@ -68,7 +71,12 @@ describe('a vote in words', () => {
       costs: [60, 5, 40],
       tooCostly: 'skip',
     } as const
-    await askAnswers([WHO], aPerson('ada, 3', 'yes'), { progress: (line) => void lines.push(line) }, [rule])
+    await askAnswers(
+      [WHO],
+      aPerson('ada, 3', 'yes'),
+      { progress: (line) => void lines.push(line) },
+      { questions: [rule] },
+    )
     assert.match(lines.join('\n'), /The budget is 90\sEUR.*60\sEUR: Ada.*Your projects cost 100\sEUR/s)
   })
 

@@ -69,8 +69,14 @@ describe('the typed totals of paper ballots', () => {
   })
 
   it('are whole numbers, as people write them', () => {
-    assert.deepEqual(['12', '1 204', '1’204', '٣'].map(numberIn), [12, 1204, 1204, 3])
-    assert.deepEqual(['', '-1', '1.204', '1e3', '12345678901'].map(numberIn), new Array(5).fill(undefined))
+    assert.deepEqual(
+      ['12', '1 204', '1’204', '٣'].map((text) => numberIn(text)),
+      [12, 1204, 1204, 3],
+    )
+    assert.deepEqual(
+      ['', '-1', '1.204', '1e3', '12345678901'].map((text) => numberIn(text)),
+      new Array(5).fill(undefined),
+    )
   })
 })
 

@@ -20,6 +20,7 @@ import { makeRolls } from '../../../enrolment/rolls/roll.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/files.ts'
 import type { Reporter } from '../../../office/reporter.ts'
+import { listAtScale, statedScale } from '../../../office/voters/scale.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
   COUNTED,
@@ -50,6 +51,7 @@ const TRANSLATED_NAMES_MAX = 20
 /** The inputs for counting the evidence: the list of voters and the state of the election. */
 export interface Expected {
   readonly voters: StoredList
+  readonly weightScale?: bigint | undefined
   /** Public keys of the election's registrars, in hexadecimal. */
   readonly registrars: readonly string[]
   readonly registrarName: (key: string) => string
@@ -285,7 +287,7 @@ function stateText({ accepted, open }: Expected): string {
 async function count(
   folder: ElectionFolder,
   { counting, others, leftOut }: Choice,
-  { voters, registrars, registrarName, accepted }: Expected,
+  { voters, weightScale, registrars, registrarName, accepted }: Expected,
   reporter: Reporter,
 ): Promise<Counted> {
   const all = counting.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
@@ -301,7 +303,7 @@ async function count(
   const lists = `lists-${randomUUID()}`
   const out = join(folderOf(folder), lists)
   const options = {
-    list: await votersOf(folder, voters),
+    list: listAtScale(await votersOf(folder, voters), weightScale),
     out,
     registrars,
     registrarName,
@@ -371,5 +373,14 @@ export function expectedOf({ slowest, situation }: DeskElection, voters: StoredL
     accepted.set(draft.uuid, toHex(roll.hash))
     if (hasOwnKey(situation, roll.signers)) signed.push(draft.uuid)
   }
-  return { voters, registrars, registrarName, open, accepted, signed, isPublished }
+  return {
+    voters,
+    weightScale: statedScale(slowest!.record),
+    registrars,
+    registrarName,
+    open,
+    accepted,
+    signed,
+    isPublished,
+  }
 }

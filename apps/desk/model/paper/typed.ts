@@ -10,7 +10,8 @@
 import { isNumbers, type NumbersQuestion } from '../../../../core/election/index.ts'
 import { areSameTotals, type PaperTotals } from '../../../../core/ledger/index.ts'
 import { plainSigns, wholeNumberIn } from '../../../office/reading/numbers.ts'
-import { type CountingSheet, type Row, rowsOf } from '../../../office/records/paper-figures.ts'
+import { type CountingSheet, type Row, rowScale, rowsOf } from '../../../office/records/paper-figures.ts'
+import { weightIn } from '../../../office/voters/weights.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { Fields, Typed } from '../../store/totals.ts'
 import { lineDifferences, pilesIn, storedLines } from './typed-lines.ts'
@@ -84,7 +85,9 @@ export function restarted(typed: Typed, after: number | undefined): Typed {
 
 /** Returns the numbers of the open rows, from fields without mistakes. */
 export function numbersIn(sheet: CountingSheet, typed: Typed, fields: Fields): Typed['settled'] {
-  return Object.fromEntries(rowsLeft(sheet, typed).map(({ key }) => [key, numberIn(fields[key]!)!]))
+  return Object.fromEntries(
+    rowsLeft(sheet, typed).map((row) => [row.key, numberIn(fields[row.key]!, rowScale(sheet, row))!]),
+  )
 }
 
 /** Ends a person's turn. After the second person, settles the numbers and ballots on which both agree. */
@@ -147,8 +150,9 @@ export function stepOf(
   return personOf(typed)
 }
 
-/** Parses a typed whole number of up to ten digits. A dot or a comma is a typing mistake here. */
-export function numberIn(text: string): number | undefined {
+/** Parses a typed number. Without a scale it has up to ten digits, and a dot or a comma is a mistake. */
+export function numberIn(text: string, scale?: bigint): number | undefined {
+  if (scale !== undefined) return weightIn(text, scale)
   const number = /[.,]/.test(plainSigns(text)) ? undefined : wholeNumberIn(text)
   return number !== undefined && number < 10n ** 10n ? Number(number) : undefined
 }

@@ -21,6 +21,7 @@ import { generateCredentials, tableOf } from '../../../office/voters/credentials
 import { personKey } from '../../../office/voters/directory.ts'
 import { withFindings } from '../../../office/voters/findings.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
+import { listAtScale, requiredScale } from '../../../office/voters/scale.ts'
 import type { VotersFile } from '../../../office/voters/voters-in.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
@@ -105,7 +106,8 @@ async function generate(
 ): Promise<unknown> {
   const { uuid, papers, members, folder } = election
   const { page } = await presentSettings(desk)
-  const read = (): Promise<VotersFile> => votersOf(folder, voters)
+  const read = async (): Promise<VotersFile> =>
+    listAtScale(await votersOf(folder, voters), requiredScale(members[0]!.record))
   const options = {
     voters: voters.file,
     election: uuid,

@@ -13,6 +13,7 @@ import { DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from '../../../office/reading/co
 import { readList } from '../../../office/reading/read.ts'
 import type { Sheet } from '../../../office/reading/table.ts'
 import { nameKey } from '../../../office/voters/names.ts'
+import { haveSameVotes } from '../../../office/voters/scale.ts'
 import {
   readVoterList,
   type Voter,
@@ -116,9 +117,7 @@ export function differencesOf(before: readonly Voter[], after: readonly Voter[])
   return {
     added: names(after.filter((voter) => !old!.has(keyOf(voter)))),
     removed: names(before.filter((voter) => !now!.has(keyOf(voter)))),
-    changed: names(
-      after.filter((voter) => (old!.get(keyOf(voter))?.weight ?? voter.weight) !== voter.weight),
-    ),
+    changed: names(after.filter((voter) => !haveSameVotes(old!.get(keyOf(voter)) ?? voter, voter))),
   }
 }
 

@@ -7,6 +7,7 @@ import {
   quorumLines,
   type RuleWords,
   ruleLines,
+  wordsFor,
 } from '../../../../client/rules/index.ts'
 import type { Profile } from '../../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
@@ -78,7 +79,10 @@ export function questionsHtml(
         blankHtml(texts, question),
         notesHtml(texts, look, i),
         answersHtml(words, question, rules?.questions[i], look.booklet?.profiles[i]),
-        sentences([...statedSeats(words, question), ...ruleLines(question, rules?.questions[i], words)]),
+        sentences([
+          ...statedSeats(words, question),
+          ...ruleLines(question, rules?.questions[i], wordsFor(rules, words)),
+        ]),
         sentences(impliedLines(question, rules?.questions[i], words)),
       ]),
     ),

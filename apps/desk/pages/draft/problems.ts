@@ -40,7 +40,7 @@ export function stepOf({ field: [key = 'questions'] = [] }: Problem): FormStep {
   const isAmong = (...keys: readonly string[]): boolean => keys.includes(`${key}`)
   if (isAmong('name', 'description', 'telephone', 'opensAt', 'closesAt')) return 'details'
   if (isAmong('questions', 'paperHeads', 'electorates', 'translations')) return 'ballot'
-  return isAmong('exchange', 'quorum', 'eligible') ? 'voters' : 'letters'
+  return isAmong('exchange', 'quorum', 'eligible', 'weightScale') ? 'voters' : 'letters'
 }
 
 /** Returns the first message for each form field that has a problem. */

@@ -103,7 +103,7 @@ export function shareFrom(form: Form, name: string): string | undefined {
 /** Draws the fields for the election's quorum, and for the number of people who may vote. */
 export function quorumFields(
   texts: Texts,
-  { quorum, eligible, exchange }: DraftContent,
+  { quorum, eligible, exchange, weightScale }: DraftContent,
   errors: FieldErrors,
 ): Html {
   const t = texts.decision
@@ -116,14 +116,21 @@ export function quorumFields(
       { name: 'eligible-weight', label: t.weight, hint: t.weightHint, value: textIn(weight), more },
       errors,
     ),
+    field({ name: 'weightScale', ...t.weightScale, value: textIn(weightScale), more }, errors),
   ]
-  return foldedFields(t.turnout, fields, (quorum ?? eligible ?? exchange) !== undefined)
+  return foldedFields(t.turnout, fields, (quorum ?? eligible ?? exchange ?? weightScale) !== undefined)
 }
 
 /** Reads the fields that `quorumFields` draws. */
-export function quorumFrom(form: Form): Pick<DraftContent, 'quorum' | 'eligible'> {
+export function quorumFrom(form: Form): Pick<DraftContent, 'quorum' | 'eligible' | 'weightScale'> {
   const quorum = shareFrom(form, 'quorum')
-  const [people, weight] = ['eligible', 'eligible-weight'].map((name) => storedNumber(form.text(name)))
+  const [people, weight, scale] = ['eligible', 'eligible-weight', 'weightScale'].map((name) =>
+    storedNumber(form.text(name)),
+  )
   const eligible = weight === '' ? people : { people, weight }
-  return { quorum, eligible: eligible === '' ? undefined : eligible }
+  return {
+    quorum,
+    eligible: eligible === '' ? undefined : eligible,
+    weightScale: scale === '' ? undefined : scale,
+  }
 }

@@ -3,11 +3,13 @@
  * too few voters to hide who votes.
  */
 
+import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { groupsWithoutExchange, weightsWithoutExchange } from '../../../office/exchange/weights.ts'
+import { groupsWithoutExchange, votesWithoutExchange } from '../../../office/exchange/weights.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../../office/limits.ts'
 import type { Problem } from '../../../office/problem.ts'
+import { statedScale } from '../../../office/voters/scale.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { viewList } from '../../model/voters/list.ts'
 import type { MadeRoll } from '../../store/enrolment.ts'
@@ -26,9 +28,10 @@ export async function gapsOf(
   })
   if (exchanges.length === 0) return []
   const list = journal.voters && (await viewList(folder, journal.voters)).list
+  const scale = situation.slowest && statedScale(situation.slowest.record)
   const weights = [
-    ...weightsWithoutExchange(exchanges, list?.ok ? list.value.voters : []),
-    ...groupsWithoutExchange(exchanges).map(({ weight }) => weight),
+    ...votesWithoutExchange(exchanges, list?.ok ? list.value.voters : [], scale),
+    ...groupsWithoutExchange(exchanges).map(({ weight }) => votesText(weight, scale)),
   ]
   const small = exchanges.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>
     voters < EXCHANGE_VOTERS_MIN ? [voters] : [],

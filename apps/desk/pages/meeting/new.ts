@@ -1,7 +1,12 @@
 /** The page that publishes a new meeting. Its roster then has the tasks of an ordinary election. */
 
 import { isUuid } from '../../../../core/election/index.ts'
-import { MAX_SERIES, MAX_SPARES, MIN_EARLY_VOTERS } from '../../../../core/election/rules/index.ts'
+import {
+  MAX_SERIES,
+  MAX_SPARES,
+  MAX_WEIGHT_SCALE,
+  MIN_EARLY_VOTERS,
+} from '../../../../core/election/rules/index.ts'
 import { companionOf, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import type { PublicationPlan } from '../../../office/drafts/plan.ts'
 import { signPublication } from '../../../office/drafts/publish.ts'
@@ -58,6 +63,7 @@ const NUMBERS = [
   { name: 'motions', min: 1, max: MAX_SERIES, usual: USUAL_MOTIONS },
   { name: 'leastVoters', min: MIN_EARLY_VOTERS, max: MAX_VOTERS, usual: MIN_EARLY_VOTERS },
   { name: 'spares', min: 0, max: MAX_SPARES, usual: 20 },
+  { name: 'weightScale', min: 1, max: MAX_WEIGHT_SCALE, usual: 1 },
 ] as const
 
 /** Returns a published meeting as the fields of the form, without its times; undefined if it is unknown. */
@@ -66,13 +72,14 @@ async function copiedFields(
   roster: string,
 ): Promise<Record<string, string> | undefined> {
   const record = isUuid(roster) ? (await network!.election(roster)).value?.record : undefined
-  const { series, provisions = {} } = record ? companionOf(record) : {}
+  const { series, rules, provisions = {} } = record ? companionOf(record) : {}
   if (series?.kind !== 'meeting') return undefined
   return {
     name: series.name,
     motions: `${series.motions}`,
     leastVoters: `${provisions.closing?.leastVoters ?? MIN_EARLY_VOTERS}`,
     spares: `${provisions.spares ?? 0}`,
+    weightScale: `${rules?.weightScale ?? 1}`,
     oneBallot: provisions.oneBallot ? 'yes' : '',
   }
 }
@@ -87,6 +94,7 @@ async function screenOf(request: PageRequest, form: Form, errors: FieldErrors = 
   const labels = {
     ...texts.provisions,
     motions: t.motions,
+    weightScale: texts.decision.weightScale,
     leastVoters: { ...texts.provisions.leastVoters, label: t.leastVoters },
   }
   const { organiser } = await organiserFile(request.folder).read()
@@ -122,8 +130,8 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
   const errors = Object.fromEntries(ofDraft.filter(([name]) => form.names.includes(name)))
   const look = await organiserFile(request.folder).read()
   const file: Record<string, unknown> = { ...basics, ...look, oneBallot: form.text('oneBallot') === 'yes' }
-  for (const { name, min, max } of NUMBERS) {
-    const number = wholeIn(form.text(name)) ?? -1
+  for (const { name, min, max, usual } of NUMBERS) {
+    const number = wholeIn(form.names.includes(name) ? form.text(name) : usual) ?? -1
     if (number < min || number > max) errors[name] = texts.numberRange({ min, max })
     if (number > 0) file[name] = number
   }

@@ -1,6 +1,7 @@
 /** The page on which the chair words a motion or a choice of persons, or rewords the one on the floor. */
 
 import { isOnFloor, type Proceedings } from '../../../../client/index.ts'
+import { companionOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { readRuled } from '../../../office/drafts/rules.ts'
@@ -111,13 +112,14 @@ function wordingFrom(form: Form, request: PageRequest): Wording {
   return { ...common, answers: linesOf(form.text('candidates')), seats, majority: shareFrom(form, NEEDS) }
 }
 
-function mistakesIn(wording: Wording, texts: Texts): FieldErrors {
+function mistakesIn(wording: Wording, texts: Texts, { roster }: Proceedings): FieldErrors {
   const { question, answers, seats = 1, quorum } = wording
   const isShort = answers.length < seats || new Set(answers.map(nameKey)).size < answers.length
   // With placeholders, the rules are checked even if the wording is wrong.
   const ruled = readRuled({
     questions: [{ ...writtenQuestion({ ...wording, question: '?', answers: ['1', '2'] }), max: 1 }],
     quorum,
+    weightScale: companionOf(roster.record).rules?.weightScale,
   })
   return {
     ...(question === '' && { question: textOf((t) => t.draft['questions-none'], texts.tag) }),
@@ -129,7 +131,7 @@ function mistakesIn(wording: Wording, texts: Texts): FieldErrors {
 async function submit(request: PageRequest, meeting: Proceedings, form: Form): Promise<PageResponse> {
   const { texts } = request
   const wording = wordingFrom(form, request)
-  const errors = mistakesIn(wording, texts)
+  const errors = mistakesIn(wording, texts, meeting)
   if (Object.keys(errors).length > 0) return screenOf(request, meeting, wording, errors)
   try {
     motionDraft(meeting, wording)

@@ -12,10 +12,12 @@
  * it refuses names. Once it has accepted a name, it refuses codes with an unknown owner.
  */
 
+import { votesText } from '../../../../client/format/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { firstCredential, isUnusedSpare, revocationOf } from '../../../../core/ledger/index.ts'
 import { html, userText } from '../../../office/html.ts'
 import { readPaperCode } from '../../../office/voters/paper-codes.ts'
+import { statedScale } from '../../../office/voters/scale.ts'
 import { ownerOfCode } from '../../model/paper/checked.ts'
 import { paperPeopleOf } from '../../model/paper/people.ts'
 import { isStrikeable, takesCodes } from '../../model/paper/strike.ts'
@@ -55,7 +57,7 @@ async function screenOf(
   if (!isStrikeable(situation) || !takesCodes(situation)) return { goTo: back }
   const { waiting } = await paperFileOf(folder).read()
   const last = request.query.taken === undefined ? undefined : waiting.at(-1)
-  const weight = last && /^\d+$/.exec(request.query.weight ?? '')?.[0]
+  const weight = last && /^[\d./]+$/.exec(request.query.weight ?? '')?.[0]
   const options = [
     { value: 'yes', text: t.only },
     { value: 'no', text: request.texts.noOrUnsure },
@@ -130,6 +132,6 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   if (fault !== undefined) return refuse({ code: fault })
   // Show the clerk the weight of the scanned credential. The paper ballot must get this weight and not the
   // voter's own, because the voter might have shown the code of someone who has fewer votes.
-  const weight = record.roll?.isWeighted ? { weight: `${value.weight}` } : {}
+  const weight = record.roll?.isWeighted ? { weight: votesText(value.weight, statedScale(record)) } : {}
   return { goTo: `${linkTo('paper-codes', { election: uuid, station, only, taken: '1', ...weight })}#code` }
 }

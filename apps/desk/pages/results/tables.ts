@@ -84,18 +84,15 @@ export async function resultTable(
   const decision = decide(figures)
   const { turnout } = decision
   const view = await viewOf(texts, decision, oneLine)
-  const cells = ({ electronic, paper, sum }: Amounts): readonly (string | number)[] => [
-    Number(electronic),
-    paper === undefined ? '' : Number(paper),
-    Number(sum),
-  ]
+  const cells = ({ electronic, paper, sum }: Amounts, scale = 1): readonly (string | number)[] =>
+    [electronic, paper, sum].map((one) => (one === undefined ? '' : Number(one) / scale))
   const votes = decision.questions.flatMap((one, i) => {
     const { question, headline } = view.questions[i]!
     if (one.kind === 'numbers') return headline.map((line) => [question, line, '', '', ''])
     return inChoiceOrder(one.rows).map((row) => [
       question,
       rowName(row, texts.paperTotals.blank),
-      ...cells(row),
+      ...cells(row, decision.rules?.weightScale),
     ])
   })
   const { eligible = 0 } = turnout

@@ -1,6 +1,7 @@
 /** Draws and checks the form in which the first or the second person types the paper totals. */
 
 import { arePositions } from '../../../../client/counting/index.ts'
+import { votesText } from '../../../../client/format/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -13,6 +14,7 @@ import {
   kindOf,
   labelParts,
   type Row,
+  rowScale,
 } from '../../../office/records/paper-figures.ts'
 import { doubtsAbout, isRefused } from '../../../office/records/paper-standing.ts'
 import {
@@ -74,7 +76,7 @@ export function typing(
   const fieldOf = (row: Row): Html => {
     const label = labelParts(sheet, row, t).join()
     // Turn off autocomplete, so that the browser does not suggest what the other person typed.
-    const more = { class: 'short', inputmode: 'numeric', autocomplete: 'off' }
+    const more = { class: 'short', inputmode: rowScale(sheet, row) ? 'text' : 'numeric', autocomplete: 'off' }
     return block(
       { class: 'count' },
       field({ name: row.key, label, value: fields[row.key] ?? '', more }, errors),
@@ -199,8 +201,11 @@ export function mistakesIn(texts: Texts, counting: Counting, fields: Fields): Fi
   const t = texts.paperTotals
   const { sheet, typed } = counting
   const errors: Record<string, string> = {}
-  for (const { key } of rowsLeft(sheet, typed))
-    if (numberIn(fields[key] ?? '') === undefined) errors[key] = t.noNumber
+  for (const row of rowsLeft(sheet, typed)) {
+    const scale = rowScale(sheet, row)
+    if (numberIn(fields[row.key] ?? '', scale) === undefined)
+      errors[row.key] = scale ? t.noVotes({ step: votesText(1, scale) }) : t.noNumber
+  }
   for (const { key, question } of rankedLeft(sheet, typed)) {
     const unread = linesIn(question, fields[key] ?? '').filter(({ pile }) => pile === undefined)
     const named = unread.slice(0, PAPER_FAULTS_MAX).map(({ line, text }) => t.unreadLine({ line, text }))

@@ -1,4 +1,6 @@
 /** Draws the totals of the paper ballots, and the differences between two counts. */
+
+import { votesText } from '../../../../client/format/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, listed, type Part, userText } from '../../../office/html.ts'
@@ -9,6 +11,7 @@ import {
   figuresOf,
   labelParts,
   type Row,
+  rowScale,
 } from '../../../office/records/paper-figures.ts'
 import { paragraph, stack } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
@@ -43,8 +46,8 @@ export function placeOf(texts: Texts, sheet: CountingSheet, row: Row): Html {
   return question === undefined ? label : html`${userText(question.question)} ${label}`
 }
 
-function valueText(texts: Texts, value: bigint | undefined): string {
-  return value === undefined ? texts.paperTotals.notStated : formatOf(texts).number(value)
+function valueText(texts: Texts, value: bigint | undefined, scale: bigint | undefined): string {
+  return value === undefined ? texts.paperTotals.notStated : votesText(value, scale, formatOf(texts))
 }
 
 /** Draws every figure of the totals, in the order in which clerks type them in. */
@@ -54,7 +57,10 @@ export function totalsHtml(texts: Texts, sheet: CountingSheet, totals: PaperTota
   const cellsOf = (question: number | undefined): readonly Cells[] =>
     figures
       .filter((figure) => figure.question === question)
-      .map((figure) => [listed(labelParts(sheet, figure, t)), valueText(texts, figure.value)])
+      .map((figure) => [
+        listed(labelParts(sheet, figure, t)),
+        valueText(texts, figure.value, rowScale(sheet, figure)),
+      ])
   return stack([
     cellsOf(undefined).map(([label, value]) => paragraph(html`${label}: <strong>${value}</strong>`)),
     sheet.questions.map(({ question }, i) => {
@@ -74,7 +80,10 @@ export function differencesHtml(
 ): Html {
   const t = texts.paperTotals
   const rows = differencesOf(sheet, own, other).map(
-    (row): Cells => [placeOf(texts, sheet, row), valueText(texts, row.value), valueText(texts, row.other)],
+    (row): Cells => [
+      placeOf(texts, sheet, row),
+      ...[row.value, row.other].map((value) => valueText(texts, value, rowScale(sheet, row))),
+    ],
   )
   return stack([
     paragraph(t.otherTotals({ registrar: name })),

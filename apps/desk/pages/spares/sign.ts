@@ -5,8 +5,9 @@ import { textOf } from '../../../office/message.ts'
 import { notePerson } from '../../../office/spares/added.ts'
 import { type Decision, planVoterChange } from '../../../office/spares/plan.ts'
 import { cleanName, faultOfName } from '../../../office/voters/names.ts'
+import { scaleOf } from '../../../office/voters/scale.ts'
 import { loadVoterRegister, type VoterRegister } from '../../../office/voters/voter-register.ts'
-import { readVotes } from '../../../office/voters/votes.ts'
+import { weightIn } from '../../../office/voters/weights.ts'
 import { papersRegisters } from '../../model/paper/boxes.ts'
 import { registerOf } from '../../model/paper/people.ts'
 import type { DeskElection } from '../../model/situation.ts'
@@ -89,19 +90,19 @@ type Typed = Decision | { readonly errors: FieldErrors }
 function additionIn(
   { texts: { spares: t } }: PageRequest,
   election: DeskElection,
-  { elections }: VoterRegister,
+  { elections, spares }: VoterRegister,
   form: Form,
 ): Typed {
   const [name, id] = [cleanName(form.text('person')), cleanName(form.text('number'))]
   if (faultOfName(name) !== undefined) return { errors: { person: t.wrong } }
   if (id !== '' && faultOfName(id) !== undefined) return { errors: { number: t.wrong } }
-  const weight = readVotes(form.text('weight') || '1')
-  if (!weight.ok) return { errors: { weight: t.wrong } }
+  const weight = weightIn(form.text('weight') || '1', scaleOf(spares))
+  if (!weight) return { errors: { weight: t.wrong } }
   const papers = elections
     .map(({ record }) => record.draft.uuid)
     .filter((uuid) => election.papers === undefined || form.text(uuid) === 'yes')
   if (papers.length === 0) return { errors: { '': t.noPaper } }
-  return { kind: 'add', person: { name, id }, weight: weight.value, papers }
+  return { kind: 'add', person: { name, id }, weight: BigInt(weight), papers }
 }
 
 async function choiceIn(

@@ -7,6 +7,7 @@ import { provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import { nameKey } from '../../../office/voters/names.ts'
+import { haveSameVotes } from '../../../office/voters/scale.ts'
 import type { Voter, VoterList } from '../../../office/voters/voter-list.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { viewList } from '../../model/voters/list.ts'
@@ -93,7 +94,7 @@ function namesInBoth(
     const match = matches.get(voter)
     const key = nameKey(voter.name)
     if (match === undefined && newestNames.has(key)) shared.set(key, voter.name)
-    if (match !== undefined && match.weight !== voter.weight) changed.push(voter.name)
+    if (match !== undefined && !haveSameVotes(match, voter)) changed.push(voter.name)
   }
   return { changed, shared: [...shared.values()] }
 }

@@ -6,13 +6,14 @@
 import { type Refusal, utf8 } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { weightsWithoutExchange } from '../../../office/exchange/weights.ts'
+import { votesWithoutExchange } from '../../../office/exchange/weights.ts'
 import { type Html, html, type Part, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { optionOf } from '../../../office/reading/unclear.ts'
 import { allot } from '../../../office/series/allot.ts'
 import { doubtsOf, postalDoubtsOf } from '../../../office/voters/doubts.ts'
 import { mayFixRegister } from '../../../office/voters/fixed-registers.ts'
+import { statedScale } from '../../../office/voters/scale.ts'
 import type { VoterList } from '../../../office/voters/voter-list.ts'
 import { weightReport, weightWarning } from '../../../office/voters/weight-report.ts'
 import { followVoters } from '../../model/draft-editing.ts'
@@ -196,7 +197,11 @@ async function understood(
   const exchanges = (election.situation.exchanges ?? []).flatMap(
     ({ record }) => exchangeIn(record.draft.questions) ?? [],
   )
-  const left = weightsWithoutExchange(exchanges, voters)
+  const left = votesWithoutExchange(
+    exchanges,
+    voters,
+    election.slowest && statedScale(election.slowest.record),
+  )
   const doubts = [...doubtsOf(list), ...postalDoubtsOf(list), ...(warning ? [warning] : [])].map((doubt) =>
     textOf(doubt, texts.tag),
   )

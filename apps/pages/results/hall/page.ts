@@ -180,7 +180,7 @@ function motionParts(words: Words, { record, stage }: Motion): readonly Child[] 
     standing,
     ...why,
     ...(stage === 'open' || stage === 'counting' ? turnout : []),
-    drawnLater(words, (drawer) => drawer.rule(question, figures.rules?.questions[0])),
+    drawnLater(words, (drawer) => drawer.rule(question, figures.rules)),
     quorumPart(words, figures),
   ]
 }

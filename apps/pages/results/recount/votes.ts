@@ -63,7 +63,10 @@ function comparisons(words: Words, found: Figures, certified: Figures): readonly
       ...(recounted === undefined ? [] : [{ heading: recount.recounted, votes: recounted }]),
       { heading: recount.certified, votes: certified.result?.[i] ?? [] },
     ]
-    return !isNumbers(question) && drawnLater(words, (drawer) => drawer.comparison(question, columns))
+    return (
+      !isNumbers(question) &&
+      drawnLater(words, (drawer) => drawer.comparison(question, columns, certified.rules))
+    )
   })
 }
 

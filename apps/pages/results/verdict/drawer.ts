@@ -2,7 +2,7 @@
 import { methodText, tieRules } from '../../../../client/counting/index.ts'
 import { type Drawing, drawQuestion, drawVotes, paragraphs } from '../../../../client/drawing/index.ts'
 import { type Figures, rowName, type VotesResult, voteRows } from '../../../../client/result/index.ts'
-import { quorumLines, ruleLines } from '../../../../client/rules/index.ts'
+import { quorumLines, ruleLines, weightText, wordsFor } from '../../../../client/rules/index.ts'
 import {
   countWordsOf,
   decide,
@@ -11,7 +11,7 @@ import {
   type VerdictWords,
 } from '../../../../client/verdict/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
-import type { QuestionRule, Rules } from '../../../../core/election/rules/index.ts'
+import type { Rules } from '../../../../core/election/rules/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { element, foreign, isolated } from '../../parts/element.ts'
 import { type Nodes, nodesOf } from '../../parts/nodes.ts'
@@ -31,10 +31,10 @@ export interface Drawer {
   /** Says how many people voted, and how many the quorum needs. */
   turnout(figures: Figures, source?: 'network' | 'archive'): Nodes
   /** Says how a question will be counted and decided. */
-  rule(question: AnyQuestion, rule?: QuestionRule): Nodes
+  rule(question: AnyQuestion, rules?: Rules, place?: number): Nodes
   quorum(rules: Rules): Nodes
   /** Draws several counts of one question side by side, in the order of the ballot. */
-  comparison(question: VotesResult['question'], columns: readonly Column[]): Nodes
+  comparison(question: VotesResult['question'], columns: readonly Column[], rules?: Rules): Nodes
 }
 
 /** Loads the texts of a language, and returns its drawer. */
@@ -54,10 +54,16 @@ export async function loadDrawer({ language, format }: Pick<Words, 'language' | 
       const view = views.get(figures) ?? resultView(decide(figures, source), words)
       return nodesOf(paragraphs(view.turnout))
     },
-    rule: (question, rule) =>
-      nodesOf(paragraphs([...methodLines(question, words), ...ruleLines(question, rule, words)])),
+    rule: (question, rules, place = 0) =>
+      nodesOf(
+        paragraphs([
+          ...methodLines(question, words),
+          ...ruleLines(question, rules?.questions[place], wordsFor(rules, words)),
+        ]),
+      ),
     quorum: (rules) => nodesOf(paragraphs(quorumLines(rules, words))),
-    comparison: (question, columns) => headed(question.question, drawComparison(question, columns, words)),
+    comparison: (question, columns, rules) =>
+      headed(question.question, drawComparison(question, columns, wordsFor(rules, words))),
   }
 }
 
@@ -74,8 +80,9 @@ function methodLines(question: AnyQuestion, words: VerdictWords): readonly strin
 function drawComparison(
   question: VotesResult['question'],
   columns: readonly Column[],
-  { verdict: t, format }: VerdictWords,
+  words: VerdictWords,
 ): Drawing {
+  const t = words.verdict
   return drawVotes(question.question, {
     heading: t.columns.answer,
     columns: columns.map(({ heading }) => heading),
@@ -83,7 +90,7 @@ function drawComparison(
       kind: row.kind,
       name: rowName(row, t.blank),
       isWinner: false,
-      cells: columns.map(({ votes }) => format.number(votes[row.choice] ?? 0n)),
+      cells: columns.map(({ votes }) => weightText(votes[row.choice] ?? 0n, words)),
     })),
     lines: [],
   })

@@ -93,6 +93,21 @@ describe('a meeting at the desk', () => {
   )
 
   it(
+    'takes a motion whose majority counts abstentions',
+    atAMeeting(async (scene) => {
+      const { browser, roster, sees } = scene
+      await takeSeat(scene)
+      const empty = formFields((await browser.open(`motion?election=${roster}`)).text)
+      const base = { 'majority-1-1-base': 'of valid votes', 'majority-1-1-abstentions': 'yes' }
+      const share = { 'majority-1-1': 'typedMoreThan', 'majority-1-1-amount': '1/2' }
+      const fields = { ...empty, ...share, ...base, question: 'Raise the dues?' }
+      const { status, text } = await browser.send('motion', fields)
+      assert.notEqual(status, 422, /<main.*/s.exec(text)?.[0])
+      await sees(/also counting abstentions/)
+    }),
+  )
+
+  it(
     'is cancelled together with its open motion',
     atAMeeting(async ({ id, roster, browser, word, act, run, path, record, vote }) => {
       await word('Raise the dues?')

@@ -115,9 +115,10 @@ function wordingFrom(form: Form, request: PageRequest): Wording {
 function mistakesIn(wording: Wording, texts: Texts, { roster }: Proceedings): FieldErrors {
   const { question, answers, seats = 1, quorum } = wording
   const isShort = answers.length < seats || new Set(answers.map(nameKey)).size < answers.length
-  // With placeholders, the rules are checked even if the wording is wrong.
+  // With placeholders for what the chair types, the rules are checked even if the wording is wrong.
+  const placeholders = { question: '?', ...(wording.seats !== undefined && { answers: ['1', '2'] }) }
   const ruled = readRuled({
-    questions: [{ ...writtenQuestion({ ...wording, question: '?', answers: ['1', '2'] }), max: 1 }],
+    questions: [{ ...writtenQuestion({ ...wording, ...placeholders }), max: 1 }],
     quorum,
     weightScale: companionOf(roster.record).rules?.weightScale,
   })

@@ -5,7 +5,7 @@
 import { equalBytes, remembered, unreachable } from '../../base/index.ts'
 import { isLists } from '../../election/index.ts'
 import { exchangeIn } from '../../election/internal.ts'
-import type { ClosingRange } from '../../election/rules/index.ts'
+import { abstentionsOf, type ClosingRange } from '../../election/rules/index.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
@@ -191,12 +191,16 @@ function faultOfWithdrawal(
   if (asked === undefined || answer >= asked.answers.length) return 'the election has no such answer'
   const candidates = isLists(asked) ? asked.answers[answer]!.length - 1 : 0
   if (candidate !== undefined && candidate >= candidates) return 'the election has no such candidate'
-  if (rules?.questions[question]?.kind === 'motion') return 'an answer to a motion cannot withdraw'
+  const rule = rules?.questions[question] ?? { kind: 'none' }
+  if (rule.kind === 'motion') return 'an answer to a motion cannot withdraw'
+  const abstentions = abstentionsOf(rule, asked)
+  if (abstentions.includes(answer)) return 'this answer is an abstention, so it cannot withdraw'
   const all = course.withdrawalsOf(record)
   const earlier = all.filter((one) => one.question === question)
   if (earlier.some((one) => one.answer === answer && (one.candidate ?? candidate) === candidate))
     return 'this candidate has withdrawn already'
-  const left = asked.answers.length - earlier.filter((one) => one.candidate === undefined).length
+  const gone = earlier.filter((one) => one.candidate === undefined)
+  const left = asked.answers.length - abstentions.length - gone.length
   if (candidate === undefined && left === 1) return 'no other answer is left; cancel the election instead'
   return all.length < limits.MAX_WITHDRAWALS ? undefined : `${all.length} candidates have withdrawn already`
 }

@@ -268,4 +268,15 @@ describe('the withdrawal of a candidate', () => {
     assertImpossible(chain, uuid, { ...list, answer: 1 }, /no other answer/)
     assert.deepEqual(withdrawalsOf(recordOf(chain, uuid)), [list])
   })
+
+  it('does not treat abstentions as a candidate', () => {
+    const chain = aChain()
+    const questions = [{ question: 'Who?', answers: ['Ada', 'Bo', 'Abstain'], blank: false, min: 1, max: 1 }]
+    const rules = { questions: [{ kind: 'seats', seats: 1, cannotWin: [2] }] } as const
+    const uuid = frozenWith(chain, aDraftWith({ rules, provisions: { withdrawals: true } }, { questions }))
+    const ada = { kind: 'withdraw', question: 0, answer: 0 } as const
+    extend(chain, agreed(chain, uuid, ada))
+    assertImpossible(chain, uuid, { ...ada, answer: 1 }, /no other answer/)
+    assertImpossible(chain, uuid, { ...ada, answer: 2 }, /is an abstention/)
+  })
 })

@@ -1,6 +1,6 @@
 /**
- * Founding a network as operators do: docs/operating.md as written, but for ports and times, and the script
- * of the containers.
+ * Founding a network as operators do: docs/guides/validators.md as written, but for ports and times, and the
+ * script of the containers.
  */
 import { strict as assert } from 'node:assert'
 import { spawn } from 'node:child_process'
@@ -41,7 +41,7 @@ describe('founding a network @long', () => {
 
 /** Runs the manual's commands with minutes for the election's seconds, and skips to these times. */
 async function followManual(directory: string, skipTo: SkipTo): Promise<void> {
-  const document = readFileSync(join(ROOT, 'docs/operating.md'), 'utf8')
+  const document = readFileSync(join(ROOT, 'docs/guides/validators.md'), 'utf8')
   const commands = commandsOf(document, 'Four institutions found a network')
   const documented = [...new Set(commands.match(/(?<=\/tcp\/)\d+/g))]
   assert.equal(documented.length, 4)

@@ -1,6 +1,6 @@
 /**
- * The web pages of a running node: its files, its answers for software, and the program of docs/pages.md that
- * verifies them.
+ * The web pages of a running node: its files, its answers for software, and the program of
+ * docs/guides/pages.md that verifies them.
  */
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
@@ -21,7 +21,7 @@ const run = promisify(execFile)
 
 /** Writes the program of the manual into a project that has the package. */
 function aProject(directory: string): string {
-  const manual = readFileSync(join(ROOT, 'docs/pages.md'), 'utf8')
+  const manual = readFileSync(join(ROOT, 'docs/guides/pages.md'), 'utf8')
   const [, program = ''] = /^```ts\n([\s\S]*?)^```$/m.exec(manual) ?? []
   mkdirSync(join(directory, 'node_modules'), { recursive: true })
   symlinkSync(ROOT, join(directory, 'node_modules', 'psephos'))

@@ -1,5 +1,6 @@
 /**
- * Operators who lose machines follow the printed advice and docs/recovery.md, with real nodes and sockets.
+ * Operators who lose machines follow the printed advice and docs/guides/recovery.md, with real nodes and
+ * sockets.
  */
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -204,7 +205,7 @@ describe('an operator who has lost a machine @long', () => {
         await run(`backup --home ${town.homes[3]} --out ${at('BACKUP')}`)
         const election = await anElectionOpenAtOnce(town, 2, skipTo)
         const receipt = await vote(town, election, 0)
-        const page = readFileSync(join(ROOT, 'docs', 'recovery.md'), 'utf8')
+        const page = readFileSync(join(ROOT, 'docs', 'guides/recovery.md'), 'utf8')
         const [restore = '', first = '', start = '', save = '', report = '', observe = ''] = commandsOf(
           page,
           'The quorum is lost for good',

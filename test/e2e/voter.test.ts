@@ -1,4 +1,4 @@
-/** The commands of docs/voting.md, as they stand there, on real daemons. */
+/** The commands of docs/guides/voting-by-command.md, as they stand there, on real daemons. */
 import { strict as assert } from 'node:assert'
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -56,7 +56,7 @@ describe('a voter who follows the document @long', () => {
   }
 
   const followDocument = async (skipTo: SkipTo): Promise<void> => {
-    const lines = readFileSync(join(ROOT, 'docs/voting.md'), 'utf8')
+    const lines = readFileSync(join(ROOT, 'docs/guides/voting-by-command.md'), 'utf8')
       .split('\n')
       .filter((line) => line.startsWith('    psephos ') && !OTHER_WAYS.test(line))
       .map((line) => line.trim())

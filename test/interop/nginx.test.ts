@@ -25,7 +25,7 @@ import { NGINX, type Nginx, serverBlocks, startNginx } from '../support/programs
 
 /** Universities put long lists into their tokens. */
 const GROUPS = Array.from({ length: 300 }, (_, i) => `students of the department ${i}`)
-const [DESK_BLOCK = ''] = serverBlocks('log-in.md')
+const [DESK_BLOCK = ''] = serverBlocks('guides/log-in.md')
 
 describe('nginx with the configuration of the manual', () => {
   before(function () {
@@ -79,7 +79,7 @@ describe('nginx with the configuration of the manual', () => {
 
   it('holds a watch until an election changes, and ends it at the node if the client goes away', () =>
     inTemporaryDirectory(async (directory) => {
-      const [block = ''] = serverBlocks('pages.md')
+      const [block = ''] = serverBlocks('guides/pages.md')
       assert.ok(60_000 * Number(/proxy_read_timeout (\d+)m;/.exec(block)?.[1]) > WATCH_MS)
       const [chain, clock] = [aChain(), createManualClock(0)]
       const node = aWatchedChain(chain, clock)
@@ -123,7 +123,7 @@ describe('nginx with the configuration of the manual', () => {
       }
     }))
 
-  for (const page of ['pages.md', 'library.md'])
+  for (const page of ['guides/pages.md', 'library.md'])
     it(`T38 logs nothing about visitors when the node does not answer (${page})`, () =>
       inTemporaryDirectory(async (directory) => {
         const [block, ...others] = serverBlocks(page)

@@ -30,7 +30,7 @@ import {
 } from '../../support/ledger/ledger-builders.ts'
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
 
-const GUIDE = readFileSync(new URL('../../../docs/appearance.md', import.meta.url), 'utf8')
+const GUIDE = readFileSync(new URL('../../../docs/guides/appearance.md', import.meta.url), 'utf8')
 const EXAMPLE = /```yaml\n(.*?)```/s.exec(GUIDE)![1]!
 const { questions, ...COMMON } = parse(EXAMPLE)
 const PIECES = 4

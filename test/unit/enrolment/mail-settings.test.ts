@@ -8,10 +8,10 @@ import { ROOT } from '../../support/source/source-files.ts'
 
 const examplesIn = (page: string): readonly string[] =>
   readFileSync(join(ROOT, 'docs', page), 'utf8').match(/(?<=```yaml\n)[^`]*/g) ?? []
-const [MICROSOFT = '', GOOGLE = ''] = examplesIn('mail.md')
+const [MICROSOFT = '', GOOGLE = ''] = examplesIn('guides/mail.md')
 
 function messagesIn(recipe: string) {
-  const text = examplesIn('log-in.md')[0]!.replace(/^confirmation:\n(?: .*\n)+/m, recipe)
+  const text = examplesIn('guides/log-in.md')[0]!.replace(/^confirmation:\n(?: .*\n)+/m, recipe)
   return messagesOf(parseSettings(text, 'enrolment.yaml').confirmation, { electionName: '', registrar: '' })!
 }
 

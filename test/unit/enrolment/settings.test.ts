@@ -35,7 +35,7 @@ describe('the settings of an enrolment desk', () => {
   })
 
   it('are those that the manual shows', () => {
-    const manual = readFileSync(join(ROOT, 'docs/log-in.md'), 'utf8')
+    const manual = readFileSync(join(ROOT, 'docs/guides/log-in.md'), 'utf8')
     const [, example = ''] = /```yaml\n([\s\S]*?)```/.exec(manual) ?? []
     assert.equal(parseSettings(example, 'enrolment.yaml').provider.clientId, 'enrolment-athens')
   })

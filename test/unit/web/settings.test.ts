@@ -43,7 +43,7 @@ describe('the settings of the pages', () => {
   })
 
   it('can be copied from the manual', () => {
-    const manual = readFileSync(join(ROOT, 'docs/pages.md'), 'utf8')
+    const manual = readFileSync(join(ROOT, 'docs/guides/pages.md'), 'utf8')
     const [example = ''] = /^ {4}pages:\n(?: {6}.*\n)+/m.exec(manual) ?? []
     const { settings, faults } = checkSettings(`name: a\nlisten: []\n${example.replace(/^ {4}/gm, '')}`)
     assert.deepEqual(faults, [])

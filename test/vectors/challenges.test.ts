@@ -1,6 +1,6 @@
 /**
- * Every row of "Challenges, commitments and derived secrets" in docs/specification/protocol.md depends on each input that
- * it lists.
+ * Every row of "Challenges, commitments and derived secrets" in docs/specification/protocol.md depends on each
+ * input that it lists.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'

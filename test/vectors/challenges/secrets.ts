@@ -78,7 +78,7 @@ export const SECRETS: Readonly<Record<string, Row>> = {
     const place = { ...placeOf(the), memberKeys: [the.bytes("members' keys")] }
     return ceremonyPolynomial(the.bytes('seed'), place, the.number('attempt'), 4)[the.number('index')]
   },
-  "a trustee's secrets of earlier releases": (the) => {
+  "a trustee's secrets by the first derivation": (the) => {
     const [seed, attempt] = [the.bytes('seed'), the.number('attempt')]
     const place = { networkId: the.bytes('network'), uuid: the.text('uuid') }
     const [key, polynomial] = [

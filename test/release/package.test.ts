@@ -16,13 +16,16 @@ import { ROOT } from '../support/source/source-files.ts'
 /** Everything that a user of the package gets, and nobody else's things. */
 const CONTENT = [
   'ARCHITECTURE.md',
+  'CONTRIBUTING.md',
   'LICENSE',
   'README.md',
   'SECURITY.md',
+  'consensus',
   'dist',
   'docs',
   'ops',
   'package.json',
+  'test',
 ]
 /** What an installation may bring: psephos, and what has a binary for each platform. */
 const PACKAGES_MAX = 15

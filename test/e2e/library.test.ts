@@ -1,6 +1,6 @@
 /**
- * The programs in docs/library.md, as somebody would use them: a package, its types, and a network of real
- * processes.
+ * The programs in docs/guides/programmers.md, as somebody would use them: a package, its types, and a
+ * real network.
  */
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
@@ -20,13 +20,13 @@ const LIMIT = { timeout: MAX_WAIT_MS }
 
 /** The programs in the document, in order. */
 function examples(): readonly string[] {
-  const text = readFileSync(join(ROOT, 'docs/library.md'), 'utf8')
+  const text = readFileSync(join(ROOT, 'docs/guides/programmers.md'), 'utf8')
   return [...text.matchAll(/^```ts\n([\s\S]*?)^```$/gm)].map((match) => match[1] ?? '')
 }
 
 /** A project of somebody's with the package and the programs in it. */
-function aProject(directory: string): Readonly<Record<'voter' | 'follower' | 'page', string>> {
-  const [voter = '', follower = '', page = ''] = examples()
+function aProject(directory: string): Readonly<Record<'voter' | 'page', string>> {
+  const [voter = '', page = ''] = examples()
   mkdirSync(join(directory, 'node_modules'), { recursive: true })
   symlinkSync(ROOT, join(directory, 'node_modules', 'psephos'))
   writeFileSync(join(directory, 'package.json'), '{ "type": "module" }')
@@ -46,7 +46,6 @@ function aProject(directory: string): Readonly<Record<'voter' | 'follower' | 'pa
   }
   return {
     voter: file('voter.ts', voter),
-    follower: file('follower.ts', follower),
     page: file('page.ts', page),
   }
 }
@@ -57,7 +56,7 @@ async function outputOf(program: string, ...words: readonly string[]): Promise<s
   return (await run(process.execPath, ['--import', loader, program, ...words], LIMIT)).stdout
 }
 
-describe('the programs in docs/library.md @long', () => {
+describe('the programs in docs/guides/programmers.md @long', () => {
   before(requireBuild)
 
   it('agree with the types of the package', () =>
@@ -88,9 +87,9 @@ describe('the programs in docs/library.md @long', () => {
       assert.ok(!inputs.some((path) => path.includes('dist/library/node/')))
     }))
 
-  it('cast a ballot, write a receipt that the command verifies, and follow the chain', () =>
+  it('cast a ballot, and write a receipt that the command verifies', () =>
     inTemporaryDirectory(async (directory) => {
-      const { voter, follower } = aProject(join(directory, 'project'))
+      const { voter } = aProject(join(directory, 'project'))
       const town = await aTownHere(join(directory, 'town'), 1)
       try {
         const { uuid, letters } = await anOpenElection(town, 1, DRAFT)
@@ -103,10 +102,7 @@ describe('the programs in docs/library.md @long', () => {
           receipt,
           join(directory, 'voter'),
         )
-        assert.match(
-          cast,
-          /^The bridge is open: 0 of 1 voted\n[A-Za-z0-9+/]{43} is on the board and counts\n$/,
-        )
+        assert.match(cast, /^[A-Za-z0-9+/]{43} is on the board\n$/)
         const verified = await psephosJson<{ ok: boolean; election: string }>([
           'receipt',
           'verify',
@@ -115,12 +111,6 @@ describe('the programs in docs/library.md @long', () => {
           town.genesis,
         ])
         assert.deepEqual([verified.ok, verified.election], [true, uuid])
-
-        const store = join(directory, 'trust')
-        const [, first] =
-          /^from height 0 to (\d+), as 1 peers show\n$/.exec(await outputOf(follower, town.genesis, store)) ??
-          []
-        assert.match(await outputOf(follower, town.genesis, store), new RegExp(`^from height ${first} to `))
       } finally {
         await town.close()
       }

@@ -123,7 +123,7 @@ describe('nginx with the configuration of the manual', () => {
       }
     }))
 
-  for (const page of ['guides/pages.md', 'library.md'])
+  for (const page of ['guides/pages.md', 'guides/programmers.md'])
     it(`T38 logs nothing about visitors when the node does not answer (${page})`, () =>
       inTemporaryDirectory(async (directory) => {
         const [block, ...others] = serverBlocks(page)

@@ -46,7 +46,7 @@ describe('the metrics of an enrolment desk', () => {
       assert.match(after, /^psephos_enrolment_enrolled 1\n/m)
       assert.match(after, /^psephos_enrolment_last_day{what="entries"} 1\n/m)
       assert.match(after, /^psephos_enrolment_last_day{what="not-on-list"} 1\n/m)
-      const manual = readFileSync(join(ROOT, 'docs/guides/monitoring.md'), 'utf8')
+      const manual = readFileSync(join(ROOT, 'docs/reference/metrics.md'), 'utf8')
       const names = [...after.matchAll(/^# TYPE (\w+)/gm)].map(([, name = '']) => name)
       assert.deepEqual(
         names.toSorted(),

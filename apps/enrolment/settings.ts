@@ -1,6 +1,6 @@
 /**
- * Reads the settings of an enrolment server from the file `enrolment.yaml`. docs/log-in.md explains the
- * settings to registrars.
+ * Reads the settings of an enrolment server from the file `enrolment.yaml`. docs/guides/log-in.md explains
+ * the settings to registrars.
  */
 import { dirname, resolve } from 'node:path'
 import type { Document } from 'yaml'

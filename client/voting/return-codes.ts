@@ -1,6 +1,6 @@
 /**
- * Gets the return codes of a final ballot from the trustees (docs/return-codes.md). Pages load this module
- * only in elections that have return codes.
+ * Gets the return codes of a final ballot from the trustees (docs/specification/return-codes.md). Pages load
+ * this module only in elections that have return codes.
  *
  * Nothing that a trustee sees may depend on the voter's choices. So {@link gather} never gets the ballot's
  * opening: it asks all peers, verifies each answer as a whole, and has ended before an envelope is opened.

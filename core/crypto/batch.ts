@@ -1,7 +1,8 @@
 /**
- * Defines the `ProofBatch` interface, which verifies many proofs at once. docs/accelerators.md explains why
- * this is as sound as verifying them one by one. Use it for PUBLIC values only, because its running time
- * depends on the data. It has two implementations: the WebAssembly kernel, and plain BigInt arithmetic.
+ * Defines the `ProofBatch` interface, which verifies many proofs at once. docs/specification/accelerators.md
+ * explains why this is as sound as verifying them one by one. Use it for PUBLIC values only, because its
+ * running time depends on the data. It has two implementations: the WebAssembly kernel, and plain BigInt
+ * arithmetic.
  *
  * A *record* holds the bytes of one item to verify, such as a ballot, including all its proofs. It comes with
  * the *eighth* of each of its points, which is the point divided by 8 (see `eighths.ts`). The points of a

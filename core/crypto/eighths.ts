@@ -3,7 +3,7 @@
  * that subgroup with [8]P = A.
  *
  * An eighth proves that A is in the subgroup: because 8 is the cofactor of edwards25519, [8]P is in the
- * subgroup for every point P on the curve (docs/accelerators.md).
+ * subgroup for every point P on the curve (docs/specification/accelerators.md).
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { modOrder, type Point } from './group.ts'

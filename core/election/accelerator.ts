@@ -1,7 +1,7 @@
 /**
  * Defines and computes accelerators. An accelerator is extra data that is sent along with a ballot but is not
  * part of it. Accelerators allow many ballots to be verified at once (`verify-accelerated.ts`).
- * docs/accelerators.md explains why they are sound and why they reveal nothing.
+ * docs/specification/accelerators.md explains why they are sound and why they reveal nothing.
  *
  * An accelerator covers every point that the exact (unaccelerated) verification decodes or recomputes. It
  * holds the affine coordinates of each point's *eighth*, which is the point divided by 8

@@ -193,7 +193,7 @@ export function credentialsRefusal(
 
 /**
  * Whether all points are in the subgroup. For thousands of points, this takes half the time of checking each
- * point (docs/accelerators.md).
+ * point (docs/specification/accelerators.md).
  */
 function areInSubgroup(points: Uint8Array): boolean {
   const pairs = points.length % (2 * POINT_BYTES) === 0 ? points : concat(points, NEUTRAL)

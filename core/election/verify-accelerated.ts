@@ -2,7 +2,8 @@
  * Verifies many ballots in one batch, even if they belong to different elections. It uses each ballot's
  * accelerator: extra data that makes the ballot's proofs faster to check. The equations of all proofs are
  * combined into two randomly weighted sums. This is the small exponents test of Bellare, Garay and Rabin
- * 1998, with the sparse exponents of Cheon and Lee 2006. docs/accelerators.md explains why this is sound.
+ * 1998, with the sparse exponents of Cheon and Lee 2006. docs/specification/accelerators.md explains why this
+ * is sound.
  *
  * If a ballot passes the batch check, `verifyBallot` would accept it. A ballot that fails the batch check may
  * still be valid; only `verifyBallot` decides that.

@@ -1,7 +1,8 @@
 /**
  * Says why an election has no result. From protocol version 5 on, the state stores a *cause*, which is a code
  * with values. Older elections store the cause's sentence, which the state root covers. So never reword
- * `SENTENCES`: existing blocks would become invalid. docs/protocol.md lists them for other implementations.
+ * `SENTENCES`: existing blocks would become invalid. docs/specification/protocol.md lists them for other
+ * implementations.
  */
 
 import { utf8 } from '../base/index.ts'

@@ -18,7 +18,7 @@ export function offCheckpoint(height: number): NodeError {
     'checkpoint-conflict',
     `the chain up to height ${height} contradicts checkpoint.json: former validators have signed one of ` +
       'the two; keep a copy of the home as evidence, and compare the present id with other ' +
-      'institutions (docs/operating.md, "Checkpoints")',
+      'institutions (docs/guides/validators.md, "Checkpoints")',
   )
 }
 

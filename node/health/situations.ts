@@ -109,7 +109,7 @@ function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: Sce
   return (
     `nothing was finalised for ${durationText(progressAgeMs)}: ${silentText(silent, timing)}; ` +
     `${standing(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the ` +
-    'connection to them is cut. If they are lost for good, see docs/recovery.md'
+    'connection to them is cut. If they are lost for good, see docs/guides/recovery.md'
   )
 }
 

@@ -109,7 +109,7 @@ export const NODE_SETTINGS = z.strictObject({
     ),
   pages: PAGES_SETTINGS.optional().describe(
     'Serves the web pages for voters and observers: listen (HOST:PORT), address, certificate, key, ' +
-      'acme, hosts, office, enrolment. See docs/pages.md. Without it, nowhere.',
+      'acme, hosts, office, enrolment. See docs/guides/pages.md. Without it, nowhere.',
   ),
 })
 

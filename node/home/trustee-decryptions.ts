@@ -63,8 +63,8 @@ export interface Decryption extends DecryptionOf {
 }
 
 /**
- * The decryption of a batch of voters' tickets (docs/glossary.md). A trustee may decrypt many batches for an
- * election, but no ticket may appear in more than one batch.
+ * The decryption of a batch of voters' tickets (docs/reference/glossary.md). A trustee may decrypt many
+ * batches for an election, but no ticket may appear in more than one batch.
  */
 export interface TicketDecryption extends Decryption {
   readonly kind: 'tickets'

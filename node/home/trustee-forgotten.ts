@@ -1,7 +1,7 @@
 /**
- * Records when a home's trustee has forgotten old month keys (docs/forgetting.md). Each record is a file such
- * as `trustee/forgotten/2031-03.json`, named after the first month that was kept. Only the key file decides
- * what is forgotten. A record is the operator's own statement, and proves no erasure.
+ * Records when a home's trustee has forgotten old month keys (docs/guides/forgetting.md). Each record is a
+ * file such as `trustee/forgotten/2031-03.json`, named after the first month that was kept. Only the key file
+ * decides what is forgotten. A record is the operator's own statement, and proves no erasure.
  *
  * The record is written before the key is replaced, because only the old key shows which elections it opens.
  * Until then its name ends in `.begun.json`.

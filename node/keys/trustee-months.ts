@@ -1,6 +1,6 @@
 /**
- * Month keys let a trustee destroy its part in old elections (docs/forgetting.md). The trustee stores one
- * random key and its month. The key of each later month is a hash of the one before, and an election's
+ * Month keys let a trustee destroy its part in old elections (docs/guides/forgetting.md). The trustee stores
+ * one random key and its month. The key of each later month is a hash of the one before, and an election's
  * secrets follow from the key of the month of its drafted closing. So one backup serves all later elections.
  * To forget, the trustee stores a later key in place of the old one.
  *

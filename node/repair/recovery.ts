@@ -265,4 +265,4 @@ const OTHERS_RESTORED =
   'If the missing one was restored, too, or is lost for good, stop one restored validator, and one only, ' +
   'and run psephos repair --first there'
 const OTHERS_LOST =
-  'If they were restored, too, or never return, see "The quorum is lost for good" in docs/recovery.md'
+  'If they were restored, too, or never return, see "The quorum is lost for good" in docs/guides/recovery.md'

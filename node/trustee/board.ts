@@ -36,8 +36,8 @@ export interface OpenBatch {
   readonly batch: TicketBatch
   readonly exchange: ElectionWithCeremony
   /**
-   * Whether the election accepts credentials from the batch's exchange (docs/exchange.md). This can be false
-   * because, before protocol version 4, the ledger also allows batches of tickets from other exchanges.
+   * Whether the election accepts credentials from the batch's exchange (docs/guides/exchange.md). This can be
+   * false because, before protocol version 4, the ledger also allows batches of tickets from other exchanges.
    */
   readonly isCounting: boolean
 }

@@ -1,7 +1,8 @@
 /**
  * Answers the protocol `envelopes` for a trustee that has a share of the key of return codes
- * (docs/return-codes.md). It answers only for the ballot that counts in the chain that this node has
- * executed. It also answers after the result, because a ballot of the last block needs its digits, too.
+ * (docs/specification/return-codes.md). It answers only for the ballot that counts in the chain that this
+ * node has executed. It also answers after the result, because a ballot of the last block needs its digits,
+ * too.
  *
  * Any stranger can ask for any ballot. So the answer for each of the latest ballots is sealed only once. The
  * requests for older ballots wait in a short queue, and only one of them at a time reaches the thread.

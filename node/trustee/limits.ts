@@ -39,8 +39,8 @@ export const MAX_NEW_READS = 32
  */
 export const MAX_TRANSACTION_QUESTIONS = 4
 /**
- * Maximum number of ticket exchanges (docs/exchange.md) that a standalone trustee caches while it decrypts
- * their tickets. This is enough for a few large elections.
+ * Maximum number of ticket exchanges (docs/guides/exchange.md) that a standalone trustee caches while it
+ * decrypts their tickets. This is enough for a few large elections.
  */
 export const MAX_KNOWN_EXCHANGES = 64
 /**

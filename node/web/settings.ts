@@ -1,4 +1,4 @@
-/** The settings under `pages:` in `node.yaml`. docs/pages.md explains them to operators. */
+/** The settings under `pages:` in `node.yaml`. docs/guides/pages.md explains them to operators. */
 import { isIP } from 'node:net'
 import * as z from 'zod'
 import type { Office } from '../../client/site.ts'

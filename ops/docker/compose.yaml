@@ -3,7 +3,7 @@
 #   docker compose -f ops/docker/compose.yaml up --build
 #   docker compose -f ops/docker/compose.yaml exec city psephos status --home /data/city
 #
-# An institution's own node is one container of the same image with a home of its own: docs/operating.md, section "Installing".
+# An institution's own node is one container of the same image with a home of its own: docs/guides/operators.md, section "Installing".
 name: psephos
 
 x-node: &node

@@ -1,4 +1,4 @@
-# An example: scrapes one node and looks after the rules in alerts.yml. docs/metrics.md says what each metric is.
+# An example: scrapes one node and looks after the rules in alerts.yml. docs/reference/metrics.md says what each metric is.
 # Check it with: promtool check config prometheus.yml
 global:
   scrape_interval: 15s

@@ -1,11 +1,11 @@
 /**
  * A second verifier: from the bytes of a genesis file to the certified result of one election.
  *
- * It was written from docs/protocol.md and the text of the Belenios specification 3.1, without the product's
- * source, and imports only `@noble/*`. It shows that the page is enough for another implementation. Change it
- * only after the page, and from the page. It is slow, and has no limits on the size of its input. Its lines
- * about the record's annex, changes of plans, return codes and protocol version 5 are less independent: their
- * authors knew the product's source.
+ * It was written from docs/specification/protocol.md and the text of the Belenios specification 3.1, without
+ * the product's source, and imports only `@noble/*`. It shows that the page is enough for another
+ * implementation. Change it only after the page, and from the page. It is slow, and has no limits on the size
+ * of its input. Its lines about the record's annex, changes of plans, return codes and protocol version 5 are
+ * less independent: their authors knew the product's source.
  *
  * It refuses elections that were drafted before protocol version 4, and those with tickets. It does not
  * check:

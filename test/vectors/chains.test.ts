@@ -3,7 +3,8 @@
  * can no longer follow an existing network: mend the ledger, not the recording. `chains/record.ts` records a
  * new version.
  *
- * The lists here say what the chains must hold. They follow docs/protocol.md, and not the ledger's tables.
+ * The lists here say what the chains must hold. They follow docs/specification/protocol.md, and not the
+ * ledger's tables.
  */
 import { strict as assert } from 'node:assert'
 import {

@@ -1,4 +1,6 @@
-/** The bytes of a signature that covers a register, written out as docs/protocol.md states them. */
+/**
+ * The bytes of a signature that covers a register, written out as docs/specification/protocol.md states them.
+ */
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import { toHex, unwrap, utf8 } from '../../core/base/index.ts'

@@ -1,4 +1,7 @@
-/** Pins the bytes of return codes, and follows docs/return-codes.md step by step without the product's code. */
+/**
+ * Pins the bytes of return codes, and follows docs/specification/return-codes.md step by step without the
+ * product's code.
+ */
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../core/base/index.ts'
 import { GENERATOR, modOrder, sha256Hex } from '../../core/crypto/index.ts'

@@ -17,7 +17,7 @@ Run it on another machine, because the node's own machine cannot see its firewal
 and needs no key. It says "not checked" for what it cannot see, and marks what is only the node's own word.
 To trust your own certificate authority, set NODE_EXTRA_CA_CERTS to the file with its root certificate.
 
-The exit code is 1 if a check fails. docs/doctor.md lists the checks.`)
+The exit code is 1 if a check fails. docs/guides/monitoring.md lists the checks.`)
     .examples(
       'psephos doctor vote.athens.example --network ID',
       'psephos doctor --home /var/lib/psephos/city --backup /mnt/backups/monday --json',

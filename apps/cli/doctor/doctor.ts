@@ -38,7 +38,7 @@ interface Target {
 }
 
 const NO_PAGES: Reach = {
-  findings: [about('name').notChecked('the node serves no pages', 'docs/pages.md says how it can')],
+  findings: [about('name').notChecked('the node serves no pages', 'docs/guides/pages.md says how it can')],
   hosts: [],
   isOpen: false,
 }

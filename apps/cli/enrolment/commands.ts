@@ -143,4 +143,4 @@ function configured(command: Command): Command {
 const HELP = `
 Each registrar runs a desk on a server. Voters log in there with an account that they have, such as that of
 their university or town. Their device makes the credential, and hands its public part in at all desks.
-docs/log-in.md has the settings and the whole way.`
+docs/guides/log-in.md has the settings and the whole way.`

@@ -118,7 +118,7 @@ falsify a decryption. A running network can upgrade later (psephos governance pr
 const GENESIS_HELP = `
 Each institution makes a home and a card (psephos init), and sends the card to the others. One of them makes
 the genesis file from all cards. Each institution looks at the file, compares the network id with the others
-by telephone, and joins. docs/operating.md describes all steps.`
+by telephone, and joins. docs/guides/validators.md describes all steps.`
 
 export function defineKeys(program: Command): void {
   const keys = program

@@ -127,7 +127,7 @@ const HEIGHT = [
 ] as const
 
 const GOVERNANCE_HELP = `
-How an institution joins a running network (docs/operating.md has the details):
+How an institution joins a running network (docs/guides/validators.md has the details):
 
   1. It makes its home and its card, and gets the genesis file from an
      institution that it trusts. Then it starts its node, which has no vote yet.
@@ -201,4 +201,4 @@ the height, propose the same version with another height, and have it approved.
 
 Version 5 gives new elections an end: they are closed, counted and declared. Elections that were drafted
 before keep their rules, but keys that the validators have removed can no longer sign for them. Their seats
-can get successors. docs/operating.md says what each version brings.`
+can get successors. docs/guides/upgrading.md says what each version brings.`

@@ -97,7 +97,7 @@ If restored validators wait for each other, psephos status says so. Then use --f
 one. Each other validator must run, unless it was restored, too, or is lost for good.
 
 If a home was copied by other means, use --signed-up-to. Its value is the highest height that psephos status
-shows at a quorum of the other validators, plus two. docs/recovery.md has all cases.`)
+shows at a quorum of the other validators, plus two. docs/guides/recovery.md has all cases.`)
     .examples(
       'psephos repair --home ./town/node-1',
       'psephos repair --home ./town/node-1 --backup /backup/2027-01-31T030000Z --yes',
@@ -187,7 +187,7 @@ does not change the backup. Then it says how to go on. Never run the old machine
 The old machine may have signed until the moment it failed, and no backup contains that. So a restored
 validator does not vote until a quorum of the other validators has said how far they are. This happens by
 itself after psephos start, and takes a few blocks. The only validator of a network loses the ballots after
-the backup, unless another node has them. docs/recovery.md has all cases.`)
+the backup, unless another node has them. docs/guides/recovery.md has all cases.`)
     .examples('psephos restore /backup/2027-01-31 --home ./home', 'psephos start --home ./home')
     .runs(async () => (await import('./backup.ts')).runRestore)
 }

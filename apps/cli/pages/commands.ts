@@ -8,7 +8,7 @@ export function definePages(program: Command): void {
     .description('write the web pages for any server, or compare what servers send with this release')
     .explain(`
 A node serves the pages by itself, with the setting "pages" in node.yaml. These commands are for other web
-servers, and for everybody who wants to compare a server's pages with the release. docs/pages.md explains
+servers, and for everybody who wants to compare a server's pages with the release. docs/guides/pages.md explains
 both.`)
   pages
     .command('export')

@@ -236,5 +236,5 @@ function certificateText({ acme, certificate, address, listen }: PagesSettings):
   if (acme !== undefined) return `from ${new URL(acme.directory).host}; the node renews it`
   if (certificate !== undefined) return `${certificate}; you renew it there`
   if (!address?.startsWith('https:')) return 'none'
-  return `at your proxy, which must forward to http://${listen} and keep no log (docs/pages.md)`
+  return `at your proxy, which must forward to http://${listen} and keep no log (docs/guides/pages.md)`
 }

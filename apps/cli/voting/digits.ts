@@ -1,7 +1,7 @@
 /**
- * Shows the check numbers of `psephos vote` (docs/return-codes.md). They need the ballot's opening, which
- * proves its choices. So the command keeps it only until it has shown the numbers, and encrypts it with a key
- * from the voting code.
+ * Shows the check numbers of `psephos vote` (docs/specification/return-codes.md). They need the ballot's
+ * opening, which proves its choices. So the command keeps it only until it has shown the numbers, and
+ * encrypts it with a key from the voting code.
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
 import { asResult, type BallotShelf, type Client, type Trust, verifyReceipt } from '../../../client/index.ts'

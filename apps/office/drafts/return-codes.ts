@@ -1,6 +1,6 @@
 /**
- * Says whether a draft can have return codes (docs/return-codes.md). The administrator's tools ask before
- * they draft it. Registrars ask again before they sign, because the ledger enforces only a part.
+ * Says whether a draft can have return codes (docs/specification/return-codes.md). The administrator's tools
+ * ask before they draft it. Registrars ask again before they sign, because the ledger enforces only a part.
  */
 
 import { equalBytes } from '../../../core/base/index.ts'

@@ -1,6 +1,6 @@
 /**
  * Decides what a trustee loses if it forgets the months before a given one, and whether it may
- * (docs/forgetting.md).
+ * (docs/guides/forgetting.md).
  *
  * The plan judges an election by its status, because registrars can move a closing. Any finalised block of
  * the first kept month or later is recent enough for this: a later draft cannot close before that block, and

@@ -1,6 +1,6 @@
 /**
- * Gives a trustee month keys, and destroys old ones (docs/forgetting.md). Each step is durable before the
- * next begins. After a kill the home has all keys that it needs, and the same command finishes the work.
+ * Gives a trustee month keys, and destroys old ones (docs/guides/forgetting.md). Each step is durable before
+ * the next begins. After a kill the home has all keys that it needs, and the same command finishes the work.
  *
  *     month keys   1. store a new key as not backed up   2. back it up   3. store it as backed up
  *     forgetting   1. back up the later key   2. begin the record   3. store the key   4. complete the record

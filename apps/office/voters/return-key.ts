@@ -1,7 +1,7 @@
 /**
- * Carries out the registrars' part of return codes (docs/return-codes.md). The *printer*, a draft's first
- * registrar, makes the codes with their secret, and shares that secret among the trustees in the *return
- * key*. Without this key, the election is abandoned at its opening.
+ * Carries out the registrars' part of return codes (docs/specification/return-codes.md). The *printer*, a
+ * draft's first registrar, makes the codes with their secret, and shares that secret among the trustees in
+ * the *return key*. Without this key, the election is abandoned at its opening.
  */
 import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'

@@ -1,6 +1,7 @@
 /**
- * Stores the secret k, from which the check numbers of all letters follow (docs/return-codes.md). It lies
- * beside the roll of the codes that it was drawn with, is as private as they are, and is deleted with them.
+ * Stores the secret k, from which the check numbers of all letters follow
+ * (docs/specification/return-codes.md). It lies beside the roll of the codes that it was drawn with, is as
+ * private as they are, and is deleted with them.
  *
  * The file has k either as a decimal number, or encrypted with AES-256-GCM. The cipher's key is derived from the
  * printer's signing key and not from its passphrase, so the file still opens after a change of passphrase. An

@@ -1,7 +1,7 @@
 /**
- * Tests whether the trustees can give voters their check numbers (docs/return-codes.md). A voters' page asks
- * only the nodes that its server names, so the test asks the same nodes if it has the page's address. It only
- * warns, because one trustee or page must stop nothing.
+ * Tests whether the trustees can give voters their check numbers (docs/specification/return-codes.md). A
+ * voters' page asks only the nodes that its server names, so the test asks the same nodes if it has the
+ * page's address. It only warns, because one trustee or page must stop nothing.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { CertifiedElection, Client, Trust } from '../../../client/index.ts'

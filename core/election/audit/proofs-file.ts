@@ -1,7 +1,7 @@
 /**
- * Reads and writes the file that proves the decryption factors correct (`factor-proof.ts`). docs/protocol.md
- * defines its format. The file is stored next to an archive, because Belenios' format has no place for these
- * proofs.
+ * Reads and writes the file that proves the decryption factors correct (`factor-proof.ts`).
+ * docs/specification/protocol.md defines its format. The file is stored next to an archive, because Belenios'
+ * format has no place for these proofs.
  *
  * The file needs no signature, because each proof is verified against the archive. It has a checksum only so
  * that accidental damage is not blamed on a trustee.

@@ -1,7 +1,7 @@
 /**
- * Computes the digits of a letter (docs/return-codes.md). Each line has a point P that comes from a hash, and
- * its digits come from P^k, where k is the printer's secret. No discrete logarithm of P is known, so the
- * public g^k does not give P^k.
+ * Computes the digits of a letter (docs/specification/return-codes.md). Each line has a point P that comes
+ * from a hash, and its digits come from P^k, where k is the printer's secret. No discrete logarithm of P is
+ * known, so the public g^k does not give P^k.
  */
 import { bigEndian, toHex } from '../../base/index.ts'
 import {

@@ -1,7 +1,7 @@
 /**
- * Seals, verifies and opens the *envelopes* with which a member answers a ballot (docs/return-codes.md). A
- * line says that a ciphertext (alpha, beta) encrypts v. With B = beta / g^v, the member's share s, and random
- * a and b, the line's envelope is
+ * Seals, verifies and opens the *envelopes* with which a member answers a ballot
+ * (docs/specification/return-codes.md). A line says that a ciphertext (alpha, beta) encrypts v. With B = beta
+ * / g^v, the member's share s, and random a and b, the line's envelope is
  *
  *     Z = g^a y^b      E = P^s alpha^a B^b
  *

@@ -1,6 +1,6 @@
 /**
  * Implements return codes: digits on the voter's letter that her device can compute only for the answers that
- * its ballot encrypts (docs/return-codes.md).
+ * its ballot encrypts (docs/specification/return-codes.md).
  */
 export { MAX_RETURN_LINES } from '../limits.ts'
 export { digitsOf, type Sheet } from './digits.ts'

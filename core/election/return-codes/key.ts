@@ -1,7 +1,7 @@
 /**
- * Shares the printer's secret k among the members of a key ceremony (docs/return-codes.md), by Feldman's
- * verifiable secret sharing. The printer draws a polynomial F with F(0) = k, and encrypts F(i) to the key in
- * the certificate of member i.
+ * Shares the printer's secret k among the members of a key ceremony (docs/specification/return-codes.md), by
+ * Feldman's verifiable secret sharing. The printer draws a polynomial F with F(0) = k, and encrypts F(i) to
+ * the key in the certificate of member i.
  *
  * A member cannot complain about a bad share, and must never be able to. A complaint would reveal R^dk, and a
  * printer that copies R from a message of the ceremony could then read that message.

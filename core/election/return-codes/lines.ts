@@ -1,7 +1,7 @@
 /**
- * Lists the *lines* of a letter with return codes (docs/return-codes.md). Each line is a statement about a
- * ballot, such as "this answer is chosen", and has its own four digits. Validators run `faultOfLines` on each
- * draft, so any change of what it accepts needs a new protocol version.
+ * Lists the *lines* of a letter with return codes (docs/specification/return-codes.md). Each line is a
+ * statement about a ballot, such as "this answer is chosen", and has its own four digits. Validators run
+ * `faultOfLines` on each draft, so any change of what it accepts needs a new protocol version.
  */
 import { MAX_RETURN_LINES } from '../limits.ts'
 import type { AnyQuestion } from '../question-types.ts'

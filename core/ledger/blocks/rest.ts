@@ -1,6 +1,7 @@
 /**
- * Decides how long the network may rest after a block (docs/protocol.md, "Rests"). The answer depends only on
- * the state, so all validators can tell a rest from a standstill. An earlier block is always valid.
+ * Decides how long the network may rest after a block (docs/specification/protocol.md, "Rests"). The answer
+ * depends only on the state, so all validators can tell a rest from a standstill. An earlier block is always
+ * valid.
  */
 import { openRequests } from '../changes/allowed.ts'
 import { waitsIn } from '../count/closed.ts'

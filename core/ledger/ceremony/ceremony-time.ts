@@ -48,7 +48,7 @@ export function countedMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
  * Returns the time that an honest trustee needs for a step, in milliseconds. It is the sum of:
  * - One consensus round to receive the block that began the step.
  * - One round to compute. That is enough, because a trustee's work in a step is less than a validator's work
- *   on the step's blocks (docs/ceremony.md).
+ *   on the step's blocks (docs/specification/ceremony.md).
  * - One heartbeat interval until the next block, plus one round in case a proposer is down.
  * - One round for each additional block, if the members' dealings do not fit into one block.
  */

@@ -20,7 +20,10 @@ const exchangeOf = remembered(exchangeIn)
 const BEFORE_COUNT: readonly ElectionStatus[] = ['draft', 'frozen', 'open', 'closed']
 const COUNTING: readonly ElectionStatus[] = ['sorting', 'decrypting']
 
-/** The statuses in which an election of protocol version 5 takes each act. docs/protocol.md has the same table. */
+/**
+ * The statuses in which an election of protocol version 5 takes each act. docs/specification/protocol.md has
+ * the same table.
+ */
 export const ACT_STATUSES: Readonly<Record<Act['kind'], readonly ElectionStatus[]>> = {
   roll: ['draft'],
   open: ['frozen'],

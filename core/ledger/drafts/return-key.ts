@@ -1,6 +1,7 @@
 /**
- * Defines the ledger's rules for return codes (docs/return-codes.md). The *printer* of the letters shares its
- * secret among the members of the key ceremony. The election freezes only once that key is on the chain.
+ * Defines the ledger's rules for return codes (docs/specification/return-codes.md). The *printer* of the
+ * letters shares its secret among the members of the key ceremony. The election freezes only once that key is
+ * on the chain.
  */
 
 import { equalBytes, ok, refuse } from '../../base/index.ts'

@@ -26,8 +26,8 @@ export interface Decoded {
   readonly hash: Uint8Array
   readonly id: string
   /**
-   * Data that came with a ballot to speed up its verification (docs/accelerators.md). Not part of the
-   * transaction.
+   * Data that came with a ballot to speed up its verification (docs/specification/accelerators.md). Not part
+   * of the transaction.
    */
   readonly accelerator?: Uint8Array | undefined
 }

@@ -292,8 +292,8 @@ export type TransactionKind = Transaction['kind']
 export type TransactionOf<K extends TransactionKind> = Extract<Transaction, { kind: K }>
 
 /**
- * The reasons why the ledger refuses a transaction. The list is complete; docs/protocol.md explains each
- * code.
+ * The reasons why the ledger refuses a transaction. The list is complete; docs/specification/protocol.md
+ * explains each code.
  */
 export type RejectionCode =
   | 'malformed'

@@ -65,8 +65,8 @@ export function electionsView(
 }
 
 /**
- * Summarises each election. An entry that is really an exchange of credentials (docs/exchange.md) has the
- * field `exchangeFor`, with the uuid of the election that the exchange belongs to.
+ * Summarises each election. An entry that is really an exchange of credentials (docs/guides/exchange.md) has
+ * the field `exchangeFor`, with the uuid of the election that the exchange belongs to.
  */
 function summaryViews(
   elections: readonly ElectionSummary[],

@@ -1,6 +1,6 @@
 /**
- * Builds keys and ballots for return codes, and a member that follows docs/return-codes.md with noble-curves
- * alone. That member can also cheat.
+ * Builds keys and ballots for return codes, and a member that follows docs/specification/return-codes.md with
+ * noble-curves alone. That member can also cheat.
  */
 import { createHash } from 'node:crypto'
 import { ed25519 } from '@noble/curves/ed25519.js'

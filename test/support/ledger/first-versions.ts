@@ -1,4 +1,7 @@
-/** The protocol version that introduced each kind of transaction, as docs/protocol.md lists them. */
+/**
+ * The protocol version that introduced each kind of transaction, as docs/specification/protocol.md lists
+ * them.
+ */
 import type { TransactionKind } from '../../../core/ledger/index.ts'
 
 export const FIRST_VERSIONS: Readonly<Record<TransactionKind, number>> = {

@@ -1,6 +1,6 @@
 /**
- * What whoever sends ballots can try with accelerators, performed; docs/accelerators.md says what comes of
- * it.
+ * What whoever sends ballots can try with accelerators, performed; docs/specification/accelerators.md says
+ * what comes of it.
  */
 import { strict as assert } from 'node:assert'
 import { concat, toHex, unwrap } from '../../../core/base/index.ts'

@@ -1,6 +1,7 @@
 /**
  * Offers every kind of transaction in every phase, under every protocol version. The table follows
- * docs/protocol.md, and takes nothing from the ledger's own lists. ending/acts.test.ts has the acts of a request.
+ * docs/specification/protocol.md, and takes nothing from the ledger's own lists. ending/acts.test.ts has the
+ * acts of a request.
  */
 import { strict as assert } from 'node:assert'
 import {

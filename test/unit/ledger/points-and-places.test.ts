@@ -1,4 +1,7 @@
-/** The points of a transaction and the places of an election, by the formulas of docs/protocol.md. */
+/**
+ * The points of a transaction and the places of an election, by the formulas of
+ * docs/specification/protocol.md.
+ */
 import { strict as assert } from 'node:assert'
 import { faultOfPlaces } from '../../../core/ledger/drafts/draft-places.ts'
 import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'

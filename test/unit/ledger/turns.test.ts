@@ -1,4 +1,7 @@
-/** Turns, pauses and announcements; see "Rankings and grades" and "Large counts" in docs/protocol.md. */
+/**
+ * Turns, pauses and announcements; see "Rankings and grades" and "Large counts" in
+ * docs/specification/protocol.md.
+ */
 import { strict as assert } from 'node:assert'
 import { atPauseEnd, attemptsAfter, isPaused } from '../../../core/ledger/mixing/attempts.ts'
 import {

@@ -142,8 +142,8 @@ export function recordHtml(
       recounting(t.recountNow({ ballots: number })),
     ])
   const proven = factorProofsOf(record)?.proofs.length ?? 0
-  // Without factor proofs (docs/protocol.md), a single trustee could falsify decrypted rankings and grades.
-  // Votes that are simply added up are not affected.
+  // Without factor proofs (docs/specification/protocol.md), a single trustee could falsify decrypted rankings
+  // and grades. Votes that are simply added up are not affected.
   const isUnproven = proven < record.decryptions.length && record.draft.questions.some(isNumbers)
   const saving = (file: string, text: string): Html =>
     paragraph(linkButton(linkTo('kept', { election: uuid, file }), text, 'secondary'))

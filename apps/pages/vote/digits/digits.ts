@@ -1,6 +1,6 @@
 /**
  * Gets the check numbers of a ballot that has arrived, and shows them before its receipt
- * (docs/return-codes.md). The page loads this folder only if an election has return codes.
+ * (docs/specification/return-codes.md). The page loads this folder only if an election has return codes.
  */
 
 import { joinSentences } from '../../../../client/format/index.ts'

@@ -1,4 +1,6 @@
-/** No party passes its limits. The numbers are those of docs/protocol.md, written down again. */
+/**
+ * No party passes its limits. The numbers are those of docs/specification/protocol.md, written down again.
+ */
 import { createHash } from 'node:crypto'
 import type { PaperTotals, Transaction } from '../../../../core/ledger/index.ts'
 import type { CreateChecker, Final, Truth } from '../types.ts'

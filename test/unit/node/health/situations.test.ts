@@ -45,7 +45,7 @@ describe('why a node waits, in words', () => {
     assert.equal(found?.isWaiting, true)
     assert.equal(
       found?.text,
-      'nothing was finalised for 41 s: node-3 and node-4 have not been heard for 40 s; 2 of 4 validators are there, 3 are needed. Call those who run them; where they do run, the connection to them is cut. If they are lost for good, see docs/recovery.md',
+      'nothing was finalised for 41 s: node-3 and node-4 have not been heard for 40 s; 2 of 4 validators are there, 3 are needed. Call those who run them; where they do run, the connection to them is cut. If they are lost for good, see docs/guides/recovery.md',
     )
   })
 

@@ -1,4 +1,4 @@
-/** Says what others can find out about a voter. docs/threat-model.md has the whole list. */
+/** Says what others can find out about a voter. docs/security/risks.md has the whole list. */
 
 import { background } from '../../screens/parts.ts'
 import type { State } from '../state.ts'

@@ -53,6 +53,12 @@ export const UNLOCKED_MS: number = 4 * 3_600_000
 export const REQUESTS_READ_MAX = 24
 /** Maximum number of voters on one page of their table. */
 export const TABLE_ROWS_MAX = 100
+/** Maximum number of rows at the top of a list that the desk offers as its heading. Titles take a few. */
+export const HEADING_ROWS_MAX = 30
+/** Maximum number of characters that the desk shows of a sample cell. */
+export const CELL_LENGTH_MAX = 40
+/** Maximum number of kinds of files whose columns the desk remembers. An office has a few sources. */
+export const KNOWN_LISTS_MAX = 50
 
 /** How long registrars have to release a count with paper ballots. That covers a closing on a Friday. */
 export const RELEASE_WITHIN = '72h'

@@ -2,6 +2,7 @@
  * Each step at the desk that changes something, for tests in which something goes wrong meanwhile. The
  * network is in memory.
  */
+
 import { strict as assert } from 'node:assert'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -11,6 +12,7 @@ import { elections } from '../../core/ledger/state/state.ts'
 import { type Browser, type DeskScene, PASSPHRASE, type Reply } from '../support/desk/desk.ts'
 import { beginDraft, formFields, WRITTEN, wholeForm } from '../support/desk/desk-drafts.ts'
 import { soon } from '../support/desk/ending.ts'
+import { previewList } from '../support/desk/lists.ts'
 import { signingForm } from '../support/desk/signing-form.ts'
 import {
   aDraft,
@@ -72,7 +74,7 @@ const json = async (
   JSON.parse(await readFile(join(folder, 'elections', election, file), 'utf8'))
 
 async function bringList(browser: Browser, election: string): Promise<Reply> {
-  const { text } = await browser.send('voters', { election, does: 'bring', list: LIST })
+  const { text } = await previewList(browser, { election, list: LIST })
   const seen = /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
   return browser.send('voters', { election, does: 'take', seen })
 }

@@ -1,4 +1,5 @@
 /** The desk's practice through its forms: its separation from real networks, restarts, and own elections. */
+
 import assert from 'node:assert/strict'
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,6 +15,7 @@ import { close, openDesk } from '../browser/desk/clerk.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aBrowser, type Browser } from '../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields } from '../support/desk/desk-drafts.ts'
+import { previewList } from '../support/desk/lists.ts'
 import { settingsOf } from '../support/desk/mail-desk.ts'
 import { aMailServer } from '../support/office/mail-server.ts'
 import { requireBuild } from './processes.ts'
@@ -55,7 +57,7 @@ async function prepareOwnElection(desk: Browser): Promise<void> {
   assert.match(checking.text, /bridge&gt; \(Practice\)/)
   await desk.sign(checking, '')
   const list = (await desk.open('sample-voters')).bytes
-  const offered = await desk.send('voters', { election, does: 'bring', list })
+  const offered = await previewList(desk, { election, list })
   await desk.send('voters', { ...formFields(offered.text), does: 'take' })
   const codes = formFields((await desk.open(`codes?election=${election}`)).text)
   assert.match((await desk.send('codes', codes)).text, /You have signed the list(?!.*other registrars)/s)

@@ -1,4 +1,5 @@
 /** The build under a stand-in for Windows, which has stricter rules for files. */
+
 import { strict as assert } from 'node:assert'
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -11,6 +12,7 @@ import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aBrowser, type Browser, PASSPHRASE } from '../support/desk/desk.ts'
 import { aDraftAtTheDesk, dayIn, formFields } from '../support/desk/desk-drafts.ts'
+import { previewList } from '../support/desk/lists.ts'
 import { settingsOf } from '../support/desk/mail-desk.ts'
 import { aMailServer } from '../support/office/mail-server.ts'
 import { MAIN, psephosJson, requireBuild, until } from './processes.ts'
@@ -33,7 +35,7 @@ async function prepare(browser: Browser, town: Town): Promise<string> {
     })
   const election = await aDraftAtTheDesk(browser, { 'opens-date': dayIn(2), 'closes-date': dayIn(3) })
   await browser.send('publish', { election, passphrase: PASSPHRASE, proofreader: 'Ben' })
-  const offered = await browser.send('voters', { election, does: 'bring', list: LIST })
+  const offered = await previewList(browser, { election, list: LIST })
   await browser.send('voters', { ...formFields(offered.text), does: 'take' })
   const signed = await browser.send('codes', { election, passphrase: PASSPHRASE })
   assert.match(signed.text, /You have signed the list/)

@@ -10,6 +10,7 @@ import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import { toJson } from '../../office/text.ts'
+import { VOTER_MAPPING } from '../../office/voters/mapping.ts'
 import type { VoterOptions } from '../../office/voters/voter-list.ts'
 import { type DraftContent, draftContent, NO_DRAFT } from './draft.ts'
 import { fileIn } from './files.ts'
@@ -20,14 +21,16 @@ import { JsonFile } from './json-file.ts'
 export interface StoredList {
   /** The file's name in the election's folder. */
   readonly file: string
+  /** The complete mapping. A list without one is read by the words of its headings. */
   readonly options: VoterOptions
   readonly voters: number
   /** The content of a list that a corrected copy inherits, until the list is stored in the copy's folder. */
   readonly bytes?: Uint8Array
 }
 
-export const LIST_OPTIONS: z.ZodType<VoterOptions> = z
+const LIST_OPTIONS: z.ZodType<VoterOptions> = z
   .looseObject({
+    mapping: VOTER_MAPPING,
     encoding: z.string(),
     sheet: z.string(),
     nameColumn: z.string(),
@@ -35,6 +38,20 @@ export const LIST_OPTIONS: z.ZodType<VoterOptions> = z
     hiddenRows: z.enum(['keep', 'skip']),
   })
   .partial() as z.ZodType<VoterOptions>
+
+/** A list that the clerk has uploaded but not accepted yet, with the answers so far. */
+export interface OfferedList {
+  readonly file: string
+  readonly options: VoterOptions
+  /** The screen that the clerk has reached; undefined at first. */
+  readonly step?: 'columns' | 'votes' | 'preview'
+}
+
+export const OFFERED_LIST: z.ZodType<OfferedList> = z.object({
+  file: z.string(),
+  options: LIST_OPTIONS,
+  step: z.enum(['columns', 'votes', 'preview']).exactOptional(),
+})
 
 const STORED_LIST: z.ZodType<StoredList> = z.object({
   file: z.string(),
@@ -68,7 +85,7 @@ const JOURNAL = z.looseObject({
   /** The clerk's newest list of voters, if the accepted roll was made from an older list. */
   newerVoters: STORED_LIST.optional(),
   /** A list of voters that the clerk has imported, but not accepted yet. */
-  offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
+  offered: OFFERED_LIST.optional(),
   letters: z
     .object({
       language: z.string(),

@@ -6,6 +6,7 @@
  *     genesis.json                the network's genesis file
  *     checkpoint.json             the changes of validators, if there are any
  *     organiser.json, files/      the name, logo and colour for new drafts
+ *     columns.json                what the columns of imported lists meant
  *     keys/OFFICE/OFFICE.key      an encrypted key of an administrator or registrar, with its card
  *     elections/UUID/             an election's files (see `election.ts`)
  */

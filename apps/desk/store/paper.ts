@@ -2,7 +2,7 @@
 
 import * as z from 'zod'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
-import { type ElectionFolder, LIST_OPTIONS } from './election.ts'
+import { type ElectionFolder, OFFERED_LIST } from './election.ts'
 import { fileIn } from './files.ts'
 import { JsonFile } from './json-file.ts'
 
@@ -38,7 +38,7 @@ const PAPER_FILE = z.looseObject({
   /** For each corrected ballot paper, the unclear names whose paper ballots count for it. */
   unclearOn: z.record(z.string(), z.array(z.string())).optional(),
   /** An imported list of people who voted on paper, until the clerk accepts it. */
-  offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
+  offered: OFFERED_LIST.optional(),
   /** The voters who have voted twice. Undefined until the clerk looks for them after the closing. */
   twice: z.array(DOUBLE_VOTER).optional(),
   /** The uuids of the corrected copies that need no further ticks from before the correction. */

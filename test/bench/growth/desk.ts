@@ -2,6 +2,7 @@
  * The pages of a clerk's desk whose election has a long list of voters. The desk is a process of its own, and
  * its network is in the process of the measurement.
  */
+
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, writeFile } from 'node:fs/promises'
@@ -13,6 +14,7 @@ import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { aBrowser, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import {
   aChain,
   aDraft,
@@ -54,7 +56,7 @@ export async function holdDesk(voters: number, directory: string, note: Note): P
   const list = Buffer.from(`name,email,street\n${rows.join('\n')}\n`)
   try {
     await atTheDesk(folder, note, async (browser, step) => {
-      const shown = await step('bring', () => browser.send('voters', { election, does: 'bring', list }))
+      const shown = await step('bring', () => previewList(browser, { election, list }))
       const seen = /name="seen" value="(\w+)"/.exec(shown.text)?.[1] ?? ''
       await step('take', () => browser.send('voters', { election, does: 'take', seen }))
       await step('table-before-codes', () => browser.open(`all-voters?election=${election}`))

@@ -246,6 +246,11 @@ export async function importList(clerk: Clerk, list: string, voters: number): Pr
   await clerk.page.getByLabel('The file with the list').setInputFiles(list)
   clerk.effort.fields++
   await clerk.click('Continue')
+  await clerk.sees('What does each column mean?')
+  await clerk.click('Continue')
+  await clerk.page.getByLabel('No, each voter has one vote').check()
+  clerk.effort.clicks++
+  await clerk.click('Continue')
   await clerk.click(`Import ${voters} voters`)
 }
 

@@ -28,6 +28,10 @@ async function sees(page: Page, text: string | RegExp): Promise<void> {
 async function bringList(page: Page, names: string): Promise<void> {
   await page.getByLabel('Or paste').fill(names)
   await press(page, 'Continue')
+  await sees(page, 'What does each column mean?')
+  await press(page, 'Continue')
+  await page.getByLabel('No, each voter has one vote').check()
+  await press(page, 'Continue')
 }
 
 describe('a clerk who has the desk open twice', () => {

@@ -1,4 +1,5 @@
 /** Founds the town of `plan.ts`, and leads it from hour 0 to hour 4. */
+
 import { strict as assert } from 'node:assert'
 import { mkdirSync, readFileSync } from 'node:fs'
 import { psephos, until } from '../../e2e/processes.ts'
@@ -6,6 +7,7 @@ import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { aBrowser, type Browser } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import {
   anIdentityProvider,
   CLIENT_SECRET,
@@ -143,9 +145,8 @@ export async function workAtTheDesk(stage: Stage, network: string): Promise<Part
   }
   const election = await aDraftAtTheDesk(browser, { name: 'plain', ...times })
   await send('publish', { election, name: 'plain', passphrase: PASSPHRASE, proofreader: 'Ben' })
-  const offered = await send('voters', {
+  const { text: offered } = await previewList(browser, {
     election,
-    does: 'bring',
     list: readFileSync(stage.path('voters.csv')),
   })
   await send('voters', { election, does: 'take', seen: /name="seen" value="(\w+)"/.exec(offered)?.[1] ?? '' })

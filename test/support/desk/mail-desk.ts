@@ -1,4 +1,5 @@
 /** A desk whose voters have codes and e-mail addresses, with a mail server beside it. */
+
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unwrap } from '../../../core/base/index.ts'
@@ -18,6 +19,7 @@ import {
 } from '../ledger/ledger-builders.ts'
 import { aMailServer, type TestMailServer } from '../office/mail-server.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from './desk.ts'
+import { previewList } from './lists.ts'
 
 const DRAFT = aDraft({
   name: 'The bridge',
@@ -74,7 +76,7 @@ export function withMail(
 
 async function makeCodes({ browser, chain }: DeskScene, list: string): Promise<void> {
   const election = ELECTION
-  const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(list) })
+  const page = await previewList(browser, { election, list: Buffer.from(list) })
   const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
   await browser.send('voters', { election, does: 'take', seen })
   await browser.send('codes', { election, passphrase: PASSPHRASE })

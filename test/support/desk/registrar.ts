@@ -7,6 +7,7 @@ import { saveKey } from '../../../node/keys/keys.ts'
 import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
 import { aDraft, aTrustee, extend, keyOf, privateKeyOf, recordOf, signed } from '../ledger/ledger-builders.ts'
 import { type Browser, type DeskScene, PASSPHRASE, type SceneOptions } from './desk.ts'
+import { previewList } from './lists.ts'
 
 /** The options for the desk of the second registrar. */
 export const SECOND: SceneOptions = { registrar: 'registrar 2' }
@@ -28,7 +29,7 @@ export const seenIn = (page: string): string => /name="seen" value="(\w+)"/.exec
 
 /** Imports a list of voters, and returns the next page. */
 export async function bringList(browser: Browser, election: string, list: string): Promise<string> {
-  const { text } = await browser.send('voters', { election, does: 'bring', list: Buffer.from(list) })
+  const { text } = await previewList(browser, { election, list: Buffer.from(list) })
   const fields = { election, does: 'take', seen: seenIn(text), passphrase: PASSPHRASE }
   return (await browser.send('voters', fields)).text
 }

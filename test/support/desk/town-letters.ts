@@ -1,4 +1,5 @@
 /** A desk that can print the letters of an election with an organiser. */
+
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { utf8 } from '../../../core/base/index.ts'
@@ -7,6 +8,7 @@ import { aLogo } from '../ledger/appearance.ts'
 import { succeeded } from './ballot-papers.ts'
 import { PASSPHRASE as passphrase } from './desk.ts'
 import { formFields } from './desk-drafts.ts'
+import { previewList } from './lists.ts'
 import { type SparesScene, withSpares } from './spares.ts'
 
 export function withTownLetters(
@@ -20,7 +22,7 @@ export function withTownLetters(
     return withSpares(
       async (scene) => {
         const { uuid: election, browser, save } = scene
-        const preview = await browser.send('voters', { election, does: 'bring', list: utf8(list) })
+        const preview = await previewList(browser, { election, list: utf8(list) })
         await browser.send('voters', { election, does: 'take', seen: formFields(preview.text).seen! })
         await browser.send('codes', { election, passphrase })
         await save('list.csv', list)

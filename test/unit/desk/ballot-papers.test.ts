@@ -1,4 +1,5 @@
 /** Several ballot papers at the desk, from the form to the result. */
+
 import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -17,13 +18,14 @@ import {
 } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { beginDraft, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const words = ({ text }: { readonly text: string }): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
 
 /** Imports a list if the page offers that, and returns the preview. */
 async function bring({ browser, id: election }: PapersScene, list: string): Promise<string> {
-  const page = await browser.send('voters', { election, does: 'bring', list: utf8(list) })
+  const page = await previewList(browser, { election, list: utf8(list) })
   await browser.send('voters', { election, does: 'take', seen: formFields(page.text).seen ?? '', passphrase })
   return words(page)
 }

@@ -28,6 +28,7 @@ import {
 } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, wrongFields } from '../../support/desk/draft-editor.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
 import { askedBy, CANCEL } from '../../support/ledger/endings.ts'
@@ -253,11 +254,7 @@ describe('changes of plans at the desk', () => {
   it('move all ballot papers together, but cancel and copy a single one @long', () =>
     withPapers(
       async ({ browser, chain, records, id }) => {
-        const offered = await browser.send('voters', {
-          election: id,
-          does: 'bring',
-          list: Buffer.from(WARD_LIST),
-        })
+        const offered = await previewList(browser, { election: id, list: Buffer.from(WARD_LIST) })
         await confirm(browser, offered, { does: 'take' })
         const election = records()[1]!.draft.uuid
         const papers = await browser.open(`change?election=${id}&act=correct`)

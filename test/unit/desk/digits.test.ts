@@ -1,4 +1,5 @@
 /** Return codes at the desk: the draft, the key, the letters, a voter's call and the report. */
+
 import { strict as assert } from 'node:assert'
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -18,6 +19,7 @@ import { succeeded, WARD_LIST, withPapers } from '../../support/desk/ballot-pape
 import { atADesk, type Browser, type DeskScene, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { wrongFields } from '../../support/desk/draft-editor.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
 import {
@@ -43,7 +45,7 @@ const digitsIn = ({ text }: Shown): readonly string[] => text.match(/(?<=<b>)\d{
 const SETTINGS = { language: 'en', page: 'http://127.0.0.1:1/', contact: 'Town hall, 21 0555 0100' }
 
 async function bring(browser: Browser, election: string, list = LIST): Promise<void> {
-  const page = await browser.send('voters', { election, does: 'bring', list: utf8(list) })
+  const page = await previewList(browser, { election, list: utf8(list) })
   await browser.send('voters', { election, does: 'take', seen: formFields(page.text).seen ?? '' })
 }
 
@@ -219,7 +221,7 @@ describe('return codes at the desk', () => {
           /All trustees have answered/,
         )
         await browser.send('destroy', { election, what: 'codes' })
-        assert.deepEqual(readdirSync(codes).sort(), ['register.csv', 'roll.json'])
+        assert.deepEqual(readdirSync(codes).sort(), ['mapping.json', 'register.csv', 'roll.json'])
 
         extend(chain, [], draft.opensAt)
         extend(chain, [

@@ -1,4 +1,5 @@
 /** Pasting and moving answers, moving questions, and copying and deleting drafts. */
+
 import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,6 +17,7 @@ import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { DRAFT, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, anEditor, formFor, wrongFields } from '../../support/desk/draft-editor.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { aPlanContext } from '../../support/office/publication.ts'
 
@@ -255,7 +257,7 @@ describe('drafts at the desk', () => {
       const { browser } = scene
       const { election, path } = await anEditor(scene)
       const stale = formFields(await wholeForm(browser, election))
-      await browser.send('voters', { election, does: 'bring', list: utf8('Name\nAda\nBo\n') })
+      await previewList(browser, { election, list: utf8('Name\nAda\nBo\n') })
       assert.match(
         (await browser.open(`delete-draft?election=${election}`)).text,
         /lists of voters<\/dt><dd>1/,

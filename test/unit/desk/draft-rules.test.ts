@@ -14,6 +14,7 @@ import { companionOf } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { beginDraft, DRAFT, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { allFields, formFor, wrongFields } from '../../support/desk/draft-editor.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 type Typed = Readonly<Record<string, string>>
@@ -154,7 +155,7 @@ describe("the rules in a draft's form", () => {
     atADesk(async ({ browser }) => {
       const { election = '' } = await beginDraft(browser)
       const list = Buffer.from('name,weight\nAda,5\nBo,2')
-      const { seen = '' } = formFields((await browser.send('voters', { election, does: 'bring', list })).text)
+      const { seen = '' } = formFields((await previewList(browser, { election, list })).text)
       await browser.send('voters', { election, does: 'take', seen })
       const checked = async (weight: string): Promise<string> => {
         const fields = allFields(await wholeForm(browser, election))
@@ -175,7 +176,7 @@ describe("the rules in a draft's form", () => {
       assert.match(text, /Enter how many people may vote/)
       assert.doesNotMatch(text, /name="passphrase"/)
       const list = Buffer.from('name,weight\nAda,5\nBo,2')
-      const { seen = '' } = formFields((await browser.send('voters', { election, does: 'bring', list })).text)
+      const { seen = '' } = formFields((await previewList(browser, { election, list })).text)
       await browser.send('voters', { election, does: 'take', seen })
       const shown = formFields((await browser.open(`publish?election=${election}`)).text)
       await browser.send('publish', { ...shown, name: WRITTEN.name, passphrase: PASSPHRASE })

@@ -1,4 +1,5 @@
 /** The steps of a draft, their suggestions, the town's profile and translations. */
+
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,6 +10,7 @@ import { companionOf, MAX_VOTERS, provisionsOf } from '../../../core/ledger/inde
 import { atADesk, type Browser, PASSPHRASE as passphrase, type Reply } from '../../support/desk/desk.ts'
 import { DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { allFields, anEditor, editorOf, saveStep } from '../../support/desk/draft-editor.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { visibleWords, WORDS_MAX } from '../../support/desk/page-rules.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -43,7 +45,7 @@ describe('the steps of a draft', () => {
         const voters = await press(browser, ballot, 'check', { 'question-1': 'Rebuild it?' })
         assert.match((await press(browser, voters, 'voters')).page, /^voters/)
         const pasted = ['Name', ...Array.from({ length: 130 }, (_, i) => `Ada ${i}`)].join('\n')
-        const list = await browser.send('voters', { election, does: 'bring', pasted })
+        const list = await previewList(browser, { election, pasted })
         const back = await browser.send('voters', { ...formFields(list.text), election, does: 'take' })
         assert.match(back.page, /step=voters$/)
         const paper = { paper: 'yes', paperPlace: 'Town hall, until 17:30' }

@@ -1,4 +1,5 @@
 /** Writing and publishing an election at the desk. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,6 +9,7 @@ import type { DraftContent } from '../../../apps/desk/store/draft.ts'
 import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { beginDraft, DRAFT, dayIn, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { wrongFields } from '../../support/desk/draft-editor.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const NOW = Date.parse('2027-03-01T12:00Z')
@@ -169,11 +171,7 @@ describe('writing a draft at the desk', () => {
       const fields = await beginDraft(browser)
       const { election = '' } = fields
       await browser.send('draft', { ...fields, ...WRITTEN, does: 'check' })
-      const list = await browser.send('voters', {
-        election,
-        does: 'bring',
-        pasted: 'Name\tCity\nAda\tAthens',
-      })
+      const list = await previewList(browser, { election, pasted: 'Name\tCity\nAda\tAthens' })
       await browser.send('voters', { election, does: 'take', seen: formFields(list.text).seen ?? '' })
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
       extend(chain, [], recordOf(chain, election).draft.opensAt)

@@ -1,4 +1,5 @@
 /** Elections whose voters log in, at the desk of a clerk who is administrator and registrar. */
+
 import { strict as assert } from 'node:assert'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { heldExchanges } from '../../../apps/desk/model/tasks/enrolment.ts'
@@ -13,6 +14,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
 import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/ledger/exchange-builders.ts'
@@ -29,7 +31,7 @@ import {
 const LIST = 'Name;Email\nAda;ada@x.example\nBen;ben@x.example\nCy;cy@x.example\n'
 
 async function bringVoters(browser: Browser, election: string): Promise<void> {
-  const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(LIST) })
+  const page = await previewList(browser, { election, list: Buffer.from(LIST) })
   const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
   await browser.send('voters', { election, does: 'take', seen })
 }
@@ -55,7 +57,7 @@ describe('an election whose voters log in, at the desk', () => {
       const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
       const lines = Array.from({ length: 80 }, (_, i) => `Voter ${i};v${i}@x.example;${i + 1}`)
       const list = Buffer.from(['Name;Email;Votes', ...lines].join('\n'))
-      const brought = await browser.send('voters', { election, does: 'bring', list })
+      const brought = await previewList(browser, { election, list })
       const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''
       await browser.send('voters', { election, does: 'take', seen })
       const page = await browser.send('language', { language: 'de', place: `publish?election=${election}` })
@@ -87,7 +89,7 @@ describe('an election whose voters log in, at the desk', () => {
       const list = (await browser.open('elections')).text
       assert.doesNotMatch(list, /exchange of credentials/)
       const weighted = Buffer.from('Name;Votes\nAda;1\nBen;5\n')
-      const brought = await browser.send('voters', { election: links[0]!, does: 'bring', list: weighted })
+      const brought = await previewList(browser, { election: links[0]!, list: weighted })
       assert.match(brought.text, /cannot log in: 5\. The election has no exchange of codes for these people/)
       for (const uuid of links) {
         const tasks = await browser.open(`election?election=${uuid}`)
@@ -101,7 +103,7 @@ describe('an election whose voters log in, at the desk', () => {
         const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
         const rows = Array.from({ length: 12_000 }, (_, i) => `Voter ${i};${i < 30 ? 5 : 1}`)
         const list = Buffer.from(`Name;Votes\n${rows.join('\n')}\n`)
-        const page = await browser.send('voters', { election, does: 'bring', list })
+        const page = await previewList(browser, { election, list })
         const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
         await browser.send('voters', { election, does: 'take', seen })
         await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })

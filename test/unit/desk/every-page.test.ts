@@ -7,6 +7,7 @@ import { utf8 } from '../../../core/base/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { LIST, withSpares } from '../../support/desk/spares.ts'
 import { agreeOn, declaring } from '../../support/ledger/endings.ts'
 import { aDecryption, closeElection, extend } from '../../support/ledger/ledger-builders.ts'
@@ -45,7 +46,7 @@ describe('every page of the desk', () => {
         }
         shows(`Deadline: ${at(opensAt)}. Without a signed list`, 'election', 'voters', 'codes')
         assert.ok((await browser.open('elections')).text.includes(at(opensAt)))
-        const preview = await browser.send('voters', { election, does: 'bring', list: utf8(LIST) })
+        const preview = await previewList(browser, { election, list: utf8(LIST) })
         await browser.send('voters', { election, does: 'take', seen: formFields(preview.text).seen! })
         assert.match((await browser.open(`codes?election=${election}`)).text, /is then final/)
         await browser.send('codes', { election, passphrase })
@@ -86,9 +87,8 @@ describe('every page of the desk', () => {
       extend(chain, [], record().draft.opensAt)
       const { text } = await browser.send('language', { language: 'de', place: `election?election=${uuid}` })
       assert.match(text, /nicht rechtzeitig unterschrieben.*<details>.*not ready/s)
-      const weights = await browser.send('voters', {
+      const weights = await previewList(browser, {
         election: uuid,
-        does: 'bring',
         pasted: 'Name,Weight\nA,2\nB,1\nC,1\nD,1',
       })
       assert.match(weights.text, /Das Ergebnis zeigt wahrscheinlich/)

@@ -48,6 +48,13 @@ async function untilBusy({ host, place, cookie }: Browser): Promise<void> {
 }
 
 describe('e-mails at the desk', () => {
+  it('go to a list of nothing but addresses @long', () =>
+    withMail('email\npia@club.example\nquin@club.example\n', {}, async ({ browser, server }) => {
+      await browser.send('mail-server', settingsOf(server))
+      await sendAll(browser, 'notice')
+      assert.deepEqual(receivers(server).slice(1).sort(), ['pia@club.example', 'quin@club.example'])
+    }))
+
   for (const [title, does, isChanged, handed] of [
     ['and then go on', 'try-now', false, 4],
     ['and can be paused', 'pause', false, 0],

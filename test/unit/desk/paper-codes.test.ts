@@ -1,4 +1,5 @@
 /** The desk of a polling station that takes the codes of voters' telephones. */
+
 import { strict as assert } from 'node:assert'
 import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -13,6 +14,7 @@ import {
 import { undecidedStrikes } from '../../../core/ledger/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { commandsOf, takeOver } from '../../support/desk/registrar.ts'
 import {
   aDraft,
@@ -44,11 +46,7 @@ async function anOpenElection(
 ): Promise<readonly string[]> {
   const preparation = aPreparation(chain.networkId, DRAFT, aRoll(1))
   extend(chain, [preparation.draft])
-  const brought = await browser.send('voters', {
-    election,
-    does: 'bring',
-    list: Buffer.from(list),
-  })
+  const brought = await previewList(browser, { election, list: Buffer.from(list) })
   const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''
   await browser.send('voters', { election, does: 'take', seen })
   await browser.send('codes', { election, passphrase: PASSPHRASE })

@@ -1,4 +1,5 @@
 /** The desk while people vote: help on the telephone, voters on paper, and the list of who has voted. */
+
 import { strict as assert } from 'node:assert'
 import { copyFile, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -6,6 +7,7 @@ import { findPeople, looksLikeCode } from '../../../apps/desk/model/paper/search
 import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import {
   aDraft,
@@ -46,7 +48,7 @@ const LIST =
 async function anOpenVote({ browser, chain, folder }: DeskScene): Promise<(voter: number) => void> {
   const preparation = aPreparation(chain.networkId, DRAFT, aRoll(1))
   extend(chain, [preparation.draft])
-  const brought = await browser.send('voters', { election, does: 'bring', list: Buffer.from(LIST) })
+  const brought = await previewList(browser, { election, list: Buffer.from(LIST) })
   const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''
   await browser.send('voters', { election, does: 'take', seen })
   assert.match(

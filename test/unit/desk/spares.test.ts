@@ -8,6 +8,7 @@ import { utf8 } from '../../../core/base/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
 
@@ -16,7 +17,7 @@ const words = ({ text }: Shown): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
 const voterIn = ({ text }: Shown): string => /name="voter" value="(\w+)"/.exec(text)![1]!
 
 async function bring(browser: Browser, election: string): Promise<void> {
-  const page = await browser.send('voters', { election, does: 'bring', list: utf8(LIST) })
+  const page = await previewList(browser, { election, list: utf8(LIST) })
   await browser.send('voters', { election, does: 'take', seen: formFields(page.text).seen ?? '' })
 }
 

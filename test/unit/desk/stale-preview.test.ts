@@ -1,10 +1,12 @@
 /** Two windows of one desk: the second changes what the first is about to sign. */
+
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { elections } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
 import { aPreparation, aRoll, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -23,7 +25,7 @@ async function published(browser: Browser, fields: Record<string, string> = {}):
 
 async function useList(browser: Browser, election: string, names: readonly string[]): Promise<void> {
   const list = Buffer.from(['Name;Email', ...names.map((name) => `${name};${name}@x.example`)].join('\n'))
-  await sign(browser, await browser.send('voters', { election, does: 'bring', list }), { does: 'take' })
+  await sign(browser, await previewList(browser, { election, list }), { does: 'take' })
 }
 
 describe('a preview that another window has made stale', () => {

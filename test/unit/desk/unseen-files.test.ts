@@ -1,9 +1,11 @@
 /** A registrar signs no roll of an election whose files the desk cannot show. */
+
 import { strict as assert } from 'node:assert'
 import { utf8 } from '../../../core/base/index.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { anEditor } from '../../support/desk/draft-editor.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { aDocument, aPortrait } from '../../support/ledger/appearance.ts'
 
 describe('the form that signs a roll', () => {
@@ -16,11 +18,7 @@ describe('the form that signs a roll', () => {
           const { election, press, publish } = await anEditor(scene)
           await press('save', { [`${field}-file`]: aFile() })
           await publish()
-          const offered = await browser.send('voters', {
-            election,
-            does: 'bring',
-            list: utf8('name\nAda\nBo\n'),
-          })
+          const offered = await previewList(browser, { election, list: utf8('name\nAda\nBo\n') })
           await browser.send('voters', { ...formFields(offered.text), does: 'take' })
           const codes = async (): Promise<string> => (await browser.open(`codes?election=${election}`)).text
           let page = await codes()

@@ -1,4 +1,5 @@
 /** The table of all voters. */
+
 import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,6 +7,7 @@ import { MailBook } from '../../../apps/office/mail/book.ts'
 import { readRecipients } from '../../../apps/office/mail/recipients.ts'
 import { atADesk, PASSPHRASE as passphrase, type Reply } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields } from '../../support/desk/desk-drafts.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import { ELECTION, withMail } from '../../support/desk/mail-desk.ts'
 
 const LIST = `Name,Member number,E-mail,Street,City
@@ -25,7 +27,7 @@ describe('the table of all voters', () => {
   it('shows the doubts before the import, and searches all columns', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser)
-      const preview = await browser.send('voters', { election, does: 'bring', pasted: LIST })
+      const preview = await previewList(browser, { election, pasted: LIST })
       assert.match(preview.text, /only=noEmail">No e-mail address \(1\)/)
       const find = (more = {}): Promise<Reply> =>
         browser.send('all-voters', { election, offered: 'yes', ...more })
@@ -49,12 +51,10 @@ describe('the table of all voters', () => {
   it('forgets a rejected list, and does not take the next one in its place', () =>
     atADesk(async ({ browser, folder }) => {
       const election = await aDraftAtTheDesk(browser)
-      const { seen = '' } = formFields(
-        (await browser.send('voters', { election, does: 'bring', pasted: LIST })).text,
-      )
+      const { seen = '' } = formFields((await previewList(browser, { election, pasted: LIST })).text)
       await browser.send('voters', { election, does: 'discard' })
       assert.doesNotMatch(`${readdirSync(join(folder, 'elections', election))}`, /voters-/)
-      await browser.send('voters', { election, does: 'bring', pasted: numbered(2) })
+      await previewList(browser, { election, pasted: numbered(2) })
       assert.match((await browser.send('voters', { election, does: 'take', seen })).text, /Is this right/)
     }))
 

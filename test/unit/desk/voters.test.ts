@@ -7,6 +7,7 @@ import { differencesOf } from '../../../apps/desk/model/voters/list.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { previewList } from '../../support/desk/lists.ts'
 import {
   aDraft,
   aPreparation,
@@ -17,7 +18,6 @@ import {
   recordOf,
   signed,
 } from '../../support/ledger/ledger-builders.ts'
-import { anXlsx } from '../../support/office/workbooks.ts'
 
 const DRAFT = aDraft({
   name: 'The bridge',
@@ -32,7 +32,7 @@ const { uuid: election } = DRAFT
 const LIST = 'Name;Street;City\nAda Müller;Main Street 1;Athens\nBen;Harbour 2;Piraeus\nCy;Hill 3;Athens\n'
 
 const bring = (browser: Browser, list: string | Uint8Array): ReturnType<Browser['send']> =>
-  browser.send('voters', { election, does: 'bring', list: Buffer.from(list) })
+  previewList(browser, { election, list: Buffer.from(list) })
 
 const seenIn = (page: string): string => /name="seen" value="(\w+)"/.exec(page)?.[1] ?? ''
 
@@ -88,37 +88,13 @@ describe('the list of voters at the desk', () => {
       )
     }))
 
-  it('is asked about where the file is not clear @long', () =>
+  it('is refused with the faulty line, in the clerk’s language @long', () =>
     atADesk(async (scene) => {
       publish(scene)
       const { browser } = scene
-      const rows = (names: readonly string[]): readonly string[][] => [
-        ['Name'],
-        ...names.map((name) => [name]),
-      ]
-      const workbook = anXlsx([
-        { name: 'Members', rows: rows(['Ada', 'Ben']) },
-        { name: 'Guests', rows: rows(['Cy']) },
-      ])
-      assert.match((await bring(browser, workbook)).text, /Which one is the list of voters\?/)
-      const chosen = await browser.send('voters', { election, does: 'read', sheet: 'Guests' })
-      assert.match(chosen.text, /Import 1 voter/)
-      assert.match((await bring(browser, 'Ada,120\nBen,80\n')).text, /One column contains numbers/)
-      const weighted = await browser.send('voters', {
-        election,
-        does: 'read',
-        nameColumn: '1',
-        weightColumn: '2',
-      })
-      assert.match(weighted.text, /Votes<\/dt><dd>200/)
-      const latin = Buffer.from('name\nJos\u00e9\nBj\u00f8rn\nZo\u00eb\n', 'latin1')
-      assert.match(
-        (await browser.send('voters', { election, does: 'bring', list: latin })).text,
-        /José|Which spelling/,
-      )
       assert.match(
         (await bring(browser, 'name\nAda\nada\n')).text,
-        /has mistakes.*appears twice, on lines 2, 3.*the same name/s,
+        /cannot be imported yet.*appears twice, on lines 2, 3.*the same name/s,
       )
       await browser.send('language', { language: 'de', place: 'elections' })
       const faults = [
@@ -254,9 +230,9 @@ describe('a list with a mistake', () => {
     atADesk(async (scene) => {
       publish(scene)
       const list = `${LIST};Hill 4;Athens\n`
-      const { text } = await bring(scene.browser, list)
-      assert.match(text, /the name is missing/)
-      assert.doesNotMatch(text, /Which spelling/)
-      assert.match((await bring(scene.browser, Buffer.from(list, 'latin1'))).text, /Which spelling/)
+      const upload = (encoding: BufferEncoding) =>
+        scene.browser.send('voters', { election, does: 'bring', list: Buffer.from(list, encoding) })
+      assert.doesNotMatch((await upload('utf8')).text, /Which spelling/)
+      assert.match((await upload('latin1')).text, /Which spelling/)
     }))
 })

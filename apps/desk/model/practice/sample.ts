@@ -27,11 +27,15 @@ import { planContext } from '../surroundings.ts'
 import { publishCodes } from '../voters/codes.ts'
 import { SAMPLE_OPENS_IN_S } from './limits.ts'
 import { neighboursVote } from './neighbours.ts'
-import { SAMPLE_VOTERS, sampleDraft, sampleVoters } from './town.ts'
+import { SAMPLE_MAPPING, SAMPLE_VOTERS, sampleDraft, sampleVoters } from './town.ts'
 
 type DeskWithTexts = Desk & { readonly texts: Texts }
 
-const VOTERS: StoredList = { file: 'voters-1.csv', options: {}, voters: SAMPLE_VOTERS }
+const VOTERS: StoredList = {
+  file: 'voters-1.csv',
+  options: { mapping: SAMPLE_MAPPING },
+  voters: SAMPLE_VOTERS,
+}
 
 /** Resolves when a new sample election is open, and the neighbours have voted. */
 export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Reporter): Promise<void> {

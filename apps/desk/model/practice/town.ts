@@ -3,6 +3,7 @@
 import { join } from 'node:path'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { replaceFile } from '../../../office/files.ts'
+import type { VoterMapping } from '../../../office/voters/mapping.ts'
 import { questionOf } from '../../store/draft.ts'
 
 const FIRST_NAMES = ['Alex', 'Bea', 'Chen', 'Dara', 'Emil', 'Farah']
@@ -26,6 +27,13 @@ export function sampleVoters(): string {
     }),
   )
   return `name,email,street,postcode,city\n${rows.join('')}`
+}
+
+/** How the list of {@link sampleVoters} is read. */
+export const SAMPLE_MAPPING: VoterMapping = {
+  headingRow: 1,
+  skippedRows: [],
+  columns: { name: [1], email: [2], street: [3], postcode: [4], city: [5] },
 }
 
 /** Returns the sample election as in a draft file, without times. Saves its pictures in `directory`. */

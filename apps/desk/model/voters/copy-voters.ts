@@ -1,14 +1,14 @@
 /** Carries the list of voters over from an earlier election. */
 
 import { join } from 'node:path'
-import { Turns, utf8 } from '../../../../core/base/index.ts'
+import { present, Turns, utf8 } from '../../../../core/base/index.ts'
 import type { Membership } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readInput } from '../../../office/files.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { allot } from '../../../office/series/allot.ts'
 import { tableOf } from '../../../office/voters/credentials.ts'
-import { readVoterList, type VoterOptions } from '../../../office/voters/voter-list.ts'
+import { readVoterList, type Voter, type VoterOptions } from '../../../office/voters/voter-list.ts'
 import type { ElectionFolder, Journal, StoredList } from '../../store/election.ts'
 import { differencesOf, storeList } from './list.ts'
 
@@ -52,24 +52,32 @@ type ListFile = StoredList & { readonly bytes: Uint8Array }
 
 /** Writes the voters of one ballot paper as CSV; undefined if that file would be read as other people. */
 function partOf(whole: ListFile, { series, number }: Membership): ListFile | undefined {
-  const read = readVoterList(whole.bytes, whole.options)
+  const read = readVoterList(whole.bytes, { ...whole.options, isInUse: true })
   if (!read.ok || series.kind !== 'papers') return undefined
   const { voters, headings, isWeighted, otherColumns } = tableOf(read.value)
   const own = allot(series, read.value).places[number]?.map((place) => voters[place]!) ?? []
   const head = ['name', headings.id, headings.email, isWeighted ? 'weight' : undefined, ...otherColumns]
-  const rows = own.map(({ name, id, email, weight, others = [] }) => [
-    name,
-    id,
-    email,
-    `${weight}`,
-    ...others,
+  const written = head.filter((heading) => heading !== undefined)
+  const ownRoles = ['name', 'id', 'email', 'weight'].filter((_, i) => head[i] !== undefined)
+  const otherRoles = Object.entries({ ...read.value.address, papers: read.value.paperColumns })
+  const columns = Object.fromEntries([
+    ...ownRoles.map((role, i) => [role, [i + 1]]),
+    ...otherRoles.map(([role, names]) => [role, names.map((name) => written.lastIndexOf(name) + 1)]),
   ])
-  const lines = [head, ...rows].map((cells) =>
-    cells.filter((_, i) => head[i] !== undefined).map((cell = '') => `"${cell.replaceAll('"', '""')}"`),
-  )
-  const bytes = utf8(lines.map((cells) => `${cells.join()}\n`).join(''))
-  const options: VoterOptions = { nameColumn: 'name', ...(isWeighted && { weightColumn: 'weight' }) }
-  const again = readVoterList(bytes, options)
-  const isSame = again.ok && Object.values(differencesOf(own, again.value.voters)).flat().length === 0
-  return isSame ? { file: 'voters.csv', options, voters: own.length, bytes } : undefined
+  const { decimalSign } = read.value.layout.mapping
+  const options: VoterOptions = {
+    mapping: { separator: ',', headingRow: 1, skippedRows: [], columns, ...present({ decimalSign }) },
+  }
+  const fileWith = (votesOf: (voter: Voter) => string | bigint): ListFile | undefined => {
+    const rows = own.map((one) => [one.name, one.id, one.email, `${votesOf(one)}`, ...(one.others ?? [])])
+    const lines = [head, ...rows].map((cells) =>
+      cells.filter((_, i) => head[i] !== undefined).map((cell = '') => `"${cell.replaceAll('"', '""')}"`),
+    )
+    const bytes = utf8(lines.map((cells) => `${cells.join()}\n`).join(''))
+    const again = readVoterList(bytes, options)
+    const isSame = again.ok && Object.values(differencesOf(own, again.value.voters)).flat().length === 0
+    return isSame ? { file: 'voters.csv', options, voters: own.length, bytes } : undefined
+  }
+  // The typed weights of a part can have a smaller scale, but its codes must keep their weights.
+  return fileWith(({ typedWeight, weight }) => typedWeight ?? weight) ?? fileWith(({ weight }) => weight)
 }

@@ -11,10 +11,11 @@ import { lastRead } from '../../../office/last-read.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from '../../../office/reading/code-pages.ts'
 import { readList } from '../../../office/reading/read.ts'
-import type { Sheet } from '../../../office/reading/table.ts'
+import type { Layout } from '../../../office/voters/layout.ts'
 import { nameKey } from '../../../office/voters/names.ts'
 import { haveSameVotes } from '../../../office/voters/scale.ts'
 import {
+  mapVoters,
   readVoterList,
   type Voter,
   type VoterList,
@@ -22,13 +23,19 @@ import {
   type VoterRefusal,
 } from '../../../office/voters/voter-list.ts'
 import { readVoters, type VotersFile } from '../../../office/voters/voters-in.ts'
-import type { ElectionFolder, StoredList } from '../../store/election.ts'
+import type { ElectionFolder, OfferedList, StoredList } from '../../store/election.ts'
+import type { ListKind } from '../../store/known-columns.ts'
 
-/** A parsed list, with the other sheets and encodings that the clerk can choose. */
 export interface ListView {
   readonly list: Result<VoterList, VoterRefusal>
+  /** The rows and columns, also of a list that is refused. Undefined if the file gives no table. */
+  readonly layout: Layout | undefined
+}
+
+/** The sheets and encodings that the clerk can choose. */
+export interface FileChoices {
   /** The sheets that contain text. Empty if the file cannot be read. */
-  readonly sheets: readonly Sheet[]
+  readonly sheets: readonly { readonly name: string | undefined; readonly hasHiddenRows: boolean }[]
   /**
    * The first cell with a non-ASCII character, decoded in each encoding that fits the file. Empty for Unicode
    * files.
@@ -41,7 +48,7 @@ export async function storeList(
   { path }: ElectionFolder,
   name: string,
   content: Uint8Array,
-  kind: 'voters' | 'paper' = 'voters',
+  kind: ListKind = 'voters',
 ): Promise<string> {
   const ending = /\.(?:xlsx|ods|csv|tsv|txt)$/i.exec(name)?.[0].toLowerCase() ?? '.csv'
   await makePrivateDirectory(path)
@@ -78,16 +85,34 @@ export async function hasList(
 
 function viewOf(bytes: Uint8Array, options: VoterOptions): ListView {
   const list = readVoterList(bytes, options)
-  const read = readList(bytes, options)
-  const isUnicode = read.ok && read.value.encoding === undefined
-  return { list, sheets: read.ok ? read.value.sheets : [], spellings: isUnicode ? [] : spellingsOf(bytes) }
+  if (list.ok) return { list, layout: list.value.layout }
+  const layout = mapVoters(bytes, options)
+  return { list, layout: layout.ok ? layout.value : undefined }
+}
+
+const lastChoices = lastRead<FileChoices>()
+
+export function fileChoicesOf({ path }: ElectionFolder, { file }: OfferedList): Promise<FileChoices> {
+  return lastChoices.read([join(path, file)], async () => {
+    const bytes = await readInput(join(path, file), VOTERS_BYTES_MAX)
+    const read = readList(bytes)
+    const hasCodePage = read.ok ? read.value.encoding !== undefined : read.error.code === 'file-unreadable'
+    const sheets = read.ok ? read.value.sheets : []
+    return {
+      sheets: sheets.map(({ name, rows }) => ({
+        name,
+        hasHiddenRows: rows.some(({ isHidden }) => isHidden),
+      })),
+      spellings: hasCodePage ? spellingsOf(bytes) : [],
+    }
+  })
 }
 
 /**
  * Decodes the first cell with a non-ASCII character in every encoding, and keeps one encoding for each
  * distinct result.
  */
-function spellingsOf(bytes: Uint8Array): ListView['spellings'] {
+function spellingsOf(bytes: Uint8Array): FileChoices['spellings'] {
   const found = new Map<string, string>()
   for (const { name: encoding } of [...SINGLE_BYTE_PAGES, ...DOUBLE_BYTE_PAGES]) {
     const read = readList(bytes, { encoding })

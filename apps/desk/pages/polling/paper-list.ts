@@ -3,7 +3,6 @@
  * voter, and which are unclear. If a correction has ruled out paper ballots, it asks when the voters voted.
  */
 
-import { utf8 } from '../../../../core/base/index.ts'
 import { type Html, type Part, userText } from '../../../office/html.ts'
 import { type Message, textOf } from '../../../office/message.ts'
 import { labelOf } from '../../../office/voters/compare.ts'
@@ -16,7 +15,7 @@ import { isOpenElsewhere, periodsOf, startsIn, withList } from '../../model/pape
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { storeList, viewList } from '../../model/voters/list.ts'
+import { rememberColumns } from '../../model/voters/mapping.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Form } from '../forms.ts'
@@ -33,8 +32,14 @@ import {
 import { button, electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import type { FieldErrors, PageRequest, Screen } from '../page.ts'
-import { optionsForm, optionsFrom } from '../voters/choices.ts'
-import { listFields, refused } from '../voters/page.ts'
+import {
+  answerQuestion,
+  importOf,
+  listFields,
+  questionScreen,
+  uploadedList,
+  waysBack,
+} from '../voters/mapping/steps.ts'
 
 /** The lines of a list, matched with the voters. */
 interface Matches {
@@ -45,10 +50,10 @@ interface Matches {
   readonly warnings: readonly Message[]
 }
 
-function matchesOf(electorate: DeskElectorate, list: VoterList | undefined): Matches {
+function matchesOf(electorate: DeskElectorate, list: VoterList): Matches {
   const voters = new Set<RegisteredVoter>()
   const unclear: Matches['unclear'][number][] = []
-  const rows = list === undefined ? [] : matchPaperList(list, electorate)
+  const rows = matchPaperList(list, electorate)
   for (const row of rows) {
     // Treat a line as unclear if its voter number matches a voter but its name does not. The clerk might not
     // notice the mismatch, because the preview shows only a few names.
@@ -114,14 +119,15 @@ export async function previewScreen(
   paper: PaperFile,
 ): Promise<Screen> {
   const { texts } = request
-  const { uuid, folder, situation } = election
+  const { uuid, situation } = election
   const { offered } = paper
   const t = texts.paper
-  const view = await viewList(folder, offered!)
+  const current = await importOf(request, election, 'paper', offered!)
+  if (current.ready === undefined) return questionScreen(current)
   const isTicked = tickedIn(paper, copiesAmong(recordsOf(situation)))
   const starts = await startsIn(request, election, paper)
   const periods = periodsOf(election, starts)
-  const { voters, unclear, warnings } = matchesOf(electorate, view.list.ok ? view.list.value : undefined)
+  const { voters, unclear, warnings } = matchesOf(electorate, current.ready)
   const added = voters.filter((voter) => !isTicked(voter))
   const count = voters.length - added.length
   const some = (all: readonly Part[]): Html => countedLines(all, NAMES_SHOWN)
@@ -141,17 +147,24 @@ export async function previewScreen(
         : questionHtml(texts, periods),
     ]),
   ])
-  return {
-    title: t.listTitle,
-    body: [
-      view.list.ok ? found : refused(request, view),
-      optionsForm(texts, uuid, view, offered!.options, !view.list.ok, 'paper'),
-      electionForm('paper', uuid, button(texts.voters.other, 'discard', 'plain')),
-    ],
-  }
+  return { title: t.listTitle, body: [found, waysBack(current)] }
 }
 
-/** Handles the forms that import, reread, discard or accept a list. Returns the error messages. */
+/** Handles an answer about the columns of a list. Returns the screen again if the answer is not saved. */
+export async function mapList(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): Promise<Screen | undefined> {
+  const paper = paperFileOf(election.folder)
+  const { offered } = await paper.read()
+  if (offered === undefined) return undefined
+  return answerQuestion(await importOf(request, election, 'paper', offered), form, (next) =>
+    paper.change((before) => ({ ...before, offered: next })),
+  )
+}
+
+/** Handles the forms that upload, discard or accept a list. Returns the error messages. */
 export async function takeList(
   request: PageRequest,
   election: DeskElection,
@@ -167,16 +180,11 @@ export async function takeList(
     paper.change((before) => ({ ...before, offered: next }))
   switch (form.text('does')) {
     case 'bring': {
-      const file = await form.file('list')
-      const pasted = form.text('pasted')
-      if (file === undefined && pasted === '') return { list: texts.voters.nothing }
-      const name = await storeList(folder, file?.name ?? '', file?.bytes ?? utf8(pasted), 'paper')
-      await offer({ file: name, options: {} })
+      const uploaded = await uploadedList(request, election, 'paper', form)
+      if (uploaded === undefined) return { list: texts.voters.nothing }
+      await offer(uploaded)
       break
     }
-    case 'read':
-      if (offered !== undefined) await offer({ ...offered, options: optionsFrom(form) })
-      break
     case 'discard':
       await offer(undefined)
       break
@@ -193,9 +201,10 @@ export async function takeList(
         }
       }
       const since = periods.at(-1) === 0 ? 0 : periods.find((start) => `${start}` === form.text('since'))
-      const { list } = await viewList(folder, offered)
-      if (!list.ok || since === undefined) break
-      const { voters, unclear } = matchesOf(electorate, list.value)
+      const { ready: list } = await importOf(request, election, 'paper', offered)
+      if (list === undefined || since === undefined) break
+      if (offered.step !== undefined) await rememberColumns(request.folder, 'paper', list.layout)
+      const { voters, unclear } = matchesOf(electorate, list)
       // Namesakes from two periods must stay two tasks, so the second one is marked with its period.
       const period = [since, periods.find((start) => start > since)].map((at) =>
         at ? formatOf(texts).time(at) : '…',

@@ -71,7 +71,7 @@ import {
 import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterButton } from './look-up.ts'
 import { saveFile, saveHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
-import { bringHtml, previewScreen, takeList } from './paper-list.ts'
+import { bringHtml, mapList, previewScreen, takeList } from './paper-list.ts'
 import { canRetract, lapsedHtml } from './retract.ts'
 import { rankingsHtml } from './strike.ts'
 import { searchScreen, unclearHtml } from './unclear.ts'
@@ -349,6 +349,8 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
     if (Object.keys(errors).length > 0) return screenOf(request, election, { errors }, does)
     return { goTo: linkTo('strike', { election: uuid }) }
   } else {
+    const question = await mapList(request, election, form)
+    if (question !== undefined) return question
     const errors = await takeList(request, election, electorate, form)
     if (Object.keys(errors).length > 0) return screenOf(request, election, { errors }, 'tick')
   }

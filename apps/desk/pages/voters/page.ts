@@ -1,18 +1,17 @@
 /**
- * The page that imports the list of voters. It shows how the desk reads the file, asks about unclear parts,
- * and uses the list only after the clerk agrees.
+ * The page that imports the list of voters. After the questions of `mapping/` it shows the resulting voters, and
+ * uses the list only after the clerk agrees.
  */
 
-import { type Refusal, utf8 } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import type { Texts } from '../../../locales/compiled/desk.ts'
 import { votesWithoutExchange } from '../../../office/exchange/weights.ts'
 import { type Html, html, type Part, userText } from '../../../office/html.ts'
+import { addressLines } from '../../../office/letters/address.ts'
 import { textOf } from '../../../office/message.ts'
-import { optionOf } from '../../../office/reading/unclear.ts'
 import { allot } from '../../../office/series/allot.ts'
 import { doubtsOf, postalDoubtsOf } from '../../../office/voters/doubts.ts'
 import { mayFixRegister } from '../../../office/voters/fixed-registers.ts'
+import { VOTER_MAPPING } from '../../../office/voters/mapping.ts'
 import { statedScale } from '../../../office/voters/scale.ts'
 import type { VoterList } from '../../../office/voters/voter-list.ts'
 import { weightReport, weightWarning } from '../../../office/voters/weight-report.ts'
@@ -21,25 +20,18 @@ import type { DeskElection } from '../../model/situation.ts'
 import { isCosigned, mayReplaceRoll, type Situation } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { adoptIfFitting } from '../../model/voters/kept-register.ts'
-import {
-  differencesOf,
-  digestOf,
-  hasList,
-  type ListView,
-  storeList,
-  viewList,
-} from '../../model/voters/list.ts'
+import { differencesOf, hasList, viewList } from '../../model/voters/list.ts'
+import { rememberColumns } from '../../model/voters/mapping.ts'
 import { offer } from '../../model/voters/offer.ts'
 import { stepLink } from '../draft/steps.ts'
 import { type Action, electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
-  type Content,
+  countedLines,
   details,
   type Fact,
   facts,
-  largePanel,
   lead,
   linkButton,
   panelOf,
@@ -47,9 +39,8 @@ import {
   stack,
   table,
 } from '../frame/components.ts'
-import { button, electionFileForm, electionForm, field, hidden } from '../frame/fields.ts'
+import { button, electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { reasonHtml } from '../frame/reason.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -59,8 +50,17 @@ import {
   type Screen,
 } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
-import { optionsForm, optionsFrom } from './choices.ts'
 import { codesSigning } from './codes.ts'
+import { doubtTexts, shortened } from './mapping/columns.ts'
+import {
+  answerQuestion,
+  type Import,
+  importOf,
+  listFields,
+  questionScreen,
+  uploadedList,
+  waysBack,
+} from './mapping/steps.ts'
 import { outdatedPeopleHtml } from './outdated-list.ts'
 import { tableLinks } from './table.ts'
 
@@ -68,9 +68,9 @@ export const votersPage: Page = electionPage({
   path: 'voters',
   show: screenOf,
   waitsFor: ['codes'],
+  submit: unlessFixed(answer),
   actions: {
     bring: unlessFixed(bring),
-    read: unlessFixed(readAgain),
     discard: unlessFixed((_, election) => offer(election, undefined)),
     take: unlessFixed(accept),
   },
@@ -86,23 +86,12 @@ async function screenOf(
   const t = texts.voters
   const { offered, voters } = journal
   if (offered !== undefined && !isFixed(election)) {
-    const view = await viewList(folder, offered)
-    const earlier = voters && (await viewList(folder, voters)).list
-    const before = earlier?.ok ? earlier.value : undefined
-    const shownList = view.list.ok
-      ? await understood(request, election, view.list.value, before)
-      : refused(request, view)
-    const options = optionsForm(texts, uuid, view, offered.options, !view.list.ok)
-    const other = electionForm('voters', uuid, button(t.other, 'discard', view.list.ok ? 'plain' : undefined))
-    return {
-      title: t.isRight,
-      errors,
-      body: [
-        shownList,
-        // Reading again uses the desk's copy. So after a refusal, first offer to choose the corrected file.
-        view.list.ok ? [options, other] : [other, options],
-      ],
-    }
+    const current = await importOf(request, election, 'voters', offered)
+    if (current.ready === undefined) return questionScreen(current, errors)
+    const earlier =
+      voters && (await hasList(folder, voters)) ? (await viewList(folder, voters)).list : undefined
+    const preview = understood(current, current.ready, earlier?.ok ? earlier.value : undefined)
+    return { title: t.isRight, errors, body: [preview, waysBack(current)] }
   }
   if (voters === undefined) return { title: t.title, errors, body: bringing(request, uuid, errors) }
   if (!(await hasList(folder, voters)))
@@ -142,54 +131,17 @@ function bringing({ texts }: PageRequest, uuid: string, errors: FieldErrors): Ht
   ])
 }
 
-/**
- * Explains why the list cannot be read. Shows either a question that the clerk must answer or an error in the
- * file.
- */
-export function refused({ texts }: PageRequest, { list }: ListView): Html {
-  if (list.ok) return html``
-  const option = optionOf(list.error)
-  if (option !== undefined) return paragraph((texts.voters.questions as Record<string, string>)[option]!)
-  const { wrong, faults } = texts.voters
-  const exact = paragraph(html`${list.error.detail}.`, { lang: 'en', dir: 'ltr' })
-  const fault = 'fault' in list.error ? list.error.fault : undefined
-  if (fault === undefined)
-    return largePanel([paragraph(wrong), reasonHtml(texts, paragraph(reasonOf(texts, list.error)), exact)])
-  const lines = fault.lines.join(', ')
-  return largePanel([
-    paragraph(wrong),
-    paragraph(faults[fault.kind]({ line: lines, lines, name: fault.name })),
-    details(texts.details, exact),
-  ])
-}
-
-const REASONS: Readonly<Record<string, keyof Texts['reasons']['list']>> = {
-  'file-unreadable': 'unreadable',
-  'file-too-large': 'tooLarge',
-  'csv-malformed': 'malformed',
-}
-
-/** Returns a translated description of a list's fault, with the line number if the refusal gives one. */
-function reasonOf(texts: Texts, { code, detail }: Refusal): string {
-  const reason = texts.reasons.list[REASONS[code] ?? 'other']
-  const [, number] = /^line (\d+)\b/.exec(detail) ?? []
-  return number === undefined ? reason : `${texts.voters.line({ number })} ${reason}`
-}
-
 /** Maximum number of rows and of names that the page shows. */
 const ROWS_SHOWN = 6
 const NAMES_SHOWN = 8
 
-async function understood(
-  request: PageRequest,
-  election: DeskElection,
-  list: VoterList,
-  earlier?: VoterList,
-): Promise<Html> {
+function understood({ request, election, digest }: Import, list: VoterList, earlier?: VoterList): Html {
   const { texts } = request
   const t = texts.voters
-  const { voters, leftOut, layout, isWeighted } = list
+  const { voters, leftOut, layout, isWeighted, weightScale } = list
   const votes = voters.reduce((sum, { weight }) => sum + weight, 0n)
+  const total =
+    weightScale === 1n ? votes : texts.columns.votes.scaled({ votes: `${votes}`, scale: `${weightScale}` })
   const foreignNames = [
     ...new Set(voters.map(({ name }) => name).filter((name) => /[^\0-\x7f]/.test(name))),
   ].slice(0, 3)
@@ -206,6 +158,15 @@ async function understood(
     textOf(doubt, texts.tag),
   )
   if (left.length > 0) doubts.push(texts.enrolment.noExchange({ votes: left.join(', ') }))
+  const cells = Object.fromEntries(
+    list.otherColumns.map((heading, i) => [heading, voters[0]!.others?.[i] ?? '']),
+  )
+  const window = addressLines(
+    voters[0]!.name,
+    list.address,
+    cells,
+    election.journal.letters?.language ?? texts.tag,
+  )
   const series = election.papers?.series
   const allotment = series && allot(series, list)
   const differences = earlier && differencesOf(earlier.voters, voters)
@@ -221,14 +182,16 @@ async function understood(
   return stack([
     facts([
       [t.count, voters.length],
-      isWeighted && [t.votes, votes],
+      [t.votes, isWeighted ? total : texts.columns.votes.oneEach],
       layout.sheet.name !== undefined && [t.sheet, layout.sheet.name],
       leftOut.length > 0 && [
         t.leftOut,
-        leftOut
-          .slice(0, NAMES_SHOWN)
-          .map(({ line, text }) => html`${t.line({ number: line })} ${userText(text)}<br>`),
+        countedLines(
+          leftOut.map(({ line, text }) => html`${t.line({ number: line })} ${userText(shortened(text))}`),
+          NAMES_SHOWN,
+        ),
       ],
+      window.length > 1 && [texts.columns.firstAddress, window.map((line) => html`${userText(line)}<br>`)],
       ...(['added', 'removed', 'changed'] as const).map(
         (kind): Fact | false => differences !== undefined && [t[kind], some(differences[kind])],
       ),
@@ -236,11 +199,11 @@ async function understood(
     firstRows(request, list),
     tableLinks(texts, election.uuid, list, true),
     foreignNames.length > 0 && paragraph(t.spelling({ names: formatOf(texts).names(foreignNames) })),
-    panelOf(doubts),
+    panelOf([...doubtTexts(texts, layout), ...doubts]),
     allotment && allotmentHtml(texts, series, allotment),
     !allotment?.faults.length &&
       electionForm('voters', election.uuid, [
-        hidden('seen', await digestOf(election.folder, election.journal.offered!)),
+        hidden('seen', digest),
         actions(button(t.take({ count: voters.length }), 'take')),
       ]),
   ])
@@ -254,7 +217,7 @@ function replacesRoll(situation: Situation): boolean {
   return mayReplaceRoll(situation) && !isCosigned(situation)
 }
 
-/** Draws the first and the last voters, in the columns that the desk has recognised. */
+/** Draws the first and the last voters, as the mapping reads them. */
 function firstRows({ texts }: PageRequest, { voters, isWeighted, layout }: VoterList): Html {
   const t = texts.voters
   const { id, email } = layout.columns
@@ -264,7 +227,7 @@ function firstRows({ texts }: PageRequest, { voters, isWeighted, layout }: Voter
   const cellsOf = (voter: VoterList['voters'][number]): readonly Part[] =>
     present([
       userText(voter.name),
-      isWeighted && voter.weight,
+      isWeighted && (voter.typedWeight ?? voter.weight),
       id !== undefined && userText(voter.id ?? ''),
       email !== undefined && userText(voter.email ?? ''),
     ])
@@ -299,17 +262,18 @@ async function bring(
   election: DeskElection,
   form: Form,
 ): Promise<PageResponse | undefined> {
-  const file = await form.file('list')
-  const pasted = form.text('pasted')
-  if (file === undefined && pasted === '')
-    return screenOf(request, election, { list: request.texts.voters.nothing })
-  const name = await storeList(election.folder, file?.name ?? '', file?.bytes ?? utf8(pasted))
-  return offer(election, { file: name, options: {} })
+  const offered = await uploadedList(request, election, 'voters', form)
+  return offered
+    ? offer(election, offered)
+    : screenOf(request, election, { list: request.texts.voters.nothing })
 }
 
-async function readAgain(_request: PageRequest, election: DeskElection, form: Form): Promise<undefined> {
+async function answer(request: PageRequest, election: DeskElection, form: Form): Promise<Screen | undefined> {
   const { offered } = election.journal
-  if (offered !== undefined) await offer(election, { ...offered, options: optionsFrom(form) })
+  if (offered === undefined) return undefined
+  return answerQuestion(await importOf(request, election, 'voters', offered), form, (next) =>
+    offer(election, next),
+  )
 }
 
 /**
@@ -320,13 +284,16 @@ async function accept(request: PageRequest, election: DeskElection, form: Form):
   const { uuid, folder, journal, situation } = election
   const { offered } = journal
   const goTo = linkTo('voters', { election: uuid })
-  if (offered === undefined || form.text('seen') !== (await digestOf(folder, offered))) return { goTo }
-  const { list } = await viewList(folder, offered)
-  if (!list.ok) return { goTo }
-  if (election.papers && allot(election.papers.series, list.value).faults.length > 0) return { goTo }
-  const voters = { ...offered, voters: list.value.voters.length }
+  if (offered === undefined) return { goTo }
+  const { ready: list, digest } = await importOf(request, election, 'voters', offered)
+  if (list === undefined || form.text('seen') !== digest) return { goTo }
+  if (election.papers && allot(election.papers.series, list).faults.length > 0) return { goTo }
+  // Lists are compared as JSON, so the fields need the order in which the journal returns them.
+  const mapping = VOTER_MAPPING.parse(list.layout.mapping)
+  const voters = { file: offered.file, options: { mapping }, voters: list.voters.length }
+  await rememberColumns(request.folder, 'voters', list.layout)
   if (replacesRoll(situation)) return codesSigning(request, election, form, voters)
-  await adoptIfFitting(election, voters, list.value.voters)
+  await adoptIfFitting(election, voters, list.voters)
   await useList(folder, voters)
   await followVoters(election, voters.voters, request.now)
   return { goTo: draftStep(election) ?? goTo }
@@ -335,13 +302,4 @@ async function accept(request: PageRequest, election: DeskElection, form: Form):
 /** Returns the address of the step from which the clerk came, if the election is an unpublished draft. */
 function draftStep({ uuid, members, journal }: DeskElection): string | undefined {
   return members.length === 0 && !journal.isPublishing ? stepLink(uuid, 'voters') : undefined
-}
-
-/** Draws the fields for a list of people, which the clerk uploads or pastes. */
-export function listFields({ voters: t }: Texts, errors: FieldErrors): Content {
-  const more = { accept: '.xlsx,.ods,.csv,.tsv,.txt' }
-  return [
-    field({ name: 'list', label: t.file, hint: t.fileHint, type: 'file', more }, errors),
-    field({ name: 'pasted', label: t.pasted, lines: 4 }, errors),
-  ]
 }

@@ -156,7 +156,7 @@ function tableHtml(texts: Texts, rows: readonly VoterRow[], { isWeighted }: Vote
     [t.line, ({ line }) => line],
     [voters.name, ({ voter }) => userText(voter.name)],
     [voters.id, ({ voter }) => voter.id && userText(voter.id)],
-    [voters.votes, ({ voter }) => (isWeighted ? voter.weight : undefined)],
+    [voters.votes, ({ voter }) => (isWeighted ? (voter.typedWeight ?? voter.weight) : undefined)],
     [t.details, details],
     [
       t.marks.doubtful,

@@ -25,6 +25,7 @@ import {
 } from '../../../support/desk/ballot-papers.ts'
 import { type Browser, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
+import { agreeToColumns } from '../../../support/desk/lists.ts'
 import { codesIn } from '../../../support/desk/spares.ts'
 import { agreeOn, RELEASE } from '../../../support/ledger/endings.ts'
 import {
@@ -95,7 +96,10 @@ describe('a code and a ticket with the same key', () => {
 const words = ({ text }: { readonly text: string }): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
 
 async function bring(browser: Browser, page: string, election: string, list: string): Promise<void> {
-  const { text } = await browser.send(page, { election, does: 'bring', list: utf8(list) })
+  const { text } = await agreeToColumns(
+    browser,
+    await browser.send(page, { election, does: 'bring', list: utf8(list) }),
+  )
   await browser.send(page, { election, does: 'take', seen: formFields(text).seen ?? '' })
 }
 

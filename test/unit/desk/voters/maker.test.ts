@@ -1,4 +1,5 @@
 /** The desks of an election that names the maker of its codes. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,6 +8,7 @@ import { succeeded, WARD_LIST, withPapers } from '../../../support/desk/ballot-p
 import { atADesk, type DeskScene, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { dayIn } from '../../../support/desk/desk-drafts.ts'
 import { anEditor, editorOf, wrongFields } from '../../../support/desk/draft-editor.ts'
+import { previewList } from '../../../support/desk/lists.ts'
 import { aDeskDraft, bringList, SECOND, seenIn } from '../../../support/desk/registrar.ts'
 import { problemCodes } from '../../../support/desk/signing.ts'
 import { codesIn, LIST as WEIGHTED_LIST, withSpares } from '../../../support/desk/spares.ts'
@@ -76,7 +78,7 @@ describe('desks with a named maker', () => {
       assert.equal(recordOf(second.chain, election).rolls[0]!.signers.length, 2)
 
       const own = await reach(maker)
-      const seen = seenIn((await own.send('voters', { election, does: 'bring', pasted: `${LIST}Di` })).text)
+      const seen = seenIn((await previewList(own, { election, pasted: `${LIST}Di` })).text)
       const preview = await own.post('voters', { election, does: 'take', seen })
       assert.ok(problemCodes(preview).includes('signatures-lapse'))
       await own.sign(preview)

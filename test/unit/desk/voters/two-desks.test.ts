@@ -1,4 +1,5 @@
 /** Two registrars agree who makes the codes, and pass one file. */
+
 import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,6 +8,7 @@ import type { Transaction } from '../../../../core/ledger/index.ts'
 import { atADesk, type DeskScene, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { anEditor } from '../../../support/desk/draft-editor.ts'
+import { previewList } from '../../../support/desk/lists.ts'
 import { visibleHtml } from '../../../support/desk/page-rules.ts'
 import { aDeskDraft, bringList, cosign, SECOND, seenIn } from '../../../support/desk/registrar.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../../support/desk/signing.ts'
@@ -69,7 +71,7 @@ describe('the desks of two registrars', () => {
       const { browser } = scene
       await prepare(scene)
       await browser.send('codes', { election, passphrase })
-      const bring = (name: string) => browser.send('voters', { election, does: 'bring', pasted: LIST + name })
+      const bring = (name: string) => previewList(browser, { election, pasted: LIST + name })
       const preview = await browser.send('voters', {
         election,
         does: 'take',

@@ -1,0 +1,91 @@
+/**
+ * Turns a clerk's answers about a list into options for reading it. Until the list is imported, the office still
+ * examines the rows that the clerk has not decided on, because a sum may show only once the votes have a column.
+ */
+import { present } from '../../../../core/base/index.ts'
+import { headingsOf, type Roles } from '../../../office/reading/mapping.ts'
+import type { Row } from '../../../office/reading/table.ts'
+import type { Layout } from '../../../office/voters/layout.ts'
+import type { VoterRole } from '../../../office/voters/mapping.ts'
+import type { VoterOptions } from '../../../office/voters/voter-list.ts'
+import { HEADING_ROWS_MAX, KNOWN_LISTS_MAX } from '../../limits.ts'
+import type { OfferedList } from '../../store/election.ts'
+import type { DeskFolder } from '../../store/folder.ts'
+import { versionOf } from '../../store/json-file.ts'
+import { type KnownColumns, knownColumnsFile, type ListKind } from '../../store/known-columns.ts'
+import type { DeskElection } from '../situation.ts'
+import { hasList, viewList } from './list.ts'
+
+/** Returns the options that say how a file becomes cells. */
+export function fileOptionsOf({ sheet, encoding, separator, hiddenRows }: VoterOptions): VoterOptions {
+  return present({ sheet, encoding, separator, hiddenRows })
+}
+
+/** States the role of every column. */
+export function withRoles(options: VoterOptions, roles: Roles<VoterRole>): VoterOptions {
+  const { headingRow, skipRows, keepRows } = options
+  const columns = Object.entries(roles).map(([role, own]) => [role, own.map((column) => column + 1)])
+  return {
+    ...fileOptionsOf(options),
+    ...present({ headingRow, skipRows, keepRows }),
+    mapping: { columns: Object.fromEntries(columns) },
+  }
+}
+
+/** Leaves out exactly these rows. A warning about a row that stays is repeated in the preview. */
+export function withRows(
+  options: VoterOptions,
+  { mapping, doubts }: Layout,
+  skipped: ReadonlySet<number>,
+): VoterOptions {
+  const blocked = doubts.flatMap(({ isBlocking, lines = [] }) => (isBlocking ? lines : []))
+  const decided = new Set([...(options.keepRows ?? []), ...(mapping.skippedRows ?? []), ...blocked])
+  return { ...options, skipRows: [...skipped], keepRows: [...decided].filter((line) => !skipped.has(line)) }
+}
+
+function keyOf(kind: ListKind, heading: Row): string {
+  return versionOf([kind, heading.cells])
+}
+
+function knownOf(kind: ListKind, layout: Layout | undefined): readonly KnownColumns[] {
+  return layout?.heading === undefined ? [] : [{ key: keyOf(kind, layout.heading), roles: layout.roles }]
+}
+
+/** Remembers the roles of a list's columns for the next file with the same headings. */
+export async function rememberColumns(desk: DeskFolder, kind: ListKind, layout: Layout): Promise<void> {
+  for (const known of knownOf(kind, layout))
+    await knownColumnsFile(desk).change((before) => ({
+      ...before,
+      lists: [known, ...before.lists.filter(({ key }) => key !== known.key)].slice(0, KNOWN_LISTS_MAX),
+    }))
+}
+
+/** Proposes the columns of the election's own list, or else remembered ones, if the file has their headings. */
+export async function proposedList(
+  desk: DeskFolder,
+  { folder, journal: { voters } }: DeskElection,
+  kind: ListKind,
+  { file, options: stated }: OfferedList,
+): Promise<OfferedList> {
+  const own = voters && (await hasList(folder, voters)) ? (await viewList(folder, voters)).layout : undefined
+  const known = [...knownOf(kind, own), ...(await knownColumnsFile(desk).read()).lists]
+  // A station's names must be read like those of the register, which may have been made without a mapping.
+  const options = { ...stated, ...(kind === 'paper' && !voters?.options.mapping && { isByWords: true }) }
+  const { layout } = await viewList(folder, { file, options })
+  for (const row of layout?.sheet.rows.slice(0, HEADING_ROWS_MAX) ?? []) {
+    const key = keyOf(kind, row)
+    const roles = known.find((one) => one.key === key)?.roles
+    if (roles === undefined) continue
+    const width = headingsOf(
+      row,
+      layout!.rows.filter(({ number }) => number > row.number),
+    ).length
+    if (
+      Object.values(roles)
+        .flat()
+        .every((column) => column < width)
+    )
+      return { file, options: withRoles({ ...options, headingRow: row.number }, roles) }
+  }
+  return { file, options }
+}

@@ -1,0 +1,209 @@
+/** The form in which a clerk says what each column of a list means, and which lines are no voters. */
+import { isDeepStrictEqual } from 'node:util'
+import type { Texts } from '../../../../locales/compiled/desk.ts'
+import { type Html, html, userText } from '../../../../office/html.ts'
+import { textOf } from '../../../../office/message.ts'
+import { endRows } from '../../../../office/reading/mapping.ts'
+import { wholeNumberIn } from '../../../../office/reading/numbers.ts'
+import { columnLetter, type Row } from '../../../../office/reading/table.ts'
+import type { Layout } from '../../../../office/voters/layout.ts'
+import { rowText } from '../../../../office/voters/proposal/doubt.ts'
+import type { VoterOptions } from '../../../../office/voters/voter-list.ts'
+import { CELL_LENGTH_MAX, HEADING_ROWS_MAX, TABLE_ROWS_MAX } from '../../../limits.ts'
+import { fileOptionsOf, withRoles, withRows } from '../../../model/voters/mapping.ts'
+import type { Form } from '../../forms.ts'
+import {
+  actions,
+  attributesOf,
+  type Content,
+  panelOf,
+  quiet,
+  remark,
+  section,
+  stack,
+} from '../../frame/components.ts'
+import { button, errorAt, field, select, selectField } from '../../frame/fields.ts'
+import type { FieldErrors } from '../../page.ts'
+import { meaningOptions, meaningsOf, rolesOf } from './meanings.ts'
+
+/** Cuts a long cell off. */
+export function shortened(text: string): string {
+  const letters = [...text]
+  return letters.length > CELL_LENGTH_MAX ? `${letters.slice(0, CELL_LENGTH_MAX).join('')}…` : text
+}
+
+/** Returns the doubts about a list as sentences, except those that the question on votes settles. */
+export function doubtTexts(texts: Texts, { doubts }: Layout): readonly string[] {
+  return doubts
+    .filter(({ option }) => option !== 'weightColumn')
+    .slice(0, TABLE_ROWS_MAX)
+    .map(({ message }) => texts.columns.sentence({ text: textOf(message, texts.tag) }))
+}
+
+/** Returns the meanings of each column: those of the submitted form, or else those of the layout. */
+function meaningsIn({ headings, roles }: Layout, form?: Form): readonly (readonly string[])[] {
+  return headings.map((_, column) =>
+    form === undefined
+      ? meaningsOf(roles, column)
+      : form.names
+          .filter((name) => name.startsWith(`column-${column}-`))
+          .map(form.text)
+          .filter(Boolean),
+  )
+}
+
+function tickedIn(form: Form): readonly number[] {
+  return form.names.flatMap((name) => /^skip-(\d+)$/.exec(name)?.slice(1).map(Number) ?? [])
+}
+
+/** Draws the fields. The table also has the `named` lines. `form` has answers that are not saved yet. */
+export function columnFields(
+  texts: Texts,
+  layout: Layout,
+  named: readonly number[],
+  errors: FieldErrors,
+  form?: Form,
+): Content {
+  const t = texts.columns
+  const { sheet, heading, rows, leftOut, doubts, mapping } = layout
+  const numbers = (some: readonly Row[]): readonly number[] => some.map(({ number }) => number)
+  const groups = [numbers(endRows(rows)), numbers(leftOut), doubts.flatMap(({ lines = [] }) => lines), named]
+  const shown = new Set(groups.flatMap((lines) => lines.slice(0, TABLE_ROWS_MAX)))
+  const skipped = form ? tickedIn(form) : (mapping.skippedRows ?? [])
+  const candidates = sheet.rows.filter((row, i) => i < HEADING_ROWS_MAX || row === heading)
+  return [
+    panelOf(doubtTexts(texts, layout)),
+    selectField(
+      {
+        name: 'headingRow',
+        label: t.headingRow,
+        chosen: form?.text('headingRow') ?? `${heading?.number ?? 0}`,
+        options: [
+          { value: '0', text: t.noHeading },
+          ...candidates.map((row) => ({
+            value: `${row.number}`,
+            text: `${texts.voters.line({ number: row.number })} ${shortened(rowText(row))}`,
+          })),
+        ],
+      },
+      errors,
+    ),
+    remark(t.headingHint),
+    errorAt('columns', errors),
+    section(
+      { class: 'columns', id: 'columns', tabindex: 0, 'aria-label': texts.voters.title },
+      html`<table><thead>${headHtml(texts, layout, form)}</thead>
+<tbody>${rowsHtml(texts, layout, shown, new Set(skipped))}</tbody></table>`,
+    ),
+    rows.length + leftOut.length > shown.size &&
+      field(
+        {
+          name: 'lines',
+          label: t.otherLines,
+          hint: t.otherLinesHint,
+          value: form?.text('lines') ?? skipped.filter((line) => !shown.has(line)).join(', '),
+        },
+        errors,
+      ),
+    actions(button(texts.continue, 'columns'), button(t.addMeaning, 'add-meaning', 'plain')),
+  ]
+}
+
+function headHtml(texts: Texts, layout: Layout, form?: Form): Html {
+  const t = texts.columns
+  const options = meaningOptions(texts)
+  const cells = meaningsIn(layout, form).map((own, column) => {
+    const [letter, heading] = [columnLetter(column), shortened(layout.headings[column]!)]
+    const name = `${letter} ${heading}`.trim()
+    const hasEmptyList = own.length === 0 || form?.text('does') === 'add-meaning'
+    const lists = (hasEmptyList ? [...own, ''] : own).map((chosen, i) => {
+      const id = `column-${column}-${i}`
+      return select(
+        { id, name: id, chosen, options },
+        { 'aria-label': (i === 0 ? t.meaning : t.furtherMeaning)({ name }) },
+      )
+    })
+    return {
+      choice: html`<td>${lists}</td>`,
+      title: html`<th scope="col">${quiet(letter)} ${userText(heading)}</th>`,
+    }
+  })
+  return html`<tr><td></td>${cells.map(({ choice }) => choice)}</tr>
+<tr><th scope="col">${t.leaveOut}</th>${cells.map(({ title }) => title)}</tr>`
+}
+
+function rowsHtml(
+  { columns: t }: Texts,
+  { sheet, heading, headings }: Layout,
+  shown: ReadonlySet<number>,
+  skipped: ReadonlySet<number>,
+): Html {
+  const rows = sheet.rows.filter((row) => row !== heading)
+  const wide = (text: string): Html => html`<td colspan="${headings.length}">${userText(text)}</td>`
+  return stack(
+    rows.map((row, i) => {
+      const { number, cells } = row
+      if (!shown.has(number))
+        return shown.has(rows[i - 1]?.number ?? 0) && html`<tr><td>…</td>${wide('')}</tr>`
+      const isTitle = number < (heading?.number ?? 0)
+      const box = attributesOf({
+        name: `skip-${number}`,
+        value: 'yes',
+        checked: isTitle || skipped.has(number),
+        disabled: isTitle,
+      })
+      const content = isTitle
+        ? wide(shortened(rowText(row)))
+        : headings.map((_, column) => html`<td>${userText(shortened(cells[column] ?? ''))}</td>`)
+      return html`<tr><th scope="row"><label><input type="checkbox"${box}>
+<span class="heard">${t.leaveOut}</span> ${number}</label></th>${content}</tr>`
+    }),
+  )
+}
+
+/** The options that a form states, and whether the clerk has seen the table that they give. */
+type Answer = { readonly options: VoterOptions; readonly isSeen: boolean } | { readonly errors: FieldErrors }
+
+/** Reads the submitted fields. `weight` has the column that stays proposed for the votes, if any. */
+export function columnsFrom(
+  { columns: t }: Texts,
+  form: Form,
+  layout: Layout,
+  before: VoterOptions,
+  weight: readonly number[],
+): Answer {
+  const headingRow = Number(form.text('headingRow'))
+  const lines = new Set(layout.sheet.rows.map(({ number }) => number))
+  if (headingRow !== 0 && !lines.has(headingRow)) return { errors: { headingRow: t.choose } }
+  const words = form
+    .text('lines')
+    .split(/[\s,;،、，]+/)
+    .filter(Boolean)
+  const typed = words.map((word) => Number(wholeNumberIn(word)))
+  const isBelowHeading = (line: number): boolean => lines.has(line) && line > headingRow
+  const wrong = words.find((_, i) => !isBelowHeading(typed[i]!))
+  if (wrong !== undefined) return { errors: { lines: t.noLine({ line: wrong }) } }
+  const skipped = new Set([...tickedIn(form), ...typed].filter(isBelowHeading))
+  const options = withRows(
+    { ...fileOptionsOf(before), headingRow, keepRows: before.keepRows ?? [] },
+    layout,
+    skipped,
+  )
+  const meanings = meaningsIn(layout, form)
+  const isSameHeading = headingRow === layout.mapping.headingRow
+  // Other headings give a better proposal, but it must not replace the clerk's own choices.
+  if (!isSameHeading && !before.mapping && isDeepStrictEqual(meanings, meaningsIn(layout)))
+    return { options, isSeen: false }
+  const roles = rolesOf(meanings, layout.roles)
+  if (roles.name === undefined) return { errors: { columns: t.noName } }
+  const crowded = (['id', 'email'] as const).find((role) => (roles[role]?.length ?? 0) > 1)
+  if (crowded !== undefined) {
+    const columns = roles[crowded]!.map(columnLetter).join(', ')
+    return { errors: { columns: t.onlyOne({ meaning: t.meanings[crowded], columns }) } }
+  }
+  const known = new Set(layout.mapping.skippedRows)
+  return {
+    options: withRoles(options, { ...roles, weight }),
+    isSeen: isSameHeading && typed.every((line) => known.has(line)),
+  }
+}

@@ -1,0 +1,82 @@
+/** The questions on how a file becomes cells: its sheet, spelling, separator and hidden rows. */
+import { present } from '../../../../../core/base/index.ts'
+import type { Texts } from '../../../../locales/compiled/desk.ts'
+import { userText } from '../../../../office/html.ts'
+import { SEPARATORS } from '../../../../office/reading/delimited.ts'
+import { endRows } from '../../../../office/reading/mapping.ts'
+import type { VoterOptions } from '../../../../office/voters/voter-list.ts'
+import type { FileChoices, ListView } from '../../../model/voters/list.ts'
+import { fileOptionsOf } from '../../../model/voters/mapping.ts'
+import type { Form } from '../../forms.ts'
+import type { Choices } from '../../frame/fields.ts'
+
+const HIDDEN_ROWS = ['keep', 'skip'] as const
+const SEPARATOR_NAMES = { '\t': 'tab', ';': 'semicolon', ',': 'comma', '|': 'bar' } as const
+
+/** Returns the questions that have several answers for this file. Each is named after its option. */
+export function fileQuestions(
+  { columns: t }: Texts,
+  view: ListView,
+  { sheets, spellings }: FileChoices,
+  options: VoterOptions,
+): readonly Choices[] {
+  const { sheet, encoding, separator, hiddenRows } = { ...view.layout?.mapping, ...options }
+  const question = (
+    name: keyof typeof t.questions,
+    value: string | undefined,
+    answers: Choices['options'],
+  ): Choices => ({
+    name,
+    legend: t.questions[name],
+    ...present({ value }),
+    options: answers,
+  })
+  const hasHiddenRows = sheets.some(({ name, hasHiddenRows }) => hasHiddenRows && name === (sheet ?? name))
+  return [
+    sheets.length > 1 &&
+      question(
+        'sheet',
+        sheet,
+        sheets.map(({ name = '' }) => ({ value: name, text: userText(name) })),
+      ),
+    spellings.length > 0 &&
+      question(
+        'encoding',
+        encoding,
+        spellings.map((one) => ({ value: one.encoding, text: userText(one.text), hint: one.encoding })),
+      ),
+    (separator !== undefined || mayHaveOtherSeparator(view)) &&
+      question(
+        'separator',
+        separator && SEPARATOR_NAMES[separator],
+        Object.values(SEPARATOR_NAMES).map((value) => ({ value, text: t.separators[value] })),
+      ),
+    hasHiddenRows &&
+      question(
+        'hiddenRows',
+        hiddenRows,
+        HIDDEN_ROWS.map((value) => ({ value, text: t.hiddenRows[value] })),
+      ),
+  ].filter((one) => one !== false)
+}
+
+function mayHaveOtherSeparator({ list, layout }: ListView): boolean {
+  if (layout === undefined) return !list.ok && list.error.code === 'csv-malformed'
+  const lines = endRows(layout.rows).map(({ cells }) => cells.join(''))
+  const isFrequent = (sign: string): boolean =>
+    2 * lines.filter((line) => line.includes(sign)).length > lines.length
+  return layout.sheet.name === undefined && SEPARATORS.some(isFrequent)
+}
+
+/** Adds the submitted answers to the earlier ones. Drops all that was said about columns and lines. */
+export function fileOptionsFrom(form: Form, before: VoterOptions): VoterOptions {
+  return {
+    ...fileOptionsOf(before),
+    ...present({
+      sheet: form.exact('sheet') || undefined,
+      encoding: form.text('encoding') || undefined,
+      separator: SEPARATORS.find((sign) => SEPARATOR_NAMES[sign] === form.text('separator')),
+      hiddenRows: HIDDEN_ROWS.find((value) => value === form.text('hiddenRows')),
+    }),
+  }
+}

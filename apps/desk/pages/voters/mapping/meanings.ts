@@ -1,0 +1,71 @@
+/** The meanings that a clerk can choose above a column. A meaning is a role, or a place within a role. */
+import type { Texts } from '../../../../locales/compiled/desk.ts'
+import { ADDRESS_PARTS } from '../../../../office/letters/address-roles.ts'
+import type { Roles } from '../../../../office/reading/mapping.ts'
+import type { VoterRole } from '../../../../office/voters/mapping.ts'
+
+type Label = keyof Texts['columns']['meanings']
+
+interface Meaning {
+  readonly value: string
+  readonly role: VoterRole
+  readonly label: Label
+}
+
+const NAME_PARTS = ['given', 'middle', 'name', 'family', 'suffix'] as const
+const LINES = ['line', 'line2', 'line3'] as const
+
+function meaningsFor(role: VoterRole, labels: readonly Label[], prefix = ''): readonly Meaning[] {
+  return labels.map((label) => ({ value: prefix + label, role, label }))
+}
+
+/** The meanings of one role stand in the order in which their columns are joined. */
+const MEANINGS: readonly Meaning[] = [
+  ...meaningsFor('name', NAME_PARTS),
+  ...(['id', 'email', 'papers'] as const).flatMap((role) => meaningsFor(role, [role])),
+  ...(['', 'mailing-'] as const).flatMap((prefix) =>
+    ADDRESS_PARTS.flatMap((part) =>
+      meaningsFor(`${prefix}${part}`, part === 'line' ? LINES : [part], prefix),
+    ),
+  ),
+]
+
+/** Returns the options of the drop-down list above a column. */
+export function meaningOptions({ columns: t }: Texts): readonly { value: string; text: string }[] {
+  const options = MEANINGS.map(({ value, label }) => {
+    const part = t.meanings[label]
+    return { value, text: value === label ? part : t.mailing({ part }) }
+  })
+  return [{ value: '', text: t.noMeaning }, ...options]
+}
+
+/** The parts of a name that has one column, two columns, or more. */
+const NAMES = [['name'], ['given', 'family'], ['given', 'middle', 'family', 'suffix']] as const
+
+/** Returns the meanings of one column. The number of votes is none, because another screen asks for it. */
+export function meaningsOf(roles: Roles<VoterRole>, column: number): readonly string[] {
+  return [...new Set(MEANINGS.map(({ role }) => role))].flatMap((role) => {
+    const columns = roles[role] ?? []
+    if (!columns.includes(column)) return []
+    const values =
+      role === 'name'
+        ? (NAMES[columns.length - 1] ?? NAMES[2])
+        : MEANINGS.filter((one) => one.role === role).map(({ value }) => value)
+    return [values[columns.indexOf(column)] ?? values.at(-1)!]
+  })
+}
+
+/** Returns the roles for each column's meanings. Columns with one meaning keep the order that they had `before`. */
+export function rolesOf(
+  meanings: readonly (readonly string[])[],
+  before: Roles<VoterRole>,
+): Roles<VoterRole> {
+  const roles: Partial<Record<VoterRole, readonly number[]>> = {}
+  for (const { value, role } of MEANINGS) {
+    const chosen = [...meanings.keys()].filter((column) => meanings[column]!.includes(value))
+    const kept = (before[role] ?? []).filter((column) => chosen.includes(column))
+    if (chosen.length > 0)
+      roles[role] = [...new Set([...(roles[role] ?? []), ...(kept.length === chosen.length ? kept : chosen)])]
+  }
+  return roles
+}

@@ -1,0 +1,43 @@
+/** Explains why a list cannot be read. */
+import type { Texts } from '../../../../locales/compiled/desk.ts'
+import type { Html } from '../../../../office/html.ts'
+import type { Layout } from '../../../../office/voters/layout.ts'
+import type { LineFault, VoterRefusal } from '../../../../office/voters/voter-list.ts'
+import type { ListView } from '../../../model/voters/list.ts'
+import { details, largePanel, panelOf, paragraph } from '../../frame/components.ts'
+import { reasonHtml } from '../../frame/reason.ts'
+import { doubtTexts } from './columns.ts'
+
+const REASONS: Readonly<Record<string, keyof Texts['reasons']['list']>> = {
+  'file-unreadable': 'unreadable',
+  'file-too-large': 'tooLarge',
+  'csv-malformed': 'malformed',
+}
+
+/** Returns the fault of a list, if it lies in certain lines. */
+export function faultOf({ list }: ListView): LineFault | undefined {
+  return !list.ok && 'fault' in list.error ? list.error.fault : undefined
+}
+
+/** Returns the lines that cause a refusal. A voter who is listed twice keeps the first line. */
+export function linesToSkip(view: ListView): readonly number[] {
+  const fault = faultOf(view)
+  if (fault !== undefined) return fault.lines.slice(fault.kind === 'twice' ? 1 : 0)
+  return view.layout?.doubts.find(({ isBlocking }) => isBlocking)?.lines ?? []
+}
+
+export function refusalHtml(texts: Texts, error: VoterRefusal, layout: Layout | undefined): Html | undefined {
+  // The office's text ends with advice for the command line, which a clerk cannot follow.
+  const [statement] = error.detail.split(/[.;] (?=[^.;]* --[a-z])/)
+  const exact = paragraph(`${statement}.`, { lang: 'en', dir: 'ltr' })
+  if ('fault' in error && error.fault !== undefined) {
+    const { kind, lines, name } = error.fault
+    const text = texts.voters.faults[kind]({ line: lines[0]!, lines: lines.join(', '), name })
+    return largePanel([paragraph(text), details(texts.details, exact)])
+  }
+  if (layout?.doubts.some(({ isBlocking }) => isBlocking)) return panelOf(doubtTexts(texts, layout))
+  const reason = texts.reasons.list[REASONS[error.code] ?? 'other']
+  const [, number] = /^line (\d+)\b/.exec(error.detail) ?? []
+  const text = number === undefined ? reason : `${texts.voters.line({ number })} ${reason}`
+  return largePanel(reasonHtml(texts, paragraph(text), exact))
+}

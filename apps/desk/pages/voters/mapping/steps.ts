@@ -1,0 +1,226 @@
+/**
+ * The screens between the upload of a list and its preview. A list of voters always passes the columns and the
+ * votes. A polling station's list has no votes, and passes the columns only if it is unreadable or the clerk asks.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import { utf8 } from '../../../../../core/base/index.ts'
+import type { Texts } from '../../../../locales/compiled/desk.ts'
+import type { Html } from '../../../../office/html.ts'
+import { optionOf } from '../../../../office/reading/unclear.ts'
+import type { VoterList } from '../../../../office/voters/voter-list.ts'
+import type { DeskElection } from '../../../model/situation.ts'
+import { digestOf, fileChoicesOf, type ListView, storeList, viewList } from '../../../model/voters/list.ts'
+import { proposedList, withRoles } from '../../../model/voters/mapping.ts'
+import type { OfferedList } from '../../../store/election.ts'
+import type { ListKind } from '../../../store/known-columns.ts'
+import type { Form } from '../../forms.ts'
+import { actions, type Content, details, paragraph } from '../../frame/components.ts'
+import { button, choices, electionForm, field, hidden } from '../../frame/fields.ts'
+import type { FieldErrors, PageRequest, Screen } from '../../page.ts'
+import { columnFields, columnsFrom } from './columns.ts'
+import { fileOptionsFrom, fileQuestions } from './file.ts'
+import { faultOf, linesToSkip, refusalHtml } from './refusal.ts'
+import { decimalFields, votesFields, votesFrom } from './votes.ts'
+
+/** An uploaded list, as the desk reads it now. */
+export interface Import {
+  readonly request: PageRequest
+  readonly election: DeskElection
+  /** Also the path of the page that gets the forms. */
+  readonly kind: ListKind
+  readonly offered: OfferedList
+  readonly view: ListView
+  readonly step: NonNullable<OfferedList['step']>
+  /** Identifies the file and all answers, so that a form from an outdated window changes nothing. */
+  readonly digest: string
+  /** The list, once no question is open. */
+  readonly ready: VoterList | undefined
+}
+
+export async function importOf(
+  request: PageRequest,
+  election: DeskElection,
+  kind: ListKind,
+  offered: OfferedList,
+): Promise<Import> {
+  const view = await viewList(election.folder, offered)
+  const step = offered.step ?? (kind === 'paper' && view.list.ok ? 'preview' : 'columns')
+  const ready = step === 'preview' && view.list.ok ? view.list.value : undefined
+  return {
+    request,
+    election,
+    kind,
+    offered,
+    view,
+    step,
+    digest: await digestOf(election.folder, offered),
+    ready,
+  }
+}
+
+/** Draws the fields for a list of people, which the clerk uploads or pastes. */
+export function listFields({ voters: t }: Texts, errors: FieldErrors): Content {
+  const more = { accept: '.xlsx,.ods,.csv,.tsv,.txt,.json' }
+  return [
+    field({ name: 'list', label: t.file, hint: t.fileHint, type: 'file', more }, errors),
+    field({ name: 'pasted', label: t.pasted, lines: 4 }, errors),
+  ]
+}
+
+/** Stores the list of {@link listFields}; undefined if the form has none. */
+export async function uploadedList(
+  request: PageRequest,
+  election: DeskElection,
+  kind: ListKind,
+  form: Form,
+): Promise<OfferedList | undefined> {
+  const { name, bytes } = (await form.file('list')) ?? { name: '', bytes: utf8(form.text('pasted')) }
+  if (bytes.length === 0) return undefined
+  const file = await storeList(election.folder, name, bytes, kind)
+  return proposedList(request.folder, election, kind, { file, options: {} })
+}
+
+function formOf({ kind, election, digest }: Import, content: Content): Html {
+  return electionForm(kind, election.uuid, [hidden('shown', digest), content])
+}
+
+/** Draws the buttons that lead to the earlier screens. */
+export function waysBack(current: Import): Html {
+  const { request, kind, step, view } = current
+  const { columns: t, voters } = request.texts
+  return formOf(
+    current,
+    actions(
+      view.layout && step !== 'columns' && button(t.change, 'to-columns', 'plain'),
+      kind === 'voters' && step === 'preview' && button(t.votes.change, 'to-votes', 'plain'),
+      button(voters.other, 'discard', 'plain'),
+    ),
+  )
+}
+
+/** Returns the screen for a list that is not `ready`. `form` has answers that are not saved. */
+export async function questionScreen(
+  current: Import,
+  errors: FieldErrors = {},
+  form?: Form,
+): Promise<Screen> {
+  const {
+    request: { texts },
+    election,
+    offered,
+    view,
+    step,
+  } = current
+  const { list, layout } = view
+  const t = texts.columns
+  const screen = (title: string, ...body: Content[]): Screen => ({
+    title,
+    errors,
+    body: [body, waysBack(current)],
+  })
+  const open = list.ok ? undefined : optionOf(list.error)
+  const refusal = !list.ok && refusalHtml(texts, list.error, layout)
+  if (layout === undefined || step === 'columns') {
+    const questions = fileQuestions(
+      texts,
+      view,
+      await fileChoicesOf(election.folder, offered),
+      offered.options,
+    )
+    const again = [questions.map((one) => choices(one)), actions(button(t.read, 'read', 'secondary'))]
+    const folded = questions.length > 0 && details(t.isMisread, formOf(current, again))
+    const named = [...(offered.options.keepRows ?? []), ...(faultOf(view)?.lines ?? [])]
+    if (layout !== undefined) {
+      const story = paragraph([
+        t.story({ count: layout.headings.length }),
+        current.kind === 'voters' ? ` ${t.votesLater}` : '',
+      ])
+      return screen(t.title, story, formOf(current, columnFields(texts, layout, named, errors, form)), folded)
+    }
+    const asked = questions.find(({ name }) => name === open)
+    if (asked === undefined) return screen(t.refused, refusal, paragraph(texts.voters.wrong), folded)
+    return screen(t.fileTitle, formOf(current, [choices(asked), actions(button(texts.continue, 'read'))]))
+  }
+  if (step === 'votes')
+    return screen(t.votes.title, formOf(current, votesFields(texts, layout, errors, form)))
+  if (open === 'decimalSign')
+    return screen(t.votes.title, formOf(current, decimalFields(texts, layout, errors)))
+  const lines = linesToSkip(view)
+  const skip = lines.length === 1 ? t.skipLine({ line: lines[0]! }) : t.skipLines({ count: lines.length })
+  const maySkip = lines.length > 0 && lines.length < layout.rows.length
+  return screen(
+    t.refused,
+    refusal,
+    paragraph(t.remedies),
+    maySkip && formOf(current, actions(button(skip, 'skip', 'secondary'))),
+  )
+}
+
+/** Handles a form of these screens. Saves the answer, or returns the screen again. */
+export async function answerQuestion(
+  current: Import,
+  form: Form,
+  save: (offered: OfferedList) => Promise<unknown>,
+): Promise<Screen | undefined> {
+  if (form.text('shown') !== current.digest) return undefined
+  const next = await answerIn(current, form)
+  if (next === undefined) return undefined
+  if (!('errors' in next)) return void (await save(next))
+  return current.ready ? undefined : questionScreen(current, next.errors, form)
+}
+
+async function answerIn(
+  { request, election, kind, offered, view, step }: Import,
+  form: Form,
+): Promise<OfferedList | { readonly errors: FieldErrors } | undefined> {
+  const { texts } = request
+  const { file, options } = offered
+  const { layout } = view
+  const does = form.text('does')
+  const unanswered = { errors: { '': texts.columns.choose } }
+  if (does === 'read') {
+    const next = await proposedList(request.folder, election, kind, {
+      file,
+      options: fileOptionsFrom(form, options),
+    })
+    return layout === undefined && isDeepStrictEqual(next.options, options) ? unanswered : next
+  }
+  if (layout === undefined) return undefined
+  if (does === 'to-columns') return { ...offered, step: 'columns' }
+  switch (`${step} ${does}`) {
+    case 'columns add-meaning':
+      return { errors: {} }
+    case 'columns columns': {
+      // The votes in a station's list must never be the reason why it is refused.
+      const weight = kind === 'voters' || view.list.ok ? (layout.roles.weight ?? []) : []
+      const answer = columnsFrom(texts, form, layout, options, weight)
+      if ('errors' in answer) return answer
+      const next = { file, options: answer.options }
+      if (!(await viewList(election.folder, next)).layout?.rows.length)
+        return { errors: { columns: texts.columns.noVoter } }
+      const following = kind === 'voters' ? 'votes' : 'preview'
+      return { ...next, step: answer.isSeen ? following : 'columns' }
+    }
+    case 'votes votes': {
+      const answer = votesFrom(texts, form, layout)
+      return 'errors' in answer
+        ? answer
+        : { file, options: withRoles(options, { ...layout.roles, ...answer }), step: 'preview' }
+    }
+    case 'preview decimals': {
+      const decimalSign = form.text('decimalSign')
+      return decimalSign === '.' || decimalSign === ','
+        ? { ...offered, options: { ...options, decimalSign } }
+        : unanswered
+    }
+    case 'preview skip':
+      return {
+        ...offered,
+        options: { ...options, skipRows: [...(options.skipRows ?? []), ...linesToSkip(view)] },
+      }
+    case 'preview to-votes':
+      return { ...offered, step: 'votes' }
+    default:
+      return undefined
+  }
+}

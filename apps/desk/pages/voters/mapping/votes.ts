@@ -1,0 +1,83 @@
+/** The questions whether voters have different numbers of votes, and how these numbers are written. */
+import type { Texts } from '../../../../locales/compiled/desk.ts'
+import { userText } from '../../../../office/html.ts'
+import { columnLetter } from '../../../../office/reading/table.ts'
+import type { Layout } from '../../../../office/voters/layout.ts'
+import type { Form } from '../../forms.ts'
+import { actions, block, type Content } from '../../frame/components.ts'
+import { button, choices, selectField } from '../../frame/fields.ts'
+import type { FieldErrors } from '../../page.ts'
+import { shortened } from './columns.ts'
+
+/** Number of cells that stand for a column. */
+const SAMPLES = 3
+
+/** Draws the question without an answer, because a fee or an age looks just like a number of votes. */
+export function votesFields(
+  texts: Texts,
+  { headings, rows, columns }: Layout,
+  errors: FieldErrors,
+  form?: Form,
+): Content {
+  const t = texts.columns.votes
+  const options = headings.map((heading, column) => {
+    const cells = rows
+      .slice(0, SAMPLES)
+      .map((row) => row.cells[column])
+      .filter(Boolean)
+    const name = `${columnLetter(column)} ${shortened(heading)}`.trim()
+    return { value: `${column}`, text: `${name}: ${shortened(cells.join(' · '))}` }
+  })
+  const answers = (['no', 'yes'] as const).map((value) => ({ value, text: t[value] }))
+  const chosen = form?.text('weight') ?? `${columns.weight ?? ''}`
+  return [
+    block({ class: 'option' }, [
+      choices(
+        {
+          name: 'weighted',
+          legend: t.question,
+          hint: t.hint,
+          value: form?.text('weighted') ?? '',
+          options: answers,
+        },
+        errors,
+      ),
+      block(
+        { class: 'if-ticked' },
+        selectField(
+          { name: 'weight', label: t.column, chosen, options: [{ value: '', text: t.noColumn }, ...options] },
+          errors,
+        ),
+      ),
+    ]),
+    actions(button(texts.continue, 'votes')),
+  ]
+}
+
+/** Returns the column with the numbers of votes, or no column. */
+export function votesFrom(
+  { columns: t }: Texts,
+  form: Form,
+  { headings }: Layout,
+): { readonly weight: readonly number[] } | { readonly errors: FieldErrors } {
+  if (form.text('weighted') === 'no') return { weight: [] }
+  if (form.text('weighted') !== 'yes') return { errors: { weighted: t.choose } }
+  const weight = [...headings.keys()].filter((column) => `${column}` === form.text('weight'))
+  return weight.length > 0 ? { weight } : { errors: { weight: t.votes.noColumn } }
+}
+
+/** Asks for the decimal sign by an example from the list, such as 1.250. */
+export function decimalFields(texts: Texts, { rows, columns }: Layout, errors: FieldErrors): Content {
+  const t = texts.columns.votes
+  const cells = rows.map((row) => (row.cells[columns.weight!] ?? '').normalize('NFKC'))
+  const number = cells.find((cell) => /[.,]/.test(cell)) ?? cells[0]!
+  const [own, other] = number.includes(',') ? [',', '.'] : ['.', ',']
+  const options = [
+    { value: own, text: t.decimals },
+    { value: other, text: t.thousands, hint: userText(number.replace(own, '')) },
+  ]
+  return [
+    choices({ name: 'decimalSign', legend: t.sign({ number }), options }, errors),
+    actions(button(texts.continue, 'decimals')),
+  ]
+}

@@ -1,0 +1,40 @@
+/** Answers the desk's questions about an uploaded list, as a browser without scripts does. */
+import type { Browser, Reply } from './desk.ts'
+
+type Fields = Readonly<Record<string, string | undefined>>
+
+/** Presses the button `does`, with its form's fields as they are drawn. A change to undefined clears a tick. */
+export function pressButton(
+  browser: Browser,
+  { page, text }: Reply,
+  does: string,
+  changes: Fields = {},
+): Promise<Reply> {
+  const form = text.match(/<form.*?<\/form>/gs)?.find((one) => one.includes(`name="does" value="${does}"`))
+  if (form === undefined) throw new Error(`no button "${does}" in ${/<main.*<\/main>/s.exec(text)}`)
+  const patterns = [
+    /<input type="(?:hidden|text)"[^>]* name="([^"]*)"[^>]* value="([^"]*)"/g,
+    /<input[^>]* name="([^"]*)" value="([^"]*)" checked>/g,
+    /<select[^>]* name="([^"]*)".*?<option value="([^"]*)" selected/gs,
+  ]
+  const drawn = patterns.flatMap((pattern) => [...form.matchAll(pattern)].map((match) => match.slice(1)))
+  const fields = Object.entries<string>({ ...Object.fromEntries(drawn), ...changes, does })
+  return browser.send(
+    /[\w-]+(?=\?|$)/.exec(page)![0],
+    Object.fromEntries(fields.filter(([, value]) => value !== undefined)),
+  )
+}
+
+/** Agrees to the proposed columns and votes. Returns any other screen as it is, also that of an earlier release. */
+export async function agreeToColumns(browser: Browser, screen: Reply): Promise<Reply> {
+  if (!screen.text.includes('name="does" value="columns"')) return screen
+  const votes = await pressButton(browser, screen, 'columns')
+  return pressButton(browser, votes, 'votes', {
+    weighted: /value="\d+" selected/.test(votes.text) ? 'yes' : 'no',
+  })
+}
+
+/** Uploads a list of voters, agrees to the proposals, and returns the preview. */
+export async function previewList(browser: Browser, fields: Parameters<Browser['send']>[1]): Promise<Reply> {
+  return agreeToColumns(browser, await browser.send('voters', { ...fields, does: 'bring' }))
+}

@@ -1,0 +1,197 @@
+/** The desk's questions about an uploaded list, and the mapping that it stores. */
+import { strict as assert } from 'node:assert'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { inheritedVoters } from '../../../../apps/desk/model/voters/copy-voters.ts'
+import { storeList, votersOf } from '../../../../apps/desk/model/voters/list.ts'
+import { meaningsOf, rolesOf } from '../../../../apps/desk/pages/voters/mapping/meanings.ts'
+import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
+import { DeskFolder } from '../../../../apps/desk/store/folder.ts'
+import { membershipOf } from '../../../../core/ledger/index.ts'
+import { withPapers } from '../../../support/desk/ballot-papers.ts'
+import { atADesk, type DeskScene, PASSPHRASE, type Reply } from '../../../support/desk/desk.ts'
+import { beginDraft } from '../../../support/desk/desk-drafts.ts'
+import { pressButton } from '../../../support/desk/lists.ts'
+import { aDeskDraft, cosign } from '../../../support/desk/registrar.ts'
+import { aPreparation, aRoll, extend } from '../../../support/ledger/ledger-builders.ts'
+import { anXlsx } from '../../../support/office/workbooks.ts'
+
+const NO = { weighted: 'no' }
+const YES = { weighted: 'yes' }
+
+/** Returns a clerk who remembers the last screen. No screen may name an option of the command. */
+async function clerkAt({ browser, folder: path }: DeskScene, election: string) {
+  const folder = new ElectionFolder(await DeskFolder.open(path), election)
+  let screen: Reply
+  const show = async (reply: Promise<Reply>): Promise<string> => {
+    screen = await reply
+    assert.doesNotMatch(screen.text, / --[a-z]/)
+    return screen.text
+  }
+  const press = (does: string, changes = {}) => show(pressButton(browser, screen, does, changes))
+  return {
+    folder,
+    press,
+    upload: (list: string | Uint8Array, page = 'voters') =>
+      show(browser.send(page, { election, does: 'bring', list: Buffer.from(list) })),
+    answer: (columns = {}, votes: object = NO) => press('columns', columns).then(() => press('votes', votes)),
+    take: async () => {
+      await press('take')
+      const { voters } = await votersOf(folder, (await folder.journal.read()).voters!)
+      return voters.map(({ name, weight }) => `${name} ${weight}`)
+    },
+  }
+}
+
+function withClerk(
+  use: (clerk: Awaited<ReturnType<typeof clerkAt>>, scene: DeskScene) => Promise<void>,
+): Promise<void> {
+  return atADesk(async (scene) => {
+    const draft = aDeskDraft({ opensAt: Date.now() + 2_000_000 })
+    const prepared = aPreparation(scene.chain.networkId, draft, aRoll(1))
+    extend(scene.chain, [prepared.draft, ...prepared.keys])
+    await use(await clerkAt(scene, draft.uuid), scene)
+  })
+}
+
+async function openPolling(scene: DeskScene, election: string): ReturnType<typeof clerkAt> {
+  await scene.browser.send('codes', { election, passphrase: PASSPHRASE })
+  cosign(scene, election, 'registrar 2')
+  return clerkAt({ ...scene, browser: await scene.restart() }, election)
+}
+
+describe('the mapping of a list at the desk', () => {
+  it('keeps any proposed order, and two roles of one column', () => {
+    const roles = { name: [4, 2, 3, 1, 0], email: [0], line: [8, 7, 6, 5], 'mailing-city': [9, 5] }
+    const meanings = Array.from({ length: 10 }, (_, column) => meaningsOf(roles, column))
+    assert.deepEqual(rolesOf(meanings, roles), roles)
+  })
+
+  it('needs an answer about votes, and takes none from an outdated window', () =>
+    withClerk(async ({ upload, press, take, folder }, { browser }) => {
+      await upload('Name,weight\nPia,60\nQuin,30\n')
+      const first = await browser.open(`voters?election=${folder.uuid}`)
+      const question = await press('columns')
+      assert.doesNotMatch(question, / checked/)
+      const seen = /name="shown" value="(\w+)"/.exec(question)![1]!
+      await browser.send('voters', { election: folder.uuid, does: 'take', seen })
+      assert.equal((await folder.journal.read()).voters, undefined)
+      assert.match(await press('votes'), /Choose an answer/)
+      await upload('Name,weight\nRae,60\nSam,30\n')
+      await pressButton(browser, first, 'columns', { 'skip-2': 'yes' })
+      await press('columns')
+      await press('votes', NO)
+      assert.deepEqual(await take(), ['Rae 1', 'Sam 1'])
+    }))
+
+  it('joins a name in order, and remembers columns but no rows for another election @long', () =>
+    withClerk(async ({ upload, press, answer, take }, scene) => {
+      const list = 'Xa;Xb;Xc;Xd\nRook;Pia;May;1,5\nSala;Quin;;2\nTull;Rae;Jo;4\n'
+      await upload(list)
+      const names = { 'column-0-0': 'family', 'column-1-0': 'given', 'column-2-0': 'middle' }
+      const wrong = await press('columns', {
+        ...names,
+        'column-2-0': 'id',
+        'column-3-0': 'id',
+        'skip-3': 'yes',
+      })
+      assert.match(wrong, /only one of the columns C, D/)
+      const preview = await answer({ 'column-2-0': 'middle', 'column-3-0': '' }, { ...YES, weight: '3' })
+      assert.match(preview, /55, after each number is multiplied by 10 .*<td>1,5</s)
+      assert.deepEqual(await take(), ['Pia May Rook 15', 'Rae Jo Tull 40'])
+      assert.doesNotMatch(await readFile(join(scene.folder, 'columns.json'), 'utf8'), /Xa|Rook/)
+      const next = await clerkAt(scene, (await beginDraft(scene.browser)).election!)
+      await next.upload(`Spring\n${list}`)
+      assert.doesNotMatch(await next.press('columns'), / checked/)
+      await next.press('votes', YES)
+      assert.deepEqual(await next.take(), ['Pia May Rook 15', 'Quin Sala 20', 'Rae Jo Tull 40'])
+    }))
+
+  it('leaves out or keeps any line @long', () =>
+    withClerk(async ({ upload, press, answer, take }) => {
+      await upload('Name\nAl\nBo\nCy\nDi\nAl\nEd\nFay\nGus\nHal\nTotal\n')
+      assert.match(await press('columns', { lines: '5, 99' }), /no voter on line &quot;99/)
+      assert.match(await press('columns', { lines: '5' }), /"skip-5" value="yes" checked.*"skip-6"/s)
+      assert.match(await answer({ 'skip-11': undefined }), /appears twice.*Leave out line 6/s)
+      await press('skip')
+      assert.equal((await take()).join().replaceAll(' 1', ''), 'Al,Bo,Cy,Ed,Fay,Gus,Hal,Total')
+      await upload('Al\nBo\n')
+      assert.match(await press('columns', { 'skip-1': 'yes', 'skip-2': 'yes' }), /leave no voter/)
+    }))
+
+  it('asks for sheet, spelling, separator, heading and decimal sign if the file leaves them open @long', () =>
+    withClerk(async ({ upload, press, answer, take }) => {
+      assert.doesNotMatch(await upload('Name;Votes\nPia;1.250\nQuin;2\n'), /value="read"/)
+      assert.match(await answer({}, YES), /What is &quot;1.250/)
+      await press('decimals', { decimalSign: ',' })
+      assert.deepEqual(await take(), ['Pia 1250', 'Quin 2'])
+      const sheets = ['Ada', 'Cy'].map((name) => ({ name, rows: [['Name'], [name]] }))
+      assert.match(await upload(anXlsx(sheets)), /Which one is the list/)
+      assert.match(await press('read'), /Choose an answer/)
+      await press('read', { sheet: 'Cy' })
+      await answer()
+      assert.deepEqual(await take(), ['Cy 1'])
+      assert.match(await upload(Buffer.from('name\nBj\u00f8rn\n', 'latin1')), /Which spelling/)
+      await press('read', { encoding: 'windows-1250' })
+      await answer()
+      assert.deepEqual(await take(), ['Bjřrn 1'])
+      assert.match(await upload('Xa,Xb\nRook,Pia\nSala,Quin\n'), /Which sign separates/)
+      await press('read', { separator: 'comma' })
+      assert.match(await press('columns', { headingRow: '2' }), /A<\/span> <bdi>Rook/)
+      assert.match(
+        await press('add-meaning', { 'column-0-0': 'family', 'column-1-0': 'given' }),
+        /column-0-1/,
+      )
+      assert.match(await answer({ 'column-0-1': 'id' }), /Quin Sala<\/bdi><\/td><td><bdi>Sala/)
+    }))
+
+  it('reads a station’s list like the election’s, or by the columns that the clerk chooses @long', () =>
+    withClerk(async (clerk, scene) => {
+      await clerk.upload('Xa;Xb;Xc\nRook;Pia;7\nSala;Quin;9\n')
+      await clerk.answer({ 'column-0-0': 'family', 'column-1-0': 'given' })
+      await clerk.take()
+      const { upload, press } = await openPolling(scene, clerk.folder.uuid)
+      assert.match(await upload('Xa;Xb;Xc\nRook;Pia;7\n', 'paper'), /voters<\/dt><dd>1<br><bdi>Pia Rook/)
+      assert.match(await upload('Name;Votes;Xz\nSala;paper;Quin\n', 'paper'), /What does each column mean/)
+      await press('columns', { 'column-0-0': 'family', 'column-2-0': 'given' })
+      assert.match(await press('take'), /1 voter is ticked off/)
+      assert.match(
+        await upload('Name;Votes;Xz\nRook;paper;Pia\n', 'paper'),
+        /voters<\/dt><dd>1<br><bdi>Pia Rook/,
+      )
+    }))
+
+  it('keeps the reading of a list without a mapping, also for its stations @long', () =>
+    withClerk(async ({ folder }, scene) => {
+      const file = await storeList(
+        folder,
+        '',
+        Buffer.from('Nombre;Primer apellido;Xc\nPía;Roca;a\nQuino;Sala;b\n'),
+      )
+      await folder.journal.change((journal) => ({ ...journal, voters: { file, options: {}, voters: 2 } }))
+      const { upload } = await openPolling(scene, folder.uuid)
+      assert.match(
+        await upload('Nombre;Primer apellido\nPía;Roca\n', 'paper'),
+        /voters<\/dt><dd>1<br><bdi>Pía</,
+      )
+    }))
+
+  it('names the column for ballot papers, and is inherited by the copy of one paper @long', () =>
+    withPapers(async (scene) => {
+      const { upload, answer, take, folder } = await clerkAt(scene, scene.id)
+      await upload('Name;Xb;Xc;Xd;Votes\nAda;1;Hill 3;k7;1,5\nAda;2;Quay 4;k8;2\n')
+      await answer({ 'column-1-0': 'papers', 'column-2-0': 'line', 'column-3-0': 'id' }, YES)
+      await take()
+      const parts = []
+      for (const record of scene.records().slice(1)) {
+        const part = await inheritedVoters(folder, await folder.journal.read(), membershipOf(record))
+        const { voters, address } = await votersOf(folder, part!.voters)
+        assert.deepEqual(address, { line: ['Xc'] })
+        parts.push(...voters.map(({ id, weight, typedWeight }) => [id, weight, typedWeight]))
+      }
+      assert.deepEqual(parts, [
+        ['k7', 15n, '1,5'],
+        ['k8', 20n, undefined],
+      ])
+    }))
+})

@@ -1,6 +1,7 @@
 /**
  * Knows the names of added voters. The chain has only a keyed tag of each. A registrar notes the people whom
  * it types, and a note counts only if a certified change has its tag. So a wrong note can mislead no strike.
+ * A registrar who did not sign an addition sees a label such as `[spare 3]`, until it adds that person, too.
  */
 import { createHmac } from 'node:crypto'
 import { basename, dirname, join } from 'node:path'

@@ -1,6 +1,8 @@
 /**
  * Carries the voters of a cancelled election over to its corrected copy. Each keeps the code that was valid
  * last. Other registrars can check the people, but only the holder of the codes knows which codes they have.
+ * A voter can test the old code with `credentials check`. If a copy ends without an accepted roll, the next
+ * copy corrects the same original, so letters that were printed for the first copy do not lead to it.
  */
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'

@@ -2,6 +2,8 @@
  * Recognises the two forms of a roll. If every voter has one vote, the roll can be written either without
  * weights or with a weight of 1 on each entry. The two forms have different hashes. Any registrar can publish
  * either form, and the same voting codes work with both.
+ *
+ * With spare codes, the file wraps the roll: `{"spares":[positions],"roll":[credentials]}`.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { payloadHash } from '../../../core/election/index.ts'

@@ -83,6 +83,7 @@ function defineWording(meeting: Command): void {
     .option('--quorum <share>', 'such as "at least 1/2 of eligible voters"')
     .option('--answers <text...>', 'the candidates, or other words for Yes, No and Abstain')
     .number('--seats <n>', 'elect so many of the answers', { min: 1, max: 1000 })
+    .option('--cannot-win <answer...>', 'with --seats: answers such as Abstain, which get no seat')
     .yes()
     .timeout()
     .examples(

@@ -61,13 +61,17 @@ export async function runWord(
   options: OfficeOptions & Partial<Wording>,
   context: Context,
 ): Promise<void> {
-  const { description, quorum, seats, majority, answers = ['Yes', 'No', 'Abstain'] } = options
+  const { description, quorum, seats, cannotWin, majority, answers = ['Yes', 'No', 'Abstain'] } = options
   if (seats === undefined && majority === undefined)
     throw usageError('say what the motion needs, such as --majority "more than 1/2 of valid votes"')
   if (seats !== undefined && options.answers === undefined)
     throw usageError('name the candidates with --answers')
   await seated('administrator', id, options, context, async (session, meeting) => {
-    const plan = planWording(meeting, { question, description, answers, seats, majority, quorum }, 'Reworded')
+    const plan = planWording(
+      meeting,
+      { question, description, answers, seats, cannotWin, majority, quorum },
+      'Reworded',
+    )
     const draft = motionDraft(meeting, plan.content.wording)
     await signWording(await requireApproval(context, plan, wordingLines({ ...draft, draft })), session)
   })

@@ -75,6 +75,7 @@ export interface Wording {
   /** The candidates if there are `seats`. Otherwise the answer for the motion, the one against, and others. */
   readonly answers: readonly string[]
   readonly seats?: number | undefined
+  readonly cannotWin?: readonly string[] | undefined
   readonly majority?: string | undefined
   readonly quorum?: string | undefined
 }
@@ -84,6 +85,7 @@ export function writtenQuestion({
   question,
   answers,
   seats,
+  cannotWin,
   majority,
 }: Wording): Question & { readonly majority?: string } {
   const rule = seats === undefined ? { motion: { for: answers[0], against: answers[1] } } : { seats }
@@ -94,6 +96,7 @@ export function writtenQuestion({
     max: seats ?? 1,
     blank: seats !== undefined,
     ...rule,
+    ...(cannotWin !== undefined && { cannotWin }),
     ...(majority !== undefined && { majority }),
   }
 }

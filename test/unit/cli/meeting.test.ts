@@ -34,6 +34,16 @@ function meeting(use: (meeting: TestMeeting, chain: TestChain) => Promise<void>)
 
 describe('psephos meeting', () => {
   it(
+    'words a choice of persons with an answer that cannot win',
+    meeting(async ({ id, run, chairKey }) => {
+      const choice = ['--seats', '2', '--answers', 'Ada', 'Bo', 'Abstain', '--cannot-win', 'Abstain']
+      const ran = await run('meeting', 'word', id, 'Auditors', ...choice, '--key', chairKey)
+      assert.equal(ran.exitCode, 0, ran.stderr)
+      assert.match(ran.stderr, /These answers can win: Ada and Bo\./)
+    }),
+  )
+
+  it(
     'has letters that do not say that its end may be moved',
     meeting(async ({ roster, run, write, path }) => {
       const shown = write('show.json', (await run('election', 'show', roster, '--json')).stdout)

@@ -24,7 +24,9 @@ export function fileOptionsOf({ sheet, encoding, separator, hiddenRows }: VoterO
 /** States the role of every column. */
 export function withRoles(options: VoterOptions, roles: Roles<VoterRole>): VoterOptions {
   const { headingRow, skipRows, keepRows } = options
-  const columns = Object.entries(roles).map(([role, own]) => [role, own.map((column) => column + 1)])
+  const columns = Object.entries(roles)
+    .filter(([, own]) => own.length > 0)
+    .map(([role, own]) => [role, own.map((column) => column + 1)])
   return {
     ...fileOptionsOf(options),
     ...present({ headingRow, skipRows, keepRows }),

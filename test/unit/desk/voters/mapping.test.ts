@@ -107,6 +107,13 @@ describe('the mapping of a list at the desk', () => {
       assert.deepEqual(await next.take(), ['Pia May Rook 15', 'Quin Sala 20', 'Rae Jo Tull 40'])
     }))
 
+  it('reads a voter file of Belenios without logins @long', () =>
+    withClerk(async ({ upload, answer, take }) => {
+      await upload('pia@club.example,,12\nquin@club.example\n')
+      await answer({}, YES)
+      assert.deepEqual(await take(), ['pia@club.example 12', 'quin@club.example 1'])
+    }))
+
   it('leaves out or keeps any line @long', () =>
     withClerk(async ({ upload, press, answer, take }) => {
       await upload('Name\nAl\nBo\nCy\nDi\nAl\nEd\nFay\nGus\nHal\nTotal\n')

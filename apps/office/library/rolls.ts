@@ -24,6 +24,7 @@ import { allCodesIn } from '../voters/credentials-file.ts'
 import { doubtsOf } from '../voters/doubts.ts'
 import { planRolls, signRolls } from '../voters/roll-signing.ts'
 import { standingOf } from '../voters/roll-transactions.ts'
+import { listAtScale, requiredScale } from '../voters/scale.ts'
 import type { Registrar } from './api.ts'
 import { checked } from './arguments.ts'
 import { type Officer, offer } from './officer.ts'
@@ -53,12 +54,13 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
         if (obstacle !== undefined)
           throw usageError(`no codes were made: ${electionName(record)} ${obstacle}`)
       }
+      const table = tableOf(listAtScale(list, requiredScale(records[0]!)))
       if (isSeriesId(id))
         return {
-          roll: (await generatePapers(await fetchPapers(client, id), tableOf(list), options, reporter)).roll,
+          roll: (await generatePapers(await fetchPapers(client, id), table, options, reporter)).roll,
         }
       const { spares = 0 } = provisionsOf(records[0]!)
-      const { roll, files } = await generateCredentials(tableOf(list), { ...options, spares }, reporter)
+      const { roll, files } = await generateCredentials(table, { ...options, spares }, reporter)
       return { roll, register: files.register }
     }
     const files = await officer.run(write)

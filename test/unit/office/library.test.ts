@@ -145,6 +145,13 @@ describe('psephos/office', () => {
       assert.ok(!existsSync(path('none')))
     }))
 
+  it("makes a roll in the draft's scale of weights", () =>
+    inOffice(async (office) => {
+      const id = await office.publish({ ...DRAFT, weightScale: 10 })
+      await acceptRoll(office, id)
+      assert.equal(b.recordOf(office.chain, id).roll?.totalWeight, 40n)
+    }))
+
   it('asks for changes, which another registrar signs or the first one retracts', () =>
     inOffice(async (office) => {
       const { first, second, publish, chain } = office

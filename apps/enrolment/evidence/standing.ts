@@ -9,6 +9,21 @@
  * The decision ignores whether an entry's tickets are usable. An honest server keeps only the ballots that
  * match the person's weight. If the weight is corrected later, only a server that kept all the ballots has
  * usable tickets, and such a server must not be able to decide the outcome alone.
+ *
+ * These rules together protect voters who log in only at honest servers:
+ * - A device makes a new key for each log-in, and shows the nonce to one server only. Once the device has the
+ *   provider's token, it waits a second before it sends its entry to all servers. So any other token for that
+ *   nonce is later than the voter's.
+ * - A server replaces an entry only for a log-in made after that entry arrived. This needs correct clocks.
+ * - If several people claim a ticket, the claim with a proof for its nonce wins, then the older token, then
+ *   the entry that most servers hold. In a tie, the first person on the list wins if the nonce is the same,
+ *   and otherwise neither does. Both people may be victims of a server.
+ * - A person's only entry counts even if one server alone has it. Of several entries, the latest entry that
+ *   most servers hold counts.
+ * - Each server signs whose log-in it has stored, and the device shows that name once. If two registrars
+ *   confirm the voter's own name, the key gets on the roll in that name, or the report names the voter. This
+ *   needs the current files of all honest servers, made with the same settings, and a list that still has the
+ *   voter. A later log-in that a cheating server obtains can still replace the entry.
  */
 
 import type { Identified } from '../entries/entry.ts'

@@ -2,10 +2,12 @@
  * Defines the input of the result model (`model.ts`): the raw numbers of votes, voters and ballots. They come
  * from an election's record or archive.
  */
+
 import type { AnyQuestion, Counts } from '../../core/election/index.ts'
 import type { Organiser, Rules } from '../../core/election/rules/index.ts'
 import type { Lot, PaperTotals, Withdrawal } from '../../core/ledger/index.ts'
 import type { Numbers } from '../counting/counted.ts'
+import type { Gap } from './gap.ts'
 
 /** The figures of an election, or the sum of several elections with the same questions. */
 export interface Figures {
@@ -49,31 +51,6 @@ export interface Figures {
 export type Finality =
   | { readonly status: 'provisional' }
   | { readonly status: 'declared'; readonly time: number; readonly remark: string }
-
-/** The reason why a verdict is withheld. */
-export type Gap =
-  /** The count of the paper ballots is missing. */
-  | 'paper'
-  /** Paper ballots and struck-off voters differ in number, and the quorum depends on that. */
-  | 'paper-turnout'
-  /** Paper and electronic ballots together exceed the voters, in number or in weight. */
-  | 'paper-weight'
-  /** The count began while strikes were missing, and paper ballots exceed the struck-off voters. */
-  | 'strikes'
-  /** The election names a companion, but the companion is missing. */
-  | 'rules'
-  /** The figures are those of one electorate of a poll. */
-  | 'part-of-poll'
-  /** An electorate of the poll has no result. */
-  | 'electorates'
-  /** The electorates of the poll have different rules. */
-  | 'other-rules'
-  /** A candidate has withdrawn in only some electorates of the poll. */
-  | 'other-candidates'
-  /** The draft allows spare codes or withdrawals, but the figures do not show the changes. */
-  | 'changes'
-  /** The record has failed a check. */
-  | 'unverified'
 
 /** The figures of voting on paper. */
 export interface PaperFigures {

@@ -4,5 +4,6 @@
  * start without loading the client.
  */
 export * from './figures.ts'
+export type { Gap } from './gap.ts'
 export * from './model.ts'
 export * from './rows.ts'

@@ -10,7 +10,7 @@ import type { Clock } from '../clock.ts'
 import { RELEASE_RETRY_MS } from './limits.ts'
 
 export interface PeerRelease {
-  /** The name of the release, such as `0.6.0`. Older releases do not tell it. */
+  /** The name of the release, if the peer tells it. */
   readonly release?: string
   /** The newest protocol version that the release knows. */
   readonly knownTo?: number

@@ -23,7 +23,7 @@ export function defineTestnet(program: Command): void {
     .option('--pages', 'serve the web pages; takes one more port per node (default without --base-port)')
     .option('--no-pages', 'serve no web pages')
     .option('--name <name>', "the network's name", 'psephos testnet')
-    .number('--protocol <version>', 'protocol version; 1 lets nodes of release 0.4 take part', {
+    .number('--protocol <version>', 'protocol version, which every node must know', {
       min: 1,
       max: PROTOCOL_VERSION_MAX,
       preset: PROTOCOL_VERSION_MAX,
@@ -103,8 +103,7 @@ function defineCreate(genesis: Command): void {
     .option('--out <file>', 'the file to write', 'genesis.json')
     .explain(`
 The same name, protocol version and cards, in any order, give the same bytes on every machine. So anybody can
-check the file: \`psephos genesis show\` names its version. Releases up to 0.5 made version 1 by default, so
-check their files with --protocol 1.
+check the file: \`psephos genesis show\` names the version to give as --protocol.
 
 Choose an older version only if a founder cannot install this release: in versions 1 to 3, one trustee can
 falsify a decryption. A running network can upgrade later (psephos governance propose upgrade).`)

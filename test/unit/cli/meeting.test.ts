@@ -39,7 +39,7 @@ describe('psephos meeting', () => {
       const choice = ['--seats', '2', '--answers', 'Ada', 'Bo', 'Abstain', '--cannot-win', 'Abstain']
       const ran = await run('meeting', 'word', id, 'Auditors', ...choice, '--key', chairKey)
       assert.equal(ran.exitCode, 0, ran.stderr)
-      assert.match(ran.stderr, /These answers can win: Ada and Bo\./)
+      assert.match(ran.stderr, /Abstain cannot win\./)
     }),
   )
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { contentFields } from '../../../apps/office/drafts/copy.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../core/election/index.ts'
-import { companionOf, eligibleOf } from '../../../core/ledger/index.ts'
+import { companionOf, eligibleOf, memberUuid } from '../../../core/ledger/index.ts'
 import { openPapers, succeeded } from '../../support/desk/ballot-papers.ts'
 import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
@@ -139,6 +139,27 @@ describe('decimal weights', () => {
           ...register,
         ),
       )
+    }))
+
+  it('pass from a meeting to its motions @long', () =>
+    withSpares(async (scene) => {
+      const { as, save, path, chain } = scene
+      const file = await save(
+        'meeting.yaml',
+        'name: Owners\nopensAt: +2h\nclosesAt: +5h\nmotions: 1\nweightScale: 10\n',
+      )
+      const { meeting, roster } = JSON.parse(
+        succeeded(await as('administrator 1', 'meeting', 'draft', file, '--json')),
+      )
+      succeeded(await publish(scene, roster, HALVES, 'codes'))
+      await accept(scene, roster, 'codes')
+      b.extend(chain, b.aPreparation(chain.networkId, b.recordOf(chain, roster).draft, b.aRoll(1)).keys)
+      succeeded(await as('', 'meeting', 'prepare', meeting, path('codes')))
+      const rules = ['--majority', MOTION.majority, '--quorum', 'at least 3.5 weight']
+      succeeded(await as('administrator 1', 'meeting', 'word', meeting, 'Roof?', ...rules))
+      await both(scene, 'meeting', 'sign', meeting, '1', '--motions', path('codes/motions.json'))
+      const motion = b.recordOf(chain, memberUuid(meeting, 1))
+      assert.deepEqual([companionOf(motion).rules?.quorum?.needs, motion.roll?.totalWeight], [35, 185n])
     }))
 
   it('are typed in paper totals, and shown in the result', () =>

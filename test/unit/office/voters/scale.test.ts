@@ -1,0 +1,36 @@
+import { strict as assert } from 'node:assert'
+import { weightIn } from '../../../../apps/office/voters/weights.ts'
+import { createFormat, votesText } from '../../../../client/format/index.ts'
+import { MAX_WEIGHT_SCALE, parseRules } from '../../../../core/election/rules/index.ts'
+import { MAX_TOTAL_WEIGHT } from '../../../../core/ledger/index.ts'
+import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
+import { aChainOfVersion, extend, QUESTIONS } from '../../../support/ledger/ledger-builders.ts'
+import { assertRefused } from '../../../support/ledger/refusals.ts'
+
+const rulesWith = (weightScale: number) => ({ questions: [{ kind: 'none' as const }], weightScale })
+
+describe('the scale of weights', () => {
+  it('writes each weight so that it is read back exactly', () => {
+    for (const scale of [1, 3, 10, 12, 100, 1000, MAX_WEIGHT_SCALE])
+      for (const weight of [0, 1, 29, 1250, 3000, Number(MAX_TOTAL_WEIGHT) - 1])
+        assert.equal(weightIn(votesText(weight, scale), scale), weight)
+    assert.deepEqual([votesText(112550, 100, createFormat('de')), votesText(4, 3)], ['1.125,50', '4/3'])
+  })
+
+  it('refuses numbers that are too fine or may mean thousands', () => {
+    for (const typed of ['0.125', '1.250', '1,000', '1/3', '1/0', '-1', '000', ''])
+      assert.equal(weightIn(typed, 100), undefined, typed)
+  })
+
+  it('has limits, and needs protocol version 5', () => {
+    const scales = [1, 2, MAX_WEIGHT_SCALE, MAX_WEIGHT_SCALE + 1]
+    assert.deepEqual(
+      scales.map((one) => parseRules(rulesWith(one), QUESTIONS).ok),
+      [false, true, true, false],
+    )
+    const draft = aDraftWith({ rules: rulesWith(100) })
+    const [older, newer] = [aChainOfVersion(4), aChainOfVersion(5)]
+    assertRefused(older, draftBy(older, draft), 'wrong-version', 'check', /version 5/)
+    extend(newer, [draftBy(newer, draft)])
+  })
+})

@@ -1,6 +1,6 @@
 /** Reads and checks a roll file: the public credentials of an election. */
 
-import { equalBytes } from '../../../core/base/index.ts'
+import { equalBytes, present } from '../../../core/base/index.ts'
 import { POINT_BYTES } from '../../../core/crypto/index.ts'
 import {
   type FlatRoll,
@@ -16,6 +16,7 @@ import { ROLL_BYTES_MAX } from '../limits.ts'
 import { warn } from '../message.ts'
 import type { Reporter } from '../reporter.ts'
 import { rollParts } from './roll-forms.ts'
+import { scaleOf } from './scale.ts'
 import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
 
 /** A roll file that was read and checked. */
@@ -46,8 +47,10 @@ export async function readRoll(file: string): Promise<RollFile> {
   return { ...roll, ...scale, hash, ...(spares.length > 0 && { spares }) }
 }
 
+type ScaledRoll = FlatRoll & Pick<RollFile, 'weightScale'>
+
 /** Returns the part of a roll that belongs to people. */
-export function withoutSpares(roll: RollFile): FlatRoll {
+export function withoutSpares(roll: RollFile): ScaledRoll {
   if (roll.spares === undefined) return roll
   const spares = new Set(roll.spares)
   const weights = roll.weights.filter((_, place) => !spares.has(place))
@@ -58,7 +61,8 @@ export function withoutSpares(roll: RollFile): FlatRoll {
       credentials.set(roll.credentials.subarray(at, at + POINT_BYTES), POINT_BYTES * kept++)
   }
   const totalWeight = BigInt(weights.reduce((sum, weight) => sum + weight, 0))
-  return { voters: weights.length, isWeighted: roll.isWeighted, totalWeight, credentials, weights }
+  const scale = present({ weightScale: roll.weightScale })
+  return { ...scale, voters: weights.length, isWeighted: roll.isWeighted, totalWeight, credentials, weights }
 }
 
 /**
@@ -74,11 +78,11 @@ export function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): 
 
 /** Warns if the voters' weights could reveal how someone voted, and returns the `WeightReport`. */
 export function warnOfWeights(
-  voters: readonly { readonly weight: bigint }[] | FlatRoll,
+  voters: readonly { readonly weight: bigint }[] | ScaledRoll,
   reporter: Pick<Reporter, 'warn'>,
 ): WeightReport {
   const report = weightReport('weights' in voters ? voters.weights : voters.map(({ weight }) => weight))
-  const warning = weightWarning(report)
+  const warning = weightWarning(report, 'weights' in voters ? voters.weightScale : scaleOf(voters))
   if (warning !== undefined) warn(reporter, warning)
   return report
 }

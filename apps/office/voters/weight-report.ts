@@ -2,6 +2,8 @@
  * Reports how much a roll's weights reveal about individual votes. The report is available as figures and as
  * a warning text. The commands and pages that make rolls use it.
  */
+
+import { votesText } from '../../../client/format/index.ts'
 import { coarserWeights, isTooReadable, readableVotes, weightGroups } from '../../../core/election/index.ts'
 import type { Message } from '../message.ts'
 
@@ -78,12 +80,10 @@ export function weightReport(weights: ArrayLike<bigint | number>): WeightReport 
 }
 
 /** Returns the warning about these weights, if one is needed. */
-export function weightWarning({
-  voters,
-  distinctWeights,
-  readableVotes,
-  coarser,
-}: WeightReport): Message | undefined {
+export function weightWarning(
+  { voters, distinctWeights, readableVotes, coarser }: WeightReport,
+  scale?: bigint,
+): Message | undefined {
   if (!isTooReadable(readableVotes)) return undefined
   const text: Message = ({ weights: t }) => {
     if (distinctWeights < 2) return t.unanimous({ voters })
@@ -99,11 +99,17 @@ export function weightWarning({
       changes: [most],
     } = coarser
     const readable = Math.round(coarser.readableVotes)
-    const rounded = t.rounded({ found, step: String(step), isEqual: distinct === 1, distinct, readable })
+    const rounded = t.rounded({
+      found,
+      step: votesText(step, scale),
+      isEqual: distinct === 1,
+      distinct,
+      readable,
+    })
     if (most === undefined) return rounded
     return t.largestChange({
       rounded,
-      weight: String(most.weight),
+      weight: votesText(most.weight, scale),
       after: most.roundedPercent,
       before: most.percent,
     })

@@ -72,7 +72,7 @@ describe('decimal weights', () => {
     withSpares(async (scene) => {
       const { electorates } = await drafted(scene, { electorates: ['East', 'West'] }, HALVES)
       const [east, west] = electorates.map(({ election }: { election: string }) => election)
-      succeeded(await publish(scene, east, HALVES, 'east'))
+      assert.match((await publish(scene, east, HALVES, 'east')).stderr, /Rounded to multiples of 20\.0,/)
       assert.match(
         (await publish(scene, west, WHOLES, 'unscaled')).stderr,
         /scale-differs.*--weight-scale 10/s,

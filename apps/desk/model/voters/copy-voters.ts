@@ -1,14 +1,15 @@
 /** Carries the list of voters over from an earlier election. */
 
 import { join } from 'node:path'
-import { present, Turns, utf8 } from '../../../../core/base/index.ts'
+import { Turns, utf8 } from '../../../../core/base/index.ts'
 import type { Membership } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readInput } from '../../../office/files.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { allot } from '../../../office/series/allot.ts'
 import { tableOf } from '../../../office/voters/credentials.ts'
-import { readVoterList, type Voter, type VoterOptions } from '../../../office/voters/voter-list.ts'
+import { ownVotes } from '../../../office/voters/scale.ts'
+import { readVoterList, type VoterOptions } from '../../../office/voters/voter-list.ts'
 import type { ElectionFolder, Journal, StoredList } from '../../store/election.ts'
 import { differencesOf, storeList } from './list.ts'
 
@@ -64,20 +65,15 @@ function partOf(whole: ListFile, { series, number }: Membership): ListFile | und
     ...ownRoles.map((role, i) => [role, [i + 1]]),
     ...otherRoles.map(([role, names]) => [role, names.map((name) => written.lastIndexOf(name) + 1)]),
   ])
-  const { decimalSign } = read.value.layout.mapping
   const options: VoterOptions = {
-    mapping: { separator: ',', headingRow: 1, skippedRows: [], columns, ...present({ decimalSign }) },
+    mapping: { separator: ',', headingRow: 1, skippedRows: [], columns, decimalSign: '.' },
   }
-  const fileWith = (votesOf: (voter: Voter) => string | bigint): ListFile | undefined => {
-    const rows = own.map((one) => [one.name, one.id, one.email, `${votesOf(one)}`, ...(one.others ?? [])])
-    const lines = [head, ...rows].map((cells) =>
-      cells.filter((_, i) => head[i] !== undefined).map((cell = '') => `"${cell.replaceAll('"', '""')}"`),
-    )
-    const bytes = utf8(lines.map((cells) => `${cells.join()}\n`).join(''))
-    const again = readVoterList(bytes, options)
-    const isSame = again.ok && Object.values(differencesOf(own, again.value.voters)).flat().length === 0
-    return isSame ? { file: 'voters.csv', options, voters: own.length, bytes } : undefined
-  }
-  // The typed weights of a part can have a smaller scale, but its codes must keep their weights.
-  return fileWith(({ typedWeight, weight }) => typedWeight ?? weight) ?? fileWith(({ weight }) => weight)
+  const rows = own.map((one) => [one.name, one.id, one.email, ownVotes(one), ...(one.others ?? [])])
+  const lines = [head, ...rows].map((cells) =>
+    cells.filter((_, i) => head[i] !== undefined).map((cell = '') => `"${cell.replaceAll('"', '""')}"`),
+  )
+  const bytes = utf8(lines.map((cells) => `${cells.join()}\n`).join(''))
+  const again = readVoterList(bytes, options)
+  const isSame = again.ok && Object.values(differencesOf(own, again.value.voters)).flat().length === 0
+  return isSame ? { file: 'voters.csv', options, voters: own.length, bytes } : undefined
 }

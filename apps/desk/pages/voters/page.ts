@@ -3,6 +3,7 @@
  * uses the list only after the clerk agrees.
  */
 
+import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { votesWithoutExchange } from '../../../office/exchange/weights.ts'
 import { type Html, html, type Part, userText } from '../../../office/html.ts'
@@ -140,12 +141,13 @@ function understood({ request, election, digest }: Import, list: VoterList, earl
   const t = texts.voters
   const { voters, leftOut, layout, isWeighted, weightScale } = list
   const votes = voters.reduce((sum, { weight }) => sum + weight, 0n)
-  const total =
-    weightScale === 1n ? votes : texts.columns.votes.scaled({ votes: `${votes}`, scale: `${weightScale}` })
+  const total = votesText(votes, weightScale, formatOf(texts))
   const foreignNames = [
     ...new Set(voters.map(({ name }) => name).filter((name) => /[^\0-\x7f]/.test(name))),
   ].slice(0, 3)
-  const warning = isWeighted ? weightWarning(weightReport(voters.map(({ weight }) => weight))) : undefined
+  const warning = isWeighted
+    ? weightWarning(weightReport(voters.map(({ weight }) => weight)), weightScale)
+    : undefined
   const exchanges = (election.situation.exchanges ?? []).flatMap(
     ({ record }) => exchangeIn(record.draft.questions) ?? [],
   )

@@ -97,7 +97,7 @@ describe('the mapping of a list at the desk', () => {
       })
       assert.match(wrong, /only one of the columns C, D/)
       const preview = await answer({ 'column-2-0': 'middle', 'column-3-0': '' }, { ...YES, weight: '3' })
-      assert.match(preview, /55, after each number is multiplied by 10 .*<td>1,5</s)
+      assert.match(preview, /<dd>5\.5<.*<td>1,5</s)
       assert.deepEqual(await take(), ['Pia May Rook 15', 'Rae Jo Tull 40'])
       assert.doesNotMatch(await readFile(join(scene.folder, 'columns.json'), 'utf8'), /Xa|Rook/)
       const next = await clerkAt(scene, (await beginDraft(scene.browser)).election!)
@@ -197,8 +197,8 @@ describe('the mapping of a list at the desk', () => {
         parts.push(...voters.map(({ id, weight, typedWeight }) => [id, weight, typedWeight]))
       }
       assert.deepEqual(parts, [
-        ['k7', 15n, '1,5'],
-        ['k8', 20n, undefined],
+        ['k7', 15n, '1.5'],
+        ['k8', 2n, undefined],
       ])
     }))
 })

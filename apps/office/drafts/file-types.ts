@@ -46,6 +46,11 @@ export interface ElectionFile extends Content, Offices, Changes, Ending {
   readonly corrects?: string
   /** Voters exchange a ticket for a credential of their own, so that not even registrars learn who votes. */
   readonly exchange?: Flag | Exchange
+  /**
+   * The parts of one vote, if weights are not whole: 100 for two decimal places, 3 for thirds. All numbers of
+   * votes are then written as in the list of voters. Default: that of `--voters`. @integer @minimum 1
+   */
+  readonly weightScale?: number
 }
 
 interface Content {
@@ -73,11 +78,6 @@ interface Content {
         /** The sum of their weights. */
         readonly weight: number | string
       }
-  /**
-   * The parts of one vote, if weights are not whole: 100 for two decimal places, 3 for thirds. All numbers of
-   * votes are then written as in the list of voters. Default: that of `--voters`. @integer @minimum 1
-   */
-  readonly weightScale?: number
 }
 
 interface Offices {

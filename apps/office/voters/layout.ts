@@ -99,7 +99,7 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
   )
   const notes: RowProposal = storedRows
     ? { skipped: new Set(storedRows), doubts: [] }
-    : proposeRows({ ...table, rows: body }, heading, columns, isByWords)
+    : proposeRows(table, body, heading, columns, isByWords)
   const keeps = new Set(options.keepRows)
   const isVoter = ({ number }: Row): boolean =>
     number > headingRow && !skips.has(number) && (keeps.has(number) || !notes.skipped.has(number))

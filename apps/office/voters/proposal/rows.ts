@@ -1,23 +1,25 @@
 /** Proposes the rows below the heading that are no voters: sums, repeated headings and footers. */
 import type { Row } from '../../reading/table.ts'
 import { type Columns, nameIn } from '../columns.ts'
+import { isWeight } from '../weights.ts'
 import type { Table } from './columns.ts'
 import { type MappingDoubt, rowMessage } from './doubt.ts'
 import { isDated, isTitle, isTotal } from './notes.ts'
 import { filledIn, usualFilling } from './shapes.ts'
 import { FOOTER_ROWS_MAX, sumsIn } from './sums.ts'
 
-/** Maximum number of nearly empty rows that are doubted. If there are more, they are usual in this list. */
-const BARE_ROWS_MAX = 30
+/** Maximum number of odd rows of one kind that are doubted. If there are more, they are usual in this list. */
+const ODD_ROWS_MAX = 30
 
 export interface RowProposal {
   readonly skipped: ReadonlySet<number>
   readonly doubts: readonly MappingDoubt[]
 }
 
-/** The table must also have the rows that the user has left out, because a sum includes them. */
+/** `body` also has the rows that the user has left out, because a sum can include them. */
 export function proposeRows(
   table: Table,
+  body: readonly Row[],
   heading: Row | undefined,
   columns: Columns,
   isByWords: boolean,
@@ -39,12 +41,14 @@ export function proposeRows(
   const voters = rows.filter(({ number }) => !skipped.has(number))
   const doubts = new Map(notes.filter(isCalledTotal).map((row) => [row, doubt('maybeVoter', row)]))
   for (const row of oddRows(voters, columns)) doubts.set(row, doubt('maybeNote', row))
-  for (const row of sumsAmong(voters, table, columns)) {
+  const withLeftOut = body.length > rows.length ? body.filter(({ number }) => !skipped.has(number)) : []
+  for (const row of [voters, withLeftOut].flatMap((summed) => sumsAmong(summed, table, columns))) {
     if (isByWords || !isLabelled(row, columns)) doubts.set(row, doubt('maybeSum', row))
     else {
       skipped.add(row.number)
-      // "Total Care Ltd" can hold half of the shares, so only the user may take a row with a name off the list.
-      doubts.set(row, { ...doubt('maybeVoter', row), isBlocking: nameIn(row.cells, columns) !== '' })
+      // "Total Care Ltd" can hold half of the shares, and a company's name can be in any column.
+      const isBlocking = row.cells.some((cell) => /\p{L}/u.test(cell) && !isWeight(cell))
+      doubts.set(row, { ...doubt('maybeVoter', row), isBlocking })
     }
   }
   const odd = titleOrFooter(voters, heading !== undefined, isWide)
@@ -57,14 +61,18 @@ function endsOf(rows: readonly Row[]): readonly Row[] {
   return [...rows.slice(0, 1), ...rows.slice(-FOOTER_ROWS_MAX)]
 }
 
-/** Finds nearly empty rows, and rows at an end whose name has a word for a sum or is the only one with a digit. */
+/** Finds nearly empty rows, names with a word for a sum, and a name at an end that alone has a digit. */
 function oddRows(rows: readonly Row[], columns: Columns): readonly Row[] {
   const bare = usualFilling(rows) > 2 ? rows.filter((row) => filledIn(row) === 1) : []
   const hasDigit = ({ cells }: Row): boolean => columns.name.some((i) => /\d/.test(cells[i] ?? ''))
   const isDigitOdd = rows.length > 2 && rows.filter(hasDigit).length === 1
   const isOdd = (row: Row): boolean =>
     bare.includes(row) || isLabelled(row, columns) || (isDigitOdd && hasDigit(row) && !hasEmail(row))
-  return [...(bare.length <= BARE_ROWS_MAX ? bare : []), ...endsOf(rows).filter(isOdd)]
+  const labelled = columns.weight === undefined ? [] : rows.filter((row) => isLabelled(row, columns))
+  return [
+    ...[bare, labelled].filter(({ length }) => length <= ODD_ROWS_MAX).flat(),
+    ...endsOf(rows).filter(isOdd),
+  ]
 }
 
 function sumsAmong(rows: readonly Row[], { profiles }: Table, columns: Columns): readonly Row[] {
@@ -81,9 +89,13 @@ function sumsAmong(rows: readonly Row[], { profiles }: Table, columns: Columns):
 
 /** Whether a row is labelled like a sum: it has no number or address of a voter, and no ordinary name. */
 function isLabelled(row: Row, columns: Columns): boolean {
-  if (hasEmail(row) || /\d/.test(row.cells[columns.id ?? -1] ?? '')) return false
+  if (hasEmail(row) || hasId(row, columns)) return false
   const name = nameIn(row.cells, columns)
   return name === '' || name.split(' ').some(isTotal)
+}
+
+function hasId({ cells }: Row, { id = -1 }: Columns): boolean {
+  return /\d/.test(cells[id] ?? '')
 }
 
 function hasEmail({ cells }: Row): boolean {

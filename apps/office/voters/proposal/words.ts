@@ -16,8 +16,8 @@ export function compoundKindOf(heading: string): ColumnKind | undefined {
   if (joined !== undefined) return joined
   const kinds = words.filter((word) => word.length > 2 || kindOf(word)).map(kindOf)
   if (kinds.length < 2 || kinds.includes(undefined)) return undefined
-  // "Number of shares" says no more than "Shares", but "Member units" can be anything.
-  if (kinds.includes('weight') && kinds.includes('person')) return undefined
+  // "Number of shares" says no more than "Shares", but "Member units" and "Share number" can be anything.
+  if (kinds.includes('weight') && (kinds.includes('person') || kinds.at(-1) === 'id')) return undefined
   return kinds.findLast((kind) => kind !== 'person')
 }
 

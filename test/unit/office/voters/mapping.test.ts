@@ -100,6 +100,16 @@ const PROPOSALS: readonly (readonly [behaviour: string, text: string, outcome: s
     'name,weight\nIda,333\nJon,666\nIssued,1000\nQuorum,7',
     'Ida 333; Jon 666; Issued 1000; Quorum 7; sum-possible',
   ],
+  [
+    'names the sum of only one section',
+    'name,weight\nIda,4\nJon,3\nTotal north,7\nKai,5\nLu,1\nMo,8',
+    'Ida 4; Jon 3; Total north 7; Kai 5; Lu 1; Mo 8; note-possible',
+  ],
+  [
+    'leaves out a count below the voter numbers',
+    'name,id\nIda,7\nJon,8\nTotal,2',
+    'Ida 7 1; Jon 8 1; sum-left-out',
+  ],
   ['names a count of the rows', 'name\nIda\nJon\n2 records', 'Ida 1; Jon 1; 2 records 1; note-possible'],
   ['reads weights with a unit', 'name;weight\nIda;72 m²\nJon;55 m²', 'Ida 72; Jon 55'],
   ['scales fractions exactly', 'name;weight\nIda;1/3\nJon;1/4', 'Ida 4; Jon 3'],
@@ -115,6 +125,25 @@ describe('the proposal of a mapping', () => {
       /^Line 4 .*--keep-rows 4 .*--skip-rows 4$/,
     )
     assert.match(outcomeOf('Name,Invoice number\nIda,101\nIda,102'), /--skip-rows 3.*--id-column B$/)
+  })
+
+  it('drops no company whose name is in another column', () => {
+    assert.match(
+      outcomeOf('First name,Last name,Company,weight\nIda,Ash,,30\nKai,Orr,,20\n,,Bolt Ltd,50'),
+      /--keep-rows 4/,
+    )
+  })
+
+  it('gives the holder of two numbered shares no two codes', () => {
+    assert.match(outcomeOf('Name,Share number\nIda Ash,1\nIda Ash,2'), /--skip-rows 3.*--id-column B$/)
+  })
+
+  it('lets no row that the user has left out hide a sum or a footer', () => {
+    assert.match(
+      outcomeOf('name,weight\nIda,4\nJon,3\nJon,3\nKai,9\nAll,16', { skipRows: [4] }),
+      /sum-possible/,
+    )
+    assert.match(outcomeOf('name\nIda\nJon\nPrinted 2026-01-02\nPage 1', { skipRows: [5] }), /--skip-rows 4/)
   })
 
   it("confuses a column's letter with no cell and no heading", () => {

@@ -14,9 +14,11 @@ try {
     console.log(`${name} (${status}): ${voted} of ${voters} have voted online`)
     // Paper totals or a lot can change the verdict until it is declared.
     const label = status === 'declared' ? 'FINAL' : 'PROVISIONAL'
+    // With decimal weights, the figures count parts of a vote.
+    const scale = decision?.weightScale ?? 1
     for (const { question, sentences, answers = [] } of decision?.questions ?? []) {
       console.log(`  ${label}: ${question} ${sentences.join(' ')}`)
-      for (const answer of answers) console.log(`    ${answer.name}: ${answer.votes}`)
+      for (const answer of answers) console.log(`    ${answer.name}: ${answer.votes / scale}`)
     }
   }
 } finally {

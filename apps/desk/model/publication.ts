@@ -5,9 +5,9 @@
 
 import { asResult } from '../../../client/index.ts'
 import { present, toHex, utf8 } from '../../../core/base/index.ts'
-import { writtenVotes } from '../../office/drafts/copy.ts'
 import { type PublicationPlan, planPublication } from '../../office/drafts/plan.ts'
 import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
+import { writtenVotes } from '../../office/drafts/shares.ts'
 import { isFailure } from '../../office/error.ts'
 import type { Session } from '../../office/offices.ts'
 import type { Approved } from '../../office/plan.ts'

@@ -1,6 +1,5 @@
 /** Writes a published election as a draft file again, so that its administrator can correct it. */
 
-import { votesText } from '../../../client/format/index.ts'
 import { readDescription, splitTelephone, withoutTelephone } from '../../../client/index.ts'
 import { equalBytes, isoTime, present, toHex } from '../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../core/election/index.ts'
@@ -25,7 +24,7 @@ import {
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
 import { writtenDuration } from './provisions.ts'
-import { baseWords, COMPARISON_WORDS, QUORUM_WORDS } from './shares.ts'
+import { baseWords, COMPARISON_WORDS, QUORUM_WORDS, writtenVotes } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 type Parties = Pick<Genesis, 'registrars' | 'trustees'>
@@ -243,11 +242,6 @@ function shareText({ comparison, numerator, denominator }: Share): string {
 
 function majorityText(share: Share | Majority): string {
   return 'base' in share ? `${shareText(share)} ${baseWords(share.base)}` : shareText(share)
-}
-
-/** Writes a weight as a draft file has it. */
-export function writtenVotes(weight: number, scale = 1): number | string {
-  return scale === 1 ? weight : votesText(weight, scale)
 }
 
 function quorumText({ counts, needs }: Quorum, scale?: number): string {

@@ -3,11 +3,11 @@
  * enrol or exchange a ticket would make a quorum or a majority of all voters too easy to reach.
  */
 
-import { votesText } from '../../../client/format/index.ts'
 import { dependsOnEligible } from '../../../client/rules/index.ts'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import type { Rules } from '../../../core/election/rules/index.ts'
 import type { ExchangeFields } from './exchange-field.ts'
+import { writtenVotes } from './shares.ts'
 
 /**
  * Refuses rules whose `eligible` is missing although there are exchanges, or is less than the draft's voters.
@@ -32,7 +32,7 @@ export function checkEligible(
     return refuse(
       'draft-invalid',
       'the list has more voters or weight; ' +
-        `write eligible: {people: ${listed.length}, weight: ${votesText(weight, rules.weightScale)}}`,
+        `write eligible: {people: ${listed.length}, weight: ${writtenVotes(weight, rules.weightScale)}}`,
     )
   if (rules.weightScale === undefined && eligible.weight === eligible.people && exchanges.some(hasWeights))
     return refuse(
@@ -44,4 +44,21 @@ export function checkEligible(
 
 function hasWeights({ weights = [] }: ExchangeFields): boolean {
   return (Array.isArray(weights) ? weights : Object.keys(weights)).some((weight) => Number(weight) !== 1)
+}
+
+/** Refuses a fixed quorum in another unit than the list, such as 500 for shares that are written 125/1000. */
+export function checkQuorumUnit(
+  rules: Rules | undefined,
+  listed: readonly bigint[] | undefined,
+): Result<undefined, Refusal<'draft-invalid'>> {
+  const { quorum, weightScale, eligible } = rules ?? {}
+  if (!listed || !weightScale || quorum?.counts !== 'weights' || typeof quorum.needs !== 'number')
+    return ok(undefined)
+  const total = eligible?.weight ?? listed.reduce((sum, one) => sum + Number(one), 0)
+  if (quorum.needs <= total) return ok(undefined)
+  return refuse(
+    'draft-invalid',
+    `"quorum": all voters together have a weight of only ${writtenVotes(total, weightScale)}; ` +
+      'write a lower number, or a share such as "at least 1/2 of total weight"',
+  )
 }

@@ -23,7 +23,7 @@ import { risksText } from '../risks.ts'
 import { isPapersFile, type Origin, type PlannedPapers, planPapers } from '../series/papers-file.ts'
 import { changesMaker, correctionFault } from './copy.ts'
 import { type DraftSurroundings, readDraft, timeZoneOf } from './draft-file.ts'
-import { checkEligible } from './eligible.ts'
+import { checkEligible, checkQuorumUnit } from './eligible.ts'
 import { exchangeDrafts, exchangeProblems, uuidOfContents } from './exchange-drafts.ts'
 import { type DividedFile, type ExchangeFields, withoutExchange } from './exchange-field.ts'
 import { type ExchangePlan, type PlanRefusal, planExchanges } from './exchange-plan.ts'
@@ -198,7 +198,12 @@ async function readElections(json: unknown, context: PlanContext): Promise<Plann
   const { weightScale = 1 } = rulesIn(first) ?? {}
   const factor = BigInt(weightScale) / (context.listedScale ?? 1n)
   const listed = context.listed?.map((weight) => weight * factor)
-  const checks = [checkSpares(first, fields.length > 0), checkEligible(rulesIn(first), fields, listed)]
+  const checks = [
+    checkSpares(first, fields.length > 0),
+    checkEligible(rulesIn(first), fields, listed),
+    // The list of a poll can be that of one electorate.
+    checkQuorumUnit(rulesIn(first), read.value.poll ? undefined : listed),
+  ]
   const plan = { json, ...read.value }
   return (
     checks.find((check) => !check.ok) ??

@@ -17,7 +17,7 @@ import {
   type StatedBase,
   statedBase,
 } from '../../../core/election/rules/index.ts'
-import { weightIn } from '../voters/weights.ts'
+import { canBeThousands, weightIn } from '../voters/weights.ts'
 
 /** The words with which a share begins. */
 export const COMPARISON_WORDS: Readonly<Record<Share['comparison'], string>> = {
@@ -103,9 +103,19 @@ export function whole(written: unknown, min: number, max = Infinity): (where: st
 /** Returns a reader of a number of votes. It gives their weight, which must be at least `min`. */
 export function votes(written: unknown, min: number, scale: number): (where: string) => number {
   if (scale === 1) return whole(written, min)
+  if (typeof written === 'string' && canBeThousands(written))
+    return (where) =>
+      fault(where, `${written} has two meanings; write thousands in digits only, or decimals as ${written}0`)
   const weight = weightIn(written, scale) ?? -1
   const range = `from ${votesText(min, scale)} on, in steps of ${votesText(1, scale)}`
   return (where) => (weight >= min ? weight : fault(where, `must be a number ${range}`))
+}
+
+/** Writes a weight as a draft file has it, so that {@link votes} reads it again. */
+export function writtenVotes(weight: number, scale = 1): number | string {
+  if (scale === 1) return weight
+  const text = votesText(weight, scale)
+  return canBeThousands(text) ? `${text}0` : text
 }
 
 /** Returns a reader of an amount of money. It refuses three decimal places, because 1.000 has two meanings. */
@@ -160,8 +170,9 @@ function baseIn({ ending, plus }: Phrase, where: string): StatedBase {
 export function quorumOf(written: unknown, where: string, scale = 1): Quorum {
   const phrase = phraseOf(written)
   if (phrase.plus.length > 0) fault(where, 'counts all ballots already; leave out the words from "plus" on')
+  const isScaled = phrase.ending === QUORUM_WORDS.fixed.weights && scale > 1
+  const number = isScaled ? votes(phrase.amount, 1, scale)(where) : wholeIn(phrase.amount)
   for (const counts of ['people', 'weights'] as const) {
-    const number = counts === 'weights' && scale > 1 ? weightIn(phrase.amount, scale) : wholeIn(phrase.amount)
     if (phrase.ending === QUORUM_WORDS.share[counts]) return { counts, needs: shareOf(phrase, where) }
     if (phrase.ending === QUORUM_WORDS.fixed[counts] && number !== undefined && number > 0)
       return { counts, needs: comparisonOf(phrase, where) === 'more-than' ? number + 1 : number }

@@ -114,10 +114,15 @@ function fractionIn(text: string, sign: DecimalSign): Fraction | undefined {
 export function weightIn(typed: unknown, scale: bigint | number = 1): number | undefined {
   const text = typeof typed === 'string' || typeof typed === 'number' ? plainSigns(`${typed}`) : ''
   if (!/^(?:0|[1-9]\d*)(?:[.,/]\d+)?$/.test(text)) return undefined
-  if (/^[1-9]\d{0,2}[.,]\d{3}$/.test(text) && BigInt(scale) % 1000n !== 0n) return undefined
+  if (canBeThousands(text) && BigInt(scale) % 1000n !== 0n) return undefined
   const [above, below] = fractionIn(text.replace(',', '.'), '.') ?? [NUMBER_MAX, 1n]
   const scaled = above * BigInt(scale)
   return scaled % below === 0n && scaled / below < NUMBER_MAX ? Number(scaled / below) : undefined
+}
+
+/** Whether a number such as 1.250 or 1,250 has decimals for some people, and thousands for others. */
+export function canBeThousands(text: string): boolean {
+  return /^[1-9]\d{0,2}[.,]\d{3}$/.test(plainSigns(text))
 }
 
 export function commonMultiple(a: bigint, b: bigint): bigint {

@@ -1,6 +1,7 @@
 /** Reads a list of voters, and lets the user check that it was interpreted correctly. */
 
 import type { PaperSeries } from '../../core/election/rules/index.ts'
+import { keepHeapSmall } from '../../node/garbage.ts'
 import { OfficeError, ofFile } from '../office/error.ts'
 import { readInput } from '../office/files.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
@@ -36,6 +37,7 @@ export async function confirmVoters(
   given: ListOption,
   prompter: ListPrompter,
 ): Promise<VotersFile> {
+  keepHeapSmall()
   const [bytes, options] = [await readInput(path, VOTERS_BYTES_MAX), await withMapping(path, given)]
   const read = await readForRegisters(bytes, options, given.register ?? [])
   const show = (lines: readonly string[], doubts: readonly MappingDoubt[]): void => {

@@ -26,13 +26,13 @@ import { readDescription } from '../questions/translations.ts'
 import {
   type Figures,
   type Finality,
-  type Gap,
   hasExcessBallots,
   lacksPaperDetails,
   lacksPaperTotals,
   mayCountTwice,
   type PaperFigures,
 } from '../result/figures.ts'
+import type { Gap } from '../result/gap.ts'
 import type { CertifiedPoll } from '../types.ts'
 
 /** Returns the figures that the validators certified. */

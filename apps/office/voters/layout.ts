@@ -66,7 +66,7 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
   const chosen = sheetOf(cells.sheets, isSameFile || cells.sheets.length > 1 ? sheetName : options.sheet)
   if (!chosen.ok) return chosen
   const isBelenios =
-    !isByWords && (options.idColumn ?? mapping?.columns.id) === undefined && isBeleniosText(chosen.value)
+    !isByWords && (options.idColumn ?? mapping?.columns.id?.[0]) === undefined && isBeleniosText(chosen.value)
   const sheet = isBelenios ? withDefaults(chosen.value) : chosen.value
   const visible = visibleRows(sheet, isSameFile ? hiddenRows : options.hiddenRows)
   if (!visible.ok) return visible

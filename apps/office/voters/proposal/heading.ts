@@ -38,17 +38,18 @@ export function proposeHeading(
   const below = sampleOf(rows.slice(rows.indexOf(first) + 1))
   const shapes = first.cells.map((cell, i) => [shapeOf(cell), profileOf(below, i).shape] as const)
   if (shapes.some(([own]) => own === 'email')) return { heading: undefined, doubts: [] }
-  const isLikeOthers = shapes.some(([own, others]) => own === others && own !== 'words' && own !== 'empty')
-  const standsOut =
-    usual > 1 && shapes.some(([own, others]) => own === 'words' && others !== own && others !== 'empty')
+  const alike = shapes.filter(([own, others]) => own === others && own !== 'words' && own !== 'empty').length
+  const unlike = shapes.filter(
+    ([own, others]) =>
+      usual > 1 && (own === 'words' || own === 'code') && others !== own && others !== 'empty',
+  ).length
   const isKnown = first.cells.some((cell) => compoundKindOf(cell) !== undefined)
-  const isProposed = isKnown ? standsOut || !isLikeOthers : standsOut && !isLikeOthers
-  if (isProposed && !isByWords && below.length > 0)
-    return {
-      heading: first,
-      doubts: isKnown && standsOut && !isLikeOthers ? [] : [leftOutDoubt(first, first)],
-    }
-  return { heading: undefined, doubts: isLikeOthers && !standsOut && !isKnown ? [] : [countedDoubt(first)] }
+  const isProposed = isKnown ? unlike > 0 || alike === 0 : unlike > alike
+  if (!isProposed || isByWords || below.length === 0)
+    return { heading: undefined, doubts: alike > 0 && unlike === 0 && !isKnown ? [] : [countedDoubt(first)] }
+  if (isKnown && unlike > 0 && alike === 0) return { heading: first, doubts: [] }
+  // One odd cell, such as "n/a" among numbers, must not cost a voter the vote.
+  return { heading: first, doubts: [{ ...leftOutDoubt(first, first), isBlocking: !isKnown && unlike === 1 }] }
 }
 
 /** Among the first rows, picks the one that the user has named, or else the one with most known headings. */

@@ -65,7 +65,7 @@ const PROPOSALS: readonly (readonly [behaviour: string, text: string, outcome: s
   [
     'takes no status for the heading',
     'Who,Plot,Role\nIda Ash,P1,Guest\nJon Eld,P2,Member\nKai Cole,P3,Member\nLea Dunn,P4,Guest',
-    'Ida Ash 1; Jon Eld 1; Kai Cole 1; Lea Dunn 1; heading-guessed; name-guessed',
+    'Line 1 ("Who Plot Role") is left out, but can be a voter; confirm the heading with --heading-row 1, or give another line or none',
   ],
   [
     'joins two surnames',
@@ -112,6 +112,11 @@ const PROPOSALS: readonly (readonly [behaviour: string, text: string, outcome: s
   ],
   ['names a count of the rows', 'name\nIda\nJon\n2 records', 'Ida 1; Jon 1; 2 records 1; note-possible'],
   ['reads weights with a unit', 'name;weight\nIda;72 m²\nJon;55 m²', 'Ida 72; Jon 55'],
+  [
+    'finds numbered headings',
+    'F_1,F_2,F_3\nIda Ash,i@a.example,K7',
+    'Ida Ash i@a.example 1; heading-guessed; name-guessed; email-guessed',
+  ],
   ['scales fractions exactly', 'name;weight\nIda;1/3\nJon;1/4', 'Ida 4; Jon 3'],
 ]
 

@@ -13,7 +13,7 @@ const GZIP_BYTES_MAX = 368_000
  * What every page loads at first, compressed. Who adds a package, or a codec that every page carries, sees it
  * here.
  */
-const FIRST_GZIP_BYTES_MAX = 142_000
+const FIRST_GZIP_BYTES_MAX = 141_000
 const LOADING =
   "import * as library from './client/pages.ts'; globalThis.loaded = Object.keys(library).sort()"
 /**

@@ -3,6 +3,8 @@
  * last. Other registrars can check the people, but only the holder of the codes knows which codes they have.
  * A voter can test the old code with `credentials check`. If a copy ends without an accepted roll, the next
  * copy corrects the same original, so letters that were printed for the first copy do not lead to it.
+ *
+ * The copy of a copy, or of a single ballot paper, makes no codes for people who are new on the list.
  */
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'

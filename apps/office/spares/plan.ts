@@ -1,6 +1,10 @@
 /**
  * Turns a registrar's decision about one person into a change for each of that person's elections. All of
  * them give out the same spare letter. If an earlier attempt reached only some, the plan completes it.
+ *
+ * A removed person cannot be added again. So a person who was added to the wrong ballot papers must be
+ * removed, and then added under another name and number. If simultaneous requests assign one spare to two
+ * voters, the letter's number is not shown, and the registrars must replace one voter's code again.
  */
 
 import { votesText } from '../../../client/format/index.ts'

@@ -4,6 +4,10 @@
  * - a name or id from the list of voters
  * - a public credential
  * - a paper code, scanned from the voter's phone (`paper-codes.ts`)
+ *
+ * A file of paper codes must have no names, because a voter could make the scanner type another person's
+ * name. A plain list does not say when people voted. So `roll strike` with the id of a series skips a
+ * corrected paper for people whom a registrar has already reported as paper voters of the original.
  */
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { isPaperCode } from '../../../core/election/index.ts'

@@ -4,6 +4,9 @@
  * machine without a spare core, ballots pile up (`test/bench/cold-start.ts`). With the delay, the compiler
  * takes the busiest functions first and spreads its work. An audit of 1,000 ballots takes about a sixth less
  * time, too.
+ *
+ * A daemon runs no dummy load to warm up the compiler. A warm-up would slow each start, and V8 discards code
+ * that stays unused.
  */
 import { setFlagsFromString } from 'node:v8'
 import type { Daemon } from './daemon.ts'

@@ -6,6 +6,9 @@
  * The answer to a ping acknowledges all bytes that were sent before the ping. The *window* is the limit on
  * unacknowledged bytes. It grows while pings are answered quickly and shrinks when they are answered late.
  * This is similar to LEDBAT (RFC 6817), but here the window changes only once per round trip.
+ *
+ * Consensus messages have no connection of their own, because a proposed block would then arrive long before
+ * the ballots that it names.
  */
 import type { SetTimer } from '../deadline.ts'
 import * as limits from '../limits.ts'

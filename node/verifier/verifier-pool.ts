@@ -10,6 +10,9 @@
  * them might have killed the thread. A ballot whose verification repeatedly kills its thread gets the answer
  * `busy`. If threads keep dying without returning any result, the node assumes that the machine is faulty and
  * stops.
+ *
+ * No library for thread pools is used, because priorities, batches and recovery would still need our own
+ * code.
  */
 import type { Worker } from 'node:worker_threads'
 import { assert, concatAll, equalBytes, ok, toHex } from '../../core/base/index.ts'

@@ -2,6 +2,8 @@
  * Bundles the `psephos` command and its worker threads into ES modules in `dist/program/`. Without the
  * bundle, a daemon would load a thousand files at startup. All modules go into one directory, because they
  * locate the worker scripts, the wide kernel and the web pages relative to their own `import.meta.url`.
+ *
+ * The bundle is plain JavaScript, because precompiled code would suit only one version of V8.
  */
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -7,6 +7,8 @@
  * printer's signing key and not from its passphrase, so the file still opens after a change of passphrase. An
  * encrypted file also has g^k, which becomes public with the return key. So only printing the letters and
  * sending that key need the printer's key.
+ *
+ * Commands encrypt k only with `--key`, so that a clerk can make codes and letters on a machine without keys.
  */
 import { join } from 'node:path'
 import { gcm } from '@noble/ciphers/aes.js'

@@ -19,6 +19,9 @@
  *
  * Each party has its own steps in an election, so no party can make another party's transactions stale at
  * will. Step 0 is omitted, so a transaction at step 0 has the same bytes as in older protocol versions.
+ *
+ * A list of all executed transactions could not replace the steps, because an attacker could withhold a
+ * transaction and send it much later.
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { applies } from '../protocol-version.ts'

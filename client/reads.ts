@@ -5,6 +5,15 @@
  * again.
  *
  * All reads throw a `PsephosError` if they fail.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - The client stops waiting for a slow node only if another node shows a *fresh* block, by default at most 4
+ *   seconds old. So a quick node can hide those seconds, and more if the client's clock is behind.
+ * - If two nodes agree on an old block, the client believes them. `light sync` shows the block's age.
+ * - An idle network has no fresh block. If the client then knows only two nodes, either can delay every read.
+ * - One node's fresh answer suffices to learn that a voter may vote, if the client has compared that node's
+ *   chain with another node's block from the last hour. The voters' page can skip this comparison for the
+ *   node that served it, because that node could serve false code anyway.
  */
 import {
   concatAll,

@@ -1,4 +1,4 @@
-/** The attacks that the security pages claim to prevent, against the tests that perform them. */
+/** The attacks that claims.md lists, against the tests that perform them. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,7 +12,7 @@ describe('the table of attacks', () => {
       .filter((path) => path.endsWith('.test.ts'))
       .flatMap((path) => read(path).match(/^ *(?:it|describe)\(.*/gm) ?? [])
       .flatMap((title) => title.match(/\bT\d\d\b/g) ?? [])
-    const listed = read('docs/security/protections.md').match(/(?<=^\| )T\d\d/gm)
+    const listed = read('test/claims.md').match(/(?<=^\| )T\d\d/gm)
     assert.deepEqual(listed, [...new Set(tested)].sort())
   })
 })

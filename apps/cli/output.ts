@@ -2,6 +2,12 @@
  * Prints the output of commands. Progress goes to stderr. Text for people goes to stdout; with `--json`,
  * stdout gets exactly one JSON object at the end. Control characters are removed from all text, so that a
  * name or a peer cannot control the terminal.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - In a terminal, another party's text can imitate psephos or reorder words. Commands mark control
+ *   characters, and warn of right-to-left text. If a log-in command warns, the name that it shows may be
+ *   false.
+ * - Many short lines can push other text out of sight.
  */
 import { assert } from '../../core/base/index.ts'
 import { printable, toJson } from '../office/text.ts'

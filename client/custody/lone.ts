@@ -1,4 +1,10 @@
-/** Finds out whether one institution alone has kept the network's record, from the certified validators. */
+/**
+ * Finds out whether one institution alone has kept the network's record, from the certified validators.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A sole validator can forge a history in which it was not alone, and so remove the warning. Validators
+ *   that join later accept a forged history.
+ */
 import { type Amendment, amendedAt, type ElectionRecord, type Genesis } from '../../core/ledger/index.ts'
 
 /** The last time in which the network had only one validator. */

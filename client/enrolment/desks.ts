@@ -1,6 +1,10 @@
 /**
  * Sends requests from a voter's device to enrolment servers. The requests use HTTPS and carry no cookies or
  * referrer.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A server can offer a useless log-in to voters who have letters. A prepared link can make the page show a
+ *   false refusal.
  */
 import { jsonOf, reasonOf } from '../../core/base/index.ts'
 import { webAddress } from '../../network/index.ts'

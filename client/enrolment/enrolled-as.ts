@@ -6,6 +6,15 @@
  * The statement is separate from the receipt, because devices store receipts and must not store names. The
  * statement needs its own signature, because a server could otherwise forward another server's receipt and
  * add a false name.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A server can enrol a voter's key under another voter's name. If that other voter's weight is rare, the
+ *   result reveals the vote. "You are enrolled", a confirmation and a key on the roll do not rule this out.
+ * - The statement does not help if both voters have the same name and weight, or if the server leads the
+ *   browser to a false page. Each electorate should have its own site, with all headers that `pages check`
+ *   expects.
+ * - Each of three servers gets a third of the log-ins. A server gets more if others are down, or if it is
+ *   listed under several addresses. Users of the command should vary the order in `--log-in`.
  */
 import { utf8 } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'

@@ -7,6 +7,13 @@
  * network id. That does not make it true: a quorum of a former set can sign another checkpoint, of any
  * height. So checkpoints are compared by their block ids and never by height. Only a person or the caller
  * replaces a checkpoint with one that contradicts it. Automatic updates only extend it.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - Former validators can forge old receipts, which psephos marks as old, and hinder the reading of old
+ *   records.
+ * - They can send false blocks that stop a new node. Its operator must then delete that node's data.
+ * - Exported pages keep their checkpoint until they are exported again. `pages check` compares the sites'
+ *   checkpoints.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { CHECKPOINT_CHANGES_MAX } from '../limits.ts'

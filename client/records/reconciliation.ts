@@ -1,4 +1,10 @@
-/** Collects the figures that registrars compare with their own lists before they release a count. */
+/**
+ * Collects the figures that registrars compare with their own lists before they release a count.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - Only the numbers of paper ballots and strikes are compared, not their weights. In a poll, only the sums
+ *   over all electorates are compared.
+ */
 import {
   type Awaited,
   agreedTotals,

@@ -13,6 +13,11 @@
  *
  * The file is one line of canonical JSON. Line breaks before and after it are ignored, because copying can
  * change them.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A challenge tests only a ballot that is not cast, so a device that guesses when it is tested passes. A
+ *   node can spoil a voter's challenge.
+ * - The random numbers that encrypted a ballot prove its vote to a coercer.
  */
 import { equalBytes, ok, type Result, refuse, toBase64, toHex } from '../../core/base/index.ts'
 import {

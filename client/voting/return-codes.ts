@@ -4,6 +4,16 @@
  *
  * Nothing that a trustee sees may depend on the voter's choices. So {@link gather} never gets the ballot's
  * opening: it asks all peers, verifies each answer as a whole, and has ended before an envelope is opened.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - The printer can put a false web address and telephone number on the letters, or withhold the key of the
+ *   return codes.
+ * - Enough trustees can compute the codes, even without the mandatory trustees. A third of the validators can
+ *   obtain the codes with trustees' help.
+ * - A false page can vote on ballot papers that the voter skips, or show the numbers of a replaced letter. It
+ *   guesses a number once in 10,000 tries. The numbers confirm only the untranslated names of answers.
+ * - Until the codes arrive, the device keeps a proof of the vote, possibly on disk. The codes on the screen
+ *   reveal how many answers were chosen, and a person who also sees the letter learns the vote.
  */
 import { ok, type Refusal, type Result } from '../../core/base/index.ts'
 import { isHomomorphic } from '../../core/election/index.ts'

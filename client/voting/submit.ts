@@ -1,6 +1,14 @@
 /**
  * Submits transactions to several peers, so that no single peer can suppress them (T27). A peer's answer
  * proves nothing, so the client checks later, with proofs, whether a transaction is final.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A node can deliver a signature at any time until its request expires, or deliver a refused ballot after
+ *   voting reopens.
+ * - It can reorder two ballots that a voter casts by command or program within 15 seconds, unless the voter
+ *   uses `--replaces`.
+ * - It can drop a ballot that reached no other node before the page or the election closed.
+ * - It sees a voter's address and downloads, and can link that voter's ballot papers.
  */
 import { type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import { encodeTransaction, type Transaction } from '../../core/ledger/index.ts'

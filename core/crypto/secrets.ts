@@ -4,6 +4,9 @@
  *
  * In both cases, scalars are passed as BigInt values. This has two weaknesses: BigInt arithmetic modulo q is
  * not constant-time, and the JavaScript engine frees a BigInt's memory without wiping it.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - In browsers without WebAssembly SIMD, the multiplication does not take constant time either.
  */
 import type { Point } from './group.ts'
 import { loadSecretSums, startSecretSums } from './kernel/start.ts'

@@ -24,6 +24,12 @@
  * - The observers already know some votes.
  *
  * The estimate can also be off by a few voters, and it misses some arithmetic patterns in the weights.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - With 16 voters and random weights up to 100,000, the totals reveal nearly all votes. A voter who
+ *   outweighs the others is always exposed.
+ * - A voter with a rare weight can get a victim to vote with that voter's code, and read the victim's choice
+ *   in the result.
  */
 import { assert } from '../base/index.ts'
 

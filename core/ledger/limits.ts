@@ -2,6 +2,15 @@
  * The ledger's limits. They are protocol constants: nodes with different limits would disagree about blocks,
  * so changing a limit needs a new protocol version. When the module loads, assertions check that the limits
  * are consistent with each other.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - Each day, an administrator can use 100 MB more memory and add 256 MiB of arbitrary files (4 GiB in all).
+ *   Sixteen administrators can use up a network's 1,048,576 elections.
+ * - A registrar can replace its roll eight times, and publish any text in a request. Its unsigned rolls take
+ *   up to 200 MB.
+ * - A mandatory trustee can keep sending false data. Each voter can add 144 ballots a day.
+ * - Huge rolls and archives pause a node for seconds. `count` and `print` refuse archives above 2 GiB, but
+ *   `export`, `audit` and `verify` do not.
  */
 import { assert } from '../base/index.ts'
 import { MAX_ARCHIVE_BALLOTS } from '../election/index.ts'

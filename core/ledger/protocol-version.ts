@@ -2,6 +2,12 @@
  * Defines the versions of the protocol and the rules that each one adds. The validators decide at which
  * height a version takes effect (governance.ts), so all nodes switch at the same block. Code that depends on
  * the version names its rule and asks {@link applies}. A kind of transaction states its own first version.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - Before version 5, an election can grow too large to audit.
+ * - Before version 4, an enrolment server can overfill a group, and an administrator can hide an election
+ *   from lists or withhold its rules. Paper rankings go uncounted, and batches of decrypted tickets can be
+ *   smaller.
  */
 import { assert } from '../base/index.ts'
 import { MAX_BLOCK_MIXED, ROLL_ENTRIES_PER_POINT } from './limits.ts'

@@ -5,6 +5,10 @@
  * - Addresses that were dialled successfully. If there are too many such peers, the oldest is forgotten.
  *
  * Addresses that peers merely report are not stored.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - False addresses and slow name servers delay connections between validators. An IP address beside each
+ *   host name avoids the wait for a name server.
  */
 
 import { MAX_ADDRESSES_PER_PEER, MAX_KNOWN_PEERS } from '../limits.ts'

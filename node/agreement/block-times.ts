@@ -2,6 +2,13 @@
  * Checks a proposed block's timestamp against this validator's clock, before the validator sends its prepare
  * vote. The checks are rules [T1] to [T4] of consensus/README.md. They follow CometBFT's proposer-based
  * timestamps (spec/consensus/proposer-based-timestamp).
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - One validator can omit the ballots of an election's last 5 seconds or more (no maximum is proven), or
+ *   close the election up to 8 seconds late.
+ * - It can also slow the network with bad blocks or costly messages. The only proof of cheating is two
+ *   contradictory signatures that reach one node, and no validator is removed automatically.
+ * - A node that reaches only one validator believes the height and time that this validator reports.
  */
 
 import { type BlockId, maxFaulty } from '../../consensus/index.ts'

@@ -7,6 +7,10 @@
  * verified. Progress is kept in memory, so after a restart the node begins each unfinished count again.
  *
  * One job runs at a time, to limit the memory. Unfinished counts go first, and take turns.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A quorum can certify a false result of a large count, which an audit exposes. An honest node may serve
+ *   that result before it finds the error, or miss the error after a restart.
  */
 import { equalBytes, present, reasonOf } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'

@@ -9,6 +9,10 @@
  *     seed (32 bytes) | month key (32) | month (4, big-endian) | 1 if the month key is backed up, else 0
  *
  * A trustee without month keys has only the first 32 bytes. Earlier releases refuse the longer form.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A thief of one month's key can compute the keys of all later months.
+ * - Elections that use no month key stay readable as long as the trustees keep their seeds.
  */
 import { assert, bigEndian, concat, remembered, toBigEndian } from '../../core/base/index.ts'
 import { deriveBytes, PRIVATE_KEY_BYTES } from '../../core/crypto/index.ts'

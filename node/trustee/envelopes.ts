@@ -9,6 +9,12 @@
  *
  * An administrator can make any number of elections and ballots. So administrators take turns at the thread,
  * and the administrator with the most waiting requests or latest ballots loses them first.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - One of four trustees can withhold return codes if another is unavailable. The office's test of trustees
+ *   misses lying trustees, and requests that only a browser blocks.
+ * - Another administrator's election can slow the answers to 30 voters a second (by calculation), or far
+ *   fewer.
  */
 import { RecentMap, Turns, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'

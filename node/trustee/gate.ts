@@ -16,6 +16,15 @@
  *
  * The operator is asked only after the tally has been checked, so that the number of voters shown to the
  * operator is correct. While the trustee waits for one of these conditions, it logs the reason once.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A quorum of validators can hide an extension or cancellation from a trustee, or trick it into decrypting
+ *   which credential belongs to which ticket. With an invented roll, the quorum also defeats
+ *   `trusteeMinVoters`.
+ * - If half of the trustees suffice to decrypt, a quorum can give each half a different tally. The difference
+ *   between the two results reveals a vote.
+ * - If a trustee has lost its records before voting opens, a quorum and a second trustee can learn one key
+ *   share that it received. This works even after a proper restore.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'

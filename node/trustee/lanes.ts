@@ -2,6 +2,10 @@
  * Divides a trustee's time among the administrators of elections. Each administrator has a "lane": a queue
  * whose jobs run one after the other. The lanes run in parallel, so a slow job does not delay the jobs of
  * other administrators. If too many lanes have work, they take turns, one job each.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - An honest trustee can miss a deadline because of many invented trustees, four administrators' long counts
+ *   at once, or repeated restarts. An exchange soon excludes an offline trustee.
  */
 import { MAX_TRUSTEE_LANES } from './limits.ts'
 

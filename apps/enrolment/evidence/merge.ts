@@ -3,6 +3,20 @@
  * so a server cannot invent or change an entry. A majority of the servers determines the enrolment terms and
  * the provider's keys, and settles conflicts between entries (`standing.ts`). A file whose terms differ from
  * the majority's is left out and reported. The result depends only on the files and the list of voters.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - With only two servers, either can attract all log-ins, cancel entries or delay the roll.
+ * - A server can let another person claim a voter's tickets, or withhold an exchange's ballot that it alone
+ *   holds. If the report names nearly everybody, suspect a server.
+ * - Voters at honest servers can lose their entry if the provider's clock is wrong, or if their program
+ *   reuses a nonce.
+ * - If an honest server missed a voter's second entry, a cheating server can make the first entry count, or
+ *   neither. The report can miss an old key that is enrolled under another name.
+ * - Differing or damaged files, or a corrected weight, can put a person into two groups of an exchange. The
+ *   command checks less than the clerk's desk. Clerks should compare fingerprints, and run `roll check` on
+ *   all groups' registers.
+ * - If a spreadsheet stores `00042` but shows `M00042`, the wrong account can enrol. A list in CSV prevents
+ *   this.
  */
 
 import type { HandedTicket } from '../../../client/index.ts'

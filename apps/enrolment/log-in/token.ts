@@ -7,6 +7,17 @@
  *
  * Some providers name the person only in a signed userinfo answer (section 5.3.2). The token is then
  * `ID-TOKEN~USERINFO`, which devices pass on like any other token.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - An attacker who uses a voter's session at the provider can replace the voter's entry, and learns the
+ *   voter's name and weight. Voters should be told if `acceptsSessions` is set.
+ * - Even a prepared link to an honest server works, if its author can read the browser's history or runs a
+ *   program on the voter's machine. So voters should log in only from the voters' page.
+ * - The attacker can suppress the confirmation by exhausting the daily limit of e-mails. Confirmations name
+ *   no key, so a voter who also enrolled may suspect nothing. `enrolment roll` names people with replaced
+ *   entries.
+ * - Without PKCE, a thief of an unfinished log-in can read the voter's details.
+ * - The provider learns who enrols. False log-ins can make it throttle a server.
  */
 import { createHash } from 'node:crypto'
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'

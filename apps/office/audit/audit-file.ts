@@ -1,6 +1,16 @@
 /**
  * Recounts the election in an archive and checks every proof, without using the network. To save time, the
  * audit's code is loaded in parallel with starting the threads and reading the file.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - If the file of proofs is missing, one trustee could have altered rankings, grades or exchanged
+ *   credentials. The audit notes missing proofs and too few shuffles. If a proof fails, the supplier may have
+ *   forged the file.
+ * - The supplier of an archive can change replaced ballots, the order of ballots and non-voters' credentials.
+ * - An archive does not prove who the validators were, or who shuffled. Records can omit superseded acts, and
+ *   a report proves nothing.
+ * - Even `psephos verify` trusts the validators about the time of each change, and misses requests that they
+ *   ignored.
  */
 
 import { statSync } from 'node:fs'

@@ -1,6 +1,11 @@
 /**
  * Reads paper codes (`core/election/paper-code.ts`). A voter uses a paper code to give up their electronic
  * ballot and vote on paper instead. The voter's phone shows the code, and the polling station scans it.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - The maker of the voting codes can forge the code that a voter's telephone shows.
+ * - Only a single clerk's desk can check these codes safely, because a voter can make one for each station.
+ * - One registrar can disable all these codes by striking off a ticket.
  */
 import { isPaperCode, parsePaperCode, plainStation, verifyPaperCode } from '../../../core/election/index.ts'
 import { type ElectionRecord, provisionsOf } from '../../../core/ledger/index.ts'

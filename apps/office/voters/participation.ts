@@ -3,6 +3,11 @@
  * combining a register with the certified board and the registrars' lists of paper voters. The result does
  * not say when anyone voted. But it contains names, so only the office that keeps the register is allowed to
  * see it.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A notice to the people who voted exposes the maker of the codes only if another registrar sends it, to
+ *   addresses from its own list. The e-mail reveals who voted, and a complaint proves nothing.
+ * - Looking up a ballot by the voting code, without a receipt, does not show who cast the ballot.
  */
 
 import { dirname, join } from 'node:path'

@@ -2,6 +2,13 @@
  * Writes and checks a register's `seal` column. One cell in that column holds the seal, which is a proof that
  * the register's author knows the private credentials. The seal is needed because the chain cannot show who
  * made a roll: a roll is public, so any registrar can publish it.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - Registers of log-ins never have a seal. If the draft names no maker, a registrar can substitute its own
+ *   codes for log-ins. For an exchange, the clerk's desk warns of a wrong roll only after signing.
+ * - If a roll falsely claims to have weights, paper totals are no longer compared with the number of paper
+ *   ballots.
+ * - A hostile register can exhaust memory. The clerk must then restart without it.
  */
 import { fromBase64, toBase64 } from '../../../core/base/index.ts'
 import {

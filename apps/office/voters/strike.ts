@@ -5,6 +5,12 @@
  * If the roll comes from an exchange, registers contain only tickets, and nobody knows which credential
  * belongs to which voter. The trustees then open each struck-off ticket: they decrypt the credential that was
  * handed in with it (`core/ledger/tickets/tickets.ts`).
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - Namesakes get confused if the list of voters (`--voters`) is missing or renumbered. `roll strike` does
+ *   not check the register's seal, the list's version or `missing.csv`.
+ * - If a reserve's register is withheld, its voters cannot be struck off, and can count twice.
+ * - Strikes that a registrar sends in many small lists slow down reports.
  */
 
 import { asResult, type CertifiedElection } from '../../../client/index.ts'

@@ -13,6 +13,17 @@
  * several exchanges, and a voter's ticket determines which one the voter takes part in. A reserve exchange is
  * a backup for a regular exchange, with the same voters. It counts only if the regular exchange is abandoned.
  * Once its roll is signed, a reserve exchange takes place even if it is not needed.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - The maker of the letters can identify a voter's credential by exchanging all other tickets itself. If
+ *   only one enrolment server runs, it can do so by withholding all other tickets.
+ * - Paper voters' tickets are decrypted publicly in batches, usually of 20 or more. A voter is exposed if the
+ *   batch has no other voters, or only accomplices.
+ * - A false credential can make the number of strikes wrong by one. In a reserve, the false credential can be
+ *   that of a victim of equal weight.
+ * - A mandatory trustee, or two of four, can use up the time for enrolment, or make one group's exchange
+ *   fail. A trustee that acts just before each deadline is not blamed.
+ * - A voter who is alone in a group can force a reserve, which delays the roll.
  */
 import { bigEndian, equalBytes } from '../../base/index.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'

@@ -1,4 +1,10 @@
-/** Encrypts rankings and grades (specification 4.11.3). */
+/**
+ * Encrypts rankings and grades (specification 4.11.3).
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - The bits of a ballot that no counting method reads are published too, so a coercer can demand a mark in
+ *   them.
+ */
 import {
   encodePoint,
   GENERATOR,

@@ -2,6 +2,9 @@
  * Defines an election's *appearance*: its organiser, and what voters see beside the questions. It stands in
  * the companion, and names all large parts as files. Validators run this reader on each draft, so any change
  * of what it accepts needs a new protocol version.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A page that an election links to can change later, track its readers or ask for the voting code.
  */
 import { fault, list, object, text, wholeNumber } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'

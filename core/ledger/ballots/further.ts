@@ -10,6 +10,10 @@
  *   Further ballots share the rest, and slowed credentials get none of its second half.
  *
  * Elections that were drafted earlier get only the last rule, and keep their limit for each minute.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - Within a week, 2,000 voters who keep voting can use up the room of slowed credentials, which limits
+ *   everybody to 20 ballots. 210,000 such voters can use up the room of all further ballots.
  */
 import { equalBytes, isoTime, ok, refuse } from '../../base/index.ts'
 import { MAX_ARCHIVE_BALLOTS, type Replacement, tracker } from '../../election/index.ts'

@@ -2,6 +2,12 @@
  * Decides how long the network may rest after a block (docs/specification/protocol.md, "Rests"). The answer
  * depends only on the state, so all validators can tell a rest from a standstill. An earlier block is always
  * valid.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - An election records standstills of about 20 seconds or more, but no outage of the pages. During a rest,
+ *   ten minutes can go unrecorded. Each faulty validator can hide ten more minutes.
+ * - Even one validator can cause a standstill that delays the count.
+ * - Any officer can keep the network from resting.
  */
 import { openRequests } from '../changes/allowed.ts'
 import { waitsIn } from '../count/closed.ts'

@@ -41,7 +41,7 @@
  *   here.
  *
  * Limit: a dealer that has seen the other members' coefficients can still fall silent, and so veto an
- * election key that it dislikes (docs/security/protections.md, T17).
+ * election key that it dislikes (test/claims.md, T17).
  */
 import { assert, concat, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'

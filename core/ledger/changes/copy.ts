@@ -2,6 +2,10 @@
  * Links an election without a result to its corrected copy. The copy's draft names the original, but the
  * original names the copy only once registrars have accepted the copy's roll. So the administrator alone cannot
  * lead voters anywhere, and an election has at most one successor.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - The copy lacks later changes to the original. Only the maker of the codes vouches that the copy has the
+ *   old codes.
  */
 import { unwrap } from '../../base/index.ts'
 import { anyQuestionsJson } from '../../election/index.ts'

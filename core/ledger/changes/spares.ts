@@ -2,6 +2,11 @@
  * Gives out spare credentials and revokes others. Belenios' roll never changes, so it includes the spares
  * from the start, and registrars sign their places with it. The ledger refuses the ballots of a spare until
  * it is given out. In the archive, an unused spare or a revoked credential is a voter who abstained.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - Registrars can revoke a ballot even after its return codes matched.
+ * - The time of a change can show whose credential it concerns.
+ * - One registrar's requests can tie up spares, and voters who complain falsely can use them up.
  */
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'

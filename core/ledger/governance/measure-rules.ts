@@ -14,6 +14,10 @@
  *
  * Validators that run different releases of Node.js must reach the same verdict, so the rules must not depend
  * on the JavaScript engine. For example, they must not use \p{...} in regular expressions.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - An approved departure or change of key at a distant height blocks other changes of validators until then.
+ *   A blocked removal still says "Decided", so operators should read `governance list` afterwards.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { isStrictPublicKey } from '../../crypto/index.ts'

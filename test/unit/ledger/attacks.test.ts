@@ -1,4 +1,4 @@
-/** Attacks on elections that the ledger answers, named by their numbers in docs/security/protections.md. */
+/** Attacks on elections that the ledger answers, named by their numbers in test/claims.md. */
 import { strict as assert } from 'node:assert'
 import { compareBytes, unwrap } from '../../../core/base/index.ts'
 import { ORDER, sha256 } from '../../../core/crypto/index.ts'

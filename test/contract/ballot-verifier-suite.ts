@@ -89,8 +89,9 @@ export function testBallotVerifier(name: string, create: (maxJobs: number) => Ba
       const note = (name: string, from: number, urgency: Urgency): Promise<unknown> =>
         verify(from, from + 1, urgency).then(() => order.push(name))
       const normal = Array.from({ length: 8 }, (_, place) => note('normal', place, 'normal'))
-      const past = note('past', 10, 'background')
+      // Any other call could send off all gathered ballots in one batch, and then none would wait.
       const urgent = note('urgent', 11, 'urgent')
+      const past = note('past', 10, 'background')
       await Promise.all([...normal, past, urgent])
       assert.ok(order.indexOf('urgent') < order.lastIndexOf('normal'))
       assert.equal(order.at(-1), 'past')

@@ -88,8 +88,8 @@ export const PLANTED: readonly Mistake[] = [
   {
     id: 'exact-votes-miss-the-threshold',
     file: 'core/election/verdict/lists.ts',
-    find: 'votes >= (hurdle?.needed ?? 1n)',
-    replace: 'votes > (hurdle?.needed ?? 0n)',
+    find: 'votes >= (hurdles[0]?.needed ?? 1n)',
+    replace: 'votes > (hurdles[0]?.needed ?? 0n)',
     test: 'test/unit/client/result/verdict.test.ts',
   },
   {

@@ -69,7 +69,12 @@ async function planOf(
   const listed = list?.voters.map(({ weight }) => weight)
   const plan = ofFile(
     'the draft',
-    await planPublication(json, { ...(await planContextOf(session)), files, listed }),
+    await planPublication(json, {
+      ...(await planContextOf(session)),
+      files,
+      listed,
+      listedScale: list?.weightScale,
+    }),
   )
   const { problems } = await withFindings(session.reporter, async ({ add, under }) => {
     for (const line of planWarnings(plan)) under('exchanges').warn(line)

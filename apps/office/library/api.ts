@@ -27,8 +27,8 @@ export interface VoterRecord {
   /** A number or other text that tells voters of the same name apart. */
   readonly id?: string | number | null | undefined
   readonly email?: string | null | undefined
-  /** The number of votes, a whole number from 1 on. Give it for all voters or for none. */
-  readonly weight?: number | bigint | undefined
+  /** The number of votes. Write decimals as a text, such as `'125.5'`. Give it for all voters or for none. */
+  readonly weight?: number | bigint | string | undefined
   /** The lines of the postal address below the name, for printed letters. */
   readonly address?: readonly string[] | undefined
   /** Further cells by their headings, such as the ward that the `for` of a ballot paper names. */

@@ -11,7 +11,7 @@ import type { VotersFile } from '../voters/voters-in.ts'
 import { checked } from './arguments.ts'
 
 const FIELDS = ['name', 'id', 'email', 'weight'] as const
-const WHOLE = 'give a whole number from 1 on'
+const WHOLE = 'give a whole number from 1 on, or decimals as a text such as "125.5"'
 
 const RECORDS = z
   .array(
@@ -19,7 +19,16 @@ const RECORDS = z
       name: z.string().trim().min(1),
       id: z.union([z.string(), z.int()], 'give a text or a whole number').nullish(),
       email: z.string().nullish(),
-      weight: z.union([z.int(WHOLE).positive(WHOLE), z.bigint().positive(WHOLE)], WHOLE).optional(),
+      weight: z
+        .union(
+          [
+            z.int(WHOLE).positive(WHOLE),
+            z.bigint().positive(WHOLE),
+            z.string().regex(/^\d+(?:[./]\d+)?$/, WHOLE),
+          ],
+          WHOLE,
+        )
+        .optional(),
       address: z.array(z.string()).default([]),
       columns: z.record(z.string().min(1), z.string()).optional(),
     }),
@@ -46,7 +55,14 @@ export function listOf(voters: unknown): VotersFile {
   ])
   const text = [[...fields, ...lines, ...others], ...rows].map((row) => row.map(quoted).join()).join('\n')
   const columns = { ...Object.fromEntries(fields.map((field) => [field, [field]])), line: lines }
-  const mapping: VoterMapping = { encoding: 'utf-8', separator: ',', headingRow: 1, skippedRows: [], columns }
+  const mapping: VoterMapping = {
+    encoding: 'utf-8',
+    separator: ',',
+    decimalSign: '.',
+    headingRow: 1,
+    skippedRows: [],
+    columns,
+  }
   const path = 'the list of voters'
   const list = ofFile(path, readVoterList(utf8(text), { mapping }))
   assert(list.voters.length === records.length, 'a complete mapping leaves no voter out')

@@ -152,6 +152,17 @@ describe('psephos/office', () => {
       assert.equal(b.recordOf(office.chain, id).roll?.totalWeight, 40n)
     }))
 
+  it('takes decimal weights as texts, and drafts their scale', () =>
+    inOffice(async ({ administrator, first, path, chain }) => {
+      const owners = voters.map((voter) => ({ ...voter, weight: '1.125' }))
+      const draft = await administrator.planDraft({ ...DRAFT, registrarThreshold: 1 }, { voters: owners })
+      await draft.sign({ accept: draft.problems.map(({ code }) => code) })
+      const { files } = await first.makeCodes(draft.id, { voters: owners, out: path('codes') })
+      const roll = await first.planRoll(draft.id, files, owners)
+      await roll.sign({ accept: roll.problems.map(({ code }) => code) })
+      assert.equal(b.recordOf(chain, draft.id).roll?.totalWeight, 4500n)
+    }))
+
   it('asks for changes, which another registrar signs or the first one retracts', () =>
     inOffice(async (office) => {
       const { first, second, publish, chain } = office

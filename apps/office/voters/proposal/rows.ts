@@ -39,11 +39,20 @@ export function proposeRows(
   )
   const skipped = new Set(notes.map(({ number }) => number))
   const voters = rows.filter(({ number }) => !skipped.has(number))
-  const doubts = new Map(notes.filter(isCalledTotal).map((row) => [row, doubt('maybeVoter', row)]))
+  const usual = usualFilling(voters)
+  // Suma and Soma are also names. A sum leaves some cells empty, unless the list has hardly any.
+  const isVoterLike = (row: Row): boolean =>
+    !isByWords && usual > 2 && filledIn(row) >= usual && hasId(row, columns)
+  const doubts = new Map<Row, MappingDoubt>(
+    notes
+      .filter(isCalledTotal)
+      .map((row) => [row, { ...doubt('maybeVoter', row), isBlocking: isVoterLike(row) }]),
+  )
   for (const row of oddRows(voters, columns)) doubts.set(row, doubt('maybeNote', row))
   const withLeftOut = body.length > rows.length ? body.filter(({ number }) => !skipped.has(number)) : []
   for (const row of [voters, withLeftOut].flatMap((summed) => sumsAmong(summed, table, columns))) {
-    if (isByWords || !isLabelled(row, columns)) doubts.set(row, doubt('maybeSum', row))
+    if (isByWords || !isLabelled(row, columns))
+      doubts.set(row, { ...doubt('maybeSum', row), isBlocking: !isByWords && 2 * filledIn(row) < usual })
     else {
       skipped.add(row.number)
       // "Total Care Ltd" can hold half of the shares, and a company's name can be in any column.
@@ -83,7 +92,9 @@ function sumsAmong(rows: readonly Row[], { profiles }: Table, columns: Columns):
   return profiles.flatMap(({ shape }, column) => {
     const isAmount = shape === 'number' && column !== columns.id && !columns.name.includes(column)
     const isWanted = column === columns.weight || (isAmount && suspects.some(({ cells }) => cells[column]))
-    return isWanted ? sumsIn(rows, column, hasLabel) : []
+    const sums = isWanted ? sumsIn(rows, column, hasLabel) : []
+    // Among many columns of small numbers, some always add up by chance.
+    return column === columns.weight || sums.some((row) => suspects.includes(row)) ? sums : []
   })
 }
 

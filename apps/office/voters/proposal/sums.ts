@@ -4,7 +4,7 @@ import { isWeight, readWeights, withoutUnit } from '../weights.ts'
 
 /** Maximum number of rows at the end of a list that can be a footer or a sum of all. */
 export const FOOTER_ROWS_MAX = 3
-/** A sum of rounded numbers can differ from theirs by one part in so many. */
+/** Rounding explains a difference of at most one part in so many. */
 const ROUNDING = 200n
 
 /** Returns the possible sums in a column. A section of one row counts only if its sum `isLabelled`. */
@@ -20,9 +20,12 @@ export function sumsIn(
   for (const [i, value] of values.entries()) {
     const row = rows[i]!
     const isAtEnd = i > 1 && i >= rows.length - FOOTER_ROWS_MAX
-    if ((isAtEnd && isNear(value, above)) || (rows.length > 2 && isNear(value, total - value)))
+    if (
+      (isAtEnd && isNear(value, above, i)) ||
+      (rows.length > 2 && isNear(value, total - value, rows.length - 1))
+    )
       ofAll.push(row)
-    const endsSection = isNear(value, section) && (count > 1 || isLabelled(row))
+    const endsSection = isNear(value, section, count) && (count > 1 || isLabelled(row))
     if (endsSection) ofSections.push(row)
     inSections += endsSection ? value : 0n
     section = endsSection ? 0n : section + value
@@ -30,12 +33,15 @@ export function sumsIn(
     above += value
   }
   // Sections are a coincidence unless they use up the list. A last row can have the sum of them all.
-  const isDivided = ofSections.length > 1 && (count === 0 || (count === 1 && isNear(section, inSections)))
+  const isDivided =
+    ofSections.length > 1 && (count === 0 || (count === 1 && isNear(section, inSections, ofSections.length)))
   return isDivided ? [...ofSections, rows.at(-1)!] : ofAll
 }
 
-function isNear(value: bigint, sum: bigint): boolean {
-  return value > 0n && (value > sum ? value - sum : sum - value) * ROUNDING <= sum
+/** Whether `value` is the sum of `count` numbers, each of which may be rounded by half of its last digit. */
+function isNear(value: bigint, sum: bigint, count: number): boolean {
+  const difference = value > sum ? value - sum : sum - value
+  return value > 0n && 2n * difference <= BigInt(count) && difference * ROUNDING <= sum
 }
 
 /** Returns a column's numbers at one scale, and 0 for other cells. */

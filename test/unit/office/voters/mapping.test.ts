@@ -163,6 +163,15 @@ describe('the proposal of a mapping', () => {
     )
   })
 
+  it('asks before it drops a numbered voter whose name means a sum', () => {
+    assert.match(outcomeOf('id,name,Ward\n1,Ida,N\n2,Soma,N\n3,Kai,S'), /^Line 3 .*--keep-rows 3/)
+  })
+
+  it('gives no code to a sum that leaves most cells empty, and takes no near miss for a sum', () => {
+    assert.match(outcomeOf('name,weight,A,B,C\nIda,4,x,y,z\nJon,3,x,y,z\nAll,7'), /^Line 4 .*--skip-rows 4$/)
+    assert.equal(outcomeOf('name,weight\nIda,2000\nJon,2990\nKai,5010'), 'Ida 2000; Jon 2990; Kai 5010')
+  })
+
   it('yields to each option, which also settles its doubt', () => {
     assert.equal(outcomeOf('Name;Voix\nIda Ash;Alto', { weightColumn: 'none' }), 'Ida Ash 1')
     assert.equal(outcomeOf('Singers\nIda', { headingRow: 1 }), 'Ida 1')

@@ -12,7 +12,7 @@ import type { PeerName } from '../../network/index.ts'
 import { LIGHT_TIMEOUT_MS } from '../limits.ts'
 import type { ClientOptions } from '../options.ts'
 import type { Peers } from '../peers.ts'
-import { within } from '../request.ts'
+import { either } from '../request.ts'
 import { type LightBlock, type LightHead, type SignedHead, type SignedHeader, trustedFrom } from './block.ts'
 import { trustedStart, verifyFit } from './checkpoint.ts'
 import { type AskLight, climb, lightBlocksOf, lightQuestion, type Path } from './climb.ts'
@@ -194,10 +194,13 @@ export class Lineage {
    * through that function share one time limit.
    */
   asks(peer: PeerName, signal?: AbortSignal): AskLight {
-    const limited = within(LIGHT_TIMEOUT_MS, signal)
+    const deadline = AbortSignal.timeout(LIGHT_TIMEOUT_MS)
     return async (request) => {
+      // Ending the request removes its listener from the caller's signal, which can last for days.
+      const ended = new AbortController()
+      const limited = either(either(ended.signal, deadline), signal)
       const question = { ...lightQuestion(request, limited), timeoutMs: undefined }
-      const chunks = await this.#peers.collect(peer, question)
+      const chunks = await this.#peers.collect(peer, question).finally(() => ended.abort())
       this.count(chunks)
       return chunks
     }

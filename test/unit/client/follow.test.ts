@@ -1,5 +1,6 @@
 /** The library's verdicts and iterators, on virtual time. */
 import { strict as assert } from 'node:assert'
+import { getEventListeners } from 'node:events'
 import { createReader } from '../../../client/connect.ts'
 import { followBlocks, followElection } from '../../../client/questions/follow.ts'
 import { aHub, aPeer, flipped, viewOf } from '../../support/client/certified-peers.ts'
@@ -189,6 +190,19 @@ describe('following the blocks', () => {
     )
     assert.match(String(await loop.ending), /liar is left out/)
     assert.equal(loop.seen.length, 1)
+  })
+
+  it("leaves no listener of an earlier block on the caller's signal", async () => {
+    const chain = aChainOfThree()
+    const { reader, run } = await watchingPeers(chain, [{}])
+    const { signal } = new AbortController()
+    const loop = looping(
+      followBlocks(() => reader, 1, signal),
+      ({ height }) => height === 3,
+    )
+    await run(1000)
+    await loop.ending
+    assert.equal(getEventListeners(signal, 'abort').length, 0)
   })
 
   it('fails if no peer answers at the start', async () => {

@@ -18,6 +18,8 @@ export const BLOCK_DELAY_GROWTH = 4
 /**
  * How often a validator rereads its clock while it waits because a block's timestamp is too far ahead.
  * Rereading is needed because the clock may be corrected during the wait.
+ * If all clocks are set back, the chain's time stands still until they have caught up. If half are set ahead
+ * shortly before an election opens or closes, blocks can take a minute or more each.
  */
 export const CLOCK_LOOK_MS = 500
 /**

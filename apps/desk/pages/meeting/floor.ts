@@ -1,4 +1,9 @@
-/** Draws the motion on the floor, and the buttons with which a registrar takes it to its next stage. */
+/**
+ * Draws the motion on the floor, and the buttons with which a registrar takes it to its next stage.
+ *
+ * If desks in different languages ask to open or close a vote at the same moment, their public reasons differ.
+ * Their signatures then do not add up, and one clerk must press the button again.
+ */
 
 import { failureLines, waitLines } from '../../../../client/changes/index.ts'
 import {

@@ -101,7 +101,7 @@ export function impliedLines(
     const parts = BASE_PARTS.filter(
       (one) => !plus.includes(one) && (one !== 'abstentions' || abstentions.length > 0),
     )
-    const of = baseText(namedBase(base, rule.kind), words)
+    const of = t.of[namedBase(base, rule.kind).name]
     return [
       ...(parts.length > 0 ? [t.leftOut({ of, parts: partsText(parts, words) })] : []),
       ...(counts !== 'eligible' && (question.max ?? 1) > 1

@@ -14,12 +14,14 @@ export type Gap = (typeof GAPS)[number]
 
 /**
  * Returns the warnings about the addresses of letters. `placed` are the columns that the template prints. If
- * one of them belongs to the address, the letters have no address block.
+ * one of them belongs to the address, the letters have no address block. `isMappingSeen` says that a clerk has
+ * seen the meaning of every column, so that only a template can leave one out by mistake.
  */
 export function addressDoubts(
   voters: Iterable<Pick<PrivateCredential, 'name' | 'columns'>>,
   address: Address,
   placed: readonly string[] = [],
+  isMappingSeen = false,
 ): readonly Message[] {
   const hasAddress = isDeliverable(address)
   const hasBlock = hasAddress && !isPlaced(address, placed)
@@ -34,7 +36,11 @@ export function addressDoubts(
     const gap = gapIn(address, cells)
     if (gap !== undefined) gaps[gap].push(name)
   }
-  const leftOut = [...unprinted].filter((one) => !OWN_COLUMNS.includes(one) && kindOf(one) !== 'email')
+  const mayBeNeeded = (heading: string): boolean =>
+    isMappingSeen
+      ? !hasBlock && headingsOf(address).map(unmarked).includes(heading)
+      : !OWN_COLUMNS.includes(heading) && kindOf(heading) !== 'email'
+  const leftOut = [...unprinted].filter(mayBeNeeded)
   const doubts: Message[] = []
   if (!hasAddress && placed.length === 0) doubts.push((t) => t.address.none)
   if (leftOut.length > 0)

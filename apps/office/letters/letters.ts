@@ -69,6 +69,8 @@ export interface LettersOptions {
   readonly closesAt?: number | undefined
   /** Whether to write the numbered letters of the spare codes instead of the voters' letters. */
   readonly spares?: boolean
+  /** Whether the clerk has seen the meaning of every column of the list. */
+  readonly isMappingSeen?: boolean
 }
 
 /** Letters that are ready to be written. */
@@ -132,7 +134,7 @@ export async function readLetters(
       digitsFor,
     }
   }
-  const doubts = [...addressDoubts(voters, address, columnsIn(content.template))]
+  const doubts = [...addressDoubts(voters, address, columnsIn(content.template), options.isMappingSeen)]
   if ((options.template ?? options.text) !== undefined && mayOverflow(content))
     doubts.push((t) => t.longLetter)
   return { content, voters, roll, doubts, assumedZone, digitsFor }

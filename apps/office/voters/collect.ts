@@ -105,7 +105,7 @@ export async function collectRoll(
     matches,
     matchesFile: await writeMatches(out, matches, options.format),
     ...written,
-    weights: warnOfWeights(entries, reporter),
+    weights: warnOfWeights([...accepted.keys(), ...issuedTo], reporter),
   }
 }
 

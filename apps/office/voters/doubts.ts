@@ -80,12 +80,15 @@ function doubtfulPlaces(list: VoterList): Readonly<Record<LineDoubt, readonly Pl
 }
 
 /** Returns the warnings that letters to these voters would cause; none if the list is not meant for post. */
-export function postalDoubtsOf({ voters, otherColumns, address }: VoterList): readonly Message[] {
+export function postalDoubtsOf(
+  { voters, otherColumns, address }: VoterList,
+  isMappingSeen = false,
+): readonly Message[] {
   if (Object.keys(address).length === 0) return []
   function* addressees() {
     for (const voter of voters) yield { name: voter.name, columns: cellsByHeading(otherColumns, voter) }
   }
-  return addressDoubts(addressees(), address)
+  return addressDoubts(addressees(), address, [], isMappingSeen)
 }
 
 interface Place {

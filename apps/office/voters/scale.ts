@@ -43,10 +43,11 @@ export function atScale<T extends Weighted>(
   lines: readonly T[],
   scale: bigint = scaleOf(lines),
 ): readonly T[] {
+  const finer = finerScale(lines, scale)
+  if (finer !== undefined) throw needsDraft(finer)
   return lines.map((line) => {
     const { weight, weightScale: own = 1n } = line
     if (own === scale) return line
-    if ((weight * scale) % own !== 0n) throw needsDraft(commonMultiple(scale, scaleOf(lines)))
     return { ...line, weight: (weight * scale) / own, weightScale: scale }
   })
 }
@@ -74,6 +75,13 @@ export function requiredScale(record: ElectionRecord, election: ElectionRecord =
     (rules?.quorum?.counts === 'weights' && typeof rules.quorum.needs === 'number') ||
     rules?.questions.some((rule) => 'minimumVotes' in rule)
   return statedScale(election) ?? (hasOtherNumbers ? 1n : undefined)
+}
+
+/** Returns the scale that a new draft needs, if these weights would not be whole at the `required` one. */
+export function finerScale(lines: readonly Weighted[], required: bigint | undefined): bigint | undefined {
+  if (required === undefined) return undefined
+  const fits = lines.every(({ weight, weightScale = 1n }) => (weight * required) % weightScale === 0n)
+  return fits ? undefined : commonMultiple(required, scaleOf(lines))
 }
 
 /** Fails unless a roll has the required scale. */

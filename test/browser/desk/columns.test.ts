@@ -99,7 +99,10 @@ describe('a list with 40 unknown columns, two titles and a sum', () => {
           assert.deepEqual(await faultsOf(arabic), [])
           for (const [column, label] of Object.entries(MEANINGS))
             await page.getByLabel(new RegExp(`FLD_${column}$`)).selectOption({ label })
-          await page.getByRole('checkbox', { name: 'Leave out line 12' }).check()
+          await page
+            .getByRole('group', { name: 'Is line 12 a voter?' })
+            .getByLabel('No, leave it out')
+            .check()
           await click(page, 'Continue')
           await page.getByLabel('Yes, a column says how many').check()
           await page.getByLabel('Column with the numbers of votes').selectOption('AL FLD_38: 10 · 11 · 12')

@@ -25,13 +25,29 @@ export function pressButton(
   )
 }
 
+/** Returns the answers that agree with the desk's proposal for a doubtful heading and for doubtful lines. */
+function proposedAnswers({ text }: Reply): Fields {
+  const asked = [...text.matchAll(/<fieldset id="(line-\d+)">.*?<\/fieldset>/gs)]
+  const answers = asked.map(([question, name]) => [name, question.includes('is left out') ? 'skip' : 'keep'])
+  if (/name="headingRow"[^>]*><option value="" selected/.test(text)) {
+    // The heading is the first line that the table does not show as a title.
+    const lines = [...text.matchAll(/<option value="([1-9]\d*)"/g)].map(([, line]) => line)
+    const hasHeading = /<th scope="col"><span[^>]*>\w+<\/span> <bdi>[^<]/.test(text)
+    answers.push(['headingRow', hasHeading ? lines.find((line) => !text.includes(`"skip-${line}"`)) : '0'])
+  }
+  return Object.fromEntries(answers)
+}
+
 /** Agrees to the proposed columns and votes. Returns any other screen as it is, also that of an earlier release. */
 export async function agreeToColumns(browser: Browser, screen: Reply): Promise<Reply> {
   if (!screen.text.includes('name="does" value="columns"')) return screen
-  const votes = await pressButton(browser, screen, 'columns')
-  return pressButton(browser, votes, 'votes', {
+  const votes = await pressButton(browser, screen, 'columns', proposedAnswers(screen))
+  const next = await pressButton(browser, votes, 'votes', {
     weighted: /value="\d+" selected/.test(votes.text) ? 'yes' : 'no',
   })
+  return next.text.includes('name="does" value="lines"')
+    ? pressButton(browser, next, 'lines', proposedAnswers(next))
+    : next
 }
 
 /** Uploads a list of voters, agrees to the proposals, and returns the preview. */

@@ -8,10 +8,11 @@ import { previewList } from '../../support/desk/lists.ts'
 import { withSpares } from '../../support/desk/spares.ts'
 import { QUESTIONS, recordOf } from '../../support/ledger/ledger-builders.ts'
 
-async function bring(browser: Browser, election: string): Promise<void> {
+async function bring(browser: Browser, election: string): Promise<string> {
   const list = utf8('Name;Weight\nAda;1,5\nBen;2\nCy;2\n')
   const page = await previewList(browser, { election, list })
   await browser.send('voters', { election, does: 'take', seen: formFields(page.text).seen ?? '' })
+  return page.text
 }
 
 describe('decimal weights at the desk', () => {
@@ -33,8 +34,8 @@ describe('decimal weights at the desk', () => {
 
   it('get no codes if the published election counts whole votes on paper', () =>
     withSpares(async ({ browser, uuid: election, record }) => {
-      await bring(browser, election)
-      assert.match((await browser.send('codes', { election, passphrase })).text, /10 parts of one vote/)
+      assert.match(await bring(browser, election), /enter 10 under &quot;Parts of one vote/)
+      await browser.send('codes', { election, passphrase })
       assert.deepEqual(record().rolls, [])
     }))
 

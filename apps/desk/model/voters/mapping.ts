@@ -34,15 +34,19 @@ export function withRoles(options: VoterOptions, roles: Roles<VoterRole>): Voter
   }
 }
 
-/** Leaves out exactly these rows. A warning about a row that stays is repeated in the preview. */
+/** Leaves out these rows and keeps the others. A doubtful row stays undecided, because it needs its own answer. */
 export function withRows(
   options: VoterOptions,
   { mapping, doubts }: Layout,
   skipped: ReadonlySet<number>,
 ): VoterOptions {
-  const blocked = doubts.flatMap(({ isBlocking, lines = [] }) => (isBlocking ? lines : []))
-  const decided = new Set([...(options.keepRows ?? []), ...(mapping.skippedRows ?? []), ...blocked])
-  return { ...options, skipRows: [...skipped], keepRows: [...decided].filter((line) => !skipped.has(line)) }
+  const doubtful = new Set(doubts.flatMap(({ lines = [] }) => lines))
+  const decided = new Set([...(options.keepRows ?? []), ...(mapping.skippedRows ?? [])])
+  return {
+    ...options,
+    skipRows: [...skipped].filter((line) => !doubtful.has(line)),
+    keepRows: [...decided].filter((line) => !skipped.has(line) && !doubtful.has(line)),
+  }
 }
 
 function keyOf(kind: ListKind, heading: Row): string {

@@ -34,6 +34,7 @@ export async function lettersIn(
     timeZone,
     closesAt: record && provisionsOf(record).closing && closingOf(record),
     spares,
+    isMappingSeen: journal.voters?.options.mapping !== undefined,
     text: journal.letterTexts?.[textKey(letters)],
     date: letters.date || undefined,
     ...(letters.isPreprinted ? { letterhead: false } : { sender: letters.sender || undefined }),

@@ -13,7 +13,7 @@ import { allot } from '../../../office/series/allot.ts'
 import { doubtsOf, postalDoubtsOf } from '../../../office/voters/doubts.ts'
 import { mayFixRegister } from '../../../office/voters/fixed-registers.ts'
 import { VOTER_MAPPING } from '../../../office/voters/mapping.ts'
-import { statedScale } from '../../../office/voters/scale.ts'
+import { finerScale, requiredScale, statedScale } from '../../../office/voters/scale.ts'
 import type { VoterList } from '../../../office/voters/voter-list.ts'
 import { weightReport, weightWarning } from '../../../office/voters/weight-report.ts'
 import { followVoters } from '../../model/draft-editing.ts'
@@ -30,7 +30,6 @@ import type { Form } from '../forms.ts'
 import {
   actions,
   countedLines,
-  details,
   type Fact,
   facts,
   lead,
@@ -52,7 +51,8 @@ import {
 } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { codesSigning } from './codes.ts'
-import { doubtTexts, shortened } from './mapping/columns.ts'
+import { shortened } from './mapping/columns.ts'
+import { doubtTexts } from './mapping/doubts.ts'
 import {
   answerQuestion,
   type Import,
@@ -89,6 +89,8 @@ async function screenOf(
   if (offered !== undefined && !isFixed(election)) {
     const current = await importOf(request, election, 'voters', offered)
     if (current.ready === undefined) return questionScreen(current, errors)
+    const scale = lackingScale(election, current.ready)
+    if (scale !== undefined) return tooFineScreen(current, scale)
     const earlier =
       voters && (await hasList(folder, voters)) ? (await viewList(folder, voters)).list : undefined
     const preview = understood(current, current.ready, earlier?.ok ? earlier.value : undefined)
@@ -101,6 +103,10 @@ async function screenOf(
   // A registrar that has made no codes may change its list of voters even after a roll is accepted. Until
   // voting opens, it can compare the new list with that roll's register.
   const areMade = isFixed(election) || (election.acceptedRoll && !mayFixRegister(election.slowest!.record))
+  if (!areMade && (request.query.newer !== undefined || errors.list !== undefined)) {
+    const back = [linkTo('voters', { election: uuid }), texts.back] as const
+    return { title: t.replace, back, errors, body: bringing(request, uuid, errors) }
+  }
   return {
     title: t.title,
     errors,
@@ -110,12 +116,10 @@ async function screenOf(
       list.ok && [firstRows(request, list.value), tableLinks(texts, uuid, list.value)],
       areMade
         ? paragraph(t.isFixed)
-        : [
-            actions(
-              linkButton(draftStep(election) ?? linkTo('election', { election: uuid }), texts.continue),
-            ),
-            details(t.replace, bringing(request, uuid, errors)),
-          ],
+        : actions(
+            linkButton(draftStep(election) ?? linkTo('election', { election: uuid }), texts.continue),
+            linkButton(linkTo('voters', { election: uuid, newer: 'yes' }), t.replace, 'secondary'),
+          ),
     ],
   }
 }
@@ -123,6 +127,23 @@ async function screenOf(
 /** Whether this desk has made voting codes that can no longer be replaced. */
 function isFixed({ situation }: DeskElection): boolean {
   return situation.files.roll !== undefined && !mayReplaceRoll(situation)
+}
+
+/** Returns the parts of one vote that a list needs, if the published election cannot count its votes. */
+function lackingScale({ members: [first] }: DeskElection, { voters }: VoterList): bigint | undefined {
+  return first && finerScale(voters, requiredScale(first.record))
+}
+
+function tooFineScreen(current: Import, scale: bigint): Screen {
+  const { columns: t, decision, plans } = current.request.texts
+  return {
+    title: t.refused,
+    body: [
+      panelOf([t.votes.tooFine({ field: decision.weightScale.label, scale: `${scale}` })]),
+      paragraph(linkButton(linkTo('changes', { election: current.election.uuid }), plans.title, 'secondary')),
+      waysBack(current),
+    ],
+  }
 }
 
 function bringing({ texts }: PageRequest, uuid: string, errors: FieldErrors): Html {
@@ -156,8 +177,8 @@ function understood({ request, election, digest }: Import, list: VoterList, earl
     voters,
     election.slowest && statedScale(election.slowest.record),
   )
-  const doubts = [...doubtsOf(list), ...postalDoubtsOf(list), ...(warning ? [warning] : [])].map((doubt) =>
-    textOf(doubt, texts.tag),
+  const doubts = [...doubtsOf(list), ...postalDoubtsOf(list, true), ...(warning ? [warning] : [])].map(
+    (doubt) => textOf(doubt, texts.tag),
   )
   if (left.length > 0) doubts.push(texts.enrolment.noExchange({ votes: left.join(', ') }))
   const cells = Object.fromEntries(
@@ -289,6 +310,7 @@ async function accept(request: PageRequest, election: DeskElection, form: Form):
   if (offered === undefined) return { goTo }
   const { ready: list, digest } = await importOf(request, election, 'voters', offered)
   if (list === undefined || form.text('seen') !== digest) return { goTo }
+  if (lackingScale(election, list) !== undefined) return { goTo }
   if (election.papers && allot(election.papers.series, list).faults.length > 0) return { goTo }
   // Lists are compared as JSON, so the fields need the order in which the journal returns them.
   const mapping = VOTER_MAPPING.parse(list.layout.mapping)

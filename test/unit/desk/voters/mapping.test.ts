@@ -84,18 +84,81 @@ describe('the mapping of a list at the desk', () => {
       assert.deepEqual(await take(), ['Rae 1', 'Sam 1'])
     }))
 
+  it('needs an answer about a doubtful heading and a sum, also with remembered columns', () =>
+    withClerk(async ({ upload, press, answer, take }) => {
+      const list = 'Register\nXa;Xb;Xc\nPia;10;7\nQuin;20;9\nRae;40;3\nAll holders;70;\n'
+      await upload(list)
+      assert.match(await press('columns'), /href="#headingRow"/)
+      assert.match(await press('columns', { headingRow: '2' }), /Say whether line 6 is a voter/)
+      await answer({ 'line-6': 'skip' })
+      assert.deepEqual(await take(), ['Pia 1', 'Quin 1', 'Rae 1'])
+      await upload(list)
+      assert.match(await press('columns'), /Say whether line 6 is a voter/)
+      await upload('Name\nPia\nSoma\n')
+      assert.match(await press('columns'), /Say whether line 3 is a voter/)
+      await answer({ 'line-3': 'keep' })
+      assert.deepEqual(await take(), ['Pia 1', 'Soma 1'])
+    }))
+
+  it('asks about a sum that shows only once the votes have a column', () =>
+    withClerk(async ({ upload, press, answer, take, folder }, { browser }) => {
+      await upload('Name;Xb;Xc\nPia;10;a\nQuin;20;b\nRae;40;c\nAll holders;70;d\n')
+      const seen = /name="shown" value="(\w+)"/.exec(await answer({}, { ...YES, weight: '1' }))![1]!
+      await browser.send('voters', { election: folder.uuid, does: 'take', seen })
+      assert.equal((await folder.journal.read()).voters, undefined)
+      assert.match(await press('lines'), /Say whether line 5 is a voter/)
+      await press('lines', { 'line-5': 'skip' })
+      assert.deepEqual(await take(), ['Pia 10', 'Quin 20', 'Rae 40'])
+    }))
+
+  it('joins no other name to a full name, and does not warn of columns without a meaning', () =>
+    withClerk(async ({ upload, press, answer }) => {
+      await upload('Name;Xb;Address\nPia;Rook;1 Quay Road, Eastwick\n')
+      assert.match(
+        await press('columns', { 'column-1-0': 'name' }),
+        /only one of .*A &quot;Name&quot;, B &quot;Xb/,
+      )
+      assert.match(await press('columns', { 'column-1-0': 'family' }), /B &quot;Xb&quot; would be joined/)
+      assert.doesNotMatch(await answer({ 'column-1-0': '' }), /leave out these columns/)
+    }))
+
+  it('refuses decimals that the published election cannot count, and shows the way out', () =>
+    withClerk(async ({ upload, answer, folder }, { browser }) => {
+      await upload('Name;Votes\nPia;1,25\nQuin;2\n')
+      const refusal = await answer({}, YES)
+      assert.match(refusal, /enter 100 under &quot;Parts of one vote.*href="[^"]*changes\?election=/s)
+      const seen = /name="shown" value="(\w+)"/.exec(refusal)![1]!
+      await browser.send('voters', { election: folder.uuid, does: 'take', seen })
+      assert.equal((await folder.journal.read()).voters, undefined)
+    }))
+
+  it('asks for a newer list on a screen with one way to continue', () =>
+    withClerk(async ({ upload, answer, take, folder }, { browser }) => {
+      await upload('Pia\nQuin\n')
+      await answer()
+      await take()
+      const path = `voters?election=${folder.uuid}`
+      assert.doesNotMatch((await browser.open(path)).text, /type="file"/)
+      for (const text of [(await browser.open(`${path}&newer=yes`)).text, await upload('')])
+        assert.deepEqual(text.match(/type="file"|>Continue</g), ['type="file"', '>Continue<'])
+    }))
+
   it('joins a name in order, and remembers columns but no rows for another election @long', () =>
-    withClerk(async ({ upload, press, answer, take }, scene) => {
+    atADesk(async (scene) => {
+      const { upload, press, answer, take } = await clerkAt(
+        scene,
+        (await beginDraft(scene.browser)).election!,
+      )
       const list = 'Xa;Xb;Xc;Xd\nRook;Pia;May;1,5\nSala;Quin;;2\nTull;Rae;Jo;4\n'
       await upload(list)
-      const names = { 'column-0-0': 'family', 'column-1-0': 'given', 'column-2-0': 'middle' }
+      const names = { headingRow: '1', 'column-0-0': 'family', 'column-1-0': 'given', 'column-2-0': 'middle' }
       const wrong = await press('columns', {
         ...names,
         'column-2-0': 'id',
         'column-3-0': 'id',
         'skip-3': 'yes',
       })
-      assert.match(wrong, /only one of the columns C, D/)
+      assert.match(wrong, /only one of the columns C &quot;Xc&quot;, D &quot;Xd/)
       const preview = await answer({ 'column-2-0': 'middle', 'column-3-0': '' }, { ...YES, weight: '3' })
       assert.match(preview, /<dd>5\.5<.*<td>1,5</s)
       assert.deepEqual(await take(), ['Pia May Rook 15', 'Rae Jo Tull 40'])
@@ -118,7 +181,10 @@ describe('the mapping of a list at the desk', () => {
     withClerk(async ({ upload, press, answer, take }) => {
       await upload('Name\nAl\nBo\nCy\nDi\nAl\nEd\nFay\nGus\nHal\nTotal\n')
       assert.match(await press('columns', { lines: '5, 99' }), /no voter on line &quot;99/)
-      assert.match(await press('columns', { lines: '5' }), /"skip-5" value="yes" checked.*"skip-6"/s)
+      assert.match(
+        await press('columns', { lines: '5', 'line-11': 'skip' }),
+        /"skip-5" value="yes" checked.*"skip-6"/s,
+      )
       assert.match(await answer({ 'skip-11': undefined }), /appears twice.*Leave out line 6/s)
       await press('skip')
       assert.equal((await take()).join().replaceAll(' 1', ''), 'Al,Bo,Cy,Ed,Fay,Gus,Hal,Total')
@@ -155,7 +221,7 @@ describe('the mapping of a list at the desk', () => {
   it('reads a station’s list like the election’s, or by the columns that the clerk chooses @long', () =>
     withClerk(async (clerk, scene) => {
       await clerk.upload('Xa;Xb;Xc\nRook;Pia;7\nSala;Quin;9\n')
-      await clerk.answer({ 'column-0-0': 'family', 'column-1-0': 'given' })
+      await clerk.answer({ headingRow: '1', 'column-0-0': 'family', 'column-1-0': 'given' })
       await clerk.take()
       const { upload, press } = await openPolling(scene, clerk.folder.uuid)
       assert.match(await upload('Xa;Xb;Xc\nRook;Pia;7\n', 'paper'), /voters<\/dt><dd>1<br><bdi>Pia Rook/)
@@ -184,21 +250,24 @@ describe('the mapping of a list at the desk', () => {
     }))
 
   it('names the column for ballot papers, and is inherited by the copy of one paper @long', () =>
-    withPapers(async (scene) => {
-      const { upload, answer, take, folder } = await clerkAt(scene, scene.id)
-      await upload('Name;Xb;Xc;Xd;Votes\nAda;1;Hill 3;k7;1,5\nAda;2;Quay 4;k8;2\n')
-      await answer({ 'column-1-0': 'papers', 'column-2-0': 'line', 'column-3-0': 'id' }, YES)
-      await take()
-      const parts = []
-      for (const record of scene.records().slice(1)) {
-        const part = await inheritedVoters(folder, await folder.journal.read(), membershipOf(record))
-        const { voters, address } = await votersOf(folder, part!.voters)
-        assert.deepEqual(address, { line: ['Xc'] })
-        parts.push(...voters.map(({ id, weight, typedWeight }) => [id, weight, typedWeight]))
-      }
-      assert.deepEqual(parts, [
-        ['k7', 15n, '1.5'],
-        ['k8', 2n, undefined],
-      ])
-    }))
+    withPapers(
+      async (scene) => {
+        const { upload, answer, take, folder } = await clerkAt(scene, scene.id)
+        await upload('Name;Xb;Xc;Xd;Votes\nAda;1;Hill 3;k7;1,5\nAda;2;Quay 4;k8;2\n')
+        await answer({ 'column-1-0': 'papers', 'column-2-0': 'line', 'column-3-0': 'id' }, YES)
+        await take()
+        const parts = []
+        for (const record of scene.records().slice(1)) {
+          const part = await inheritedVoters(folder, await folder.journal.read(), membershipOf(record))
+          const { voters, address } = await votersOf(folder, part!.voters)
+          assert.deepEqual(address, { line: ['Xc'] })
+          parts.push(...voters.map(({ id, weight, typedWeight }) => [id, weight, typedWeight]))
+        }
+        assert.deepEqual(parts, [
+          ['k7', 15n, '1.5'],
+          ['k8', 2n, undefined],
+        ])
+      },
+      { weightScale: 10 },
+    ))
 })

@@ -101,6 +101,10 @@ describe('a rule that says what it counts', () => {
       previewOf({ max: 2 }),
       /leaves out blank ballots and invalid.*counts once.*can win: Ada, Bo and Cy\./,
     )
+    assert.match(
+      previewOf({ majority: `${HALF} plus blank ballots` }),
+      /The share of the valid ballots leaves out invalid ballots\./,
+    )
     assert.match(previewOf({ blank: false }), /cannot abstain.*cannotWin/)
     assert.doesNotMatch(previewOf({ blank: false, cannotWin: 'Cy' }), /cannot abstain/)
     assert.match(

@@ -2,12 +2,11 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../../office/html.ts'
-import { textOf } from '../../../../office/message.ts'
 import { endRows } from '../../../../office/reading/mapping.ts'
 import { wholeNumberIn } from '../../../../office/reading/numbers.ts'
 import { columnLetter, type Row } from '../../../../office/reading/table.ts'
 import type { Layout } from '../../../../office/voters/layout.ts'
-import { rowText } from '../../../../office/voters/proposal/doubt.ts'
+import { columnsText, rowText } from '../../../../office/voters/proposal/doubt.ts'
 import type { VoterOptions } from '../../../../office/voters/voter-list.ts'
 import { CELL_LENGTH_MAX, HEADING_ROWS_MAX, TABLE_ROWS_MAX } from '../../../limits.ts'
 import { fileOptionsOf, withRoles, withRows } from '../../../model/voters/mapping.ts'
@@ -24,20 +23,13 @@ import {
 } from '../../frame/components.ts'
 import { button, errorAt, field, select, selectField } from '../../frame/fields.ts'
 import type { FieldErrors } from '../../page.ts'
-import { meaningOptions, meaningsOf, rolesOf } from './meanings.ts'
+import { askedLines, doubtTexts, isHeadingOpen, lineFields, linesFrom } from './doubts.ts'
+import { clashIn, meaningOptions, meaningsOf, rolesOf } from './meanings.ts'
 
 /** Cuts a long cell off. */
 export function shortened(text: string): string {
   const letters = [...text]
   return letters.length > CELL_LENGTH_MAX ? `${letters.slice(0, CELL_LENGTH_MAX).join('')}…` : text
-}
-
-/** Returns the doubts about a list as sentences, except those that the question on votes settles. */
-export function doubtTexts(texts: Texts, { doubts }: Layout): readonly string[] {
-  return doubts
-    .filter(({ option }) => option !== 'weightColumn')
-    .slice(0, TABLE_ROWS_MAX)
-    .map(({ message }) => texts.columns.sentence({ text: textOf(message, texts.tag) }))
 }
 
 /** Returns the meanings of each column: those of the submitted form, or else those of the layout. */
@@ -65,20 +57,22 @@ export function columnFields(
   form?: Form,
 ): Content {
   const t = texts.columns
-  const { sheet, heading, rows, leftOut, doubts, mapping } = layout
+  const { sheet, heading, rows, leftOut, mapping } = layout
   const numbers = (some: readonly Row[]): readonly number[] => some.map(({ number }) => number)
-  const groups = [numbers(endRows(rows)), numbers(leftOut), doubts.flatMap(({ lines = [] }) => lines), named]
+  const groups = [numbers(endRows(rows)), numbers(leftOut), askedLines(layout), named]
   const shown = new Set(groups.flatMap((lines) => lines.slice(0, TABLE_ROWS_MAX)))
   const skipped = form ? tickedIn(form) : (mapping.skippedRows ?? [])
   const candidates = sheet.rows.filter((row, i) => i < HEADING_ROWS_MAX || row === heading)
+  const isOpen = isHeadingOpen(layout)
   return [
     panelOf(doubtTexts(texts, layout)),
     selectField(
       {
         name: 'headingRow',
         label: t.headingRow,
-        chosen: form?.text('headingRow') ?? `${heading?.number ?? 0}`,
+        chosen: form?.text('headingRow') ?? (isOpen ? '' : `${heading?.number ?? 0}`),
         options: [
+          ...(isOpen ? [{ value: '', text: t.chooseHeading }] : []),
           { value: '0', text: t.noHeading },
           ...candidates.map((row) => ({
             value: `${row.number}`,
@@ -105,6 +99,7 @@ export function columnFields(
         },
         errors,
       ),
+    lineFields(texts, layout, errors, form),
     actions(button(texts.continue, 'columns'), button(t.addMeaning, 'add-meaning', 'plain')),
   ]
 }
@@ -134,7 +129,7 @@ function headHtml(texts: Texts, layout: Layout, form?: Form): Html {
 
 function rowsHtml(
   { columns: t }: Texts,
-  { sheet, heading, headings }: Layout,
+  { sheet, heading, headings, doubts }: Layout,
   shown: ReadonlySet<number>,
   skipped: ReadonlySet<number>,
 ): Html {
@@ -155,6 +150,8 @@ function rowsHtml(
       const content = isTitle
         ? wide(shortened(rowText(row)))
         : headings.map((_, column) => html`<td>${userText(shortened(cells[column] ?? ''))}</td>`)
+      if (doubts.some(({ lines }) => lines?.includes(number)))
+        return html`<tr><th scope="row">${t.doubtful.question({ line: number })}</th>${content}</tr>`
       return html`<tr><th scope="row"><label><input type="checkbox"${box}>
 <span class="heard">${t.leaveOut}</span> ${number}</label></th>${content}</tr>`
     }),
@@ -166,15 +163,17 @@ type Answer = { readonly options: VoterOptions; readonly isSeen: boolean } | { r
 
 /** Reads the submitted fields. `weight` has the column that stays proposed for the votes, if any. */
 export function columnsFrom(
-  { columns: t }: Texts,
+  texts: Texts,
   form: Form,
   layout: Layout,
   before: VoterOptions,
   weight: readonly number[],
 ): Answer {
-  const headingRow = Number(form.text('headingRow'))
+  const t = texts.columns
+  const headingRow = Number.parseInt(form.text('headingRow'), 10)
   const lines = new Set(layout.sheet.rows.map(({ number }) => number))
-  if (headingRow !== 0 && !lines.has(headingRow)) return { errors: { headingRow: t.choose } }
+  if (headingRow !== 0 && !lines.has(headingRow))
+    return { errors: { headingRow: t.sentence({ text: t.chooseHeading }) } }
   const words = form
     .text('lines')
     .split(/[\s,;،、，]+/)
@@ -184,11 +183,14 @@ export function columnsFrom(
   const wrong = words.find((_, i) => !isBelowHeading(typed[i]!))
   if (wrong !== undefined) return { errors: { lines: t.noLine({ line: wrong }) } }
   const skipped = new Set([...tickedIn(form), ...typed].filter(isBelowHeading))
-  const options = withRows(
+  const ticked = withRows(
     { ...fileOptionsOf(before), headingRow, keepRows: before.keepRows ?? [] },
     layout,
     skipped,
   )
+  const { options: answered, errors } = linesFrom(texts, form, layout, ticked)
+  // A line that is no voter may be the new heading.
+  const options = { ...answered, skipRows: (answered.skipRows ?? []).filter(isBelowHeading) }
   const meanings = meaningsIn(layout, form)
   const isSameHeading = headingRow === layout.mapping.headingRow
   // Other headings give a better proposal, but it must not replace the clerk's own choices.
@@ -196,11 +198,12 @@ export function columnsFrom(
     return { options, isSeen: false }
   const roles = rolesOf(meanings, layout.roles)
   if (roles.name === undefined) return { errors: { columns: t.noName } }
-  const crowded = (['id', 'email'] as const).find((role) => (roles[role]?.length ?? 0) > 1)
-  if (crowded !== undefined) {
-    const columns = roles[crowded]!.map(columnLetter).join(', ')
-    return { errors: { columns: t.onlyOne({ meaning: t.meanings[crowded], columns }) } }
-  }
+  const clash = clashIn(texts, meanings, meaningsIn(layout))
+  if (clash !== undefined)
+    return {
+      errors: { ...errors, columns: clash.say(columnsText(clash.columns, layout.headings.map(shortened))) },
+    }
+  if (errors !== undefined && isSameHeading) return { errors }
   const known = new Set(layout.mapping.skippedRows)
   return {
     options: withRoles(options, { ...roles, weight }),

@@ -69,3 +69,40 @@ export function rolesOf(
   }
   return roles
 }
+
+/** The meanings that lists often spread over several columns. */
+const REPEATABLE: readonly Label[] = [
+  'middle',
+  'suffix',
+  'papers',
+  'line3',
+  'street',
+  'number',
+  'apartment',
+  'extra',
+]
+
+interface Clash {
+  readonly columns: readonly number[]
+  readonly say: (columns: string) => string
+}
+
+/** Finds columns whose meanings exclude each other. Columns that were joined `before` may stay so. */
+export function clashIn(
+  texts: Texts,
+  meanings: readonly (readonly string[])[],
+  before: readonly (readonly string[])[],
+): Clash | undefined {
+  const t = texts.columns
+  const having = (...values: readonly string[]): readonly number[] =>
+    [...meanings.keys()].filter((column) => values.some((value) => meanings[column]!.includes(value)))
+  for (const { value } of MEANINGS.filter(({ label }) => !REPEATABLE.includes(label))) {
+    const chosen = having(value)
+    if (chosen.length < 2 || chosen.every((column) => before[column]!.includes(value))) continue
+    const meaning = meaningOptions(texts).find((option) => option.value === value)!.text
+    return { columns: chosen, say: (columns) => t.onlyOne({ meaning, columns }) }
+  }
+  const named = having('name', 'given', 'middle', 'family')
+  if (having('name').length === 0 || named.length === 1) return undefined
+  return { columns: named, say: (columns) => t.wholeOrParts({ meaning: t.meanings.name, columns }) }
+}

@@ -6,7 +6,7 @@ import type { LineFault, VoterRefusal } from '../../../../office/voters/voter-li
 import type { ListView } from '../../../model/voters/list.ts'
 import { details, largePanel, panelOf, paragraph } from '../../frame/components.ts'
 import { reasonHtml } from '../../frame/reason.ts'
-import { doubtTexts } from './columns.ts'
+import { doubtTexts } from './doubts.ts'
 
 const REASONS: Readonly<Record<string, keyof Texts['reasons']['list']>> = {
   'file-unreadable': 'unreadable',
@@ -22,8 +22,7 @@ export function faultOf({ list }: ListView): LineFault | undefined {
 /** Returns the lines that cause a refusal. A voter who is listed twice keeps the first line. */
 export function linesToSkip(view: ListView): readonly number[] {
   const fault = faultOf(view)
-  if (fault !== undefined) return fault.lines.slice(fault.kind === 'twice' ? 1 : 0)
-  return view.layout?.doubts.find(({ isBlocking }) => isBlocking)?.lines ?? []
+  return fault?.lines.slice(fault.kind === 'twice' ? 1 : 0) ?? []
 }
 
 export function refusalHtml(texts: Texts, error: VoterRefusal, layout: Layout | undefined): Html | undefined {

@@ -18,6 +18,7 @@ import { actions, type Content, details, paragraph } from '../../frame/component
 import { button, choices, electionForm, field, hidden } from '../../frame/fields.ts'
 import type { FieldErrors, PageRequest, Screen } from '../../page.ts'
 import { columnFields, columnsFrom } from './columns.ts'
+import { askedLines, lineFields, linesFrom } from './doubts.ts'
 import { fileOptionsFrom, fileQuestions } from './file.ts'
 import { faultOf, linesToSkip, refusalHtml } from './refusal.ts'
 import { decimalFields, votesFields, votesFrom } from './votes.ts'
@@ -45,7 +46,9 @@ export async function importOf(
 ): Promise<Import> {
   const view = await viewList(election.folder, offered)
   const step = offered.step ?? (kind === 'paper' && view.list.ok ? 'preview' : 'columns')
-  const ready = step === 'preview' && view.list.ok ? view.list.value : undefined
+  // A station's list makes no voters, because its lines are matched with the register.
+  const isInDoubt = kind === 'voters' && view.layout !== undefined && askedLines(view.layout).length > 0
+  const ready = step === 'preview' && !isInDoubt && view.list.ok ? view.list.value : undefined
   return {
     request,
     election,
@@ -143,6 +146,12 @@ export async function questionScreen(
   }
   if (step === 'votes')
     return screen(t.votes.title, formOf(current, votesFields(texts, layout, errors, form)))
+  // A sum may show only once the names and the votes have their columns.
+  if (askedLines(layout).length > 0)
+    return screen(
+      t.doubtful.title,
+      formOf(current, [lineFields(texts, layout, errors, form), actions(button(texts.continue, 'lines'))]),
+    )
   if (open === 'decimalSign')
     return screen(t.votes.title, formOf(current, decimalFields(texts, layout, errors)))
   const lines = linesToSkip(view)
@@ -206,6 +215,10 @@ async function answerIn(
       return 'errors' in answer
         ? answer
         : { file, options: withRoles(options, { ...layout.roles, ...answer }), step: 'preview' }
+    }
+    case 'preview lines': {
+      const answer = linesFrom(texts, form, layout, options)
+      return answer.errors ? { errors: answer.errors } : { ...offered, options: answer.options }
     }
     case 'preview decimals': {
       const decimalSign = form.text('decimalSign')

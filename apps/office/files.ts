@@ -195,7 +195,10 @@ export function unwritable(path: string): (error: unknown) => never {
 }
 
 function fileExists(path: string): OfficeError {
-  return new OfficeError('file-exists', `${path} already exists and is kept; move it, or name another file or directory`)
+  return new OfficeError(
+    'file-exists',
+    `${path} already exists and is kept; move it, or name another file or directory`,
+  )
 }
 
 function codeOf(error: unknown): string {

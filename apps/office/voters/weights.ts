@@ -112,7 +112,10 @@ function fractionIn(text: string, sign: DecimalSign): Fraction | undefined {
  * 1.250 may mean thousands, so it is read only if the scale has three decimal places.
  */
 export function weightIn(typed: unknown, scale: bigint | number = 1): number | undefined {
-  const text = typeof typed === 'string' || typeof typed === 'number' ? plainSigns(`${typed}`) : ''
+  const plain = typeof typed === 'string' || typeof typed === 'number' ? plainSigns(`${typed}`) : ''
+  // In a list of numbers, 000 is the rest of 1,000.
+  if (/^0\d/.test(plain)) return undefined
+  const text = `${wholeNumberIn(withoutExponent(plain) ?? '') ?? plain}`
   if (!/^(?:0|[1-9]\d*)(?:[.,/]\d+)?$/.test(text)) return undefined
   if (canBeThousands(text) && BigInt(scale) % 1000n !== 0n) return undefined
   const [above, below] = fractionIn(text.replace(',', '.'), '.') ?? [NUMBER_MAX, 1n]

@@ -1,6 +1,9 @@
 /**
  * Defines the limits of all protocols and gossip topics. A request is one frame. An answer is a series of
  * frames, and the last frame marks the answer as complete.
+ *
+ * Validators' votes and voters' ballots share one connection. A second connection would deliver a proposed
+ * block long before the ballots that it names.
  */
 import { assert } from '../core/base/index.ts'
 import * as limits from './limits.ts'

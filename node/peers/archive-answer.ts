@@ -3,6 +3,9 @@
  * database one by one, and the next piece is generated only after the previous one has been sent. As a
  * result, the ballots take little memory, and the work stops when the client disconnects or stops reading. A
  * reader of a large count also holds its sorted ciphertexts, and one shuffle or decryption.
+ *
+ * A node sends at most 16 archives at once. While other clients wait, it ends a download that stays slower
+ * than 64 KiB a second, so that slow readers cannot prevent a recount.
  */
 import { archivePieces } from '../../core/election/index.ts'
 import {

@@ -1,4 +1,9 @@
-/** Works out the settings of a count from its options and from what its files state. */
+/**
+ * Works out the settings of a count from its options and from what its files state.
+ *
+ * `--points` is refused for rankings, and `--grades` for points. Either option suggests that the numbers on
+ * the ballots run the other way, so the count could elect the least popular answer.
+ */
 
 import { type Counted, mistakesOf } from '../../../client/counting/index.ts'
 import type { Method, Mistakes } from '../../../core/election/counting/index.ts'

@@ -2,6 +2,9 @@
  * Reads paper codes (`core/election/paper-code.ts`). A voter uses a paper code to give up their electronic
  * ballot and vote on paper instead. The voter's phone shows the code, and the polling station scans it.
  *
+ * A file of codes must contain no names. A voter chooses what the scanner reads, and could otherwise show a
+ * name to get that person struck off.
+ *
  * Remaining risks (docs/security/risks.md):
  * - The maker of the voting codes can forge the code that a voter's telephone shows.
  * - Only a single clerk's desk can check these codes safely, because a voter can make one for each station.

@@ -26,7 +26,7 @@ import { loadMapping } from '../reading/mapping-file.ts'
 import { readStructured } from '../reading/structured.ts'
 import type { Reporter } from '../reporter.ts'
 import { count, oneLine } from '../text.ts'
-import { weightIn } from '../voters/weights.ts'
+import { totalIn } from '../voters/weights.ts'
 import { ballotsIn, sheetOf } from './paper-figures.ts'
 
 /** The content of a count file. */
@@ -60,8 +60,8 @@ const FILE = z.strictObject({
 
 /** Returns the schema of a count whose votes are in the unit of a list with decimals. */
 function scaledFile(scale: bigint): z.ZodType<z.infer<typeof FILE>> {
-  const error = `expected a number of votes in steps of ${votesText(1, scale)}`
-  const votes = z.preprocess((typed) => weightIn(typed, scale) ?? '', z.int({ error }))
+  const error = `expected a number of votes in steps of ${votesText(1, scale)} (write 1.250 as 1250 or as 1.2500)`
+  const votes = z.preprocess((typed) => totalIn(typed, scale) ?? '', z.int({ error }))
   return FILE.extend({
     result: z.array(z.array(votes)),
     weight: votes.optional(),

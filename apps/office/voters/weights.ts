@@ -123,6 +123,11 @@ export function weightIn(typed: unknown, scale: bigint | number = 1): number | u
   return scaled % below === 0n && scaled / below < NUMBER_MAX ? Number(scaled / below) : undefined
 }
 
+/** Reads a sum of votes like {@link weightIn}. It never reads 1.250, because no list confirms a sum. */
+export function totalIn(typed: unknown, scale: bigint | number): number | undefined {
+  return typeof typed === 'string' && canBeThousands(typed) ? undefined : weightIn(typed, scale)
+}
+
 /** Whether a number such as 1.250 or 1,250 has decimals for some people, and thousands for others. */
 export function canBeThousands(text: string): boolean {
   return /^[1-9]\d{0,2}[.,]\d{3}$/.test(plainSigns(text))

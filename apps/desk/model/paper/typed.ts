@@ -11,7 +11,7 @@ import { isNumbers, type NumbersQuestion } from '../../../../core/election/index
 import { areSameTotals, type PaperTotals } from '../../../../core/ledger/index.ts'
 import { plainSigns, wholeNumberIn } from '../../../office/reading/numbers.ts'
 import { type CountingSheet, type Row, rowScale, rowsOf } from '../../../office/records/paper-figures.ts'
-import { weightIn } from '../../../office/voters/weights.ts'
+import { totalIn } from '../../../office/voters/weights.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { Fields, Typed } from '../../store/totals.ts'
 import { lineDifferences, pilesIn, storedLines } from './typed-lines.ts'
@@ -152,7 +152,7 @@ export function stepOf(
 
 /** Parses a typed number. Without a scale it has up to ten digits, and a dot or a comma is a mistake. */
 export function numberIn(text: string, scale?: bigint): number | undefined {
-  if (scale !== undefined) return weightIn(text, scale)
+  if (scale !== undefined) return totalIn(text, scale)
   const number = /[.,]/.test(plainSigns(text)) ? undefined : wholeNumberIn(text)
   return number !== undefined && number < 10n ** 10n ? Number(number) : undefined
 }

@@ -1,6 +1,9 @@
 import { strict as assert } from 'node:assert'
+import { numberIn } from '../../../../apps/desk/model/paper/typed.ts'
+import { readPaperCount } from '../../../../apps/office/records/paper-files.ts'
 import { weightIn } from '../../../../apps/office/voters/weights.ts'
 import { createFormat, votesText } from '../../../../client/format/index.ts'
+import { utf8 } from '../../../../core/base/index.ts'
 import { MAX_WEIGHT_SCALE, parseRules } from '../../../../core/election/rules/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../../../core/ledger/index.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
@@ -20,6 +23,20 @@ describe('the scale of weights', () => {
   it('refuses numbers that are too fine or may mean thousands', () => {
     for (const typed of ['0.125', '1.250', '1,000', '1/3', '1/0', '-1', '000', ''])
       assert.equal(weightIn(typed, 100), undefined, typed)
+  })
+
+  it('reads no paper total that can be thousands as well as decimals', () => {
+    const inFile = (text: string): number | undefined => {
+      const count = readPaperCount(utf8(`{"ballots": 2, "result": [[${text}, 0]]}`), undefined, 1000n)
+      return count.ok ? Number(count.value.counts[0]![0]) : undefined
+    }
+    for (const read of [inFile, (text: string) => numberIn(text, 1000n)])
+      assert.deepEqual(['1.250', '1.125', '1250', '1.1250'].map(read), [
+        undefined,
+        undefined,
+        1_250_000,
+        1125,
+      ])
   })
 
   it('has limits, and needs protocol version 5', () => {

@@ -42,7 +42,7 @@ export async function confirmVoters(
   const read = await readForRegisters(bytes, options, given.register ?? [])
   const show = (lines: readonly string[], doubts: readonly MappingDoubt[]): void => {
     for (const line of [`${path}:`, ...lines.map(indent)]) prompter.progress(line)
-    const inError = doubts.find(({ isBlocking }) => isBlocking)
+    const inError = read.ok ? undefined : doubts.find(({ isBlocking }) => isBlocking)
     for (const doubt of doubts) if (doubt !== inError) prompter.warn(oneLine(problemLine(doubt)))
     if (doubts.length > 0)
       prompter.include({

@@ -141,7 +141,10 @@ function votersOf(layout: Layout, options: VoterOptions): Result<VoterList, Vote
       { kind: 'cell-unread', lines: [vital[0].row], name: cellName(vital[0]) },
       unclearText(vital[0]),
     )
-  const blocking = layout.doubts.find(({ isBlocking }) => isBlocking)
+  // A possible sum stays a voter, so a list in use is still read as it was.
+  const blocking = layout.doubts.find(
+    ({ isBlocking, code }) => isBlocking && !(options.isInUse && code === 'sum-possible'),
+  )
   if (blocking !== undefined) return unclear('voters-invalid', blocking.option, problemLine(blocking))
   if (rows.length === 0) return refuse('voters-invalid', 'there is no voter in it')
   if (columns.name.length === 0)

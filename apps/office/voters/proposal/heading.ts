@@ -48,8 +48,8 @@ export function proposeHeading(
   if (!isProposed || isByWords || below.length === 0)
     return { heading: undefined, doubts: alike > 0 && unlike === 0 && !isKnown ? [] : [countedDoubt(first)] }
   if (isKnown && unlike > 0 && alike === 0) return { heading: first, doubts: [] }
-  // One odd cell, such as "n/a" among numbers, must not cost a voter the vote.
-  return { heading: first, doubts: [{ ...leftOutDoubt(first, first), isBlocking: !isKnown && unlike === 1 }] }
+  // Odd cells, such as "n/a" among numbers, must not cost a voter the vote.
+  return { heading: first, doubts: [{ ...leftOutDoubt(first, first), isBlocking: !isKnown }] }
 }
 
 /** Among the first rows, picks the one that the user has named, or else the one with most known headings. */

@@ -40,9 +40,13 @@ export function proposeRows(
   const skipped = new Set(notes.map(({ number }) => number))
   const voters = rows.filter(({ number }) => !skipped.has(number))
   const usual = usualFilling(voters)
-  // Suma and Soma are also names. A sum leaves some cells empty, unless the list has hardly any.
+  // Suma and Soma are also names. A sum leaves cells empty, or has only numbers beside its label.
   const isVoterLike = (row: Row): boolean =>
-    !isByWords && usual > 2 && filledIn(row) >= usual && hasId(row, columns)
+    !isByWords &&
+    usual > 2 &&
+    filledIn(row) >= usual &&
+    hasId(row, columns) &&
+    row.cells.filter((cell) => /\p{L}/u.test(cell)).length > 1
   const doubts = new Map<Row, MappingDoubt>(
     notes
       .filter(isCalledTotal)
@@ -52,7 +56,10 @@ export function proposeRows(
   const withLeftOut = body.length > rows.length ? body.filter(({ number }) => !skipped.has(number)) : []
   for (const row of [voters, withLeftOut].flatMap((summed) => sumsAmong(summed, table, columns))) {
     if (isByWords || !isLabelled(row, columns))
-      doubts.set(row, { ...doubt('maybeSum', row), isBlocking: !isByWords && 2 * filledIn(row) < usual })
+      doubts.set(row, {
+        ...doubt('maybeSum', row),
+        isBlocking: !isByWords && voters.length > 3 && 2 * filledIn(row) < usual,
+      })
     else {
       skipped.add(row.number)
       // "Total Care Ltd" can hold half of the shares, and a company's name can be in any column.

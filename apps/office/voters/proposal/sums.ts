@@ -38,10 +38,11 @@ export function sumsIn(
   return isDivided ? [...ofSections, rows.at(-1)!] : ofAll
 }
 
-/** Whether `value` is the sum of `count` numbers, each of which may be rounded by half of its last digit. */
+/** Whether `value` is the sum of `count` numbers, apart from their rounding or its own. */
 function isNear(value: bigint, sum: bigint, count: number): boolean {
   const difference = value > sum ? value - sum : sum - value
-  return value > 0n && 2n * difference <= BigInt(count) && difference * ROUNDING <= sum
+  const isRound = value % 100n === 0n
+  return value > 0n && (isRound || 2n * difference <= BigInt(count)) && difference * ROUNDING <= sum
 }
 
 /** Returns a column's numbers at one scale, and 0 for other cells. */

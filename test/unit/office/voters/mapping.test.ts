@@ -115,7 +115,17 @@ const PROPOSALS: readonly (readonly [behaviour: string, text: string, outcome: s
   [
     'finds numbered headings',
     'F_1,F_2,F_3\nIda Ash,i@a.example,K7',
-    'Ida Ash i@a.example 1; heading-guessed; name-guessed; email-guessed',
+    'Line 1 ("F_1 F_2 F_3") is left out, but can be a voter; confirm the heading with --heading-row 1, or give another line or none',
+  ],
+  [
+    'names a round total',
+    'name,weight\nIda,120.25\nJon,179.9\nHouse,300',
+    'Ida 12025; Jon 17990; House 30000; sum-possible',
+  ],
+  [
+    'leaves out a numbered sum',
+    'id,name,weight\n1,Ida,3\n2,Jon,5\n3,Total,8',
+    'Ida 1 3; Jon 2 5; sum-left-out',
   ],
   ['scales fractions exactly', 'name;weight\nIda;1/3\nJon;1/4', 'Ida 4; Jon 3'],
 ]
@@ -168,7 +178,10 @@ describe('the proposal of a mapping', () => {
   })
 
   it('gives no code to a sum that leaves most cells empty, and takes no near miss for a sum', () => {
-    assert.match(outcomeOf('name,weight,A,B,C\nIda,4,x,y,z\nJon,3,x,y,z\nAll,7'), /^Line 4 .*--skip-rows 4$/)
+    assert.match(
+      outcomeOf('name,weight,A,B,C\nIda,4,x,y,z\nJon,3,x,y,z\nKai,2,x,y,z\nAll,9'),
+      /^Line 5 .*--skip-rows 5$/,
+    )
     assert.equal(outcomeOf('name,weight\nIda,2000\nJon,2990\nKai,5010'), 'Ida 2000; Jon 2990; Kai 5010')
   })
 

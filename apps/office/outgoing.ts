@@ -5,6 +5,9 @@
  *
  * If the proxy gives no connection, the request is sent directly. Releases up to 0.5 ignored `HTTPS_PROXY`,
  * so a working desk can have a proxy there that does not reach its provider.
+ *
+ * If the proxy drops requests without an answer, the provider's domain belongs in `NO_PROXY`. Nodes are
+ * always reached directly.
  */
 import querystring from 'node:querystring'
 import type * as Undici from 'undici'

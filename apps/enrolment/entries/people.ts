@@ -6,6 +6,8 @@
  *
  * A log-in also matches the texts that release 0.5 read from a workbook, because the entries of a running
  * election were accepted by these. `isMisread` tells such log-ins apart.
+ *
+ * `assignsAddresses` also applies to stored entries, once the server has restarted and exported them again.
  */
 import type { Voter, VoterList } from '../../office/index.ts'
 import { headingKey } from '../../office/reading/headings.ts'

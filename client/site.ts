@@ -1,6 +1,8 @@
 /**
  * Reads `site.json`, which holds the settings of the server that hosts the web pages. All other files that
  * make up the pages are the same on every server, so that anybody can compare them with a release.
+ *
+ * The checkpoint is a file of its own, because released readers limit `site.json` to 64 KiB.
  */
 
 /** The name of the settings file, which is served from the pages' folder. */

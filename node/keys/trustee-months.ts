@@ -13,6 +13,8 @@
  * Remaining risks (docs/security/risks.md):
  * - A thief of one month's key can compute the keys of all later months.
  * - Elections that use no month key stay readable as long as the trustees keep their seeds.
+ *
+ * The month key shares the seed's file, so that no backup, restore or change of passphrase separates them.
  */
 import { assert, bigEndian, concat, remembered, toBigEndian } from '../../core/base/index.ts'
 import { deriveBytes, PRIVATE_KEY_BYTES } from '../../core/crypto/index.ts'

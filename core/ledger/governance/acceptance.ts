@@ -8,6 +8,9 @@
  *
  * An accepted amendment with `isLatest` moves forward to the end of the notice (rule G7 of governance.ts).
  * The notice counts from the acceptance, so that a new validator keeps all its time to catch up.
+ *
+ * Waiting out the unused time for approvals would protect no party. The replacement of a validator keeps its
+ * exact height, because the old key signs nothing from then on.
  */
 import { ok, refuse, toHex } from '../../base/index.ts'
 import {

@@ -10,6 +10,9 @@
  *
  * The ledger never sees a register. Each signer's software computes the fingerprint from the register that
  * it has compared. These rules do not keep the maker from voting with the codes.
+ *
+ * By default, a draft names no maker. A named maker who is absent would stop the election, and naming one
+ * rules out choosing log-ins after the draft.
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { hasSignedSpares } from '../changes/spares.ts'

@@ -1,6 +1,7 @@
 /**
  * Tells people by e-mail that somebody enrolled in their name, so that a person who did not enrol can
- * complain in time. E-mail is used because the voters' page does not control it.
+ * complain in time. E-mail is used because the voters' page does not control it. If the connection
+ * breaks before the mail server confirms an e-mail, that e-mail is not sent again.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Logger } from '../../../node/log.ts'

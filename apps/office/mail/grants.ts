@@ -1,6 +1,9 @@
 /**
  * Writes the requests for OAuth access tokens. Microsoft 365 takes an application's secret (RFC 6749, 4.4).
  * Google takes a JSON file with a service account's key (RFC 7523) or a refresh token (RFC 6749, 6).
+ *
+ * Microsoft's client certificates and national clouds are not supported. To create a service account's key,
+ * a Google organisation set up since May 2024 must lift the policy `iam.disableServiceAccountKeyCreation`.
  */
 import { importPKCS8, SignJWT } from 'jose'
 import * as z from 'zod'

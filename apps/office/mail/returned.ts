@@ -1,6 +1,7 @@
 /**
  * Finds the failed addresses in the text of returned e-mails. Delivery reports (RFC 3464) are exact, but a
- * clerk often pastes only the words that a mail program shows, so the whole text is searched.
+ * clerk often pastes only the words that a mail program shows, so the whole text is searched. Parts that
+ * are encoded in Base64 are not read.
  */
 import { addressesIn, addressIn, unescaped } from './addresses.ts'
 import { faultOf, reasonIn } from './answers.ts'

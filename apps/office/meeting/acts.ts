@@ -1,4 +1,8 @@
-/** The acts of the chair and the registrars on a motion: word, sign, open, close and cancel. */
+/**
+ * The acts of the chair and the registrars on a motion: word, sign, open, close and cancel. Registrars can
+ * open a motion before the meeting's stated beginning, for example as a trial. A motion expires if the
+ * trustees have not made its key within `MOTION_PREPARATION_MS`.
+ */
 import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import {

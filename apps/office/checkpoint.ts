@@ -1,5 +1,6 @@
 /**
- * Gets checkpoints from a network, and gives them to homes.
+ * Gets checkpoints from a network, and gives them to homes. A stand-alone trustee or `psephos light` recovers
+ * from a forged chain once it is given the true checkpoint.
  *
  * People compare a checkpoint by its *present id*, which they read to each other in place of the network id.
  * Its last 56 digits are a hash of the ids of all its blocks, because former validators can put false changes

@@ -1,4 +1,7 @@
-/** Puts a plan of recovery into words: what may be lost, and which commands come next. */
+/**
+ * Puts a plan of recovery into words: what may be lost, and which commands come next. With `--json`, `repair`
+ * and `restore` print these as `loss` and `next`.
+ */
 import { listText } from '../../core/base/index.ts'
 import type { Answered, Other } from './others.ts'
 import {

@@ -4,6 +4,9 @@
  * By default, Node keeps the cache in the shared temporary directory. Another user could plant code there,
  * and a process that holds keys would run it. So psephos uses the folder `psephos` in the user's own cache
  * directory. If that directory is missing, read-only or writable by others, psephos runs without a cache.
+ *
+ * The folder may be deleted. `NODE_COMPILE_CACHE=DIR` moves the cache, and `NODE_DISABLE_COMPILE_CACHE=1`
+ * switches it off.
  */
 import { mkdirSync, statSync } from 'node:fs'
 import nodeModule from 'node:module'

@@ -1,4 +1,8 @@
-/** Finds the ties for which registrars can draw a lot. Counts of rankings and grades break all their ties. */
+/**
+ * Finds the ties for which registrars can draw a lot. Counts of rankings and grades break all their ties.
+ *
+ * If a lot in a budget leads to a second tie, the question's lot must name the projects of both ties.
+ */
 import type { SeatTie } from '../../core/election/verdict/index.ts'
 import type { Lot } from '../../core/ledger/index.ts'
 import { answerNames } from '../rules/index.ts'

@@ -1,6 +1,8 @@
 /**
  * Compiles the wide kernel, an optional addon with vector arithmetic (`core/crypto/kernel/wide`). It needs
  * the system's C compiler to be GCC 12 or newer.
+ *
+ * A file built on Debian 12 needs glibc 2.34.
  */
 import { execFile } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'

@@ -6,6 +6,8 @@
  * - a voter, a project or a key stands twice;
  * - a ballot names an unknown project or one project twice, or breaks a limit of length, cost or points;
  * - a line among the ballots has no semicolon, or one among the projects or ballots is a comment.
+ *
+ * Amounts can have two decimal places.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { isFailure } from '../error.ts'

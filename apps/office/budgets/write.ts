@@ -1,4 +1,8 @@
-/** Writes Pabulib files, so that other programs can count a participatory budget again. */
+/**
+ * Writes Pabulib files, so that other programs can count a participatory budget again.
+ *
+ * The file of an election has no ballots, place or dates, which Pabulib's checker reports as errors.
+ */
 import type { BudgetRule } from '../../../core/election/rules/index.ts'
 import { type BudgetVerdict, compareVotes } from '../../../core/election/verdict/index.ts'
 import type { BudgetCount } from './count-budget.ts'

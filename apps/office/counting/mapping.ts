@@ -1,4 +1,8 @@
-/** The mapping of a sheet with a row for each ballot. */
+/**
+ * The mapping of a sheet with a row for each ballot.
+ *
+ * A mapping cannot express several columns for one answer, such as "Ann 1st" and "Ann 2nd".
+ */
 
 import { z } from 'zod'
 import { COLUMNS_MAX } from '../limits.ts'

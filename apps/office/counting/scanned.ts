@@ -1,6 +1,8 @@
 /**
  * Applies the rule for mistakes to marks that a number for each answer cannot express: a scanner's overvote,
  * and an answer that is ranked twice. The counting methods deal with all other mistakes.
+ *
+ * The place of a repeated answer counts as empty, but not towards the limit `skipAtMost`.
  */
 
 import { mistakesOf } from '../../../client/counting/index.ts'

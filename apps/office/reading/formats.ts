@@ -2,6 +2,8 @@
  * Applies the number formats of an .xlsx file (ECMA-376, 18.8.30 and 18.8.31). Excel takes some parts from
  * the computer's region. Here, dates and times of day follow ISO 8601, separators are English unless the
  * format names a region, and built-in formats have no currency sign.
+ *
+ * Times use the 24-hour clock, digits of other scripts become 0 to 9, and conditional formats are ignored.
  */
 import { format, getFormatInfo, isValidFormat, tokenize } from 'numfmt'
 import { isoTime, numberCell, plainNumber } from './numbers.ts'

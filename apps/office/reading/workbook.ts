@@ -2,6 +2,11 @@
  * Reads the cells of workbooks as text: .xlsx (ECMA-376, 5th edition, part 1, section 18) and .ods
  * (OpenDocument 1.3, part 3, section 9). Both formats are zips of XML. A cell has the text that the
  * spreadsheet program shows, but dates are written as 2027-05-02.
+ *
+ * Merged cells count only in their first row and column. Hidden sheets of an .xlsx file are not read.
+ *
+ * A list of voters is refused if a name, id, weight or e-mail address looks different in each program. If an
+ * election already uses the list, such a cell causes only a warning, so that the election can go on.
  */
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { Archive, Unreadable } from './archive.ts'

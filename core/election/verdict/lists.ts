@@ -4,6 +4,8 @@
  * D'Hondt divides each list's votes by 1, 2, 3 and so on, and Sainte-Laguë by 1, 3, 5. The highest quotients
  * take the seats. The largest remainder method (Hare-Niemeyer) gives each list the whole part of its exact
  * share of the seats, and the other seats to the largest remainders. Lists below the threshold take no part.
+ *
+ * A list in an open tie for a seat has no substitutes yet.
  */
 import type { ListsRule } from '../rules/index.ts'
 import { type Hurdle, sumOf } from './shares.ts'

@@ -1,4 +1,9 @@
-/** Writes a published election as a draft file again, so that its administrator can correct it. */
+/**
+ * Writes a published election as a draft file again, so that its administrator can correct it.
+ *
+ * A meeting has no copy, and must be drafted anew. The copy of a whole poll needs new letters. Cancelling the
+ * original does not cancel its exchanges of credentials.
+ */
 
 import { readDescription, splitTelephone, withoutTelephone } from '../../../client/index.ts'
 import { equalBytes, isoTime, present, toHex } from '../../../core/base/index.ts'

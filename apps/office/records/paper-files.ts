@@ -1,4 +1,9 @@
-/** Reads a registrar's files about the paper ballots: the count, and the rankings or grades that it names. */
+/**
+ * Reads a registrar's files about the paper ballots: the count, and the rankings or grades that it names.
+ *
+ * A scanner's file does not record which answers got the same rank, so typed ballots can give other totals.
+ * Registrars must sign the same totals, so either all of them or none should use a scanner's file.
+ */
 
 import { dirname, resolve } from 'node:path'
 import * as z from 'zod'

@@ -1,4 +1,8 @@
-/** Decides from a list of voters who gets which ballot paper. */
+/**
+ * Decides from a list of voters who gets which ballot paper.
+ *
+ * A voter has one value in each column, so a list cannot put a voter in two wards.
+ */
 import type { Audience, PaperSeries } from '../../../core/election/rules/index.ts'
 import { OfficeError } from '../error.ts'
 import { type Message, someOf, textOf } from '../message.ts'

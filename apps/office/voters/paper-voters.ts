@@ -8,6 +8,9 @@
  * A file of paper codes must have no names, because a voter could make the scanner type another person's
  * name. A plain list does not say when people voted. So `roll strike` with the id of a series skips a
  * corrected paper for people whom a registrar has already reported as paper voters of the original.
+ *
+ * With the corrected paper's own uuid, the command strikes off every voter of a plain list. A desk's file
+ * strikes a voter off a corrected paper only if it says that the paper ballot counts there.
  */
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { isPaperCode } from '../../../core/election/index.ts'

@@ -40,13 +40,10 @@ export function proposeRows(
   const skipped = new Set(notes.map(({ number }) => number))
   const voters = rows.filter(({ number }) => !skipped.has(number))
   const usual = usualFilling(voters)
-  // Suma and Soma are also names. A sum leaves cells empty, or has only numbers beside its label.
+  const addingUp = notes.some((row) => hasId(row, columns)) ? sumsAmong(rows, table, columns) : []
+  // Suma and Soma are also names. A sum leaves cells empty, or its numbers add up.
   const isVoterLike = (row: Row): boolean =>
-    !isByWords &&
-    usual > 2 &&
-    filledIn(row) >= usual &&
-    hasId(row, columns) &&
-    row.cells.filter((cell) => /\p{L}/u.test(cell)).length > 1
+    !isByWords && usual > 2 && filledIn(row) >= usual && hasId(row, columns) && !addingUp.includes(row)
   const doubts = new Map<Row, MappingDoubt>(
     notes
       .filter(isCalledTotal)

@@ -174,6 +174,7 @@ describe('the proposal of a mapping', () => {
   })
 
   it('asks before it drops a numbered voter whose name means a sum', () => {
+    assert.match(outcomeOf('id,name,weight\n1,Ida,3\n2,Soma,5\n3,Kai,9'), /^Line 3 .*--keep-rows 3/)
     assert.match(outcomeOf('id,name,Ward\n1,Ida,N\n2,Soma,N\n3,Kai,S'), /^Line 3 .*--keep-rows 3/)
   })
 

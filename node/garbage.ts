@@ -35,9 +35,14 @@ export function fitHeapTo(state: State): void {
  * already. After 200,000 ballots, this returns 100 MB and stops the thread for half a second.
  */
 export async function collectGarbageBefore(ciphertexts: number): Promise<void> {
-  if (ciphertexts < LARGE || process.memoryUsage.rss() <= ROOMY_BYTES) return
+  if (process.memoryUsage.rss() > ROOMY_BYTES) await collectGarbageFor(ciphertexts)
+}
+
+/** Frees all garbage and compacts the heap, if `count` is a large number of voters or ciphertexts. */
+export async function collectGarbageFor(count: number): Promise<void> {
+  if (count < LARGE) return
   session ??= ownInspector()
-  // The collection only saves memory, so a count goes on if Node.js has no inspector or forbids its use.
+  // The collection only saves memory, so the work goes on if Node.js has no inspector or forbids its use.
   await session.then((own) => own.post('HeapProfiler.collectGarbage')).catch(() => undefined)
 }
 

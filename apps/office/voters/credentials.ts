@@ -24,6 +24,7 @@ import {
   rollDigest,
 } from '../../../core/election/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
+import { collectGarbageFor } from '../../../node/garbage.ts'
 import { usageError } from '../error.ts'
 import { fileName, makePrivateDirectory, writeNewFile } from '../files.ts'
 import { readPages } from '../letters/voters-page.ts'
@@ -227,6 +228,8 @@ export async function issueWithProgress(
   { length: count }: readonly Voter[],
   reporter: Reporter,
 ): Promise<NewCredentials> {
+  // Free the list's cells before the threads need their own memory.
+  await collectGarbageFor(count)
   const tell = slowProgress(reporter)
   return issueOnThreads(
     { uuid, count },

@@ -1,8 +1,7 @@
 /** Judges the cells of a list of voters that a spreadsheet program may show differently. */
-import { asciiDigits, wholeNumberIn, wholeReadings } from '../reading/numbers.ts'
+import { asciiDigits, wholeNumberIn, wholeReadings, withoutExponent } from '../reading/numbers.ts'
 import { cellName, type Row, type UnclearCell } from '../reading/table.ts'
 import type { Layout } from './layout.ts'
-import { withoutExponent } from './votes.ts'
 
 /** An unclear cell. It is vital if it decides who votes, with how many votes, or where the code is sent. */
 export interface JudgedCell extends UnclearCell {

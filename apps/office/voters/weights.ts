@@ -3,8 +3,7 @@
  * number. Nothing is rounded. The whole column decides whether 1.250 has decimals or a thousands separator.
  */
 import { ok, type Result } from '../../../core/base/index.ts'
-import { plainSigns, wholeNumberIn, wholeReadings } from '../reading/numbers.ts'
-import { withoutExponent } from './votes.ts'
+import { plainSigns, wholeNumberIn, wholeReadings, withoutExponent } from '../reading/numbers.ts'
 
 export type DecimalSign = '.' | ','
 

@@ -79,8 +79,11 @@ function runAlone(args: readonly string[], options: RunOptions): Promise<Command
     child.stdin.on('error', () => {}).end(options.stdin ?? '')
     const limitMs = options.limitMs ?? MAX_WAIT_MS
     const timer = setTimeout(() => {
-      child.kill('SIGKILL')
-      reject(new Error(`psephos ${args.join(' ')} took longer than ${limitMs} ms\n${stdout}\n${stderr}`))
+      const fail = (): void =>
+        reject(new Error(`psephos ${args.join(' ')} took longer than ${limitMs} ms\n${stdout}\n${stderr}`))
+      // A killed process holds its locks and ports until it has exited.
+      if (child.kill('SIGKILL')) child.once('exit', fail)
+      else fail()
     }, limitMs)
     child.once('error', reject)
     child.once('close', (exitCode) => {

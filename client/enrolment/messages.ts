@@ -1,6 +1,6 @@
 /**
  * The messages between voters' devices and enrolment servers, sent as JSON over HTTPS. Each server is run by
- * a registrar. `docs/guides/log-in.md` lists the routes.
+ * a registrar. `docs/reference/http.md` lists the routes under "Enrolment".
  *
  * Binary values are in hexadecimal, and times are in milliseconds since 1970.
  */

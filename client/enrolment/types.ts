@@ -118,7 +118,7 @@ export interface LogInVoter {
   /**
    * Creates a new credential for an election in which voters enrol by logging in. Reads the election's
    * exchanges from the network. Call it anew for each log-in, because an enrolment server that knows the
-   * nonce can have an accomplice log in with it first.
+   * nonce can have an accomplice log in with it first, and so enrol the voter's key under another name.
    *
    * Fails with `not-enrolling` if the roll is already complete, or if the trustees are still generating the
    * keys. Fails with `exchange-invalid` if an exchange would not hide who votes.
@@ -152,6 +152,9 @@ export interface LogInVoter {
    * Sends an entry to every enrolment server in `desks`, and verifies their receipts. A server that fails is
    * listed in `refusals`, and does not make the call fail. It is safe to send the same entry again. Wait
    * more than a second after the log-in, so that no server can get an equally old token for the nonce.
+   * Otherwise a cheating server can enrol the voter's key under another person's name.
+   *
+   * After the call, show the voter the name in {@link HandedIn.enrolledAs}.
    */
   handIn(entry: LoggedIn & { readonly desks: readonly string[] }): Promise<HandedIn>
   /** Asks an enrolment server whether it already has an entry for the person who has logged in. */

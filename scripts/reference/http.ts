@@ -1,6 +1,7 @@
 /** Generates `http.md`, which shows the OpenAPI document to people. */
 import { code, page, paragraph, table } from './markdown.ts'
-import type { Answer, OpenApi } from './openapi.ts'
+import type { OpenApi } from './openapi.ts'
+import type { Body, Operation } from './routes.ts'
 import { definitionSections, valueText } from './schema-tables.ts'
 
 export function httpPage({ info, tags, paths, components }: OpenApi): string {
@@ -14,14 +15,20 @@ export function httpPage({ info, tags, paths, components }: OpenApi): string {
       const routes = all.filter((one) => one.tags.includes(name))
       const parameters = routes.flatMap((one) => one.parameters)
       const others = routes
-        .flatMap((one) => Object.entries(one.responses))
-        .filter(([status]) => status !== '200')
+        .flatMap((one) => Object.entries(one.responses).filter(([status]) => status !== usualStatus(one)))
+        .sort(([a], [b]) => Number(a) - Number(b))
+      const hasBodies = routes.some((one) => one.requestBody !== undefined)
       return [
         `## ${name}`,
         paragraph(description),
         table(
-          ['request', 'answer', 'meaning'],
-          routes.map((one) => [code(one.request), bodyOf(one.responses[200]!), one.description]),
+          ['request', ...(hasBodies ? ['body'] : []), 'answer', 'meaning'],
+          routes.map((one) => [
+            code(one.request + queryOf(one)),
+            ...(hasBodies ? [bodyOf(one.requestBody)] : []),
+            usualStatus(one) === '303' ? 'redirect (303)' : bodyOf(one.responses[200]),
+            one.description,
+          ]),
         ),
         table(
           ['parameter', 'value', 'meaning'],
@@ -39,7 +46,17 @@ export function httpPage({ info, tags, paths, components }: OpenApi): string {
   )
 }
 
-function bodyOf({ content = {} }: Answer): string {
+function usualStatus({ responses }: Operation): string {
+  return '303' in responses ? '303' : '200'
+}
+
+/** Writes the required parameters of a query, such as `?nonce={nonce}`. */
+function queryOf({ parameters }: Operation): string {
+  const required = parameters.filter((one) => one.in === 'query' && one.required)
+  return required.map(({ name }, i) => `${i === 0 ? '?' : '&'}${name}={${name}}`).join('')
+}
+
+function bodyOf({ content = {} }: Body = {}): string {
   return Object.entries(content)
     .map(([type, { schema }]) => (schema?.$ref ? valueText(schema) : code(type)))
     .join(' or ')

@@ -2,36 +2,15 @@
  * Generates `openapi.json`. The API's and the operator's routes come from the types that bind their handlers.
  * `test/unit/web/openapi.test.ts` compares statuses and the other routes with the answers of a node.
  */
-import { WEB_PROTOCOLS } from '../../network/index.ts'
 import { CHECKPOINT_FILE, GENESIS_FILE, SITE_FILE } from '../../node/web/index.ts'
 import { API_SECONDS } from '../../node/web/limits.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import type { Compiler } from './compiler.ts'
+import { ENROLMENT_TEXT, enrolment } from './enrolment-routes.ts'
 import { oneLine } from './markdown.ts'
+import { type Answer, answer, type Paths, query, route, server, type Tag, TEXT } from './routes.ts'
 import type { Schema } from './schema-tables.ts'
 import { TypeSchemas } from './type-schemas.ts'
-
-export interface Answer {
-  readonly description: string
-  readonly content?: Readonly<Record<string, { readonly schema?: Schema }>>
-}
-
-interface Parameter {
-  readonly name: string
-  readonly in: 'path' | 'query'
-  readonly required: boolean
-  readonly description: string
-  readonly schema: Schema
-}
-
-export interface Operation {
-  readonly tags: readonly string[]
-  readonly description: string
-  readonly parameters: readonly Parameter[]
-  readonly responses: Readonly<Record<string, Answer>>
-}
-
-type Paths = Readonly<Record<string, Readonly<Record<string, Operation>>>>
 
 /** The parts of an OpenAPI document that its page and its tests read. */
 export interface OpenApi {
@@ -45,7 +24,7 @@ export interface OpenApi {
   }
 }
 
-const TAGS = {
+const TAGS: Readonly<Record<Tag, string>> = {
   Results: `Any site may read these addresses below that of the pages. A node keeps an answer for ${API_SECONDS}
     seconds. Times that are texts follow ISO 8601. A table begins with a byte order mark, and a cell that a
     spreadsheet would take for a formula begins with an apostrophe.`,
@@ -54,19 +33,9 @@ const TAGS = {
   Clients: 'The pages, the commands and the library ask a node through this address below that of the pages.',
   Certificates:
     'With `pages.acme`, a node also listens on port 80. It redirects all other paths there to the pages.',
+  Enrolment: ENROLMENT_TEXT,
 }
 
-const TEXT: Schema = { type: 'string' }
-const PARAMETERS: Readonly<Record<string, string>> = {
-  uuid: 'The id of an election.',
-  id: 'The id of a poll.',
-  file: 'A name from `manifest.json`, which lists the hashes of the built files.',
-  hash: 'The SHA-256 hash of the file, in hexadecimal.',
-  network: 'The first 16 hexadecimal digits of the network id.',
-  protocol: 'The kind of request.',
-  version: 'The version of that kind of request.',
-  token: 'The token of an open challenge.',
-}
 const UNCHANGED: Answer = { description: 'The content still has the tag in `If-None-Match`.' }
 const BUSY: Answer = { description: 'The node is busy. Wait as `Retry-After` says, or ask another node.' }
 const NOT_READ = 'The method is neither GET nor HEAD.'
@@ -76,7 +45,7 @@ export function openApi(compiler: Compiler): OpenApi {
   return {
     openapi: '3.1.0',
     info: {
-      title: 'The HTTP routes of a psephos node',
+      title: 'The HTTP routes of psephos',
       version: manifest.version,
       description:
         'Releases may add fields and values, and remove none. So ignore fields that you do not know.',
@@ -89,6 +58,7 @@ export function openApi(compiler: Compiler): OpenApi {
       ...health(compiler, schemas),
       ...pages(compiler, schemas),
       ...others(),
+      ...enrolment(compiler, schemas),
     ),
     components: {
       schemas: schemas.definitions,
@@ -114,13 +84,7 @@ function results({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
 function health({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
   const answers = schemas.propertiesOf(typeOf('node/http/types.ts', 'OperatorAnswers'))
   const failure: Schema = { type: 'object', properties: { error: TEXT }, required: ['error'] }
-  const verbose: Parameter = {
-    name: 'verbose',
-    in: 'query',
-    required: false,
-    description: 'Adds all checks.',
-    schema: TEXT,
-  }
+  const verbose = query('verbose', 'optional', 'Adds all checks.')
   return Object.entries(answers).map(([path, { description = '', ...schema }]) => {
     const responses = {
       200: answer('The answer.', schema),
@@ -192,31 +156,4 @@ function others(): readonly Paths[] {
       { servers: server('http://vote.town.example', 'The address pages.acme.listen') },
     ),
   ]
-}
-
-/** Describes one route. It takes POST if `more` has a `requestBody`, and otherwise GET. */
-function route(
-  tag: keyof typeof TAGS,
-  path: string,
-  description: string,
-  responses: Operation['responses'],
-  more: object = {},
-): Paths {
-  const parameters = [...path.matchAll(/\{(\w+)\}/g)].map(([, name = '']): Parameter => {
-    const schema = name === 'protocol' ? { ...TEXT, enum: WEB_PROTOCOLS } : TEXT
-    return { name, in: 'path', required: true, description: PARAMETERS[name]!, schema }
-  })
-  const operation = { tags: [tag], description, parameters, ...more, responses }
-  return { [path]: { ['requestBody' in more ? 'post' : 'get']: operation } }
-}
-
-function answer(description: string, schema: Schema, type?: string): Answer {
-  return {
-    description,
-    content: { [type ?? (schema.type === 'string' ? 'text/plain' : 'application/json')]: { schema } },
-  }
-}
-
-function server(example: string, description: string): readonly object[] {
-  return [{ url: '{address}', description, variables: { address: { default: example } } }]
 }

@@ -118,8 +118,10 @@ export class TypeSchemas {
       type && this.#checker.getTypeFromTypeNode(type)?.getAliasSymbol()?.declarations[0]?.resolve()
     const union = (alias as { type?: TypeNode } | undefined)?.type ?? type
     if (union === undefined || !isUnionTypeNode(union)) return ''
-    const values = [...union.getFullText().matchAll(/\/\*\* (.*) \*\/\s*\| '(.*)'/g)]
-    return values.map(([, meaning, value]) => `${code(value)}: ${meaning}`).join(' ')
+    const values = [...union.getFullText().matchAll(/\/\*\*([\s\S]*?)\*\/\s*\| '(.*)'/g)]
+    return values
+      .map(([, meaning = '', value]) => `${code(value)}: ${meaning.replace(/^ *\* /gm, '')}`)
+      .join(' ')
   }
 
   #limits(symbol: Name): Schema {

@@ -8,6 +8,7 @@ import {
   type DeskKey,
   type DeskNotice,
   type EnrolledAs,
+  type EnrolmentStanding,
   type Entry,
   type EntryReceipt,
   type HandedTicket,
@@ -44,8 +45,21 @@ export interface EnrolmentSigner extends DeskKey {
 }
 
 /** The response to an entry. It contains the receipt, and names the person for whom the entry was stored. */
-interface EntryAnswer extends EntryReceipt {
+export interface EntryAnswer extends EntryReceipt {
+  /** The voter who matches the log-in. The server signs this statement separately from the receipt. */
   readonly person: EnrolledAs & { readonly signature: string }
+}
+
+/** A request for the token of a log-in. */
+export interface TokenRequest {
+  /** The text after the dot in `#log-in-reference=NONCE.REFERENCE`. */
+  readonly reference: string
+}
+
+/** The response to a request for a token. */
+export interface TokenAnswer {
+  /** The identity provider's signed ID token. */
+  readonly token: string
 }
 
 export interface EnrolmentParts {
@@ -149,8 +163,8 @@ export class EnrolmentServer {
   }
 
   /** Returns the log-in token that belongs to the reference in `body`. A reference can be used only once. */
-  token(body: unknown): { readonly token: string } {
-    const { reference } = (body ?? {}) as { readonly reference?: unknown }
+  token(body: unknown): TokenAnswer {
+    const { reference } = (body ?? {}) as Partial<Record<keyof TokenRequest, unknown>>
     if (typeof reference !== 'string') throw new RefusedEntry('malformed', 'the body has no reference')
     const token = this.#references.take(reference)
     if (token !== undefined) return { token }
@@ -222,7 +236,7 @@ export class EnrolmentServer {
    * Returns whether the person who logged in is enrolled, and whether the entry in `body` is the entry that
    * counts for this person.
    */
-  async standing(body: unknown, host = ''): Promise<{ readonly enrolled: boolean; readonly isOwn: boolean }> {
+  async standing(body: unknown, host = ''): Promise<EnrolmentStanding> {
     const { nonce, person } = await this.#identify(body, host)
     const standing = this.#parts.book.standing(person.place)
     return { enrolled: standing !== undefined, isOwn: standing === nonce }

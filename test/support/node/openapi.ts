@@ -20,11 +20,29 @@ export interface Received {
   readonly text: string
 }
 
+/** Returns the documented routes that have one of these tags. */
+export function routesOf(...tags: readonly string[]): ReadonlySet<string> {
+  const paths = Object.entries(OPEN_API.paths)
+  return new Set(
+    paths.flatMap(([path, { get, post }]) => (tags.includes((get ?? post)!.tags[0]!) ? path : [])),
+  )
+}
+
+/** Asserts that the document has every field of the JSON body of a POST request. */
+export function assertDocumentedRequest(route: string, body: unknown): void {
+  const schema = OPEN_API.paths[route]?.post?.requestBody?.content?.['application/json']?.schema
+  assert.ok(schema, `${route} takes no JSON`)
+  assert.ok(AJV.validate(schema, body), `${route}: ${JSON.stringify(AJV.errors)}`)
+}
+
 /** Asserts that the document has the route, status, type and every field of an answer. Returns the route. */
 export function assertDocumented(path: string, { status, type, text }: Received): string {
   const fits = (route: string): boolean =>
     new RegExp(`^${route.replaceAll('.', '\\.').replace(/\{\w+\}/g, '[^/]+')}(?:\\?|$)`).test(path)
-  const route = Object.keys(OPEN_API.paths).find(fits) ?? assert.fail(`${path} is not documented`)
+  const routes = Object.keys(OPEN_API.paths).filter(fits)
+  // OpenAPI prefers a fixed path to a template: `/token` to `/{file}`.
+  const route =
+    routes.find((one) => !one.includes('{')) ?? routes[0] ?? assert.fail(`${path} is not documented`)
   const { responses } = Object.values(OPEN_API.paths[route]!)[0]!
   const { content } = responses[status] ?? assert.fail(`${route} has no status ${status}`)
   if (content === undefined && text === '') return route

@@ -28,7 +28,7 @@ import { aDraftWith, aRuledElection } from '../../support/ledger/companions.ts'
 import { aChain, closeElection, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
 import { aNodeNetwork } from '../../support/node/node-network.ts'
-import { assertDocumented, OPEN_API } from '../../support/node/openapi.ts'
+import { assertDocumented, OPEN_API, routesOf } from '../../support/node/openapi.ts'
 
 type Call = readonly [path: string, status: number, options?: RequestOptions & { body?: Uint8Array }]
 
@@ -44,13 +44,6 @@ async function call(server: string, calls: readonly Call[]): Promise<readonly st
     if (status === 200) routes.push(route)
   }
   return routes
-}
-
-function routesOf(...tags: readonly string[]): ReadonlySet<string> {
-  const paths = Object.entries(OPEN_API.paths)
-  return new Set(
-    paths.flatMap(([path, { get, post }]) => (tags.includes((get ?? post)!.tags[0]!) ? path : [])),
-  )
 }
 
 async function withNode<T>(

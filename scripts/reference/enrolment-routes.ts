@@ -1,0 +1,107 @@
+/**
+ * Describes the routes of `apps/enrolment/server.ts`, with the types, statuses and limits of its handlers.
+ * `test/unit/enrolment/openapi.test.ts` compares them with the answers of a desk. The greeting at `/` is left
+ * out, because OpenAPI allows a path only once and the pages have this one.
+ */
+import { STATUS } from '../../apps/enrolment/error.ts'
+import { PERSON_BURST, PERSON_PER_HOUR, REFERENCE_MS } from '../../apps/enrolment/limits.ts'
+import type { Compiler } from './compiler.ts'
+import { code } from './markdown.ts'
+import { type Answer, answer, type Operation, type Paths, query, route, server, TEXT } from './routes.ts'
+import type { Schema } from './schema-tables.ts'
+import type { TypeSchemas } from './type-schemas.ts'
+
+/** The description of the tag `Enrolment`. */
+export const ENROLMENT_TEXT: string = `An enrolment desk answers these requests below its own address. Any web
+  page may call them, and the library calls them for you. The desk reads every body as JSON, whatever its
+  content type. Binary values are in hexadecimal, and times are in milliseconds since 1970. A refusal is plain
+  text if \`Accept\` includes \`text/html\`.`
+
+const MESSAGES = 'client/enrolment/messages.ts'
+const HANDLERS = 'apps/enrolment/serving/enrolment-server.ts'
+const HEADER = { required: true, schema: TEXT } as const
+const REDIRECT: Answer = { description: 'A redirect.', headers: { Location: HEADER } }
+const LOG_IN_QUERY = [
+  query('nonce', 'required', 'The nonce of the entry: 64 hexadecimal digits in lower case.'),
+  query(
+    'return',
+    'required',
+    `Where the voter goes after the log-in: an address from the setting \`pages\`, or a program at
+    \`http://127.0.0.1:PORT/\`.`,
+  ),
+  query(
+    'by',
+    'optional',
+    "Add `&by=reference` to `/log-in` to keep the token out of the browser's history.",
+    { ...TEXT, enum: ['reference'] },
+  ),
+]
+
+/** Describes the routes of an enrolment desk. */
+export function enrolment({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
+  const schemaOf = (file: string, name: string): Schema => schemas.of(typeOf(file, name))
+  const body = (file: string, name: string): object => ({
+    requestBody: { required: true, content: { 'application/json': { schema: schemaOf(file, name) } } },
+  })
+  const refusals = (statuses = Object.values(STATUS)): Operation['responses'] =>
+    Object.fromEntries(statuses.map((status) => [status, refusal(status, schemaOf(MESSAGES, 'DeskRefusal'))]))
+  return [
+    atDesk('/enrolment.json', "The election, the end of enrolment, and all the election's enrolment desks.", {
+      200: answer('The notice.', schemaOf(MESSAGES, 'DeskNotice')),
+    }),
+    atDesk(
+      '/log-in',
+      `Redirects the browser to the identity provider. If the log-in cannot begin, the desk redirects it to an
+      allowed \`return\` address, adding \`#log-in-refused=CODE\`.`,
+      { 303: REDIRECT, ...refusals([400, 503]) },
+      { parameters: LOG_IN_QUERY },
+    ),
+    atDesk(
+      '/logged-in',
+      `The provider sends the browser here. The desk redirects it to the \`return\` address, adding
+      \`#log-in-reference=NONCE.REFERENCE\`, \`#log-in=TOKEN\` or \`#log-in-refused=CODE\`.`,
+      {
+        200: answer('`/logged-in` ends a trial log-in of `psephos enrolment check --log-in`.', TEXT),
+        303: REDIRECT,
+        ...refusals([401, 503]),
+      },
+    ),
+    atDesk(
+      '/token',
+      `Trades a reference for its token. A reference works once, and expires after ${REFERENCE_MS / 60_000}
+      minutes or a restart.`,
+      { 200: answer('The token.', schemaOf(HANDLERS, 'TokenAnswer')), ...refusals([400, 401, 503]) },
+      body(HANDLERS, 'TokenRequest'),
+    ),
+    atDesk(
+      '/entries',
+      `Stores an entry, and returns a signed receipt and the matching voter (\`person\`). A person can hand in
+      ${PERSON_BURST} entries at once, and then ${PERSON_PER_HOUR} an hour.`,
+      { 200: answer('The entry is stored.', schemaOf(HANDLERS, 'EntryAnswer')), ...refusals() },
+      body(MESSAGES, 'Entry'),
+    ),
+    atDesk(
+      '/standing',
+      'Says whether the person who logged in has an entry, and whether that entry came from this log-in.',
+      {
+        200: answer('The answer.', schemaOf('client/enrolment/types.ts', 'EnrolmentStanding')),
+        ...refusals(),
+      },
+      body(MESSAGES, 'Entry'),
+    ),
+  ]
+}
+
+function atDesk(path: string, description: string, responses: Operation['responses'], more = {}): Paths {
+  const servers = server('https://enrol.town.example', 'The address of an enrolment desk')
+  return route('Enrolment', path, description, responses, { servers, ...more })
+}
+
+function refusal(status: number, schema: Schema): Answer {
+  const codes = Object.entries(STATUS).flatMap(([name, its]) => (its === status ? code(name) : []))
+  return {
+    description: `The desk refuses with ${codes.join(' or ')}.`,
+    ...(status === 503 && { headers: { 'Retry-After': HEADER } }),
+    content: { 'application/json': { schema }, 'text/plain': { schema: TEXT } },
+  }
+}

@@ -2,7 +2,8 @@
  * Implements `psephos db`, which measures and compacts a home's database. If another process has the
  * database open, LevelDB's lock makes the command fail with `home-in-use`.
  */
-import { readdir, stat } from 'node:fs/promises'
+import { statSync } from 'node:fs'
+import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { decodeHeaderOf, elections, loadStateFrom } from '../../core/ledger/index.ts'
 import {
@@ -58,16 +59,15 @@ export function databaseFigures(home: PublicHome): Promise<DatabaseFigures> {
 
 /**
  * Compacts the database, so that LevelDB frees the space of overwritten and deleted data. Returns the size of
- * the database on disk before and after.
+ * the database on disk before and after. Both are measured while the database is closed, because LevelDB
+ * begins to merge files as soon as it opens.
  */
-export function compactDatabase(
+export async function compactDatabase(
   home: PublicHome,
 ): Promise<{ readonly before: number; readonly after: number }> {
-  return withDatabase(home, async (database) => {
-    const before = await sizeOnDisk(home)
-    await database.compact()
-    return { before, after: await sizeOnDisk(home) }
-  })
+  const before = await sizeOnDisk(home)
+  await withDatabase(home, (database) => database.compact())
+  return { before, after: await sizeOnDisk(home) }
 }
 
 async function withDatabase<T>(
@@ -89,10 +89,13 @@ async function withDatabase<T>(
   }
 }
 
+/** Adds up the database's files. A missing file counts as 0, because an open LevelDB deletes merged files. */
 async function sizeOnDisk({ directory }: PublicHome): Promise<number> {
   const path = dataPaths(directory).database
+  if (!(await exists(path))) return 0
   let bytes = 0
-  for (const name of await readdir(path)) bytes += (await stat(join(path, name))).size
+  for (const name of await readdir(path))
+    bytes += statSync(join(path, name), { throwIfNoEntry: false })?.size ?? 0
   return bytes
 }
 

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { existsSync } from 'node:fs'
+import { existsSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { subjectOf } from '../../../core/ledger/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
@@ -40,6 +40,15 @@ describe('psephos db', () => {
       assert.ok((growth as { bytesPerDay: number }).bytesPerDay > 0)
       assert.match((await runCommand(['db', 'stat', '--home', home])).stdout, /^ballots +4$/m)
     }))
+
+  for (const command of ['stat', 'compact'])
+    it(`${command} succeeds if a file is deleted while the database is measured`, () =>
+      withHome(async (home) => {
+        // Like a file that LevelDB has just deleted, a dead link is listed but has no size.
+        symlinkSync('gone', join(dataPaths(home).database, 'merged'))
+        const { bytes, after } = await db(command, home)
+        assert.ok(Number(bytes ?? after) > 1000)
+      }))
 
   it('frees the room of what was removed @long', () =>
     withHome(async (home) => {

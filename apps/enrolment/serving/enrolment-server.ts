@@ -44,7 +44,7 @@ export interface EnrolmentSigner extends DeskKey {
   readonly privateKey: Uint8Array
 }
 
-/** The response to an entry. It contains the receipt, and names the person for whom the entry was stored. */
+/** The response to an entry. It contains the receipt, and names the enrolled voter. */
 export interface EntryAnswer extends EntryReceipt {
   /** The voter who matches the log-in. The server signs this statement separately from the receipt. */
   readonly person: EnrolledAs & { readonly signature: string }

@@ -5,6 +5,7 @@
 import { statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
+import { reasonOf } from '../../core/base/index.ts'
 import { decodeHeaderOf, elections, loadStateFrom } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
@@ -92,11 +93,19 @@ async function withDatabase<T>(
 /** Adds up the database's files. A missing file counts as 0, because an open LevelDB deletes merged files. */
 async function sizeOnDisk({ directory }: PublicHome): Promise<number> {
   const path = dataPaths(directory).database
-  if (!(await exists(path))) return 0
-  let bytes = 0
-  for (const name of await readdir(path))
-    bytes += statSync(join(path, name), { throwIfNoEntry: false })?.size ?? 0
-  return bytes
+  try {
+    if (!(await exists(path))) return 0
+    let bytes = 0
+    for (const name of await readdir(path))
+      bytes += statSync(join(path, name), { throwIfNoEntry: false })?.size ?? 0
+    return bytes
+  } catch (error) {
+    throw new NodeError(
+      'storage-failed',
+      `${path}: cannot list the database's files: ${reasonOf(error)}`,
+      error,
+    )
+  }
 }
 
 /**

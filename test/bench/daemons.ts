@@ -206,9 +206,12 @@ export async function residentMemory(pid: number): Promise<Readonly<Record<'now'
   return { now: read('VmRSS'), peak: read('VmHWM'), own: read('RssAnon') }
 }
 
-/** The size of the files in a directory. */
+/** The size of the files in a directory, without any that a running node deletes meanwhile. */
 export function bytesIn(directory: string): number {
-  return readdirSync(directory).reduce((sum, name) => sum + statSync(join(directory, name)).size, 0)
+  return readdirSync(directory).reduce(
+    (sum, name) => sum + (statSync(join(directory, name), { throwIfNoEntry: false })?.size ?? 0),
+    0,
+  )
 }
 
 /** The draft of a yes-or-no election with one registrar, whose trustees are the daemons. */

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { existsSync, symlinkSync } from 'node:fs'
+import { existsSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { subjectOf } from '../../../core/ledger/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
@@ -48,6 +48,16 @@ describe('psephos db', () => {
         symlinkSync('gone', join(dataPaths(home).database, 'merged'))
         const { bytes, after } = await db(command, home)
         assert.ok(Number(bytes ?? after) > 1000)
+      }))
+
+  for (const command of ['stat', 'compact'])
+    it(`${command} reports a storage failure if the database's directory cannot be listed`, () =>
+      withHome(async (home) => {
+        const { database } = dataPaths(home)
+        rmSync(database, { recursive: true })
+        writeFileSync(database, '')
+        const { stdout, stderr } = await runCommand(['db', command, '--home', home, '--json'])
+        assert.match(stdout + stderr, /"storage-failed"/)
       }))
 
   it('frees the room of what was removed @long', () =>

@@ -5,7 +5,7 @@
  * Remaining risks (docs/security/risks.md):
  * - If the file of proofs is missing, one trustee could have altered rankings, grades or exchanged
  *   credentials. The audit notes missing proofs and too few shuffles. If a proof fails, the supplier may have
- *   forged the file.
+ *   forged the file. With close to 30 answers, altered rankings may leave no trace in the archive itself.
  * - The supplier of an archive can change replaced ballots, the order of ballots and non-voters' credentials.
  * - An archive does not prove who the validators were, or who shuffled. Records can omit superseded acts, and
  *   a report proves nothing.

@@ -20,7 +20,8 @@
  * - Paper voters' tickets are decrypted publicly in batches, usually of 20 or more. A voter is exposed if the
  *   batch has no other voters, or only accomplices.
  * - A false credential can make the number of strikes wrong by one. In a reserve, the false credential can be
- *   that of a victim of equal weight.
+ *   that of a victim of equal weight, copied from a group that has finished. If the attacker then votes on
+ *   paper, the strike removes the ballot of the victim.
  * - A mandatory trustee, or two of four, can use up the time for enrolment, or make one group's exchange
  *   fail. A trustee that acts just before each deadline is not blamed.
  * - A voter who is alone in a group can force a reserve, which delays the roll.

@@ -25,12 +25,13 @@ export interface OpenApi {
 }
 
 const TAGS: Readonly<Record<Tag, string>> = {
-  Results: `Any site may read these addresses below that of the pages. A node keeps an answer for ${API_SECONDS}
-    seconds. Times that are texts follow ISO 8601. A table begins with a byte order mark, and a cell that a
+  Results: `These paths are relative to the address of the pages. Any website may read them.
+    A node keeps an answer for ${API_SECONDS} seconds.
+    Times that are texts follow ISO 8601. A table begins with a byte order mark, and a cell that a
     spreadsheet would take for a formula begins with an apostrophe.`,
   Health: 'A node answers these requests of its operator at the address `httpListen`.',
   Pages: 'Browsers load these files below the address of the pages.',
-  Clients: 'The pages, the commands and the library ask a node through this address below that of the pages.',
+  Clients: 'The pages, the commands and the library query a node at this path, relative to the pages.',
   Certificates:
     'With `pages.acme`, a node also listens on port 80. It redirects all other paths there to the pages.',
   Enrolment: ENROLMENT_TEXT,

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { checkNumberOf } from '../../apps/office/founding/reply.ts'
+import { fingerprintOfCards } from '../../apps/office/founding/reply.ts'
 import { noticeBlocks } from '../../core/ledger/index.ts'
 import { encodeCard } from '../../node/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -28,7 +28,7 @@ async function admitClerk({ directory, homes, client }: Town, ...options: readon
   const card = anOffice('registrar', 'Clerk', new Date(Date.now() - 1000).toISOString())
   const file = join(directory, 'clerk.json')
   await writeFile(file, encodeCard(card))
-  const words = ['admit', file, '--check', checkNumberOf([card]), ...options, '--home']
+  const words = ['admit', file, '--check', fingerprintOfCards([card]), ...options, '--home']
   const { stdout, stderr } = await psephos([...words, homes[0]!])
   const { motions } = await psephosJson<Decisions>([...words, homes[0]!, '--yes'])
   const { decided } = await psephosJson<Decisions>([...words, homes[1]!, '--yes'])

@@ -1,5 +1,5 @@
 /**
- * Implements `psephos admit`. It compares a check number, and then makes the same motion or approval as
+ * Implements `psephos admit`. It compares a fingerprint, and then makes the same motion or approval as
  * `psephos governance`.
  */
 import { quorum } from '../../../consensus/index.ts'
@@ -19,7 +19,7 @@ import type { Card } from '../../../node/home/card.ts'
 import { orFail, usageError } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { checkAge } from '../../office/founding/founding.ts'
-import { checkNumberOf, decodeReply } from '../../office/founding/reply.ts'
+import { decodeReply, fingerprintOfCards } from '../../office/founding/reply.ts'
 import { vacancy } from '../../office/founding/vacancy.ts'
 import { REPLY_BYTES_MAX } from '../../office/limits.ts'
 import { versionIn } from '../../office/risks.ts'
@@ -92,7 +92,7 @@ export async function runAdmit(
   })
 }
 
-/** Reads the cards of one sender, and compares their check number. */
+/** Reads the cards of one sender, and compares their fingerprint. */
 async function checkedCards(
   files: readonly string[],
   { check }: AdmitOptions,
@@ -104,8 +104,8 @@ async function checkedCards(
   cards.sort((one, other) => (one.office < other.office ? -1 : 1))
   if (cards.length > 1 && cards.map(({ office }) => office).join() !== 'administrator,registrar')
     throw usageError('admit one clerk or one institution at a time')
-  const text = `Call "${cards[0]!.name}" at a number that you know. Which check number do they read?`
-  await requireDictated({ option: '--check', text }, checkNumberOf(cards), check, context)
+  const text = `Call "${cards[0]!.name}" at a number that you know. Which fingerprint do they read?`
+  await requireDictated({ option: '--check', text }, fingerprintOfCards(cards), check, context)
   return cards
 }
 
@@ -155,14 +155,14 @@ function openMotion(
   return same.find(({ measure }) => isMovable(measure) === isEarly && measure.from <= latest) ?? same[0]
 }
 
-/** Returns this command with the check number that was compared, so that no second call is needed. */
+/** Returns this command with the fingerprint that was compared, so that no second call is needed. */
 function commandLine(files: readonly string[], cards: readonly Card[], options: AdmitOptions): string {
   const { inPlaceOf, within, home } = options
   const replaced = inPlaceOf === undefined ? [] : ['--in-place-of', inPlaceOf]
   const words = [
     ...files,
     '--check',
-    checkNumberOf(cards),
+    fingerprintOfCards(cards),
     ...replaced,
     '--within',
     `${within}`,

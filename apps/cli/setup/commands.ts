@@ -65,7 +65,7 @@ export function defineSetup(program: Command): void {
     .description('propose that a clerk or an institution joins, or approve it if it is proposed already')
     .argument('<file...>', "a clerk's reply or cards, or an institution's card")
     .requiredOption('--home <dir>', 'the home of your validator')
-    .option('--check <number>', 'the check number, as the sender reads it to you by telephone')
+    .option('--check <number>', 'the fingerprint, as the sender reads it to you by telephone')
     .option('--in-place-of <name>', 'the name of the party that the sender replaces')
     .number('--within <seconds>', 'how long the other validators have to admit the sender, too', {
       min: 1,

@@ -5,7 +5,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { type Genesis, NOTICE_BLOCKS, noticeBlocks } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/card.ts'
 import { cardPath, genesisPath } from '../../../node/home/home.ts'
-import { checkNumberOf } from '../../office/founding/reply.ts'
+import { fingerprintOfCards } from '../../office/founding/reply.ts'
 import { hasVacancy } from '../../office/founding/vacancy.ts'
 import { shellWord } from '../../office/text.ts'
 import { heightText } from '../governance/intent.ts'
@@ -106,9 +106,9 @@ export function admissionStep(plan: Plan, card: Card, read: CertifiedGovernance 
   const lines = [
     ...(read ? [] : ['The network has not answered. To see why:', command('status', plan)]),
     `Next: send your card, ${cardPath(plan.home)}, to the network's institutions.`,
-    'They run psephos admit with it, and call you for this check number:',
+    'They run psephos admit with it, and call you for this fingerprint:',
     '',
-    `  ${checkNumberOf([card])}`,
+    `  ${fingerprintOfCards([card])}`,
     '',
     ...again,
   ]

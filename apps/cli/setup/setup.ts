@@ -15,7 +15,7 @@ import { interrupted, OfficeError, orFail, usageError } from '../../office/error
 import { replaceFile } from '../../office/files.ts'
 import { createFounderHome, joinNetwork, loadOwnCard } from '../../office/founding/founder-home.ts'
 import { foundNetwork } from '../../office/founding/founding.ts'
-import { checkNumberOf } from '../../office/founding/reply.ts'
+import { fingerprintOfCards } from '../../office/founding/reply.ts'
 import { LOOK_INTERVAL_MS } from '../../office/limits.ts'
 import { trustOf, withClient } from '../../office/network.ts'
 import { lookUntil } from '../../office/transact.ts'
@@ -65,7 +65,7 @@ export async function runSetup(way: Way | undefined, options: SetupOptions, cont
     home,
     passphraseFile: passphrasePath(home, choices.service),
     cardFile: cardPath(home),
-    check: checkNumberOf([card]),
+    check: fingerprintOfCards([card]),
     pid: choices.service === 'background' ? await lastPid(home) : undefined,
     ...step,
     next: lines.join('\n'),

@@ -1,6 +1,6 @@
 /**
  * The reply to an invitation is a card, or a list of one clerk's cards. Anybody can write a name on a card,
- * so the validators admit it only with the check number that its owner reads to them by telephone.
+ * so the validators admit it only with the fingerprint that its owner reads to them by telephone.
  */
 import { ok, type Refusal, type Result, refuse, toHex, unicodeJson, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
@@ -30,7 +30,7 @@ export function decodeReply(
 }
 
 /** Returns eight groups of four digits that cover all that the cards say, in any order of the cards. */
-export function checkNumberOf(cards: readonly Card[]): string {
+export function fingerprintOfCards(cards: readonly Card[]): string {
   const hashes = cards.map((card) => toHex(sha256(signedBytes(card)))).sort()
   const hash = sha256(utf8(`psephos/check-number/1|${hashes.join()}`))
   return toHex(hash.subarray(0, CHECK_BYTES)).replace(/.{4}(?!$)/g, '$& ')

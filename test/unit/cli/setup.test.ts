@@ -6,7 +6,7 @@ import { everywhere } from '../../../apps/cli/ports.ts'
 import { invitationOf } from '../../../apps/cli/setup/invite.ts'
 import { portOf } from '../../../apps/cli/setup/settings.ts'
 import { requireVersion, startBackups, stopBackups, writeUnit } from '../../../apps/cli/setup/systemd.ts'
-import { checkNumberOf, encodeReply } from '../../../apps/office/founding/reply.ts'
+import { encodeReply, fingerprintOfCards } from '../../../apps/office/founding/reply.ts'
 import { isVacancy } from '../../../apps/office/founding/vacancy.ts'
 import { createOfficeKey } from '../../../apps/office/keys.ts'
 import { validatorAddresses, validatorPages } from '../../../client/index.ts'
@@ -206,7 +206,7 @@ describe('psephos admit', () => {
   it("refuses a reply with the clerk's name and another key", () =>
     inTemporaryDirectory(async (directory) => {
       const holder = { office: 'registrar', name: 'Clerk' } as const
-      const check = checkNumberOf([await createOfficeKey(join(directory, 'own.key'), holder)])
+      const check = fingerprintOfCards([await createOfficeKey(join(directory, 'own.key'), holder)])
       const file = join(directory, 'reply.json')
       await writeFile(file, encodeReply([await createOfficeKey(join(directory, 'other.key'), holder)]))
       const words = ['admit', file, '--home', directory, '--yes']

@@ -5,7 +5,7 @@
 import { type Card, decodeCard } from '../../../../node/home/card.ts'
 import { MAX_CARD_BYTES } from '../../../../node/home/limits.ts'
 import { readBytesAs } from '../../../office/files.ts'
-import { checkNumberOf, encodeReply } from '../../../office/founding/reply.ts'
+import { encodeReply, fingerprintOfCards } from '../../../office/founding/reply.ts'
 import { hasVacancy } from '../../../office/founding/vacancy.ts'
 import { html } from '../../../office/html.ts'
 import { cardFileOf } from '../../../office/keys.ts'
@@ -95,7 +95,7 @@ async function standingOf(request: PageRequest, held: readonly HeldOffice[]): Pr
     paragraph(t.send),
     paragraph(linkButton('reply-file', t.save)),
     paragraph(t.readAloud),
-    paragraph(html`<span class="exact id" dir="ltr">${checkNumberOf(await cardsOf(request))}</span>`),
+    paragraph(html`<span class="exact id" dir="ltr">${fingerprintOfCards(await cardsOf(request))}</span>`),
     paragraph(t.waiting),
     again,
   ]

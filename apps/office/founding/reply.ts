@@ -7,7 +7,7 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import { type Card, signedBytes, verifyCard } from '../../../node/home/card.ts'
 import { REPLY_BYTES_MAX, REPLY_CARDS_MAX } from '../limits.ts'
 
-/** 128 bits, so that a cheat cannot search for other cards with the same number. */
+/** 128 bits, so that a cheat cannot search for other cards with the same fingerprint. */
 const CHECK_BYTES = 16
 
 export function encodeReply(cards: readonly Card[]): Uint8Array {

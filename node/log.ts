@@ -58,7 +58,7 @@ export async function logStream(format: LogFormat): Promise<DestinationStream> {
  */
 export async function prettyLine(hasColors: boolean): Promise<(line: string) => string> {
   // Loaded on demand, because most commands never log.
-  const { prettyFactory } = await import('pino-pretty')
+  const { prettyFactory } = (await import('pino-pretty')).default
   const pretty = prettyFactory({ colorize: hasColors, singleLine: true, translateTime: false })
   return (line) => pretty(line.replace(/[^\P{C}\n]/gu, '\ufffd'))
 }

@@ -24,7 +24,7 @@ describe('the kernel', () => {
   const kernels = [...named.values()]
   const [arithmetic] = kernels as [Arithmetic]
 
-  it('passes the test that it has to pass before it is used, as BigInt does, and a false one does not @long', () => {
+  it('passes the test that it has to pass before it is used, as BigInt does, and a false one does not', () => {
     for (const good of [createPlainArithmetic(), ...kernels]) assert.ok(isSound(good), good.kind)
     const flipped = (bytes: Uint8Array): Uint8Array =>
       bytes.map((byte, index) => (index === 17 ? byte ^ 1 : byte))

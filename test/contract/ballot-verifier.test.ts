@@ -71,7 +71,7 @@ describe('threads that verify ballots', () => {
     await pool.stop()
   })
 
-  it('get ballots with accelerators in large batches however slow they seem, and those that come singly together @long', async () => {
+  it('get ballots with accelerators in large batches however slow they seem, and those that come singly together', async () => {
     const sizes: number[] = []
     const meter: Meter = { ...NO_METER, verified: ({ ballots }) => void sizes.push(ballots) }
     const pool = createVerifierPool({ threads: 1, logger, onFailure, meter })
@@ -130,7 +130,7 @@ describe('threads that verify ballots', () => {
     await pool.stop()
   })
 
-  it('share the work, whatever the election @long', async () => {
+  it('share the work, whatever the election', async () => {
     const pool = createVerifierPool({ threads: 2, logger, onFailure })
     const some = ['one', 'another', 'a third'].map((name) => {
       const election = anElectionNamed(name)
@@ -183,7 +183,7 @@ describe('threads that verify ballots', () => {
     return createVerifierPool({ threads: 2, logger, onFailure, program: mortalProgram })
   }
 
-  it('make an accelerator of a ballot that came without one, where it is wanted @long', async () => {
+  it('make an accelerator of a ballot that came without one, where it is wanted', async () => {
     const election = anElectionNamed('The bridge')
     const pool = createVerifierPool({ threads: 1, logger, onFailure })
     const [job, other] = jobsOf(election, ballotsOf(election, 2))
@@ -218,7 +218,7 @@ describe('threads that verify ballots', () => {
     await pool.stop()
   })
 
-  it('are replaced when they die, and what they were at is done again @long', async () => {
+  it('are replaced when they die, and what they were at is done again', async () => {
     const election = anElectionNamed(DEATHS.company)
     const pool = mortal(election)
     const [a, b, c, d] = ballotsOf(election, 4)
@@ -232,7 +232,7 @@ describe('threads that verify ballots', () => {
     await pool.stop()
   })
 
-  it('give no verdict on a ballot that kills them, and go on with the others @long', async () => {
+  it('give no verdict on a ballot that kills them, and go on with the others', async () => {
     const election = anElectionNamed(DEATHS.poison)
     const pool = mortal(election)
     const [a, b, c] = ballotsOf(election, 3)
@@ -244,7 +244,7 @@ describe('threads that verify ballots', () => {
     await pool.stop()
   })
 
-  it('stop the node when none of them lives @long', async () => {
+  it('stop the node when none of them lives', async () => {
     const election = anElectionNamed(DEATHS.always)
     const failed = new Promise<unknown>((resolve) => {
       const pool = createVerifierPool({ threads: 1, logger, onFailure: resolve, program: mortalProgram })

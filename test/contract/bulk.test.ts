@@ -11,12 +11,12 @@ import { multiplesOfG } from '../support/election/flat-rows.ts'
 import { everyKernel, titleOf } from '../support/election/kernels.ts'
 import { bulkSuite, checkSums, someScalars, timesG } from './bulk-suite.ts'
 
-bulkSuite('plain @long', () => plainBulk(createPlainArithmetic()), 4)
+bulkSuite('plain', () => plainBulk(createPlainArithmetic()), 4)
 for (const [name, kernel] of await everyKernel())
   bulkSuite(titleOf(name), () => kernel.bulk!, name === 'portable wide' ? 40 : undefined)
 
 describe('bulk operations', () => {
-  it('take MAX_BULK_PAIRS pairs, and no point more @long', () => {
+  it('take MAX_BULK_PAIRS pairs, and no point more', () => {
     const bulk = bulkFor(MAX_BULK_PAIRS)
     checkSums(bulk, MAX_BULK_PAIRS)
     assert.throws(() => bulk.areOnCurve(new Uint8Array(64 * MAX_BULK_PAIRS + 32)), /fits into the kernel/)
@@ -25,7 +25,7 @@ describe('bulk operations', () => {
   for (const [title, start, count] of [
     ['one by one', () => plainBulkSecrets, 7],
     ['on the kernel', () => startBulkSecrets(publicWork)!, 7],
-    ['on the kernel, in several parts @long', () => startBulkSecrets(publicWork)!, SUMS_AT_ONCE + 1],
+    ['on the kernel, in several parts', () => startBulkSecrets(publicWork)!, SUMS_AT_ONCE + 1],
   ] as const)
     it(`multiply by secrets ${title}`, () => {
       const [bulk, points, a, key] = [start(), multiplesOfG(count), someScalars(count), ORDER / 3n]

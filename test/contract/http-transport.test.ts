@@ -46,7 +46,7 @@ describe('requests over HTTP', () => {
   const ask = (request: Uint8Array = Uint8Array.of(1, 2)): Promise<Uint8Array[]> =>
     collect(transport.request(peer, 'blocks', request))
 
-  it('bring all chunks of any size, and use a connection for more than one question @long', async () => {
+  it('bring all chunks of any size, and use a connection for more than one question', async () => {
     answerWith(async function* (request) {
       yield request
       yield new Uint8Array(0)

@@ -16,7 +16,7 @@ const PLAN: BatchPlan = {
   equations: [],
 }
 
-proofBatchSuite('in BigInt @long', withPlainBatch, 8)
+proofBatchSuite('in BigInt', withPlainBatch, 8)
 for (const [kind, arithmetic] of await everyKernel()) {
   proofBatchSuite(`in the ${titleOf(kind)}`, arithmetic.withBatch)
 

@@ -35,7 +35,7 @@ describe('the kernel for secrets', () => {
       assert.ok(points[i]!.equals(multiply(GENERATOR, BigInt(i))))
   })
 
-  it('keeps tables for a limited number of keys, and replaces the oldest @long', () => {
+  it('keeps tables for a limited number of keys, and replaces the oldest', () => {
     const keys = Array.from({ length: SECRET_TABLES + 3 }, (_, i) =>
       precompute(multiply(GENERATOR, BigInt(i + 2))),
     )

@@ -113,7 +113,7 @@ describe('connections of a libp2p host', () => {
     })
   })
 
-  it('T32 make room for newcomers: idle ones end first, and never those to kept peers @long', async () => {
+  it('T32 make room for newcomers: idle ones end first, and never those to kept peers', async () => {
     const validator = await host()
     const server = await host({ bootstrap: validator.addresses(), tuning: { maxConnections: 3 } })
     server.handle('status', async function* () {

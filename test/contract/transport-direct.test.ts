@@ -114,7 +114,7 @@ describe('gossip between validators', () => {
     assert.ok(copies().some((link) => link.endsWith('3')))
   })
 
-  it('all validators get two votes that their author sent to one validator each @long', async () => {
+  it('all validators get two votes that their author sent to one validator each', async () => {
     const { all, first, reaches } = await aNetwork(ALL_LINKS, [0, 1, 2, 3])
     for (const to of [1, 2]) {
       const messages = [{ topic: VOTES, data: utf8(`vote ${to}`) }]
@@ -124,7 +124,7 @@ describe('gossip between validators', () => {
     await reaches('vote 2', 1, 2, 3)
   })
 
-  it('votes are forwarded at once to and from a validator behind an observer @long', async () => {
+  it('votes are forwarded at once to and from a validator behind an observer', async () => {
     const { all, first, reaches, copies } = await aNetwork('01 02 12 24 34', [0, 1, 2])
     await first.host.publish('consensus', utf8('inwards'))
     await reaches('inwards', 1, 2, 3)
@@ -133,14 +133,14 @@ describe('gossip between validators', () => {
     assert.deepEqual(copies().sort(), ['20', '21', '24', '42', '43'])
   })
 
-  it('votes are forwarded at once to a validator that does not say that it is direct @long', async () => {
+  it('votes are forwarded at once to a validator that does not say that it is direct', async () => {
     const { first, reaches, copies } = await aNetwork(WITHOUT_03, [0, 1, 2], 3)
     await first.host.publish('consensus', utf8('vote'))
     await reaches('vote', 1, 2, 3)
     assert.ok(copies().some((link) => link.endsWith('3')))
   })
 
-  it('a validator that loses its links to a quorum gets votes at once again @long', async () => {
+  it('a validator that loses its links to a quorum gets votes at once again', async () => {
     const { all, first, reaches, copies } = await aNetwork(WITHOUT_03, [0, 1, 2, 3])
     await all[2]!.host.stop()
     await eventually('its peer knows it', () => all[1]!.pubsub.getSubscribers(MARK).length === 0)
@@ -149,7 +149,7 @@ describe('gossip between validators', () => {
     assert.deepEqual(copies(), ['13'])
   })
 
-  it('a validator sends its votes to the validators outside its mesh, too @long', async () => {
+  it('a validator sends its votes to the validators outside its mesh, too', async () => {
     const { pubsub } = (await aNetwork(`${ALL_LINKS} 04`, [0, 1, 2, 3])).first
     Object.assign(pubsub.opts, { floodPublish: false, D: 1 })
     pubsub.mesh.set(VOTES, new Set([peerNameOf(keyOf(4))]))

@@ -166,7 +166,7 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     await eventually('the handler ended', () => isOver)
   })
 
-  it('T32 an answer that comes faster than it is read stops at the sender @long', async () => {
+  it('T32 an answer that comes faster than it is read stops at the sender', async () => {
     const transport = await host()
     const node = await raw()
     let sender: Stream | undefined

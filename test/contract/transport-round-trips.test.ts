@@ -40,7 +40,7 @@ describe('a question to a peer that is far away', () => {
       return distance.trips()
     }
 
-  it('takes three round trips to a new peer: for the encryption, for the keys, and for the answer @long', async () => {
+  it('takes three round trips to a new peer: for the encryption, for the keys, and for the answer', async () => {
     assert.equal(await fewestTrips(6, tripsOf(1)), 6)
   })
 

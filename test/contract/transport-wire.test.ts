@@ -15,7 +15,7 @@ function aMessage(number: number, bytes = 16): Uint8Array {
 }
 
 describe('gossip over TCP', () => {
-  it('does not answer each small message with a window update @long', () =>
+  it('does not answer each small message with a window update', () =>
     withWatchedPair(async ({ author, heard, toReader }) => {
       const [before, heardBefore] = [toReader.bytesRead, heard.length]
       for (let number = 0; number < MESSAGES; number++) {

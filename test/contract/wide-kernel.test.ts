@@ -181,7 +181,7 @@ for (const [name, kernel] of await wideKernels())
       }
     })
 
-    it('fails the self-test if one of the functions that it replaces does nothing @long', () => {
+    it('fails the self-test if one of the functions that it replaces does nothing', () => {
       assert.ok(isSound(own))
       for (const run of [...FITTING.map(([name]) => name), 'normalise', 'sha256']) {
         const broken = createKernel({ ...kernel, functions: { ...wide, [run]: () => undefined } })

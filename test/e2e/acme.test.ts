@@ -65,7 +65,7 @@ function proxyOf({ directory }: AcmeSettings, paths: string[]): RequestListener 
   }
 }
 
-describe('a node with a certificate by ACME @long', () => {
+describe('a node with a certificate by ACME', () => {
   before(function () {
     requireBuild()
     skipWithout(this, program('pebble'))

@@ -80,7 +80,7 @@ describe('a home that setup has made', () => {
       }
     }))
 
-  it('names a stored passphrase that is out of date, and asks a person for the present one @long', () =>
+  it('names a stored passphrase that is out of date, and asks a person for the present one', () =>
     inTemporaryDirectory(async (directory) => {
       const { home } = await setUpAlone(directory)
       const passphrase = (await readFile(`${home}.passphrase`, 'utf8')).trim()
@@ -98,7 +98,7 @@ describe('a home that setup has made', () => {
       assert.match((await runCommand(start)).stderr, /passphrase-missing/)
     }))
 
-  it('gets no service unless the command works for it, apart from an old certificate @long', () =>
+  it('gets no service unless the command works for it, apart from an old certificate', () =>
     inTemporaryDirectory(async (directory) => {
       const { home, chain } = await setUpAlone(directory)
       const warnings: string[] = []
@@ -116,7 +116,7 @@ describe('a home that setup has made', () => {
       assert.match(warnings.join('\n'), /^the user psephos cannot use the certificate .* renew it$/)
     }))
 
-  it('is offered a live copy, which follows it and answers on both address families @long', () =>
+  it('is offered a live copy, which follows it and answers on both address families', () =>
     inTemporaryDirectory(async (directory) => {
       const { home } = await setUpAlone(directory)
       const copy = join(directory, 'copy')

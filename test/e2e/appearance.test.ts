@@ -12,7 +12,7 @@ import { officialRefusals } from './official-tool.ts'
 import { psephosJson, requireBuild, until } from './processes.ts'
 import { aRoll, aTownHere, draft, skipToClosing, statusOf, untilFrozen } from './town.ts'
 
-describe('an election with files @long', () => {
+describe('an election with files', () => {
   before(requireBuild)
 
   it('reaches a node that was down, and has an archive that the official tool accepts', function () {

@@ -14,7 +14,7 @@ import { anElectionOpenAtOnce, aTownHere, statusOf, untilBlocksOrRest } from './
 const LOST = 3
 const VOTERS = 64
 
-describe('a backup under load @long', () => {
+describe('a backup under load', () => {
   before(requireBuild)
 
   it('T31 becomes a validator that votes again, contradicts nothing, and has every final ballot', () =>

@@ -39,7 +39,7 @@ interface Kill {
   readonly name: string
 }
 
-describe('a key ceremony whose daemons are killed @long', () => {
+describe('a key ceremony whose daemons are killed', () => {
   before(requireBuild)
 
   it('T23 completes with all of them, or without exactly those that returned too late', () =>

@@ -5,7 +5,7 @@ import { LINUX, skipWithout } from '../support/programs/needs.ts'
 import { requireBuild } from './processes.ts'
 
 describe('the election of a city', () => {
-  it('has the rounds of a plain count, in an archive that the official tool accepts @long', function () {
+  it('has the rounds of a plain count, in an archive that the official tool accepts', function () {
     requireBeleniosTool(this)
     skipWithout(this, LINUX)
     requireBuild()

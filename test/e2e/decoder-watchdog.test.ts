@@ -8,7 +8,7 @@ import { ROOT } from '../support/source/source-files.ts'
 const PLAN = { seed: 7, inputs: 200 }
 const CHILD = join(ROOT, 'test/support/fuzz/bad-child.ts')
 
-describe('the watchdog of decoders @long', () => {
+describe('the watchdog of decoders', () => {
   it('convicts whoever hangs, dies or grows, and goes on with the decoders after it', async () => {
     const names = ['hangs', 'good', 'dies', 'grows', 'good']
     const told: Verdict[] = []

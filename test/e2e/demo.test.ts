@@ -87,7 +87,7 @@ describe('psephos demo', () => {
     requireBeleniosTool(this)
   })
 
-  it('comes to its result if the machine sleeps over the closing @long', () =>
+  it('comes to its result if the machine sleeps over the closing', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       let hasSlept = false
       const onStderr = (text: string): void => {
@@ -120,7 +120,7 @@ describe('psephos demo', () => {
       assert.deepEqual(officialRefusals(archive, result.election), [])
     }))
 
-  it('runs an election of several questions, with weights, that the official tool accepts, ballot by ballot @long', () =>
+  it('runs an election of several questions, with weights, that the official tool accepts, ballot by ballot', () =>
     inTemporaryDirectory(async (directory) => {
       const file = join(directory, 'election.json')
       const questions = [
@@ -150,7 +150,7 @@ describe('psephos demo', () => {
       assert.equal((JSON.parse(verified.stdout) as { counts: boolean }).counts, true)
     }))
 
-  it('stops its daemons when it is interrupted @long', () =>
+  it('stops its daemons when it is interrupted', () =>
     inTemporaryDirectory(async (directory) => {
       const { pids, exitCode, stderr } = await interruptDemo(directory)
       assert.equal(exitCode, 1, stderr)

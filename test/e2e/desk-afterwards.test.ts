@@ -40,7 +40,7 @@ async function type(browser: Browser, election: string): Promise<string> {
   return (await browser.send('totals', { election, seen, does: 'type', ...numbers })).text
 }
 
-describe("a registrar's desk after the vote @long", () => {
+describe("a registrar's desk after the vote", () => {
   before(requireBuild)
 
   it('leads from the paper ballots to an archive that everybody can recount', () =>

@@ -20,7 +20,7 @@ import { requireBuild, until } from './processes.ts'
 
 const NOTHING = { node: new Uint8Array(1), licence: new Uint8Array(1) }
 
-describe("the archive of the clerk's desk @long", () => {
+describe("the archive of the clerk's desk", () => {
   before(requireBuild)
 
   it('has a starter, and a program that can run, for each system', () => {

@@ -32,7 +32,7 @@ async function leftIn(folder: string): Promise<readonly string[]> {
   return names.filter((name) => /(?:^|\/)\.[0-9a-f-]{36}$|\.new-/.test(name))
 }
 
-describe('a desk whose disk is full @long', () => {
+describe('a desk whose disk is full', () => {
   before(function () {
     requireBuild()
     skipWithout(this, LINUX, program('prlimit'))

@@ -10,7 +10,7 @@ import { withSimulatedDesk } from '../support/desk/simulated-death.ts'
 import { prepare, STEPS } from './desk-steps.ts'
 import { requireBuild } from './processes.ts'
 
-describe('a desk that is killed @long', () => {
+describe('a desk that is killed', () => {
   before(requireBuild)
 
   it('goes on where it was, in every step, with nothing doubled or half done', () =>

@@ -29,7 +29,7 @@ async function expectFindings(args: readonly string[], ...expected: readonly str
 describe('psephos doctor', () => {
   before(requireBuild)
 
-  it('tells what it has seen from what is certified, claimed or not checked @long', () =>
+  it('tells what it has seen from what is certified, claimed or not checked', () =>
     inTemporaryDirectory(async (directory) => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       try {

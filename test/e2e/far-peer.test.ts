@@ -52,7 +52,7 @@ async function moveFarAway(): Promise<() => void> {
 describe('a far peer whose name has addresses of both families', () => {
   for (const [way, end] of [
     ['TCP', ''],
-    ['WebSockets @long', '/ws'],
+    ['WebSockets', '/ws'],
   ])
     it(`is reached over ${way}`, async () => {
       const port = await reservePorts(1)

@@ -21,7 +21,7 @@ const SILENCE_MS = 6000
 /** Who is reported final, and for what they voted. */
 type Reported = Map<string, { readonly voter: number; readonly yes: boolean }>
 
-describe('an election whose daemons die @long', () => {
+describe('an election whose daemons die', () => {
   before(requireBuild)
 
   it('finishes with every ballot that was reported final, and all nodes reach one state', () =>

@@ -35,7 +35,7 @@ import { anElectionOpenAtOnce, aStartedTown, skipToResult, someOffices, statusOf
 
 const MORTAL = fileURLToPath(new URL('../support/desk/mortal-process.mjs', import.meta.url))
 
-describe('four validators with month keys @long', () => {
+describe('four validators with month keys', () => {
   before(requireBuild)
 
   it('cannot open an election that two have forgotten, and hold the next one with a trustee from its backup', () =>
@@ -101,7 +101,7 @@ async function hold(town: Town, skipTo: (time: number) => void): Promise<{ uuid:
   return election
 }
 
-describe('a kill before each change of a file @long', () => {
+describe('a kill before each change of a file', () => {
   before(requireBuild)
 
   it('loses no key that is needed while a trustee forgets, and the same command finishes', () =>

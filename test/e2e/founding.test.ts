@@ -20,7 +20,7 @@ const LIMIT_MS = 600_000
 /** What the script prints before each of its loops that wait for a time of the election. */
 const WAITING = 'waiting for the clock'
 
-describe('founding a network @long', () => {
+describe('founding a network', () => {
   before(function () {
     requireBuild()
     skipWithout(this, program('bash'), program('sha256sum'))

@@ -29,7 +29,7 @@ interface Readiness {
   readonly failing: readonly string[]
 }
 
-describe('daemons that die @long', () => {
+describe('daemons that die', () => {
   before(requireBuild)
 
   it('are named by those that are left, whose readiness and alerts turn with the quorum and come back', () =>

@@ -44,13 +44,13 @@ describe('keys at rest', () => {
     await rm(directory, { recursive: true, force: true })
   })
 
-  it('an encrypted node refuses to start without its passphrase or with a wrong one @long', async () => {
+  it('an encrypted node refuses to start without its passphrase or with a wrong one', async () => {
     await expectRefusal(['start', '--home', home], 'passphrase-missing', /give --passphrase-file FILE/)
     const wrong = ['start', '--home', home, '--passphrase-file', other]
     await expectRefusal(wrong, 'passphrase-wrong', /network\.key/)
   })
 
-  it('starts with the passphrase out of a file, and tells its status without one @long', async () => {
+  it('starts with the passphrase out of a file, and tells its status without one', async () => {
     const node = await startNode(home, ['--passphrase-file', passphrase])
     try {
       const height = async (): Promise<number | undefined> => (await statusOf(home)).height || undefined
@@ -64,7 +64,7 @@ describe('keys at rest', () => {
     }
   })
 
-  it('T38 starts with the passphrase from standard input, and logs no secret at any level @long', async () => {
+  it('T38 starts with the passphrase from standard input, and logs no secret at any level', async () => {
     let isStopping = false
     const run = await psephos(['start', '--home', home, '--log-level', 'debug', '--passphrase-file', '-'], {
       stdin: PASSPHRASE,
@@ -79,7 +79,7 @@ describe('keys at rest', () => {
     for (const secret of await secrets()) assert.ok(!`${run.stdout}${run.stderr}`.includes(secret))
   })
 
-  it("a registrar's encrypted key signs with its passphrase only @long", async () => {
+  it("a registrar's encrypted key signs with its passphrase only", async () => {
     writeFileSync(at('voters.csv'), 'Ada\n')
     const election = ['--election', 'aaaaaaaaaaaaaa']
     const letters = ['--voters', at('voters.csv'), '--out', at('letters')]
@@ -120,7 +120,7 @@ describe('keys at rest', () => {
     await expectRefusal([...restore, '--old-is-stopped'], 'trustee-exists', /never overwritten/)
   })
 
-  it('a change of passphrase that was broken off is finished by the same command @long', async () => {
+  it('a change of passphrase that was broken off is finished by the same command', async () => {
     const key = join(home, 'keys', 'validator.key')
     const next = { passphrase: OTHER }
     await protectKey(key, 'validator', next, async () => PASSPHRASE)
@@ -139,7 +139,7 @@ describe('keys at rest', () => {
     await openHome(home, async () => OTHER)
   })
 
-  it('a kill at any time while keys are rewritten loses none of them @long', async () => {
+  it('a kill at any time while keys are rewritten loses none of them', async () => {
     const town = at('plain')
     await psephosJson(['testnet', town, '--validators', '1'])
     const home = join(town, 'node-1')

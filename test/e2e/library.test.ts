@@ -56,7 +56,7 @@ async function outputOf(program: string, ...words: readonly string[]): Promise<s
   return (await run(process.execPath, ['--import', loader, program, ...words], LIMIT)).stdout
 }
 
-describe('the programs in docs/guides/programmers.md @long', () => {
+describe('the programs in docs/guides/programmers.md', () => {
   before(requireBuild)
 
   it('agree with the types of the package', () =>

@@ -22,7 +22,7 @@ type Report = Fates & {
 
 const VOTERS = 110
 
-describe('a load on two validators @long', () => {
+describe('a load on two validators', () => {
   let town: PagesTown
   let election: Prepared
   let directory: string

@@ -34,7 +34,7 @@ import { aTownHere, skipToClosing, untilFrozen } from './town.ts'
 const VOTERS: readonly string[] = ['ada', 'ben', 'cleo', 'dora']
 const TIMES: LogInTimes = { enrolled: 3600, exchange: [7200, 10_800], vote: [14_400, 18_000] }
 
-describe('an election whose voters log in @long', () => {
+describe('an election whose voters log in', () => {
   before(function () {
     requireBuild()
     requireBeleniosTool(this)

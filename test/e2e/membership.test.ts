@@ -11,7 +11,7 @@ import { reservePorts } from './ports.ts'
 import { HERE, type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { anElectionOpenAtOnce, aTownHere, statusOf } from './town.ts'
 
-describe('institutions that join and leave @long', () => {
+describe('institutions that join and leave', () => {
   before(requireBuild)
 
   it('do so by their cards while ballots are cast, and clients follow from the genesis file', () =>

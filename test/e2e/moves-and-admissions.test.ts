@@ -37,7 +37,7 @@ async function admitClerk({ directory, homes, client }: Town, ...options: readon
   return { preview: stdout + stderr, motion: motions[0]!, decision }
 }
 
-describe('validators that run @long', () => {
+describe('validators that run', () => {
   it('move to another port with the keys that they have', () =>
     inTown([], async (town) => {
       const [other, home] = town.homes as [string, string]

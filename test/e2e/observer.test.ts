@@ -46,7 +46,7 @@ async function addressOf(home: string): Promise<string> {
   return (await statusOf(home)).addresses[0] ?? assert.fail(`${home} has an address`)
 }
 
-describe('without a vote @long', () => {
+describe('without a vote', () => {
   let directory: string
   let town: Town
   before(async () => {

@@ -23,7 +23,7 @@ interface OpenDemo {
   }
 }
 
-describe('psephos demo --open @long', () => {
+describe('psephos demo --open', () => {
   before(requireBuild)
 
   it('lets people vote by a link and see the count, and removes everything after Ctrl+C', () =>

@@ -40,7 +40,7 @@ interface Checked {
 const HOSTS = ['https://node.city.example/', 'https://node.paper.example/']
 const OFFICE = ['--office', 'City clerk', '--telephone', '+30 21 0000 0000']
 
-describe('psephos pages @long', () => {
+describe('psephos pages', () => {
   let town = ''
   let folder = ''
   const networkOptions = (network: string): readonly string[] => [

@@ -30,7 +30,7 @@ function aProject(directory: string): string {
   return join(directory, 'verify.ts')
 }
 
-describe('the web pages of a node @long', () => {
+describe('the web pages of a node', () => {
   before(requireBuild)
 
   it('give software a result that the program in the manual verifies', () =>

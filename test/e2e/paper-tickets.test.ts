@@ -24,7 +24,7 @@ async function reaches({ client }: Town, uuid: string, phase: 'open' | 'tallied'
   return record
 }
 
-describe('a voter on paper whose credential nobody knows @long', () => {
+describe('a voter on paper whose credential nobody knows', () => {
   before(requireBuild)
 
   it('is struck off by name, and the count waits for that', () =>

@@ -13,7 +13,7 @@ import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { WITH_LOADER } from '../support/source/loader.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
-describe('a planted bug @long', () => {
+describe('a planted bug', () => {
   it('is convicted by the checker that is there for it', () =>
     inTemporaryDirectory(async (directory) => {
       const [name, checker] = ['another-block-committed', 'agreement']

@@ -79,7 +79,7 @@ async function assertMarkedMails(desk: Browser, election: string): Promise<void>
 describe("the desk's practice", () => {
   before(requireBuild)
 
-  it('stays apart from the real desk, survives a kill, holds own elections, and is deleted @long', () =>
+  it('stays apart from the real desk, survives a kill, holds own elections, and is deleted', () =>
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'practice')
       let { url, desk } = await openDesk(directory)

@@ -42,7 +42,7 @@ async function upgrade(home: string): Promise<void> {
   await untilBlocksOrRest(home, 1)
 }
 
-describe('an upgrade of the protocol that a daemon does not know @long', () => {
+describe('an upgrade of the protocol that a daemon does not know', () => {
   before(requireBuild)
 
   it('is announced by status, stops the daemon in order at its height, and leaves the home whole', () =>

@@ -68,7 +68,7 @@ async function vote(town: Town, { uuid, letters }: OpenElection, voter: number):
   return receipt
 }
 
-describe('an operator who has lost a machine @long', () => {
+describe('an operator who has lost a machine', () => {
   it('T31 is led back to the network that has grown since the backup, and out of a second chain', () =>
     inTemporaryDirectory(async (directory) => {
       const town = await aTownHere(join(directory, 'town'), 1)

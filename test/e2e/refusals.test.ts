@@ -15,7 +15,7 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild } from './processes.ts'
 import { anOpenElection, aTown, DRAFT, draft, type Prepared, statusOf, type Town } from './town.ts'
 
-describe('bad input @long', () => {
+describe('bad input', () => {
   let town: Town
   let election: Prepared
   let directory: string

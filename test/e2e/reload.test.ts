@@ -13,7 +13,7 @@ interface Status {
   readonly peerId: string
 }
 
-describe('a daemon at SIGHUP @long', () => {
+describe('a daemon at SIGHUP', () => {
   before(requireBuild)
 
   it('dials and drops peers and changes its log level without a restart, and keeps on with a broken file', () =>

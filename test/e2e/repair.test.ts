@@ -58,7 +58,7 @@ const BREAKS: readonly Break[] = [
   },
 ]
 
-describe('a validator @long', () => {
+describe('a validator', () => {
   let directory: string
   let town: Town
   before(async () => {

@@ -14,7 +14,7 @@ import { aStartedTown, draft, publish, someOffices } from './town.ts'
 
 const COUNCIL = { question: 'Who?', answers: ['Ada', 'Bo', 'Cy'], blank: true, min: 0, max: 2 }
 
-describe('an election with return codes @long', () => {
+describe('an election with return codes', () => {
   before(requireBuild)
 
   it("shows a voter the numbers that stand beside her answers in the letter, after the printer's secret is deleted", () =>

@@ -18,7 +18,7 @@ interface Institution
 
 const ALONE = /One institution alone runs this network/
 
-describe('a network that begins alone @long', () => {
+describe('a network that begins alone', () => {
   before(requireBuild)
 
   it('admits a clerk and two more institutions, without an edited file', () =>

@@ -17,7 +17,7 @@ import { aTownHere, someOffices, statusOf } from './town.ts'
 
 const DAMAGE = { failed: { at: 0, isDamage: true, reason: 'block 7 is unreadable' } }
 
-describe('a task of the operator @long', () => {
+describe('a task of the operator', () => {
   it('is in status, top, doctor and an alert, is hidden from peers, and outlasts the daemon', () =>
     inTemporaryDirectory(async (directory) => {
       const town = await aTownHere(join(directory, 'town'), 1)
@@ -64,7 +64,7 @@ describe('a task of the operator @long', () => {
     }))
 })
 
-describe('the release of a node @long', () => {
+describe('the release of a node', () => {
   it('is in its log, its metrics and the status of its peers, and is checked before an upgrade', () =>
     inTemporaryDirectory(async (directory) => {
       const { homes, http, transport } = await someOffices(join(directory, 'town'), 2)

@@ -66,7 +66,7 @@ interface Trustees {
   start(name: Name): Promise<void>
 }
 
-describe('an election whose trustees die @long', () => {
+describe('an election whose trustees die', () => {
   before(function () {
     requireBuild()
     requireBeleniosTool(this)

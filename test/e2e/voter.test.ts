@@ -14,7 +14,7 @@ import { aTownHere, DRAFT, draft, publish, type Town, untilFrozen } from './town
  */
 const OTHER_WAYS = / --log-in | credentials exchange /
 
-describe('a voter who follows the document @long', () => {
+describe('a voter who follows the document', () => {
   let directory: string
   let town: Town
   let uuid: string

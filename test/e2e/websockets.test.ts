@@ -11,7 +11,7 @@ import { WITH_LOADER } from '../support/source/loader.ts'
 
 const path = (specifier: string): string => fileURLToPath(import.meta.resolve(specifier))
 
-describe('libp2p over WebSockets @long', () => {
+describe('libp2p over WebSockets', () => {
   it('does all that the suite asks, in a Node.js that dials WebSockets', async () => {
     const args = [
       path('mocha/bin/mocha.js'),

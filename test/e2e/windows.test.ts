@@ -74,7 +74,7 @@ describe('psephos on Windows', () => {
       assert.match(run('start', '--home', directory), /^error: unsupported-platform: /)
     }))
 
-  it('holds a whole election at the desk, from the draft to the archive @long', () =>
+  it('holds a whole election at the desk, from the draft to the archive', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTownHere(join(directory, 'town'), 1, ['--registrars', '1'])
       const folder = join(directory, 'desk')

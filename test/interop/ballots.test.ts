@@ -106,7 +106,7 @@ describe('ballots and the official tool', () => {
     })
   })
 
-  it('we accept its ballots, made with our credentials, and give them its trackers @long', () => {
+  it('we accept its ballots, made with our credentials, and give them its trackers', () => {
     inToolDirectory((directory) => {
       const { election, voters } = prepare(directory, questionsJson(QUESTIONS))
       for (const [index, answers] of ANSWERS.entries()) {
@@ -124,7 +124,7 @@ describe('ballots and the official tool', () => {
     })
   })
 
-  it('both refuse a ballot with one number of one proof changed @long', () => {
+  it('both refuse a ballot with one number of one proof changed', () => {
     inToolDirectory((directory) => {
       const { election, voters } = prepare(directory, questionsJson(QUESTIONS))
       const ballot = aBallot(election, voters[0], ANSWERS[0])

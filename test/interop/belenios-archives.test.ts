@@ -66,7 +66,7 @@ function audited(options: ToolElectionOptions): {
   })
 }
 
-describe('the audit accepts @long', () => {
+describe('the audit accepts', () => {
   before(function () {
     requireBeleniosTool(this)
   })

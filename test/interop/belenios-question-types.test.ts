@@ -55,7 +55,7 @@ describe('elections of other types than the ledger’s', () => {
     requireBeleniosTool(this)
   })
 
-  it('can have an independent in the tool, but no blank vote and no vote for a list alone @long', () => {
+  it('can have an independent in the tool, but no blank vote and no vote for a list alone', () => {
     const value = {
       answers: [
         ['Ada', 'Ada'],
@@ -73,7 +73,7 @@ describe('elections of other types than the ledger’s', () => {
       assert.throws(() => voting(row), /generate-ballot/)
   })
 
-  it('are accepted from the tool: lists, with weights @long', () => {
+  it('are accepted from the tool: lists, with weights', () => {
     const lists = [
       ['List 1', 'Ada', 'Bo'],
       ['List 2', 'Cy'],
@@ -101,7 +101,7 @@ describe('elections of other types than the ledger’s', () => {
     ])
   })
 
-  it('are accepted from the tool: rankings beside homomorphic questions @long', () => {
+  it('are accepted from the tool: rankings beside homomorphic questions', () => {
     const questions = [
       { answers: ['A', 'B'], min: 0, max: 1, question: 'One?' },
       { answers: ['C', 'D'], blank: true, min: 1, max: 1, question: 'Two?' },
@@ -145,7 +145,7 @@ describe('elections of other types than the ledger’s', () => {
     assert.deepEqual(counted(third), ['Y', 6, 0, 0])
   })
 
-  it('are accepted from the tool: rankings for several seats, and grades @long', () => {
+  it('are accepted from the tool: rankings for several seats, and grades', () => {
     const value = { answers: ['A', 'B', 'C', 'D'], question: 'Who?' }
     const questions = [
       {
@@ -185,7 +185,7 @@ describe('elections of other types than the ledger’s', () => {
     ])
   })
 
-  it('are accepted from the tool when nobody voted @long', () => {
+  it('are accepted from the tool when nobody voted', () => {
     const question = { type: 'NonHomomorphic', value: { answers: ['X', 'Y'], question: 'In which order?' } }
     const [outcome] = audited([question], [], { weights: [undefined], shufflers })
     assert.deepEqual(outcome?.votes, [])
@@ -205,7 +205,7 @@ describe('elections of other types than the ledger’s', () => {
     assert.deepEqual(refusedByTool(archive), [])
   })
 
-  it('are accepted by the tool from us, with voters who agreed on the same randomness @long', () => {
+  it('are accepted by the tool from us, with voters who agreed on the same randomness', () => {
     const archive = anArchiveOfAnyType({
       questions: [{ type: 'NonHomomorphic', question: 'In which order?', answers: ['X', 'Y'] }],
       voters: 4,
@@ -219,7 +219,7 @@ describe('elections of other types than the ledger’s', () => {
     assert.deepEqual(refusedByTool(archive), [])
   })
 
-  it('are accepted by the tool from us, with a voter who voted twice @long', () => {
+  it('are accepted by the tool from us, with a voter who voted twice', () => {
     const numbers = { type: 'NonHomomorphic', answers: ['x', 'y', 'z'], question: 'Rank' } as const
     const archive = anArchiveOfAnyType({
       questions: [

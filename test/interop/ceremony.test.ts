@@ -40,7 +40,7 @@ describe('a threshold key ceremony with the official tool', () => {
       })
   })
 
-  it('T20 makes the key of an election that the tool decrypts, with our member as one of its own @long', () => {
+  it('T20 makes the key of an election that the tool decrypts, with our member as one of its own', () => {
     const random = seeded('mixed election')
     const { archives, result } = inToolDirectory((directory) =>
       runToolElection(directory, {
@@ -63,7 +63,7 @@ describe('a threshold key ceremony with the official tool', () => {
     assert.deepEqual(refusedByTool(archives.at(-1)!), [])
   })
 
-  it('T18 is stopped by the tool at every wrong message of ours @long', () => {
+  it('T18 is stopped by the tool at every wrong message of ours', () => {
     const stopped = (faults: MixedFaults): string => {
       try {
         inToolDirectory((directory) => {
@@ -80,7 +80,7 @@ describe('a threshold key ceremony with the official tool', () => {
     assert.match(stopped({ key: true }), /verification key 2 is incorrect/)
   })
 
-  it('keeps its secrets in messages of members to themselves, which we open @long', () => {
+  it('keeps its secrets in messages of members to themselves, which we open', () => {
     inToolDirectory((directory) => {
       const ids = runCeremony(directory, { size: 2, threshold: 1 })
       const files = ['--certs', 'certs.jsons', '--key', `${ids[0]}.key`]

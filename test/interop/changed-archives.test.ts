@@ -29,7 +29,7 @@ const eventsIn = (archive: Uint8Array, type: string): number =>
 const countsOf = ({ chain, uuid }: Held): readonly string[] =>
   resultOf(recordOf(chain, uuid))![0]!.map(String)
 
-describe('an election whose plans have changed, before the official tool @long', () => {
+describe('an election whose plans have changed, before the official tool', () => {
   before(function () {
     requireBeleniosTool(this)
   })

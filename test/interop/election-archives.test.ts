@@ -82,7 +82,7 @@ describe('archives of the official tool', () => {
       return result
     })
 
-  it('pass the audit after every step: three trustees, revotes, blank votes @long', () => {
+  it('pass the audit after every step: three trustees, revotes, blank votes', () => {
     const result = run({
       questions: QUESTIONS,
       weights: [undefined, undefined, undefined],
@@ -92,14 +92,14 @@ describe('archives of the official tool', () => {
     assert.equal(result, '{"result":[[0,1],[0,1,1,1]]}')
   })
 
-  it('pass the audit with weights on both sides of 2^30 @long', () => {
+  it('pass the audit with weights on both sides of 2^30', () => {
     // The tool takes many seconds for a result with such weights: in the first election only the other voter
     // votes.
     run({ questions: QUESTIONS, weights: [2n ** 30n, 1n], votes: VOTES.slice(1, 2), singles: 1 })
     run({ questions: QUESTIONS, weights: [2n ** 30n - 1n, 1n], votes: VOTES, singles: 1 })
   })
 
-  it('pass the audit with a threshold of trustees and a mandatory one @long', () => {
+  it('pass the audit with a threshold of trustees and a mandatory one', () => {
     run({
       questions: QUESTIONS,
       weights: [undefined, undefined],
@@ -109,7 +109,7 @@ describe('archives of the official tool', () => {
     })
   })
 
-  it('pass the audit without any ballot @long', () => {
+  it('pass the audit without any ballot', () => {
     const result = run({ questions: QUESTIONS, weights: [1n, 2n], votes: [], singles: 2 })
     assert.equal(result, '{"result":[[0,0],[0,0,0,0]]}')
   })
@@ -138,7 +138,7 @@ describe('our archives', () => {
     }
   })
 
-  it('are accepted with weights on both sides of 2^30, one trustee or four, and without ballots @long', () => {
+  it('are accepted with weights on both sides of 2^30, one trustee or four, and without ballots', () => {
     for (const options of [
       { weights: [2n ** 30n - 2n, 1n], votes: VOTES, trustees: 1 },
       { weights: [2n ** 30n - 1n, 1n], votes: VOTES, trustees: 4 },
@@ -158,7 +158,7 @@ describe('our archives', () => {
     assert.deepEqual(refusedByTool(archive), [])
   })
 
-  it('T25 are continuations of their earlier copies for the tool too @long', () => {
+  it('T25 are continuations of their earlier copies for the tool too', () => {
     const votes = [
       ...VOTES,
       {
@@ -250,7 +250,7 @@ describe('our archives', () => {
     assert.deepEqual(refusedByTool(archive), [])
   })
 
-  it('that the tool refuses, we refuse too: trustees, tally, decryptions, result @long', () => {
+  it('that the tool refuses, we refuse too: trustees, tally, decryptions, result', () => {
     const archive = withCeremony({})
     const files = unpack(archive)
     const edit = (start: string, from: RegExp, to: string): Uint8Array => {

@@ -154,7 +154,7 @@ describe('an election that the ledger ran, before the official tool', () => {
       })
     })
 
-  it('is accepted as an electorate of a poll like any other, each by itself @long', async () => {
+  it('is accepted as an electorate of a poll like any other, each by itself', async () => {
     const chain = aChain()
     const { uuids } = aTalliedPoll(chain)
     const archives = await Promise.all(uuids.map((uuid) => archiveOf(chain, uuid)))
@@ -164,7 +164,7 @@ describe('an election that the ledger ran, before the official tool', () => {
     })
   })
 
-  it('is accepted when voters were struck off who had voted, some of them twice @long', async () => {
+  it('is accepted when voters were struck off who had voted, some of them twice', async () => {
     const chain = aChain()
     const uuid = anOpenElection(chain, { voters: 4, weights: [1n, 20n, 300n, 4000n] })
     const election = beleniosOf(chain, uuid)
@@ -266,7 +266,7 @@ describe('an election whose key came out of a ceremony on the ledger', () => {
     [4, 3],
     [7, 5],
   ] as const)
-    it(`T16 T20 is sound with a threshold of ${threshold} of ${count}, also for the official tool @long`, async () => {
+    it(`T16 T20 is sound with a threshold of ${threshold} of ${count}, also for the official tool`, async () => {
       // The last ones decrypt, in reverse order: numbers and order are not those of the list.
       const decrypting = trusteesFrom(count - threshold + 1, count).toReversed()
       const archive = await thresholdArchive(thresholdTrustees(count, threshold), decrypting)
@@ -275,7 +275,7 @@ describe('an election whose key came out of a ceremony on the ledger', () => {
       assert.deepEqual(refusedByTool(archive), [])
     })
 
-  it('T16 is sound with a mandatory trustee before the threshold, whoever decrypts first @long', async () => {
+  it('T16 is sound with a mandatory trustee before the threshold, whoever decrypts first', async () => {
     const trustees = thresholdTrustees(3, 2, ['validator 1'])
     for (const decrypting of [
       ['validator 1', 'trustee 1', 'trustee 3'],
@@ -288,7 +288,7 @@ describe('an election whose key came out of a ceremony on the ledger', () => {
     }
   })
 
-  it('T20 is sound without a trustee that was left out of its ceremony @long', async () => {
+  it('T20 is sound without a trustee that was left out of its ceremony', async () => {
     const archive = await thresholdArchive(thresholdTrustees(4, 2), ['trustee 4', 'trustee 1'], ['trustee 2'])
     assert.ok(auditArchive(archive).ok)
     assert.deepEqual(refusedByTool(archive), [])
@@ -301,7 +301,7 @@ function asNumbers(_key: string, value: unknown): unknown {
 }
 
 describe('an election with a companion', () => {
-  it('has an archive that the official tool accepts @long', async function () {
+  it('has an archive that the official tool accepts', async function () {
     requireBeleniosTool(this)
     const { chain, uuid } = aRuledElection(true)
     assert.deepEqual(refusedByTool(await archiveOf(chain, uuid)), [])

@@ -47,7 +47,7 @@ function aClosedRanking(voters: number) {
   }
 }
 
-describe('the official tool @long', () => {
+describe('the official tool', () => {
   before(function () {
     requireBeleniosTool(this)
   })

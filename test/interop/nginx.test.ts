@@ -68,7 +68,7 @@ describe('nginx with the configuration of the manual', () => {
     })
   }
 
-  it('T38 passes long log-ins on to an enrolment desk, and logs nothing about voters, also when the desk is away @long', () =>
+  it('T38 passes long log-ins on to an enrolment desk, and logs nothing about voters, also when the desk is away', () =>
     enrolled(DESK_BLOCK, (nginx, voter) => assert.deepEqual(forbiddenIn([nginx.written()], [voter]), [])))
 
   it('keeps entries in memory, as its log would say if it had one', () =>

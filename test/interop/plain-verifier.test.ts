@@ -526,8 +526,8 @@ const OF_MADE: readonly Falsification[] = [
 ]
 
 function itRefuses(falsifications: readonly Falsification[], held: () => Held): void {
-  for (const [index, [what, falsify, refusal]] of falsifications.entries())
-    it(`refuses ${what}${index === 0 ? '' : ' @long'}`, () => {
+  for (const [what, falsify, refusal] of falsifications)
+    it(`refuses ${what}`, () => {
       const evidence = falsify(held())
       assert.throws(
         () => verify(evidence),
@@ -548,7 +548,7 @@ describe('the plain verifier', () => {
     )
   })
 
-  it('reads a companion and the details of paper totals, and notices other ones @long', async () => {
+  it('reads a companion and the details of paper totals, and notices other ones', async () => {
     const { chain, uuid } = aRuledElection(true)
     const held = await askPeer(chain, uuid)
     const piles = ['03', '000102', '02000000', '010000', '01000000'].join('')
@@ -625,7 +625,7 @@ describe('the plain verifier', () => {
     itRefuses(OF_MADE, () => held)
   })
 
-  describe('with an election of protocol version 4 @long', () => {
+  describe('with an election of protocol version 4', () => {
     let held: Held
     before(async () => {
       const { chain, uuid } = anOlderElection()
@@ -640,7 +640,7 @@ describe('the plain verifier', () => {
     itRefuses(OF_VERSION_4, () => held)
   })
 
-  describe('with replaced, added and removed voters @long', () => {
+  describe('with replaced, added and removed voters', () => {
     let held: Held
     before(async () => {
       const { chain, uuid } = aChangedElection('plain')
@@ -654,7 +654,7 @@ describe('the plain verifier', () => {
     itRefuses(OF_CHANGED, () => held)
   })
 
-  describe('with return codes and a voter on paper @long', () => {
+  describe('with return codes and a voter on paper', () => {
     let held: Held
     before(async () => {
       const { chain, uuid } = aCountedElectionWithReturnCodes()
@@ -683,12 +683,12 @@ describe('the plain verifier', () => {
       assert.deepEqual(rankings!.toSorted(), [answersOf(0)[2], answersOf(1)[2]].sort())
     })
 
-    it('reaches the result of an election without ballots @long', async () => {
+    it('reaches the result of an election without ballots', async () => {
       const { evidence } = await anEmptyElection()
       assert.deepEqual(verify(evidence).result.flat(2), [0, 0, 0, 0, 0])
     })
 
-    it('reaches the result of a count that validators reviewed, and refuses other votes @long', async () => {
+    it('reaches the result of a count that validators reviewed, and refuses other votes', async () => {
       const { chain, uuid } = await workInTurn(aClosedCount(), [1, 2, 3, 1])
       const own = await askPeer(chain, uuid)
       assert.deepEqual(

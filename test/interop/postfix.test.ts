@@ -13,7 +13,7 @@ Clerk;clerk@athens.example
 `
 const MAILBOXES = ['vote', 'clerk', 'neil'].map((name) => `${name}@athens.example`)
 
-describe('e-mails through Postfix @long', () => {
+describe('e-mails through Postfix', () => {
   before(function () {
     skipWithout(this, postfixNeed())
   })

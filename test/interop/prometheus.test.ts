@@ -17,7 +17,7 @@ describe('promtool', () => {
     assert.equal(promtool('check', 'config', join(ALERTS, '../prometheus.yml')), '')
   })
 
-  it('sees each alert fire when it should, and none when all is well @long', () => {
+  it('sees each alert fire when it should, and none when all is well', () => {
     assert.equal(promtool('test', 'rules', join(ALERTS, '../alerts.test.yml')), '')
   })
 

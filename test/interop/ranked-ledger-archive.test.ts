@@ -79,7 +79,7 @@ describe('an election with rankings and grades that the ledger ran, before the o
     requireBeleniosTool(this)
   })
 
-  it('is accepted if validators reviewed the count @long', async () => {
+  it('is accepted if validators reviewed the count', async () => {
     const { chain, uuid } = await workInTurn(aClosedCount(), [1, 2, 3, 1])
     assert.equal(recordOf(chain, uuid).phase, 'tallied')
     assert.deepEqual(refusedByTool(await archiveOf(chain, uuid)), [])
@@ -91,7 +91,7 @@ describe('an election with rankings and grades that the ledger ran, before the o
     ['with a single ballot', [2], []],
     ['without ballots', [], []],
   ] as const)
-    it(`is accepted at every step ${what} @long`, async () => {
+    it(`is accepted at every step ${what}`, async () => {
       // From the last ballot on, because each step verifies all ballots again.
       const steps = (await archives(voters, onPaper)).slice(voters.length)
       for (const [i, archive] of steps.entries())

@@ -7,7 +7,7 @@ import { judgeArchives } from './simulated-archives.ts'
 const PROFILE = 'thief@5'
 const MAX_SEED = 200
 
-describe('the archives of simulated elections @long', () => {
+describe('the archives of simulated elections', () => {
   before(function () {
     requireBeleniosTool(this)
   })

@@ -11,7 +11,7 @@ import { bulkSuite } from '../contract/bulk-suite.ts'
 import { proofBatchSuite } from '../contract/proof-batch-suite.ts'
 
 for (const kind of ['fused', 'simd'] as const)
-  describe(`the bounds of the ${kind} kernel @long`, () => {
+  describe(`the bounds of the ${kind} kernel`, () => {
     let memory: KernelMemory | undefined
     const checking = (): ReturnType<typeof createKernelArithmetic> => {
       if (memory === undefined) throw new Error('the kernel is compiled before its tests')

@@ -83,7 +83,7 @@ const lane = (form: Form): fc.Arbitrary<readonly number[]> =>
   fc.array(part, { minLength: form.limbs.length, maxLength: form.limbs.length })
 
 for (const kind of KERNEL_KINDS)
-  describe(`the field of the ${kind} kernel @long`, () => {
+  describe(`the field of the ${kind} kernel`, () => {
     const form = FORMS[kind]
     let field: FieldFunctions
     let view: DataView
@@ -286,7 +286,7 @@ for (const kind of KERNEL_KINDS)
     })
   })
 
-describe('an engine that rounds a multiply-add twice @long', () => {
+describe('an engine that rounds a multiply-add twice', () => {
   it('does not get the fused kernel, which would compute wrongly there', async () => {
     const binary = await compileKernel('fused', ['--use', 'ROUND_TWICE=ASC_TARGET', HARDLY_OPTIMISED])
     assert.equal(createKernelMemory('fused', binary), undefined)
@@ -295,7 +295,7 @@ describe('an engine that rounds a multiply-add twice @long', () => {
   })
 })
 
-describe('an engine without the instructions of a build @long', () => {
+describe('an engine without the instructions of a build', () => {
   it('does not get it', () => {
     assert.equal(createKernelMemory('fused', new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0, 1])), undefined)
   })

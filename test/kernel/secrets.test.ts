@@ -76,7 +76,7 @@ function bulkWork(memory: SecretMemory): (a: bigint, b: bigint) => unknown {
   ]
 }
 
-describe('the kernel for secrets @long', () => {
+describe('the kernel for secrets', () => {
   let binary: Uint8Array<ArrayBuffer>
   let text: string
   before(async () => {
@@ -159,7 +159,7 @@ describe('the kernel for secrets @long', () => {
   })
 })
 
-describe('the bounds of the kernel for secrets @long', () => {
+describe('the bounds of the kernel for secrets', () => {
   let sums: SecretSums | undefined
   let inBulk: ReturnType<typeof bulkWork>
   before(async () => {

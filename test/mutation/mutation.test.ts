@@ -38,7 +38,7 @@ describe('the mutation tool', () => {
       assert.doesNotThrow(() => edited(readFileSync(join(ROOT, mistake.file), 'utf8'), mistake))
   })
 
-  it('counts a mutant as caught only if a test fails because of it @long', () =>
+  it('counts a mutant as caught only if a test fails because of it', () =>
     inTemporaryDirectory(async (directory) => {
       const [rule, file] = [join(realpathSync(directory), 'rule.mjs'), join(directory, 'test.mjs')]
       const text = `import assert from 'node:assert'
@@ -76,7 +76,7 @@ describe('the mutation tool', () => {
     ['loops', 'for (;;);'],
     ['waits', 'return new Promise(() => {})'],
   ])
-    it(`ends a test that ${name} forever @long`, () =>
+    it(`ends a test that ${name} forever`, () =>
       inTemporaryDirectory(async (directory) => {
         const file = join(directory, 'test.mjs')
         writeFileSync(file, `it('hangs', () => { ${body} })`)

@@ -33,7 +33,7 @@ function accelerators(
   ]
 }
 
-describe('the verification with accelerators, whatever the election @long', () => {
+describe('the verification with accelerators, whatever the election', () => {
   it('takes every valid ballot, alone and among others, also with components of small order', () => {
     fc.assert(
       fc.property(aCase, fc.nat(7), ({ questions, dice }, torsion) => {

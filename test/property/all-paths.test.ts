@@ -133,14 +133,14 @@ function comparePaths(election: Election, dice: number, plain: Arithmetic): void
 }
 
 describe('all paths that verify a ballot', () => {
-  it('T43 give the same verdicts and ids, whatever the administrator and the voters choose @long', () => {
+  it('T43 give the same verdicts and ids, whatever the administrator and the voters choose', () => {
     const property = fc.property(aHostileElection, fc.nat(), (election, dice) =>
       comparePaths(election, dice, PLAIN),
     )
     fc.assert(property, { numRuns: 4, endOnFailure: true })
   })
 
-  it('give the same verdicts and ids if the uuid is a mark of the batch plan @long', () => {
+  it('give the same verdicts and ids if the uuid is a mark of the batch plan', () => {
     // This election has many answers, for which plain arithmetic is slow.
     comparePaths(aMarkedElection(), 1, [...KERNELS.values()][0]!)
   })

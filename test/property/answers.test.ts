@@ -237,7 +237,7 @@ describe('an answer', () => {
     )
   })
 
-  it('T26 is refused with a bit of any byte of it flipped @long', () => {
+  it('T26 is refused with a bit of any byte of it flipped', () => {
     // Each run takes other bytes.
     const first = randomInt(STEP)
     for (const { name, bytes, verify } of QUESTIONS) {

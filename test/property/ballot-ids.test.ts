@@ -17,7 +17,7 @@ const ARITHMETICS: readonly Arithmetic[] = [
 ]
 
 describe('the id of a ballot out of its compact form', () => {
-  it('is the hash of its JSON, valid or not, whatever election it is said to be of @long', () => {
+  it('is the hash of its JSON, valid or not, whatever election it is said to be of', () => {
     let [records, others] = [0, 0]
     fc.assert(
       fc.property(aCase, aCase, ({ questions, dice }, another) => {

@@ -92,7 +92,7 @@ function checkCeremony(size: number, threshold: number, seed: string): void {
 
 describe('a ceremony', () => {
   for (const size of [1, 2, 3, 4, 5])
-    it(`T16 T20 of ${size}: any threshold of them has the key and fewer have not, for every threshold @long`, () => {
+    it(`T16 T20 of ${size}: any threshold of them has the key and fewer have not, for every threshold`, () => {
       for (let threshold = 1; threshold <= size; threshold++)
         fc.assert(
           fc.property(fc.string({ maxLength: 8 }), (seed) => checkCeremony(size, threshold, seed)),
@@ -109,7 +109,7 @@ describe('whatever a dealer sends', () => {
   const random = seeded('judged shares')
   const right = polynomialAt(members.secrets[0]!, 2)
 
-  it('T18 the recipient and the judge of its complaint agree @long', () => {
+  it('T18 the recipient and the judge of its complaint agree', () => {
     const good = createShare(dealer, recipient, right, random)
     const sealed = (text: string): Uint8Array =>
       encodeShare(

@@ -80,7 +80,7 @@ describe('the compact form of ballots', () => {
     )
   })
 
-  it('T05 is taken where the SSZ library writes the same bytes again, and nowhere else @long', () => {
+  it('T05 is taken where the SSZ library writes the same bytes again, and nowhere else', () => {
     const changes = fc.array(fc.tuple(fc.nat(), fc.oneof(fc.nat(255), fc.constantFrom(0, 4, 12, 136))), {
       minLength: 1,
       maxLength: 2,

@@ -63,17 +63,16 @@ const seeds = (count: number): readonly number[] => Array.from({ length: count }
 describe('agreement and progress of the whole network', () => {
   for (const n of [1, 4, 5, 6, 7, 10]) {
     const count = n > 6 ? 8 : 16
-    const tag = n > 4 ? ' @long' : ''
-    it(`n = ${n}: loss, delay, duplicates, splits and crashes @long`, () => {
+    it(`n = ${n}: loss, delay, duplicates, splits and crashes`, () => {
       for (const seed of seeds(count)) agreesAndProceeds({ n, seed })
     })
     if (n === 1) continue
-    it(`n = ${n}: T30 with f silent validators besides${tag}`, () => {
+    it(`n = ${n}: T30 with f silent validators besides`, () => {
       for (const seed of seeds(count)) {
         agreesAndProceeds({ n, seed, adversaries: adversaries(n, maxFaulty(n), seed, silent) })
       }
     })
-    it(`n = ${n}: T30 with f equivocating validators besides${tag}`, () => {
+    it(`n = ${n}: T30 with f equivocating validators besides`, () => {
       for (const seed of seeds(count)) {
         const camps: SharedMemory = new Map()
         agreesAndProceeds({
@@ -83,12 +82,12 @@ describe('agreement and progress of the whole network', () => {
         })
       }
     })
-    it(`n = ${n}: T30 with f usurping validators besides${tag}`, () => {
+    it(`n = ${n}: T30 with f usurping validators besides`, () => {
       for (const seed of seeds(count)) {
         agreesAndProceeds({ n, seed, adversaries: adversaries(n, maxFaulty(n), seed, usurper) })
       }
     })
-    it(`n = ${n}: T30 with f babbling validators besides @long`, () => {
+    it(`n = ${n}: T30 with f babbling validators besides`, () => {
       for (const seed of seeds(count)) {
         agreesAndProceeds({ n, seed, adversaries: adversaries(n, maxFaulty(n), seed, () => babbler(0.3)) })
       }
@@ -116,7 +115,7 @@ describe('agreement and progress of the whole network', () => {
 describe('T29 too few validators', () => {
   for (const n of [4, 7]) {
     const missing = maxFaulty(n) + 1
-    it(`n = ${n}: with ${missing} gone nothing is finalised, and when one returns it goes on @long`, () => {
+    it(`n = ${n}: with ${missing} gone nothing is finalised, and when one returns it goes on`, () => {
       for (const seed of seeds(10)) {
         const network = createNetwork({ n, seed })
         const validators = [...network.validators.values()]

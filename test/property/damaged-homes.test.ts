@@ -54,7 +54,7 @@ interface Printed {
 type Verdict = 'harmless' | 'repaired' | 'backup refused' | 'loss announced'
 
 for (const validators of [1, 4])
-  describe(`a damaged home or backup of ${validators} validators @long`, () => {
+  describe(`a damaged home or backup of ${validators} validators`, () => {
     let directory: string
     let original: Original
     before(async () => {

@@ -317,7 +317,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
     [1, 'count'],
     [2, 'copy'],
   ] as const)
-    it(`stands first on the pages of both desks, up to a ${end} @long`, () =>
+    it(`stands first on the pages of both desks, up to a ${end}`, () =>
       atADesk((first) =>
         atADesk(
           async (second) => {
@@ -351,7 +351,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
         ),
       ))
 
-  it('stays until the clerk marks it as done, and a second extension needs a second message @long', () =>
+  it('stays until the clerk marks it as done, and a second extension needs a second message', () =>
     atADesk(async ({ chain, restart }) => {
       const steps = [1, 2, 2, 1].map((by) => ['extend', by] as const)
       const marked: string[] = []

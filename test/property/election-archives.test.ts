@@ -89,7 +89,7 @@ describe('whatever the bytes', () => {
     )
   })
 
-  it('the audit answers, and refuses any file with a character changed and all hashes made right again @long', () => {
+  it('the audit answers, and refuses any file with a character changed and all hashes made right again', () => {
     const verify = rememberingVerifier()
     const change = fc.record({
       file: fc.integer({ min: 1, max: files.length - 1 }),

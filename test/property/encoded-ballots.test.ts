@@ -19,7 +19,7 @@ import { aBallot, anElection, aVoter } from '../support/election/builders.ts'
 import { aCase, DAMAGE } from '../support/election/random-ballots.ts'
 
 describe('a ballot that stays in its compact form', () => {
-  it('is the ballot that the decoder reads, or is left to the decoder, whichever byte is changed @long', () => {
+  it('is the ballot that the decoder reads, or is left to the decoder, whichever byte is changed', () => {
     const election = anElection({})
     const encoded = encodeBallot(aBallot(election, aVoter(election, 'one')))
     let [read, left] = [0, 0]
@@ -72,7 +72,7 @@ describe('a ballot that stays in its compact form', () => {
     )
   })
 
-  it("adds the same to a tally with its accelerator, with another ballot's, and without one @long", () => {
+  it("adds the same to a tally with its accelerator, with another ballot's, and without one", () => {
     fc.assert(
       fc.property(aCase, ({ questions }) => {
         const election = anElection({ questions })

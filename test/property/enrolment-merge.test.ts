@@ -92,7 +92,7 @@ const CHECKS: Readonly<Record<string, (outcome: Outcome) => boolean>> = {
 const broken = (outcome: Outcome): readonly string[] =>
   Object.keys(CHECKS).filter((name) => !CHECKS[name]!(outcome))
 
-describe('the merge of three desks of which one cheats @long', () => {
+describe('the merge of three desks of which one cheats', () => {
   let town: TestEnrolment
   before(() => {
     town = anEnrolment()

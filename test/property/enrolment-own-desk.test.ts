@@ -73,7 +73,7 @@ describe('the merge after log-ins at the desk that cheats', () => {
   const ada: Step = { does: 'enrol', name: 'ada', isOld: false, to: [0, 1] }
   const planOf = (...steps: Step[]): Plan => ({ hasExchange: true, hasReserves: true, steps, file: [] })
 
-  it('names a voter whose ticket for another number of votes gets on a roll @long', async () => {
+  it('names a voter whose ticket for another number of votes gets on a roll', async () => {
     const both = { isStripped: false, to: [0, 1] }
     // Max takes her ticket for five votes. Then a later token of hers replaces the first one at both desks.
     const taken: Step = { does: 'half-copied', name: 'max', source: 2, ...both }
@@ -83,7 +83,7 @@ describe('the merge after log-ins at the desk that cheats', () => {
     assert.deepEqual(outcome.faults.find(({ code }) => code === 'key-shared')?.people, ['ada', 'max'])
   })
 
-  it('harms no voter in silence, also with groups and reserves @long', () =>
+  it('harms no voter in silence, also with groups and reserves', () =>
     fc.assert(
       fc.asyncProperty(PLANS, async (plan) => assert.deepEqual(broken(await play(town, plan)), [])),
       { numRuns: 20 },

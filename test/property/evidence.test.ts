@@ -64,7 +64,7 @@ describe('evidence from agreement', () => {
     signature: signAs(NAMES[signer]!, statementBytes(networkId, statement)),
   })
 
-  it('T30 convicts on the chain exactly where it convicts in agreement @long', () => {
+  it('T30 convicts on the chain exactly where it convicts in agreement', () => {
     let convicted = 0
     const author = fc.nat(9).map((chance) => (chance === 0 ? 1 : 0))
     const pair = fc.oneof(
@@ -126,7 +126,7 @@ describe('evidence that was tampered with', () => {
   const isTaken = (transaction: Transaction): boolean =>
     checkTransaction(state, transaction, state.head.time + 1).ok && verifyTransaction(state, transaction).ok
 
-  it('T30 is never accepted, whichever bit is another one @long', () => {
+  it('T30 is never accepted, whichever bit is another one', () => {
     const decoded = decodeTransaction(bytes)
     assert.ok(decoded.ok && isTaken(decoded.value), 'untouched it is')
     for (let at = 0; at < bytes.length; at++)

@@ -210,7 +210,7 @@ const SLOW: Runner = { msPerBlock: 5000, stallsAfter: Number.POSITIVE_INFINITY }
 const SILENT: Runner = { msPerBlock: 10, stallsAfter: 0 }
 
 describe('following the plans', () => {
-  it('reaches the head with one good peer among any others, with a bounded number of ranges at once @long', () => {
+  it('reaches the head with one good peer among any others, with a bounded number of ranges at once', () => {
     const others = fc.array(
       fc.record({ msPerBlock: fc.integer({ min: 10, max: 8000 }), stallsAfter: fc.nat(64) }),
       { maxLength: 5 },

@@ -7,7 +7,7 @@ const PLAN = { seed: 1, inputs: 100 }
 /** A verifier of proofs is slow; a few inputs show that it is whole. */
 const SLOW_INPUTS = 10
 
-describe('T32 fuzzing @long', () => {
+describe('T32 fuzzing', () => {
   it('T32 breaks no promise of any decoder', async () => {
     for (const target of await allTargets()) {
       const inputs = target.share === undefined ? PLAN.inputs : SLOW_INPUTS

@@ -83,7 +83,7 @@ describe('a set of ids', () => {
     )
   })
 
-  it('keeps the roots of all versions if several grow out of one, whenever they are asked for @long', () => {
+  it('keeps the roots of all versions if several grow out of one, whenever they are asked for', () => {
     const step = fc.record({ from: fc.nat(), count: fc.nat(40), asked: fc.option(fc.nat()) })
     fc.assert(
       fc.property(fc.array(step, { maxLength: 12, size: 'max' }), (steps) => {

@@ -19,7 +19,7 @@ const seal = (secret: Uint8Array, what: KeyPurpose, text: string): Promise<Uint8
   encryptKey(secret, what, { passphrase: text, scryptN: MIN_SCRYPT_N }, systemRandom)
 
 describe('any keystore', () => {
-  it('gives back the key that went in, for its passphrase and purpose and no others @long', () =>
+  it('gives back the key that went in, for its passphrase and purpose and no others', () =>
     fc.assert(
       fc.asyncProperty(
         key,

@@ -274,7 +274,7 @@ const EXAMPLES = (
 ])
 
 describe('T16 T18 T20 any ceremony', () => {
-  it('leaves out exactly those at fault, and ends with a key that any threshold of the others decrypts with @long', async () => {
+  it('leaves out exactly those at fault, and ends with a key that any threshold of the others decrypts with', async () => {
     let [frozen, abandoned] = [0, 0]
     await fc.assert(
       fc.asyncProperty(PLANS, async ({ size, threshold: nth, plans, seed }) => {

@@ -159,7 +159,7 @@ const WHOLE = [
 ]
 
 describe('any history of an election', () => {
-  it('gives the same state from the image, from building and from executing, and counts right @long', () => {
+  it('gives the same state from the image, from building and from executing, and counts right', () => {
     let tallied = 0
     fc.assert(
       fc.property(fc.boolean(), fc.array(STEP, { minLength: 3, maxLength: 9 }), (isPrepared, steps) => {
@@ -187,7 +187,7 @@ describe('any history of an election', () => {
     assert.ok(tallied > 0, 'some histories reach a result')
   })
 
-  it('is not changed by blocks that were executed beside it and dropped @long', () => {
+  it('is not changed by blocks that were executed beside it and dropped', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(BALLOTS.length - 1), { minLength: 1, maxLength: 6 }), (picks) => {
         const chain = aChain()

@@ -65,7 +65,7 @@ function oracle(chain: LightChain, from: number, to: number, signers: readonly s
 }
 
 describe('a light client, whatever happens', () => {
-  it('takes exactly the steps that its rules allow @long', () => {
+  it('takes exactly the steps that its rules allow', () => {
     fc.assert(
       fc.property(
         chains,
@@ -98,7 +98,7 @@ describe('a light client, whatever happens', () => {
     )
   })
 
-  it('takes no header of another chain that f validators of each set and any number of others sign @long', () => {
+  it('takes no header of another chain that f validators of each set and any number of others sign', () => {
     const forged = fc.record({
       chain: chains,
       from: fc.nat({ max: LENGTH - 1 }),
@@ -221,5 +221,5 @@ describe('a light client with a checkpoint, whatever retired keys sign', () => {
   }
 
   it('believes every honest head and no false one, in any order of answers', holds(40))
-  it('does so in a long search @long', holds(400))
+  it('does so in a long search', holds(400))
 })

@@ -31,7 +31,7 @@ const EDIT = fc.record({
 })
 
 describe('a list that is changed at many places at once', () => {
-  it('has the values and the root of a plain one, and so has every older or competing version @long', () => {
+  it('has the values and the root of a plain one, and so has every older or competing version', () => {
     fc.assert(
       fc.property(fc.nat(60), fc.array(EDIT, { maxLength: 8 }), fc.boolean(), (length, edits, isAsked) => {
         const versions: [ListTree, readonly number[]][] = [

@@ -66,7 +66,7 @@ const numbers: fc.Arbitrary<Answered> = fc
 const ballots = fc.array(fc.oneof(choice, lists, numbers), { minLength: 1, maxLength: 3 })
 
 describe('whatever is asked and answered', () => {
-  it('T39 an honest device is believed, and none that changes an answer or what a ciphertext was made with @long', () => {
+  it('T39 an honest device is believed, and none that changes an answer or what a ciphertext was made with', () => {
     fc.assert(
       fc.property(ballots, fc.string(), fc.nat(), fc.nat(7), (asked, seed, at, bit) => {
         const election = createAnyElection({

@@ -87,12 +87,12 @@ describe('every order of acts in a poll', () => {
     assertSound(counted(explore(5, { ...EVERYTHING, draft: 'plain' }, 3)))
   })
 
-  it('keeps all promises for three acts of any kind if the draft asks for a release @long', () => {
+  it('keeps all promises for three acts of any kind if the draft asks for a release', () => {
     assertSound(counted(explore(5, { ...EVERYTHING, draft: 'careful' }, 3)))
   })
 
   for (const [name, alphabet] of Object.entries(ALPHABETS))
-    it(`keeps all promises for eight acts with ${name} @long`, () => {
+    it(`keeps all promises for eight acts with ${name}`, () => {
       const findings = counted(explore(5, alphabet, 8))
       assertSound(findings)
       const subjects: readonly string[] = alphabet.subjects
@@ -102,7 +102,7 @@ describe('every order of acts in a poll', () => {
       assert.equal(findings.statuses.has('failed'), alphabet.draft === 'careful')
     })
 
-  it('reaches the same states if it merges neither states nor registrars @long', () => {
+  it('reaches the same states if it merges neither states nor registrars', () => {
     const alphabet = ALPHABETS['a cancellation and a later closing']
     assert.deepEqual(explore(5, alphabet, 3).states, explore(5, alphabet, 3, false).states)
   })
@@ -121,7 +121,7 @@ describe('every order of acts under the rules of version 4', () => {
     ])
   })
 
-  it('finds that the cancellation of one electorate begins the count of the other @long', () => {
+  it('finds that the cancellation of one electorate begins the count of the other', () => {
     const { faults } = counted(explore(4, closings, 5))
     assert.deepEqual(faults.get('half of a cancelled poll is decrypted'), [
       'registrar 1 signs the cancellation',
@@ -132,7 +132,7 @@ describe('every order of acts under the rules of version 4', () => {
     ])
   })
 
-  it('finds that a removed key turns the verdict, and that no result is final @long', () => {
+  it('finds that a removed key turns the verdict, and that no result is final', () => {
     const { faults } = counted(explore(4, ALPHABETS['a strike, paper totals and a declaration'], 5))
     assert.deepEqual(faults.get('a removed key turns the verdict'), [
       'time passes',

@@ -73,7 +73,7 @@ const WRITTEN_OTHERWISE: readonly ((text: string, dice: number) => string)[] = [
 ]
 
 describe('the exact verification of texts, on every kernel', () => {
-  it('proves every valid ballot, and adds up what the tally does @long', () => {
+  it('proves every valid ballot, and adds up what the tally does', () => {
     fc.assert(
       fc.property(aCase, fc.array(fc.nat(1_000_000), { maxLength: 4 }), ({ questions, dice }, weights) => {
         const election = anElection({ questions })
@@ -99,7 +99,7 @@ describe('the exact verification of texts, on every kernel', () => {
     )
   })
 
-  it('reads the record of every valid ballot, which a batch takes with its accelerator, and adds up the same @long', () => {
+  it('reads the record of every valid ballot, which a batch takes with its accelerator, and adds up the same', () => {
     fc.assert(
       fc.property(
         aCase,
@@ -138,7 +138,7 @@ describe('the exact verification of texts, on every kernel', () => {
     )
   })
 
-  it('T05 proves no text that is refused otherwise, and its neighbours all the same @long', () => {
+  it('T05 proves no text that is refused otherwise, and its neighbours all the same', () => {
     fc.assert(
       fc.property(aCase, ({ questions, dice }) => {
         const election = anElection({ questions })

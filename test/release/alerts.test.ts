@@ -103,7 +103,7 @@ const CASES: Readonly<Record<TaskCode, readonly [alert: string, cause: (stage: S
     ],
   }
 
-describe('the alerts @long', () => {
+describe('the alerts', () => {
   before(function () {
     skipWithout(this, PROMETHEUS)
     requireBuild()

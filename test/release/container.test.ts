@@ -68,7 +68,7 @@ function foundInContainer(buildah: Buildah): string {
   return buildah('mount', container)
 }
 
-describe("the Dockerfile's steps @long", () => {
+describe("the Dockerfile's steps", () => {
   it('build a program that runs with the files of the image alone', function () {
     skipWithout(this, LINUX)
     this.timeout(BUILD_MS)

@@ -26,7 +26,7 @@ const namesIn = (bill: string): readonly string[] =>
     (one) => `${one.name} ${one.version}`,
   )
 
-describe('a release @long', () => {
+describe('a release', () => {
   let directory = ''
   const run = (program: string, ...words: readonly string[]): string =>
     execFileSync(program, words, { cwd: directory, encoding: 'utf8' })

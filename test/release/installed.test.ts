@@ -32,7 +32,7 @@ console.log(new Set(codes.map((one) => one.credential)).size)
 await Promise.all([administrator.close(), registrar.close()])
 `
 
-describe('the installed package @long', () => {
+describe('the installed package', () => {
   let project = ''
   const children: ChildProcess[] = []
   const command = (): string => join(project, 'node_modules/.bin/psephos')

@@ -50,7 +50,7 @@ import type { Block, MixJob } from 'psephos/ledger'
 import { quorum, wasPrepared } from 'psephos/consensus'
 `
 
-describe('the package @long', () => {
+describe('the package', () => {
   let directory = ''
   let packed = ''
 

@@ -36,7 +36,7 @@ async function pagesIn(checkout: string): Promise<ReadonlyMap<string, string>> {
   return new Map(await Promise.all(contents))
 }
 
-describe('the build of the web pages @long', () => {
+describe('the build of the web pages', () => {
   before(requireBuild)
 
   it("has the voters' page in four scripts, because browsers load only six files at once, and at most 200 kB", async () => {

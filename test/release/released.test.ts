@@ -25,7 +25,7 @@ interface Caller {
   readonly peers: readonly string[]
 }
 
-describe('a released version and this one @long', () => {
+describe('a released version and this one', () => {
   before(requireBuild)
 
   for (const name of ['105071f', '48e3addb'] as const)

@@ -45,11 +45,11 @@ describe('the town of 30508cf', () => {
   it('comes to the results of its open elections, with its old homes, desks, letters and evidence', () =>
     play('30508cf', 'after'))
 
-  it('can be founded and led to open elections by the same commands and forms @long', () =>
+  it('can be founded and led to open elections by the same commands and forms', () =>
     play('30508cf', 'before'))
 })
 
-describe('the town of 48e3addb @long', () => {
+describe('the town of 48e3addb', () => {
   before(requireBuild)
 
   it('goes on with its old homes, desks, registers, spares, secrets of return codes and invitations', () =>

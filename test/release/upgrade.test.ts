@@ -32,7 +32,7 @@ interface Releases {
 /** The elections of the test. `early` ends before the upgrade. */
 type Ids = Readonly<Record<'early' | 'ranked' | 'exchanged' | 'exchange', string>>
 
-describe('30508cf and this release @long', () => {
+describe('30508cf and this release', () => {
   let released: string
   before(function () {
     requireBuild()
@@ -74,7 +74,7 @@ describe('30508cf and this release @long', () => {
     }))
 })
 
-describe('48e3addb and this release @long', () => {
+describe('48e3addb and this release', () => {
   it('hold an election together, end an open and a held one after the upgrade, and declare a new one', function () {
     requireBuild()
     requireBeleniosTool(this)

@@ -15,7 +15,7 @@ import { skipWithout } from '../support/programs/needs.ts'
 /** Makes a process name the libraries that it has loaded when it ends. */
 const NAMING = "process.on('exit', () => console.error(process.report.getReport().sharedObjects.join()))"
 
-describe('the built program @long', () => {
+describe('the built program', () => {
   before(function () {
     skipWithout(this, WIDE_COMPILER)
   })

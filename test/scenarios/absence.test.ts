@@ -17,7 +17,7 @@ import {
 } from '../support/node/node-network.ts'
 
 describe('absent validators', () => {
-  it('lets three of four go on, and the fourth catches up to the same state root @long', async () => {
+  it('lets three of four go on, and the fourth catches up to the same state root', async () => {
     const network = await aRunningNetwork(4)
     const { uuid } = await anOpenElection(network, 3)
     await castThrough(network, 0, uuid, 0, [[1, 0]])
@@ -35,7 +35,7 @@ describe('absent validators', () => {
     await network.stopAll()
   })
 
-  it('votes and decrypts after it has missed a ballot and a change of timing @long', async () => {
+  it('votes and decrypts after it has missed a ballot and a change of timing', async () => {
     const network = aNodeNetwork(4, undefined, undefined, { noticeBlocks: 4 })
     for (let index = 0; index < 4; index++) await network.start(index)
     const { uuid } = await anOpenElection(network, 3, 4, 90_000)
@@ -57,7 +57,7 @@ describe('absent validators', () => {
     await network.stopAll()
   })
 
-  it('T30 are named by the others, who go on: by how long they are silent, and after a slow height in the log @long', async () => {
+  it('T30 are named by the others, who go on: by how long they are silent, and after a slow height in the log', async () => {
     const log = aCollectedLog()
     const network = await aRunningNetwork(4, log.logger)
     const situations = (): readonly string[] =>
@@ -82,7 +82,7 @@ describe('absent validators', () => {
     await network.stopAll()
   })
 
-  it('finalises nothing with two of four gone, and goes on when one returns @long', async () => {
+  it('finalises nothing with two of four gone, and goes on when one returns', async () => {
     const network = await aRunningNetwork(4)
     await network.stop(2)
     await network.stop(3)
@@ -142,7 +142,7 @@ describe('absent validators', () => {
     await network.stopAll()
   })
 
-  it('goes on while a third of all gossip is lost @long', async () => {
+  it('goes on while a third of all gossip is lost', async () => {
     const network = aNodeNetwork(4)
     for (let index = 0; index < 4; index++) {
       const random = seededRandom(`losses of ${index}`)

@@ -62,7 +62,7 @@ describe('T09 a proposer that puts an invalid ballot into its block', () => {
       }),
     ],
   ] as const) {
-    it(`T09 gets no prepare for a ballot ${what}, and the others go on without it @long`, async () => {
+    it(`T09 gets no prepare for a ballot ${what}, and the others go on without it`, async () => {
       const network = await aRunningNetwork(4)
       const { uuid } = await anOpenElection(network, 2, 1)
       const { index, transport } = await takeOver(network)
@@ -88,7 +88,7 @@ describe('T09 a proposer that puts an invalid ballot into its block', () => {
     })
   }
 
-  it('T09 would get prepares for the same block with good ballots @long', async () => {
+  it('T09 would get prepares for the same block with good ballots', async () => {
     const network = await aRunningNetwork(4)
     const { uuid } = await anOpenElection(network, 2, 1)
     const { index, transport } = await takeOver(network)

@@ -50,7 +50,7 @@ function votersAt(network: NodeNetwork, uuid: string): readonly number[] {
 }
 
 describe('a block by reference in a network', () => {
-  it('is made whole by a validator that heard of none of its ballots @long', async () => {
+  it('is made whole by a validator that heard of none of its ballots', async () => {
     const { network, uuid } = await threeOfFour(6, 2)
     for (let voter = 0; voter < 6; voter++) await castThrough(network, voter % 2, uuid, voter, [[1, 0]])
     await network.runUntil(() => votersAt(network, uuid).every((count) => count === 6), 60_000, 'the ballots')
@@ -82,7 +82,7 @@ describe('a block by reference in a network', () => {
     await network.stopAll()
   })
 
-  it('T30 that nobody can make whole is prepared by nobody: the round changes, and nothing stays in memory @long', async () => {
+  it('T30 that nobody can make whole is prepared by nobody: the round changes, and nothing stays in memory', async () => {
     const { network, uuid } = await threeOfFour(2)
     const stranger = network.hub.transport(nameOf(WITHHOLDER))
     await stranger.start()

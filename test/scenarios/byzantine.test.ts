@@ -130,28 +130,28 @@ describe('T30 one faulty validator of four', () => {
     await siege.end()
   })
 
-  it('T30 withholder: who got its commit and who did not finalise the same @long', async () => {
+  it('T30 withholder: who got its commit and who did not finalise the same', async () => {
     const siege = await aSiege({ deafTo: 'commit' })
     await beset(siege, 'withholder')
     await siege.blocks(10)
     await siege.end()
   })
 
-  it('T30 late: votes at the edge of the timeouts divide nobody @long', async () => {
+  it('T30 late: votes at the edge of the timeouts divide nobody', async () => {
     const siege = await aSiege()
     await beset(siege, 'late')
     await siege.blocks(10)
     await siege.end()
   })
 
-  it('T30 silent: its rounds go by @long', async () => {
+  it('T30 silent: its rounds go by', async () => {
     const siege = await aSiege()
     await beset(siege, 'silent')
     await siege.blocks(8)
     await siege.end()
   })
 
-  it('T30 squatter: votes for what nobody has looked at yet make nothing final @long', async () => {
+  it('T30 squatter: votes for what nobody has looked at yet make nothing final', async () => {
     const siege = await aSiege()
     await beset(siege, 'squatter')
     await siege.blocks(10)
@@ -159,7 +159,7 @@ describe('T30 one faulty validator of four', () => {
   })
 
   for (const deafTo of ['prepare', 'commit'] as const) {
-    it(`T30 round-change liar: what was prepared stays, although ${deafTo}s are lost @long`, async () => {
+    it(`T30 round-change liar: what was prepared stays, although ${deafTo}s are lost`, async () => {
       const siege = await aSiege({ deafTo })
       await beset(siege, 'round-change-liar')
       await siege.blocks(10)
@@ -167,14 +167,14 @@ describe('T30 one faulty validator of four', () => {
     })
   }
 
-  it('T30 T32 flooder: the chain goes on @long', async () => {
+  it('T30 T32 flooder: the chain goes on', async () => {
     const siege = await aSiege()
     await beset(siege, 'flooder')
     await siege.blocks(10)
     await siege.end()
   })
 
-  it('T30 forger: nothing forged is final, and everybody cuts it off @long', async () => {
+  it('T30 forger: nothing forged is final, and everybody cuts it off', async () => {
     const siege = await aSiege()
     await beset(siege, 'forger')
     const { running } = siege.network
@@ -186,7 +186,7 @@ describe('T30 one faulty validator of four', () => {
     await siege.end()
   })
 
-  it('T30 T31 twins: two nodes with one key make no fork, and give themselves away @long', async () => {
+  it('T30 T31 twins: two nodes with one key make no fork, and give themselves away', async () => {
     const create = kindOf('twins').conspire(createDice('twins'))
     const siege = await aSiege(create.reaches === undefined ? {} : { reaches: create.reaches })
     const twin = await startPuppet(siege.network, {
@@ -204,7 +204,7 @@ describe('T30 one faulty validator of four', () => {
 
 describe('T30 one faulty validator of four during an election', () => {
   for (const name of ['replayer', 'invalid-blocks', 'censor']) {
-    it(`T30 ${name}: every ballot is final once, the last of a voter counts, and the result is right @long`, async () => {
+    it(`T30 ${name}: every ballot is final once, the last of a voter counts, and the result is right`, async () => {
       const siege = await aSiege()
       const { network } = siege
       await network.start(PUPPET)

@@ -52,7 +52,7 @@ function isConnected(to: TestNode, name: string): boolean {
 }
 
 describe('a node far behind', () => {
-  it('fetches ranges from several peers at once, each from one, and no block twice @long', async () => {
+  it('fetches ranges from several peers at once, each from one, and no block twice', async () => {
     const { network, made } = aStage()
     const asked: { name: string; from: number; to: number }[] = []
     let now = 0
@@ -101,7 +101,7 @@ describe('a node far behind', () => {
     await network.stopAll()
   })
 
-  it('says every few seconds how far it is @long', async () => {
+  it('says every few seconds how far it is', async () => {
     const lines: { message: string; fields: Readonly<Record<string, unknown>> }[] = []
     const logger = {
       debug: () => {},
@@ -244,7 +244,7 @@ const ATTACKS: Readonly<Record<string, Attack>> = {
 
 describe('a node far behind, one honest peer, and three that send', () => {
   for (const [what, { serve, claimed, isPunished }] of Object.entries(ATTACKS)) {
-    it(`${what}: it reaches the head @long`, async () => {
+    it(`${what}: it reaches the head`, async () => {
       const { network, made } = aStage()
       const liars = ['liar 1', 'liar 2', 'liar 3']
       for (const name of liars) await aPeer(network.hub, name, made, serve(made, network), claimed)
@@ -287,7 +287,7 @@ function overheard(transport: Transport, said: number[], height: () => number): 
 }
 
 describe('a validator that is back after 500 blocks', () => {
-  it('signs nothing before the head, though most of its peers lie, and signs there @long', async () => {
+  it('signs nothing before the head, though most of its peers lie, and signs there', async () => {
     const { network, made } = aStage(500)
     for (const what of [
       'T29 certificates of fewer than a quorum',
@@ -311,7 +311,7 @@ describe('a validator that is back after 500 blocks', () => {
     await network.stopAll()
   })
 
-  it('goes on catching up where a power cut left it, at whichever moment that comes @long', async () => {
+  it('goes on catching up where a power cut left it, at whichever moment that comes', async () => {
     const { network, made } = aStage(500)
     await aPeer(network.hub, 'honest', made, async function* (_from, request) {
       const { from, to } = rangeOf(request)
@@ -339,7 +339,7 @@ describe('a validator that is back after 500 blocks', () => {
     nodes.kill(VALIDATOR)
   })
 
-  it('T32 is not kept from signing at the head by many that claim more and say nothing @long', async () => {
+  it('T32 is not kept from signing at the head by many that claim more and say nothing', async () => {
     const { network, made } = aStage()
     const silent = ATTACKS['T32 a stream that never says anything']!.serve(made, network)
     await aPeer(network.hub, 'honest', made)
@@ -357,7 +357,7 @@ describe('a validator that is back after 500 blocks', () => {
 })
 
 describe('a network that begins', () => {
-  it('T32 is not kept from its first blocks by many that claim heights and say nothing @long', async () => {
+  it('T32 is not kept from its first blocks by many that claim heights and say nothing', async () => {
     const { network, made } = aStage()
     const silent = ATTACKS['T32 a stream that never says anything']!.serve(made, network)
     for (let i = 0; i < 8; i++) await aPeer(network.hub, `silent ${i}`, made, silent, 1_000_000)

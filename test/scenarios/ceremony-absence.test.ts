@@ -67,7 +67,7 @@ describe('T24 a trustee whose daemon was away', () => {
     await network.stopAll()
   })
 
-  it('T24 says nothing about steps that are past: the others have left it out @long', async () => {
+  it('T24 says nothing about steps that are past: the others have left it out', async () => {
     const network = await aRunningNetwork(4)
     const draft = await draftIn(network, TWO_ATTEMPTS_MS, MIXED)
     const hasCertified = (): boolean => ceremonyIn(network, draft.uuid)?.step === 'commitments'

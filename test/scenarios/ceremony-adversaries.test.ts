@@ -76,7 +76,7 @@ const CAUGHT: readonly (readonly [string, Adversary, string, string])[] = [
 
 describe('a dishonest trustee in the key ceremony', () => {
   for (const [what, adversary, fault, reason] of CAUGHT) {
-    it(`${what}, is left out by name, and the others go on if they are enough @long`, async () => {
+    it(`${what}, is left out by name, and the others go on if they are enough`, async () => {
       const network = await aScene(adversary)
       const enough = await anElection(network, 2, TWO_ATTEMPTS_MS)
       const tooFew = await anElection(network, 3, TWO_ATTEMPTS_MS)
@@ -110,7 +110,7 @@ describe('a dishonest trustee in the key ceremony', () => {
     await network.stopAll()
   })
 
-  it('T18 cannot push another out by certifying its encryption key first, and is left out by name itself @long', async () => {
+  it('T18 cannot push another out by certifying its encryption key first, and is left out by name itself', async () => {
     const { copier, victim } = keyCopier()
     const network = await aRunningNetwork(1)
     attachTrustee(network, 0, 'bob', { adversary: victim })
@@ -145,7 +145,7 @@ describe('a dishonest trustee in the key ceremony', () => {
       await network.stopAll()
     })
 
-  it('T18 finds each of two culprits, one after the other @long', async () => {
+  it('T18 finds each of two culprits, one after the other', async () => {
     const network = await aRunningNetwork(2)
     attachTrustee(network, 0, 'mallory', { adversary: falseAccuser(0) })
     attachTrustee(network, 1, 'trudy', { adversary: badDealer(1) })
@@ -163,7 +163,7 @@ describe('a dishonest trustee in the key ceremony', () => {
 })
 
 describe('a dishonest trustee at the tally', () => {
-  it('T19 decrypts wrongly, is refused by name, and the tally goes on with any threshold of right ones @long', async () => {
+  it('T19 decrypts wrongly, is refused by name, and the tally goes on with any threshold of right ones', async () => {
     const told: SubmitOutcome[] = []
     const network = await aScene(wrongDecryptor(told))
     const [enough, tooFew] = [await anElection(network, 2), await anElection(network, 3)]
@@ -182,7 +182,7 @@ describe('a dishonest trustee at the tally', () => {
     await network.stopAll()
   })
 
-  it('T20 decrypts when nobody needs it any more, and changes nothing @long', async () => {
+  it('T20 decrypts when nobody needs it any more, and changes nothing', async () => {
     const told: SubmitOutcome[] = []
     const network = await aScene(lateDecryptor(told))
     const enough = await anElection(network, 2)

@@ -29,7 +29,7 @@ const MIXED = heldBy(2, [V1, V2, V3], [V4])
 describe('T20 a trustee whose daemon dies for good', () => {
   for (const step of ['certificates', 'commitments', 'dealings', 'keys'] as const) {
     const fault = `no-${step.slice(0, -1)}`
-    it(`T20 in the step of ${step} is left out by name at the deadline, and the others bring the election to its result @long`, async () => {
+    it(`T20 in the step of ${step} is left out by name at the deadline, and the others bring the election to its result`, async () => {
       const network = aNodeNetwork(4)
       const nodes = mortalNodes(network)
       for (const index of [0, 1, 2, 3]) await nodes.start(index)
@@ -58,7 +58,7 @@ describe('T20 a trustee whose daemon dies for good', () => {
 })
 
 describe('T20 a trustee whose daemon is lost after the ceremony', () => {
-  it('T20 is not needed where three of four suffice; T38 and no log has a secret @long', async () => {
+  it('T20 is not needed where three of four suffice; T38 and no log has a secret', async () => {
     const { logger, lines } = aCollectedLog()
     const network = await aRunningNetwork(4, logger)
     const closesAt = network.clock.now() + 12_000

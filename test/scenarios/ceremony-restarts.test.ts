@@ -103,7 +103,7 @@ describe('T23 daemons that are killed in the middle of a ceremony and start agai
   for (const [who, victims, orders] of roles) {
     for (const moments of orders) {
       const first = moments[0] === 'begins' ? 'the block that begins it' : 'it has handed in its part'
-      it(`T23 bring it to the same keys: ${who}, killed in each step, in the first after ${first} @long`, async () => {
+      it(`T23 bring it to the same keys: ${who}, killed in each step, in the first after ${first}`, async () => {
         const network = aNodeNetwork(4)
         const nodes = mortalNodes(network)
         for (const index of ALL) await nodes.start(index)

@@ -101,7 +101,7 @@ async function askEverything(
 }
 
 describe('clients and nodes', () => {
-  it('vote, hold receipts, export half-way and at the end, and the audit finds nothing wrong @long', async () => {
+  it('vote, hold receipts, export half-way and at the end, and the audit finds nothing wrong', async () => {
     const lines: string[] = []
     const stream = new Writable({
       write: (chunk, _encoding, next) => {

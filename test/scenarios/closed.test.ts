@@ -121,7 +121,7 @@ describe('an outage over the closing', () => {
     assert.deepEqual([statusOf(record), record.decryptions, waitingOn(on)], ['cancelled', [], []])
   })
 
-  it('costs no blocks for a late ballot, which is dropped if the voting cannot reopen @long', () => {
+  it('costs no blocks for a late ballot, which is dropped if the voting cannot reopen', () => {
     const travel: Travel = (_, now) => (now > atSecond(65) && now < atSecond(110) ? undefined : 0)
     return whileOpen({ paper: false }, travel, async (network, uuid) => {
       await network.run(15_000)
@@ -161,7 +161,7 @@ describe('a count that waits for its release', () => {
       },
     ))
 
-  it('needs no blocks for a ballot paper whose own deadline has passed @long', () => {
+  it('needs no blocks for a ballot paper whose own deadline has passed', () => {
     const chain = ledger.aChain()
     const terms = ledger.aDraft()
     const series = { kind: 'papers', name: 'Town', nonce: terms.uuid, papers: ['Mayor', 'Council'] } as const
@@ -190,7 +190,7 @@ describe('a count that waits for its release', () => {
 })
 
 describe('a trustee that is shown a count with too few ballots', () => {
-  it('T22 waits for its operator @long', async () => {
+  it('T22 waits for its operator', async () => {
     const draft = aDraftWith({ provisions: { leastBallots: 3 } }, TIMES)
     const on = await withOneBallot(draft)
     await passTo(on, draft.closesAt)
@@ -210,7 +210,7 @@ describe('a trustee that is shown a count with too few ballots', () => {
   })
 })
 
-describe('a count that has failed @long', () => {
+describe('a count that has failed', () => {
   it('leaves no work to its trustees, and nothing in the pool', async () => {
     const draft = aDraftWith({ provisions: { countMs: 2000 } }, TIMES)
     const on = await withOneBallot(draft)

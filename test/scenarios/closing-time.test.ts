@@ -51,7 +51,7 @@ describe('the closing time', () => {
     await network.stopAll()
   })
 
-  it('comes, and ballots become final until then, while two of four clocks are a minute ahead @long', async () => {
+  it('comes, and ballots become final until then, while two of four clocks are a minute ahead', async () => {
     const network = aNodeNetwork(4)
     const { clock } = network
     let aheadMs = 0
@@ -71,7 +71,7 @@ describe('the closing time', () => {
     await network.stopAll()
   })
 
-  it('comes, and so do blocks until then, although all clocks were set back by 20 seconds @long', async () => {
+  it('comes, and so do blocks until then, although all clocks were set back by 20 seconds', async () => {
     const network = aNodeNetwork(4)
     let behindMs = 0
     const clock = clockOf(network, () => network.clock.now() - behindMs)

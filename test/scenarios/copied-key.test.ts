@@ -100,7 +100,7 @@ describe('a validator key on two machines', () => {
     await network.stopAll()
   })
 
-  it('T31 an old backup is refused while the original is away, and votes again after a repair @long', async () => {
+  it('T31 an old backup is refused while the original is away, and votes again after a repair', async () => {
     const { network, disk, checker } = await aScene()
     const old = await disk.copy()
     await network.runUntil(() => leastHeight(network) >= 6, 60_000, 'time passes')
@@ -142,7 +142,7 @@ describe('a validator key on two machines', () => {
     await network.stopAll()
   })
 
-  it('T31 a restart of the same home is never refused @long', async () => {
+  it('T31 a restart of the same home is never refused', async () => {
     const { network, disk } = await aScene()
     for (let restart = 0; restart < 12; restart++) {
       await network.stop(COPIED)

@@ -88,7 +88,7 @@ async function cutAt(moment: number, lost: Lost = 'nothing'): Promise<Outcome> {
 }
 
 describe('T31 a validator whose power is cut', () => {
-  it('T31 never contradicts itself, at whichever moment of a height the cut comes @long', async () => {
+  it('T31 never contradicts itself, at whichever moment of a height the cut comes', async () => {
     const uncut = await cutAt(Number.POSITIVE_INFINITY)
     assert.ok(uncut.moments > 40, 'a height has many moments')
     assert.deepEqual(uncut.spokeTooEarly, [])
@@ -102,7 +102,7 @@ describe('T31 a validator whose power is cut', () => {
   })
 
   for (const lost of ['journal', 'last-signed record'] as const) {
-    it(`T31 does not contradict itself when it has lost its ${lost}: each guard is enough @long`, async () => {
+    it(`T31 does not contradict itself when it has lost its ${lost}: each guard is enough`, async () => {
       for (let moment = 8; moment < 30; moment += 2) {
         const { checker, convicted } = await cutAt(moment, lost)
         assert.deepEqual(checker.contradictions, [], `cut at moment ${moment}`)
@@ -140,7 +140,7 @@ async function firstBlockId({ database }: Disk, networkId: Uint8Array): Promise<
 }
 
 describe('a validator alone whose power is cut', () => {
-  it('finalises the block that it had proposed, and none other @long', async () => {
+  it('finalises the block that it had proposed, and none other', async () => {
     let cuts = 0
     for (let moment = 0; moment < 30; moment++) {
       const network = aNodeNetwork(1)

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { anOpenElection, aRunningNetwork, castThrough } from '../support/node/node-network.ts'
 
 describe('an election on four nodes', () => {
-  it('is finalised from the draft to the tally, with the same state everywhere @long', async () => {
+  it('is finalised from the draft to the tally, with the same state everywhere', async () => {
     const network = await aRunningNetwork(4)
     const { uuid } = await anOpenElection(network, 3)
     await castThrough(network, 0, uuid, 0, [[1, 0]])

@@ -21,7 +21,7 @@ async function untilAll(
   await network.runUntil(isThere, limitMs, `all are ${phase}`)
 }
 
-describe('elections at the same time @long', () => {
+describe('elections at the same time', () => {
   it('get every ballot final and every result right, each with its own roll and key', async () => {
     const network = await aRunningNetwork(4)
     const { trustees } = network.genesis

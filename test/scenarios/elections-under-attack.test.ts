@@ -12,7 +12,7 @@ import { ROOT } from '../support/source/source-files.ts'
 /** A run with this trick takes as long as dozens of others. */
 const COSTLY = 'draft-flood'
 
-describe('whole elections under attack @long', () => {
+describe('whole elections under attack', () => {
   it('violate nothing in twelve seeds, which have every kind of election', async () => {
     let stdout = ''
     const streams = {

@@ -125,7 +125,7 @@ describe('the trustees of an election with return codes', () => {
     assert.deepEqual([await yes.isConfirmedBy(ALL), await no.isConfirmedBy(ALL)], confirmed)
   })
 
-  it('answer after the result, but not for a voter who is removed or struck off @long', async () => {
+  it('answer after the result, but not for a voter who is removed or struck off', async () => {
     const { uuid, ask, untilAll, vote, change } = await aScene(network, 4000)
     const ballots = [await vote(0), await vote(1), await vote(2)]
     for (const ballot of ballots) assert.ok(await ballot.isConfirmedBy([0, 1, 3]))
@@ -138,7 +138,7 @@ describe('the trustees of an election with return codes', () => {
       assert.match(String(await ask(0, voter)), /no ballot of this credential/)
   })
 
-  it('prove their shares, and answer nothing without the seed or after a cancellation @long', async () => {
+  it('prove their shares, and answer nothing without the seed or after a cancellation', async () => {
     const { uuid, key, ask, vote, change } = await aScene(network)
     const ballot = await vote(0)
     const place = { networkId: network.networkId, uuid }

@@ -155,7 +155,7 @@ async function assertServed(network: NodeNetwork, { evidence, validator }: Convi
 
 describe('T30 a validator that contradicts itself', () => {
   for (const kind of ['proposal', 'prepare', 'commit'] as const)
-    it(`T30 is convicted on everybody's chain by two statements of kind ${kind}, and nobody else is @long`, async () => {
+    it(`T30 is convicted on everybody's chain by two statements of kind ${kind}, and nobody else is`, async () => {
       const network = await aNetworkWith(kind)
       const observer = await anObserver(network)
       const everybody = [...nodesOf(network), observer]
@@ -214,7 +214,7 @@ describe('T30 a validator that contradicts itself', () => {
     await network.stopAll()
   })
 
-  it('T30 cannot fill blocks with its contradictions, nor keep an election from its result @long', async () => {
+  it('T30 cannot fill blocks with its contradictions, nor keep an election from its result', async () => {
     const network = await aNetworkWith('proposal', 'prepare', 'commit')
     const evidence: Transaction[] = []
     network.running.get(0)!.node.chain.onCommit(({ block }) => {

@@ -150,7 +150,7 @@ const faultsOf = (network: NodeNetwork, { uuid }: ElectionDraft): readonly strin
   network.record(anyNode(network), uuid)!.mixing!.faults.map(({ owner, kind }) => `${owner} ${kind}`)
 
 describe('an exchange of tickets for credentials, in a network', () => {
-  it('makes the roll of an election although a trustee is killed while it shuffles @long', async () => {
+  it('makes the roll of an election although a trustee is killed while it shuffles', async () => {
     const network = aNetwork()
     const nodes = mortalNodes(network)
     await nodes.start(0, { mixer: dyingMixer(nodes) })
@@ -162,7 +162,7 @@ describe('an exchange of tickets for credentials, in a network', () => {
     await network.stopAll()
   })
 
-  it('makes the roll of an election although a trustee is killed while it shuffles, and another one cheats @long', async () => {
+  it('makes the roll of an election although a trustee is killed while it shuffles, and another one cheats', async () => {
     const network = aNetwork()
     const nodes = mortalNodes(network)
     await nodes.start(0, { mixer: dyingMixer(nodes) })
@@ -175,7 +175,7 @@ describe('an exchange of tickets for credentials, in a network', () => {
     await network.stopAll()
   })
 
-  it('is held in reserve if the first one is abandoned @long', async () => {
+  it('is held in reserve if the first one is abandoned', async () => {
     const network = aNetwork()
     for (const index of VALIDATORS.keys()) await network.start(index)
     const { election, first, reserve, voters } = await draftAll(network)

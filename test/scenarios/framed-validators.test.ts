@@ -42,7 +42,7 @@ const VERIFIER: BallotVerifier = {
 }
 
 describe('T30 a validator that frames an honest one', () => {
-  it('cannot have a known round change forwarded with a false justification @long', async () => {
+  it('cannot have a known round change forwarded with a false justification', async () => {
     const net = aNodeNetwork(4, undefined, () => 10)
     for (const index of HONEST) await net.start(index)
     await net.hub.transport('cheat').start()
@@ -91,7 +91,7 @@ describe('T30 a validator that frames an honest one', () => {
 })
 
 describe('T30 a validator that replaces its key', () => {
-  it('cannot halt the others with a message that it signed early with the old key @long', async () => {
+  it('cannot halt the others with a message that it signed early with the old key', async () => {
     const net = aNodeNetwork(4, undefined, undefined, { noticeBlocks: 8 })
     const [cheat, honest] = [nameOf(2), [0, 1, 3]]
     // The cheat proposes round 0 of this height, and stays silent.

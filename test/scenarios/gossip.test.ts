@@ -167,7 +167,7 @@ describe('gossip at a node', () => {
     await network.stopAll()
   })
 
-  it('T10 passes on good ballots, and cuts off a peer that brings forged ones @long', async () => {
+  it('T10 passes on good ballots, and cuts off a peer that brings forged ones', async () => {
     const network = await aRunningNetwork(4)
     const { uuid } = await anOpenElection(network, 2, 1)
     const stranger = await aStranger(network)

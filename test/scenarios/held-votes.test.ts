@@ -35,7 +35,7 @@ function baitWith(strangers: readonly Transport[], copies: number): { sent: numb
 
 describe('T32 a stranger that sends proposals again with invented transactions, and never answers', () => {
   for (const ids of [1, 20])
-    it(`delays no ballot with ${ids} peer ids${ids === 1 ? ' @long' : ''}`, async () => {
+    it(`delays no ballot with ${ids} peer ids`, async () => {
       const network = aNodeNetwork(4, SILENT, () => 20)
       for (let index = 0; index < 4; index++) await network.start(index)
       await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the start')

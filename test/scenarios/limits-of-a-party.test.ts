@@ -60,7 +60,7 @@ describe('T45 a voter who casts without end, before version 5,', () => {
     return (voter = 0) => cast(aBallot(beleniosOf(chain, uuid), voter, undefined, `ballot ${count++}`))
   }
 
-  it('gets six ballots a minute onto the board, also after a restart, and keeps no other voter out @long', () => {
+  it('gets six ballots a minute onto the board, also after a restart, and keeps no other voter out', () => {
     const chain = aChainOfVersion(4)
     const ballot = aBusyVoter(chain)
     for (let minute = 1; minute <= 3; minute++) {
@@ -94,14 +94,14 @@ describe('T45 a voter who casts without end, before version 5,', () => {
 })
 
 describe('T45 an administrator', () => {
-  it('cannot take all places for live elections @long', () => {
+  it('cannot take all places for live elections', () => {
     const chain = aChain(aGenesis({ administrators: 2 }))
     addDrafts(chain, 3072, 100 * 365 * DAY_MS)
     assertRefused(chain, draftBy(chain, 'administrator 1', {}), 'draft-invalid', 'check', /its share/)
     extend(chain, [draftBy(chain, 'administrator 2', {})])
   })
 
-  it('cannot fill the state with elections that end at once @long', () => {
+  it('cannot fill the state with elections that end at once', () => {
     const chain = aChain(aGenesis({ administrators: 2 }))
     addDrafts(chain, 4096, 1)
     const times = { opensAt: GENESIS_TIME + 2 * DAY_MS, closesAt: GENESIS_TIME + 3 * DAY_MS }
@@ -131,7 +131,7 @@ describe('T45 an administrator', () => {
     }
   })
 
-  it('has fewer places for large drafts, which would slow down every block @long', () => {
+  it('has fewer places for large drafts, which would slow down every block', () => {
     const chain = aChain(aGenesis({ administrators: 2 }))
     const questions = [
       { ...QUESTIONS[0]!, answers: Array.from({ length: 120 }, (_, i) => `${i}`.padEnd(1000, 'x')) },

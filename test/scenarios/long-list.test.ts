@@ -65,7 +65,7 @@ function aBoard(chain: TestChain, client: Client): ReturnType<typeof createClien
   })
 }
 
-describe('a list with more ended elections than a client reads @long', () => {
+describe('a list with more ended elections than a client reads', () => {
   let chain: TestChain
   let uuid: string
 

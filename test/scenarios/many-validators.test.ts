@@ -77,25 +77,25 @@ describe('round changes of many validators', () => {
     assert.deepEqual([forms(), askers], [[true], []])
   })
 
-  it('keep their prepares in a protocol version that older releases run @long', async () => {
+  it('keep their prepares in a protocol version that older releases run', async () => {
     const { finish, forms } = await aLostRound({ protocolVersion: 3 })
     await finish()
     assert.deepEqual(forms(), [false])
   })
 
-  it('are completed by one request if the proposer missed the round before @long', async () => {
+  it('are completed by one request if the proposer missed the round before', async () => {
     const { askers, finish } = await aLostRound({ isLost: missesRound0 })
     await finish()
     assert.deepEqual(askers, [SECOND_PROPOSER])
   })
 
-  it('are completed by another sender if the first does not answer @long', async () => {
+  it('are completed by another sender if the first does not answer', async () => {
     const { askers, finish } = await aLostRound({ isLost: missesRound0, isFirstUnanswered: true })
     await finish()
     assert.ok(askers.length > 1)
   })
 
-  it('are short in the journal, and count again after a restart @long', async () => {
+  it('are short in the journal, and count again after a restart', async () => {
     const { network } = await aLostRound({
       isLost: ({ kind, signed }) => kind !== 'roundChange' && signed.statement.round > 0,
     })

@@ -56,7 +56,7 @@ async function decide(network: NodeNetwork, change: OfficeChange): Promise<void>
 }
 
 describe('a network whose validators change', () => {
-  it('grows from four to seven, rotates a key and shrinks to five while ballots flow @long', async () => {
+  it('grows from four to seven, rotates a key and shrinks to five while ballots flow', async () => {
     const network = aNodeNetwork(4, undefined, undefined, { noticeBlocks: NOTICE })
     for (let index = 0; index < 4; index++) await network.start(index)
     const { uuid } = await anOpenElection(network, VOTERS, 4, 3_600_000)

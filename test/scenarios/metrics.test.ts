@@ -55,7 +55,7 @@ describe('the metrics of a node', () => {
     await network.stopAll()
   })
 
-  it('count ballots and what became of them @long', async () => {
+  it('count ballots and what became of them', async () => {
     const network = aNodeNetwork(4)
     const scrape = await startMetered(network, 0)
     for (const index of [1, 2, 3]) await network.start(index)

@@ -75,7 +75,7 @@ async function outcome(network: NodeNetwork, draft: ElectionDraft): Promise<obje
 }
 
 function itSurvivesTrustees(version: number): void {
-  it('goes on without a trustee that is killed while it shuffles, and names it @long', async () => {
+  it('goes on without a trustee that is killed while it shuffles, and names it', async () => {
     const network = aNetwork(version)
     const nodes = mortalNodes(network)
     let isKilled = false
@@ -94,7 +94,7 @@ function itSurvivesTrustees(version: number): void {
     await network.stopAll()
   })
 
-  it('goes on without a trustee that submits a false shuffle, and names it @long', async () => {
+  it('goes on without a trustee that submits a false shuffle, and names it', async () => {
     const network = aNetwork(version)
     await network.start(0, { mixer: falseShuffler('validator 1') })
     for (const index of [1, 2, 3]) await network.start(index)
@@ -124,7 +124,7 @@ describe('an election with rankings, in a network', () => itSurvivesTrustees(2))
 describe('an election whose count validators review, in a network', () => {
   itSurvivesTrustees(4)
 
-  it('makes blocks while it waits for findings, and ends after validators restart @long', async () => {
+  it('makes blocks while it waits for findings, and ends after validators restart', async () => {
     const network = aNetwork(4)
     const nodes = mortalNodes(network)
     const honest = createInlineMixer('slow validators')
@@ -144,7 +144,7 @@ describe('an election whose count validators review, in a network', () => {
     await network.stopAll()
   })
 
-  it('ends after a trustee has waited quietly through its pause @long', async () => {
+  it('ends after a trustee has waited quietly through its pause', async () => {
     const warnings: string[] = []
     const logger: typeof SILENT = {
       ...SILENT,
@@ -169,7 +169,7 @@ describe('an election whose count validators review, in a network', () => {
     await network.stopAll()
   })
 
-  it('T22 stops a node before it decrypts, if a quorum accepts a false shuffle @long', async () => {
+  it('T22 stops a node before it decrypts, if a quorum accepts a false shuffle', async () => {
     const network = aNetwork(4)
     const [cheat, honest] = [falseShuffler('validator 1'), createInlineMixer('validator 4')]
     const lying: Mixer = (job, signal) =>

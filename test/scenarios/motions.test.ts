@@ -81,7 +81,7 @@ describe('a motion of a meeting', () => {
     assert.equal(status, 'tallied')
   })
 
-  it('is decrypted without an operator by homes that were restored before its wording @long', async () => {
+  it('is decrypted without an operator by homes that were restored before its wording', async () => {
     assert.equal((await aMotion({ restored: 2 })).status, 'tallied')
   })
 })

@@ -139,7 +139,7 @@ async function expectRefusal(network: NodeNetwork, disk: Disk, transport: Transp
 }
 
 describe('T31 a copied key', () => {
-  it('T31 a copy of a home that runs says nothing and stops, and the first one goes on @long', async () => {
+  it('T31 a copy of a home that runs says nothing and stops, and the first one goes on', async () => {
     const { network, home, original, checker, transport } = await aStage()
     const copy = await home.copy()
     await goOn(network, 3)
@@ -154,7 +154,7 @@ describe('T31 a copied key', () => {
     await network.stopAll()
   })
 
-  it('T31 a home out of a backup says nothing and stops @long', async () => {
+  it('T31 a home out of a backup says nothing and stops', async () => {
     const { network, home, checker, transport } = await aStage()
     const backup = await home.copy()
     await goOn(network, 3)
@@ -183,7 +183,7 @@ describe('T31 a copied key', () => {
     )
   })
 
-  it('T31 peers that were all restarted still know what was said of the height under way @long', async () => {
+  it('T31 peers that were all restarted still know what was said of the height under way', async () => {
     const { network, home, checker, transport } = await aStage(() => 40)
     const backup = await home.copy()
     await goOn(network, 2)
@@ -249,7 +249,7 @@ describe('T31 a copied key', () => {
     await network.stopAll()
   })
 
-  it('T31 is never seen in an honest home that starts again, however often and whoever is up @long', async () => {
+  it('T31 is never seen in an honest home that starts again, however often and whoever is up', async () => {
     const { network, home, checker, transport } = await aStage()
     for (let round = 0; round < 12; round++) {
       await network.stop(VICTIM)

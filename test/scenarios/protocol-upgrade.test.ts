@@ -110,7 +110,7 @@ async function aClient(network: NodeNetwork): Promise<{
 }
 
 describe('an upgrade of the protocol', () => {
-  it('goes on without the one of four that has the old release, which follows when it has the new one @long', async () => {
+  it('goes on without the one of four that has the old release, which follows when it has the new one', async () => {
     const stage = await aDecidedUpgrade([true, true, true, false])
     const { network, from } = stage
     const old = network.running.get(3)!
@@ -140,7 +140,7 @@ describe('an upgrade of the protocol', () => {
     await assertOneChain(stage)
   })
 
-  it('waits where only two of four have the new release, and goes on with the third @long', async () => {
+  it('waits where only two of four have the new release, and goes on with the third', async () => {
     const stage = await aDecidedUpgrade([true, false, true, false])
     const { network, from } = stage
     for (const index of [1, 3]) assert.equal(await stopped(stage, index), 'upgrade-needed')
@@ -167,7 +167,7 @@ describe('an upgrade of the protocol', () => {
     await assertOneChain(stage)
   })
 
-  it('is announced: the log warns more often the nearer it is, and diagnostics say how long is left @long', async () => {
+  it('is announced: the log warns more often the nearer it is, and diagnostics say how long is left', async () => {
     const log = aCollectedLog()
     const stage = await aDecidedUpgrade([true, true, true, false], log.logger)
     const { network, from } = stage

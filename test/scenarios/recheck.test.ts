@@ -72,7 +72,7 @@ function withForgedProof(transaction: Transaction): Transaction {
 const verifiedTo = ({ node }: TestNode): number => node.diagnostics().proofsVerifiedTo
 
 describe('the proofs of ballots that came with a certificate', () => {
-  it('are verified to the head also if a block is stored while their progress is saved @long', async () => {
+  it('are verified to the head also if a block is stored while their progress is saved', async () => {
     const { network, made } = await aStage()
     const { database } = network.disks[VALIDATOR]!
     const head = made.chain.state.head.height
@@ -93,7 +93,7 @@ describe('the proofs of ballots that came with a certificate', () => {
     await network.runUntil(() => verifiedTo(node) === head + 1, 60_000, 'the next block')
   })
 
-  it('are verified once the head is reached, each once, in the background @long', async () => {
+  it('are verified once the head is reached, each once, in the background', async () => {
     const { network, made, ballots } = await aStage()
     let node: TestNode | undefined
     const verifier = aWatchedVerifier(network, () => node?.node.chain.height() ?? 0)
@@ -134,7 +134,7 @@ describe('the proofs of ballots that came with a certificate', () => {
     }
   })
 
-  it('are verified from where it was when the node was stopped in the middle @long', async () => {
+  it('are verified from where it was when the node was stopped in the middle', async () => {
     const { network, made } = await aStage()
     const head = made.payloads.length
     const first = aWatchedVerifier(network, () => 0)
@@ -157,7 +157,7 @@ describe('the proofs of ballots that came with a certificate', () => {
     await network.stopAll()
   })
 
-  it('do not keep a validator from voting, and a ballot in a new proposal is verified before it prepares @long', async () => {
+  it('do not keep a validator from voting, and a ballot in a new proposal is verified before it prepares', async () => {
     const { network, made, uuid } = await aStage()
     const head = made.payloads.length
     const never: BallotVerifier = createInlineVerifier({ clock: network.clock })
@@ -191,7 +191,7 @@ describe('the proofs of ballots that came with a certificate', () => {
     await network.stopAll()
   })
 
-  it('keep a trustee from decrypting the tally until they are verified @long', async () => {
+  it('keep a trustee from decrypting the tally until they are verified', async () => {
     const { network, made, uuid } = await aStage()
     made.extend([], recordOf(made.chain, uuid).draft.closesAt - made.chain.state.head.time - 1)
     made.extend([], 1)

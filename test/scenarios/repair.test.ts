@@ -68,7 +68,7 @@ describe('a validator after a repair', () => {
     await network.stopAll()
   })
 
-  it('follows a silent height across restarts, and the others wait for it where they are too few @long', async () => {
+  it('follows a silent height across restarts, and the others wait for it where they are too few', async () => {
     const { network, head } = await stopped()
     await network.stop(0)
     const journal = memoryJournal()

@@ -94,7 +94,7 @@ describe('T44 a stranger who sends a signed transaction again', () => {
     assert.equal(recordOf(chain, uuid).mixing?.turn, 0)
   })
 
-  it('cannot pass off the first part of a shuffle as a decryption @long', () => {
+  it('cannot pass off the first part of a shuffle as a decryption', () => {
     const chain = aChain()
     const uuid = aClosedRanking(chain, { questions: 2, voters: 4, trustees: 1, threshold: 1 })
     const shuffle = aShuffle(chain, uuid, 'trustee 1')
@@ -126,7 +126,7 @@ describe('T44 a stranger who sends a signed transaction again', () => {
 })
 
 describe('the upgrade to protocol version 4', () => {
-  it('lets a half-published roll go on, and ends the replays of older ones @long', () => {
+  it('lets a half-published roll go on, and ends the replays of older ones', () => {
     const chain = aChainOfVersion(3)
     const uuid = anElectionWithoutRoll(chain)
     const replaced = rollChunksBy(chain, uuid, 'registrar 1', 3)

@@ -53,7 +53,7 @@ describe('a network at rest', () => {
     return uuid
   }
 
-  it('makes one block in ten minutes, and reports no problem meanwhile @long', async () => {
+  it('makes one block in ten minutes, and reports no problem meanwhile', async () => {
     await start()
     const height = await untilRest()
     const { blockTime } = report()
@@ -79,7 +79,7 @@ describe('a network at rest', () => {
     assert.equal(await untilRest(), 17 + MINUTE_MS / HEARTBEAT_MS)
   })
 
-  it('finalises a ballot at once, closes on time, and records no standstill @long', async () => {
+  it('finalises a ballot at once, closes on time, and records no standstill', async () => {
     const uuid = await aRestingElection(16 * MINUTE_MS)
     await network.run(MINUTE_MS)
     await castThrough(network, 1, uuid, 0, [[1, 0]])
@@ -90,7 +90,7 @@ describe('a network at rest', () => {
     assert.deepEqual([phase, changes], ['tallied', undefined])
   })
 
-  it('loses only one round if the proposer has died @long', async () => {
+  it('loses only one round if the proposer has died', async () => {
     const uuid = await aRestingElection()
     const [dead, other] = [(network.height(0) + 1) % 4, network.height(0) % 4]
     await network.stop(dead)
@@ -146,7 +146,7 @@ describe('a network at rest', () => {
     assert.equal(await untilRest(), height + MINUTE_MS / HEARTBEAT_MS)
   })
 
-  it('passes the heights at which a repaired validator must not vote, and rests again @long', async () => {
+  it('passes the heights at which a repaired validator must not vote, and rests again', async () => {
     await start()
     const height = await untilRest()
     await network.stop(3)
@@ -158,7 +158,7 @@ describe('a network at rest', () => {
     assert.deepEqual(silent(), [])
   })
 
-  it('wakes for a restarted validator whose first calls get lost, and when the clocks are set @long', async () => {
+  it('wakes for a restarted validator whose first calls get lost, and when the clocks are set', async () => {
     let lostUntil = 0
     await start(({ topic }, now) => (topic === 'pulses' && now < lostUntil ? undefined : 0))
     const height = await untilRest()

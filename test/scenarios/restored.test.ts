@@ -212,7 +212,7 @@ async function copyOf(database: Database): Promise<Database> {
 
 describe('T31 a validator that was restored from a backup', () => {
   // Each of these moments is one at which a validator that forgets contradicts itself, or next to one.
-  it('T31 never contradicts what the old machine signed, at whichever moment that died @long', async () => {
+  it('T31 never contradicts what the old machine signed, at whichever moment that died', async () => {
     const { before, moments } = await restoredAfter(NEVER, marked())
     assert.ok(moments > before + 30, 'heights after the backup have many moments')
     for (let moment = before + 6; moment < before + 30; moment += 3) {
@@ -222,7 +222,7 @@ describe('T31 a validator that was restored from a backup', () => {
     }
   })
 
-  it('T31 would, if it took its home for a new one @long', async () => {
+  it('T31 would, if it took its home for a new one', async () => {
     const { before } = await restoredAfter(NEVER, marked())
     const found: string[] = []
     for (let moment = before + 6; moment < before + 30 && found.length === 0; moment += 3)
@@ -230,7 +230,7 @@ describe('T31 a validator that was restored from a backup', () => {
     assert.notDeepEqual(found, [])
   })
 
-  it('T31 goes first of two, and contradicts neither itself nor a final block, at whichever moment both machines died @long', async () => {
+  it('T31 goes first of two, and contradicts neither itself nor a final block, at whichever moment both machines died', async () => {
     const { before, moments } = await bothRestoredAfter(NEVER)
     assert.ok(moments > before + 30, 'heights after the backup have many moments')
     for (let moment = before + 6; moment < before + 30; moment += 3) {
@@ -240,7 +240,7 @@ describe('T31 a validator that was restored from a backup', () => {
     }
   })
 
-  it('T31 stops before its first word where the original still runs @long', async () => {
+  it('T31 stops before its first word where the original still runs', async () => {
     const network = aNodeNetwork(4)
     for (let index = 0; index < 4; index++) await network.start(index)
     await network.runUntil(() => leastHeight(network) >= 3, 20_000, 'three blocks')
@@ -264,7 +264,7 @@ describe('T31 a validator that was restored from a backup', () => {
     await network.stopAll()
   })
 
-  it('votes as soon as its guards are open, however far the others went on meanwhile @long', async () => {
+  it('votes as soon as its guards are open, however far the others went on meanwhile', async () => {
     const network = aNodeNetwork(4)
     for (let index = 0; index < 4; index++) await network.start(index)
     await network.runUntil(() => leastHeight(network) >= 3, 20_000, 'three blocks')

@@ -33,7 +33,7 @@ async function command(...words: readonly string[]): Promise<{
 }
 
 describe('the simulator', () => {
-  it('violates nothing in twelve seeds @long', async () => {
+  it('violates nothing in twelve seeds', async () => {
     const { code, stdout } = await command('--seeds', '12', '--jobs', '1', '--json')
     const report = JSON.parse(stdout) as Report
     assert.deepEqual(report.failures, [])
@@ -44,13 +44,13 @@ describe('the simulator', () => {
     for (const [fault, times] of Object.entries(report.faults)) assert.ok(times > 0, `${fault} came to pass`)
   })
 
-  it('violates nothing where the protocol changes its version and some have the old release @long', async () => {
+  it('violates nothing where the protocol changes its version and some have the old release', async () => {
     const { code, stdout } = await command('--profile', 'upgrade', '--seeds', '3', '--jobs', '1', '--json')
     assert.deepEqual((JSON.parse(stdout) as Report).failures, [])
     assert.equal(code, 0)
   })
 
-  it('violates nothing where validators join, leave and rotate keys @long', async () => {
+  it('violates nothing where validators join, leave and rotate keys', async () => {
     const { code, stdout } = await command('--profile', 'membership', '--seeds', '4', '--jobs', '1', '--json')
     const { failures, changes } = JSON.parse(stdout) as Report
     assert.deepEqual(failures, [])
@@ -58,19 +58,19 @@ describe('the simulator', () => {
     assert.ok(changes.inForce >= 3 && changes.decided > changes.inForce, JSON.stringify(changes))
   })
 
-  it('violates nothing where voters vote on paper, and trustees open their tickets @long', async () => {
+  it('violates nothing where voters vote on paper, and trustees open their tickets', async () => {
     const { code, stdout } = await command('--profile', 'paper', '--seeds', '2', '--jobs', '1', '--json')
     assert.deepEqual((JSON.parse(stdout) as Report).failures, [])
     assert.equal(code, 0)
   })
 
-  it('violates nothing where the network rests, also if a node dies as a ballot wakes it @long', async () => {
+  it('violates nothing where the network rests, also if a node dies as a ballot wakes it', async () => {
     const { code, stdout } = await command('--profile', 'rests', '--seed', '714', '--json')
     assert.deepEqual((JSON.parse(stdout) as Report).failures, [])
     assert.equal(code, 0)
   })
 
-  it('gives the same trace for the same seed, again and in another process @long', async () => {
+  it('gives the same trace for the same seed, again and in another process', async () => {
     const once = await run({ seed: SEED, checkers: CHECKERS, adversaries: ADVERSARIES })
     const again = await run({ seed: SEED, checkers: {}, adversaries: ADVERSARIES })
     assert.equal(again.hash, once.hash)
@@ -81,7 +81,7 @@ describe('the simulator', () => {
     assert.equal((JSON.parse(stdout) as Report).hash, once.hash)
   })
 
-  it('ends a run at the first broken promise, and says how to replay it @long', async () => {
+  it('ends a run at the first broken promise, and says how to replay it', async () => {
     const outcome = await run({
       seed: SEED,
       adversaries: {},

@@ -88,7 +88,7 @@ async function strike(network: NodeNetwork, expected = 'accepted'): Promise<void
 }
 
 describe('voters struck off by their tickets, in a network', () => {
-  it('need protocol version 3, on which the validators decide while people vote @long', async () => {
+  it('need protocol version 3, on which the validators decide while people vote', async () => {
     const network = aNodeNetwork(4, SILENT, undefined, { protocolVersion: 2, noticeBlocks: 5 })
     for (const index of [0, 1, 2]) await network.start(index)
     await network.start(3, {}, OLD)
@@ -117,7 +117,7 @@ describe('voters struck off by their tickets, in a network', () => {
     await network.stopAll()
   })
 
-  it('are struck off without the trustees of a node that has died @long', async () => {
+  it('are struck off without the trustees of a node that has died', async () => {
     const network = aNodeNetwork(4)
     for (const index of [0, 1, 2, 3]) await network.start(index)
     const draft = await vote(network, 10_000)

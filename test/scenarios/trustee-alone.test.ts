@@ -110,7 +110,7 @@ async function anElection(network: NodeNetwork, names: readonly string[]): Promi
 }
 
 describe('trustees that run alone', () => {
-  it('T20 T23 go through a ceremony and decrypt, restarted, cut off from some peers, and without one of them @long', async () => {
+  it('T20 T23 go through a ceremony and decrypt, restarted, cut off from some peers, and without one of them', async () => {
     const network = await aRunningNetwork(VALIDATORS)
     const ceremony = (): Ceremony => {
       const state = network.running.get(0)?.node.chain.state()

@@ -56,7 +56,7 @@ async function decryptsAt(
   return shown.decryptions.length > 0
 }
 
-describe('a trustee of an election whose closing has moved @long', () => {
+describe('a trustee of an election whose closing has moved', () => {
   for (const [what, to] of Object.entries({ earlier: EARLY, later: LATE }))
     it(`T22 waits for the ${what} closing by its own clock`, async () => {
       const on = await closedAt(to)

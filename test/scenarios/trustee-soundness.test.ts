@@ -102,7 +102,7 @@ async function look(
 }
 
 describe('trustees that run alone', () => {
-  it('T22 decrypt a tally that they have recounted, without ballots that were replaced or whose voters were struck off @long', async () => {
+  it('T22 decrypt a tally that they have recounted, without ballots that were replaced or whose voters were struck off', async () => {
     const stage = await aStage([0, 1, 2])
     const { network, uuid, closesAt, ballots } = stage
     for (const one of casts(ballots)) await network.extend([one])
@@ -125,7 +125,7 @@ describe('trustees that run alone', () => {
     assert.equal(shown.decryptions.length, 0, 'the vote of one voter is revealed')
   })
 
-  it('T22 do not decrypt before the closing by their own clock, say so once, and do it then @long', async () => {
+  it('T22 do not decrypt before the closing by their own clock, say so once, and do it then', async () => {
     const stage = await aStage([0, 1, 2])
     const { network, uuid, closesAt, ballots } = stage
     await network.extend(casts([ballots[0]]))
@@ -142,7 +142,7 @@ describe('trustees that run alone', () => {
     assert.deepEqual(revealed(shown, network, uuid), [[0n, 1n]])
   })
 
-  it('T22 do not decrypt a certified tally that is not the sum of the ballots on the board @long', async () => {
+  it('T22 do not decrypt a certified tally that is not the sum of the ballots on the board', async () => {
     const stage = await aStage([0, 1, 2])
     const { network, closesAt, ballots } = stage
     await network.extend(casts(ballots.slice(0, 2)))
@@ -159,7 +159,7 @@ describe('trustees that run alone', () => {
       assert.match(line, /the certified tally is not the sum of the ballots on the board/)
   })
 
-  it('T22 do not decrypt a second tally after a restart, and name both in the log @long', async () => {
+  it('T22 do not decrypt a second tally after a restart, and name both in the log', async () => {
     const stage = await aStage([0, 1, 2])
     const { network, other, uuid, closesAt, ballots } = stage
     await network.extend(casts(ballots.slice(0, 2)))
@@ -186,7 +186,7 @@ describe('trustees that run alone', () => {
       assert.match(line, /"decrypted":"[0-9a-f]{64}".*"refused":"[0-9a-f]{64}".*second tally/)
   })
 
-  it('T22 ask their operator about a sum of fewer voters than the settings name, and go on when it is allowed @long', async () => {
+  it('T22 ask their operator about a sum of fewer voters than the settings name, and go on when it is allowed', async () => {
     const stage = await aStage([0, 1, 2])
     const { network, uuid, closesAt, ballots } = stage
     await network.extend(casts(ballots.slice(0, 2)))
@@ -210,7 +210,7 @@ describe('trustees that run alone', () => {
     assert.equal(shown.decryptions.length, 1, 'one trustee was allowed to')
   })
 
-  it('T22 ask about elections that closed before their home was restored, since another tally may have been decrypted @long', async () => {
+  it('T22 ask about elections that closed before their home was restored, since another tally may have been decrypted', async () => {
     const stage = await aStage([0, 1, 2])
     const { network, closesAt, ballots } = stage
     await network.extend(casts(ballots.slice(0, 2)))
@@ -229,7 +229,7 @@ describe('trustees that run alone', () => {
 })
 
 describe('trustees inside daemons', () => {
-  it('T22 wait for the closing by their own clock, and decrypt one tally of an election @long', async () => {
+  it('T22 wait for the closing by their own clock, and decrypt one tally of an election', async () => {
     const { network, other, closesAt, ballots } = await aStage([0, 1, 2])
     await network.extend(casts(ballots.slice(0, 2)))
     await other.extend(casts([ballots[0]]))

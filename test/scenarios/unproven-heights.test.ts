@@ -62,7 +62,7 @@ describe('a validator that starts among strangers', () => {
   })
   afterEach(() => network.stopAll())
 
-  it('votes although they announce ever higher blocks and send none @long', async () => {
+  it('votes although they announce ever higher blocks and send none', async () => {
     for (const name of ['a', 'b']) await aStranger(network, name, { height: () => FAR, announces: true })
     await network.start(3)
     await network.runUntil(hasSignedAbove(network.height(0) + 1), LONGEST_START_MS, 'a vote')
@@ -82,7 +82,7 @@ describe('a validator that starts among strangers', () => {
   })
 
   for (const isKept of [true, false]) {
-    it(`gets its blocks from a validator ${isKept ? 'that it keeps' : 'later'} while they drip @long`, async () => {
+    it(`gets its blocks from a validator ${isKept ? 'that it keeps' : 'later'} while they drip`, async () => {
       await network.runUntil(() => network.height(0) > 20, 120_000, 'blocks to miss')
       for (const name of ['a', 'b']) await aStranger(network, name, { height: () => FAR, dripMs: 9000 })
       for (const index of [0, 1, 2]) network.hub.cut(nameOf(index), nameOf(3))

@@ -46,7 +46,7 @@ describe('a ballot that must wait', () => {
   it('lets the network rest while its election is closed, and counts after a reopening', () =>
     waitsFor(NEWEST_VERSION))
 
-  it('does the same during a hold of protocol version 4 @long', () => waitsFor(4))
+  it('does the same during a hold of protocol version 4', () => waitsFor(4))
 
   function waitsFor(version: number): Promise<void> {
     const travel: Travel = (_, now) => (now > atSecond(65) && now < atSecond(110) ? undefined : 0)

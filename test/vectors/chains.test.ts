@@ -171,7 +171,7 @@ describe('recorded chains', () => {
       assertHolds(blocks.flatMap(sentencesIn), SENTENCES, version)
     })
 
-  it("from the ledger's unit tests of versions 1 to 4 execute as recorded, and refuse the same offers @long", () => {
+  it("from the ledger's unit tests of versions 1 to 4 execute as recorded, and refuse the same offers", () => {
     assert.equal(loadChains('unit-tests').flatMap(assertAsRecorded).length, 889)
   })
 

@@ -100,9 +100,9 @@ describe('a draft with files', () => {
 
   for (const [kind, fields, drafts] of [
     ['an election', { questions }, 1],
-    ['a poll @long', { questions, electorates: ['North', 'South', 'West'] }, 3],
-    ['ballot papers @long', { papers: ['One', 'Two'].map((name) => ({ name, questions })) }, 2],
-    ['an election with exchanges @long', { questions, exchange: true }, 3],
+    ['a poll', { questions, electorates: ['North', 'South', 'West'] }, 3],
+    ['ballot papers', { papers: ['One', 'Two'].map((name) => ({ name, questions })) }, 2],
+    ['an election with exchanges', { questions, exchange: true }, 3],
   ] as const)
     it(`is continued after an interruption, and stores each piece once: ${kind}`, () => {
       let isCut = true
@@ -117,7 +117,7 @@ describe('a draft with files', () => {
       )
     })
 
-  it('keeps its appearance in a corrected copy, also with lists @long', () =>
+  it('keeps its appearance in a corrected copy, also with lists', () =>
     inOffice(async ({ draft, act, run, path, chain }) => {
       const lists = [
         { name: 'Left', candidates: ['Cy'] },
@@ -135,7 +135,7 @@ describe('a draft with files', () => {
       assert.deepEqual(stored(chain), [2, PIECES])
     }))
 
-  it('shows a voter the statements in a random order @long', () => {
+  it('shows a voter the statements in a random order', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain, { draft: aCouncilDraft(aCouncil(15)) })
     return withChainCommands(chain, async ({ runAt, write }) => {
@@ -150,7 +150,7 @@ describe('a draft with files', () => {
     })
   })
 
-  it('names each mistake, and publishes nothing @long', () =>
+  it('names each mistake, and publishes nothing', () =>
     inOffice(async ({ draft, chain }) => {
       for (const [right, wrong, message] of [
         ['1.jpg', '7.jpg', /there is no file .*7.jpg/],

@@ -33,7 +33,7 @@ describe('psephos backup', () => {
       await user.close()
     }))
 
-  it('saves the keys before there is a chain, and even before there is a network @long', () =>
+  it('saves the keys before there is a chain, and even before there is a network', () =>
     inTemporaryDirectory(async (directory) => {
       const [city, town] = [join(directory, 'city'), join(directory, 'town')]
       await runCommand(['testnet', town, '--validators', '4'])
@@ -92,7 +92,7 @@ describe('psephos backup', () => {
 })
 
 describe('psephos restore', () => {
-  it('T22 brings back what the trustee had decrypted, and has it ask about elections that closed since @long', () =>
+  it('T22 brings back what the trustee had decrypted, and has it ask about elections that closed since', () =>
     inTemporaryDirectory(async (directory) => {
       const [town, copy, restored] = [
         join(directory, 'town'),

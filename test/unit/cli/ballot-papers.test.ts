@@ -94,7 +94,7 @@ describe('commands for several ballot papers', () => {
       assert.doesNotMatch(await readFile(letters, 'utf8'), /vote again/)
     }))
 
-  it('sign no roll if a paper claims to be a copy, whose count would not wait for the others @long', () =>
+  it('sign no roll if a paper claims to be a copy, whose count would not wait for the others', () =>
     withPapers(async (honest) => {
       const { uuid } = honest.records()[0]!.draft
       succeeded(await honest.as('administrator 1', 'election', 'withdraw', uuid, '--reason', 'Why', '--yes'))
@@ -119,7 +119,7 @@ describe('commands for several ballot papers', () => {
       )
     }))
 
-  it('go on after an interrupted draft and an interrupted roll @long', () => {
+  it('go on after an interrupted draft and an interrupted roll', () => {
     const spoiled = new Set<string>()
     const sent = (batch: readonly Transaction[]): void => {
       const last = batch.at(-1)!
@@ -138,7 +138,7 @@ describe('commands for several ballot papers', () => {
     return withPapers(goOn, {}, { sent })
   })
 
-  it('refuse a paper whose register writes the voters differently @long', () =>
+  it('refuse a paper whose register writes the voters differently', () =>
     withPapers(async (scene) => {
       const parts = unzipSync(await readFile(join(await generated(scene), 'registers.zip')))
       const north = memberUuid(scene.id, 1)
@@ -164,7 +164,7 @@ describe('commands for several ballot papers', () => {
       )
     }))
 
-  it('print one letter for each voter, only from the accepted codes, and forget all codes @long', () =>
+  it('print one letter for each voter, only from the accepted codes, and forget all codes', () =>
     withPapers(async (scene) => {
       const out = await accepted(scene)
       const other = await generated(scene, 'other')
@@ -182,7 +182,7 @@ describe('commands for several ballot papers', () => {
       )
     }))
 
-  it('strike a voter off all own papers, and show all results @long', () =>
+  it('strike a voter off all own papers, and show all results', () =>
     withPapers(async (scene) => {
       const { as, id, save, records } = scene
       const out = await accepted(scene)

@@ -61,7 +61,7 @@ describe('psephos change', () => {
       await says(run('election', 'result', uuid), /was cancelled and is not counted: A mishap/, 1)
     }))
 
-  it('signs nothing without consent or a fit reason @long', () =>
+  it('signs nothing without consent or a fit reason', () =>
     inTown(async ({ chain, change, run, runAt, key }) => {
       const uuid = anOpenOne(chain)
       const args = ['change', 'cancel', uuid, ...WHY, '--key', await key('registrar 3')]
@@ -75,7 +75,7 @@ describe('psephos change', () => {
       await says(runAt(aPerson('yes'), ...args), /count separately.*NOT MADE/s)
     }))
 
-  it('retracts a signature, asks anew, and signs by id @long', () =>
+  it('retracts a signature, asks anew, and signs by id', () =>
     inTown(async ({ chain, change, run }) => {
       const uuid = anOpenOne(chain)
       const first = idIn(await says(change(1, 'closing', uuid, ...LATER, ...WHY), /NOT MADE/))
@@ -92,7 +92,7 @@ describe('psephos change', () => {
       await says(run('election', 'show', uuid, '--json'), /"closesAt":"2025-01-01T00:04:00/)
     }))
 
-  it('keeps the closing within the limits of the draft @long', () =>
+  it('keeps the closing within the limits of the draft', () =>
     inTown(async ({ chain, change }) => {
       const uuid = anOpenOne(chain)
       await says(change(1, 'closing', uuid, ...WHY), /either --to/, 2)
@@ -106,7 +106,7 @@ describe('psephos change', () => {
       assert.ok(closingOf(recordOf(chain, uuid)) < atSecond(17))
     }))
 
-  it('shows a hold of protocol version 4, and reopens the voting @long', () =>
+  it('shows a hold of protocol version 4, and reopens the voting', () =>
     inTown(async ({ chain, change, run }) => {
       const uuid = anOpenOne(chain)
       extend(chain, [], atSecond(100))
@@ -118,7 +118,7 @@ describe('psephos change', () => {
       extend(chain, [aVote(chain, uuid, 0)])
     }, aChainOfVersion(4)))
 
-  it('reopens a closed election, or releases its count by closing it now @long', () =>
+  it('reopens a closed election, or releases its count by closing it now', () =>
     inTown(async ({ chain, change, run }) => {
       const uuid = anOpenOne(chain)
       extend(chain, [], atSecond(100))
@@ -133,7 +133,7 @@ describe('psephos change', () => {
       assert.equal(recordOf(chain, uuid).phase, 'decrypting')
     }))
 
-  it('withdraws only a candidate whose name is clear @long', () =>
+  it('withdraws only a candidate whose name is clear', () =>
     inTown(async ({ chain, change, run }) => {
       const answers = [
         ['Red', 'Ada'],
@@ -149,7 +149,7 @@ describe('psephos change', () => {
       await says(run('election', 'show', uuid), /Withdrawal of “Ada \(Blue\)”/)
     }))
 
-  it('withdraws an independent with her list, and tells a list from its leader @long', () =>
+  it('withdraws an independent with her list, and tells a list from its leader', () =>
     inTown(async ({ chain, change }) => {
       const answers = [
         ['Ada', 'Ada'],
@@ -166,7 +166,7 @@ describe('psephos change', () => {
       )
     }))
 
-  it('does not sign a change of a voter whom it cannot name @long', () =>
+  it('does not sign a change of a voter whom it cannot name', () =>
     inTown(async ({ chain, change, run }) => {
       const uuid = anOpenOne(chain)
       extend(chain, [aSignature(chain, uuid, 1, aRequest(replacing(0, 6)))])
@@ -174,7 +174,7 @@ describe('psephos change', () => {
       await says(change(2, 'sign', uuid, id), /psephos change replace/, 2)
     }))
 
-  it('changes a poll of protocol version 4, and names the electorate that has other registrars @long', () =>
+  it('changes a poll of protocol version 4, and names the electorate that has other registrars', () =>
     inTown(async ({ chain, change, run, administer, path }) => {
       const other = aDraft({ registrars: [keyOf('registrar 3')], registrarThreshold: 1 })
       const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), COMMUNES, [
@@ -192,7 +192,7 @@ describe('psephos change', () => {
       await says(administer('draft', path('a.json')), /has ended.*another name or other times/, 1)
     }, aChainOfVersion(4)))
 
-  it('changes a poll in one step, once the registrars of each electorate have signed @long', () =>
+  it('changes a poll in one step, once the registrars of each electorate have signed', () =>
     inTown(async ({ chain, change }) => {
       const other = aDraft({ registrars: [keyOf('registrar 3')], registrarThreshold: 1 })
       const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), COMMUNES, [
@@ -210,7 +210,7 @@ describe('psephos change', () => {
       assert.equal(phases(), 'abandoned,abandoned,abandoned')
     }))
 
-  it('changes all ballot papers of a series @long', () =>
+  it('changes all ballot papers of a series', () =>
     inTown(async ({ change, administer, write, run }) => {
       const { questions, ...common } = FILE
       const papers = ['Mayor', 'Pool'].map((name) => ({ name, questions }))
@@ -225,7 +225,7 @@ describe('psephos change', () => {
       assert.equal(JSON.parse((await run('change', 'list', id, '--json')).stdout).changes.length, 2)
     }))
 
-  it('says that an older network cannot do it @long', () =>
+  it('says that an older network cannot do it', () =>
     inTown(async ({ chain, change, administer, write }) => {
       extend(chain, [draftBy(chain, aDraft())])
       await says(change(1, 'cancel', aDraft().uuid, ...WHY), /before protocol version 4/, 1)
@@ -268,7 +268,7 @@ describe('correcting an election', () => {
       })
     }))
 
-  it('copies every kind of question of a withdrawn draft @long', () =>
+  it('copies every kind of question of a withdrawn draft', () =>
     inTown(async ({ chain, run, administer, path, write }) => {
       const ranked = { question: 'Who?', answers: CHOICE.answers }
       const questions = [
@@ -312,7 +312,7 @@ describe('correcting an election', () => {
       await says(administer('withdraw', copy.draft.uuid, ...WHY), /still corrects/)
     }))
 
-  it('says how to go on after withdrawing ballot papers or a meeting @long', () =>
+  it('says how to go on after withdrawing ballot papers or a meeting', () =>
     inTown(async ({ administer, write, run, path }) => {
       const { questions, ...common } = FILE
       const papers = ['Mayor', 'Pool'].map((name) => ({ name, questions }))
@@ -325,7 +325,7 @@ describe('correcting an election', () => {
       await says(administer('withdraw', JSON.parse(drafted).roster, ...WHY), /new meeting needs new letters/)
     }))
 
-  it('refuses provisions that cannot work, and takes those at the limits @long', () =>
+  it('refuses provisions that cannot work, and takes those at the limits', () =>
     inTown(async ({ administer, write }) => {
       const draft = (fields: object): Promise<CommandRun> =>
         administer('draft', write('a.json', JSON.stringify({ ...FILE, ...fields })), '--dry-run')

@@ -60,7 +60,7 @@ describe('psephos db', () => {
         assert.match(stdout + stderr, /"storage-failed"/)
       }))
 
-  it('frees the room of what was removed @long', () =>
+  it('frees the room of what was removed', () =>
     withHome(async (home) => {
       const database = await openLevelDatabase(dataPaths(home).database)
       const key = Uint8Array.of(200)
@@ -86,7 +86,7 @@ describe('psephos db', () => {
       /index of elections does not have block 1/,
     ],
   ] as const)
-    it(`finds ${what} that is gone, and names the command that mends it @long`, () =>
+    it(`finds ${what} that is gone, and names the command that mends it`, () =>
       withHome(async (home, { uuid }) => {
         const { database: path } = dataPaths(home)
         const database = await openLevelDatabase(path)

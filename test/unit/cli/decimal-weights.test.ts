@@ -88,14 +88,14 @@ describe('decimal weights', () => {
     'an eligible weight': { eligible: { people: 4, weight: 20 } },
     'a minimum of votes': { questions: [{ ...BUDGET, minimumVotes: 3 }] },
   }))
-    it(`need their scale in a draft with ${what} @long`, () =>
+    it(`need their scale in a draft with ${what}`, () =>
       withSpares(async (scene) => {
         const { election, electorates } = await drafted(scene, { paper: false, ...fields })
         const refused = await publish(scene, election ?? electorates[0].election, HALVES, 'codes')
         assert.match(refused.stderr, /scale-differs.*weightScale: 10/s)
       }))
 
-  it('are the unit of the numbers in a draft, and in its copy @long', () =>
+  it('are the unit of the numbers in a draft, and in its copy', () =>
     withSpares(async (scene) => {
       const numbers = { quorum: 'more than 10 weight', eligible: { people: 4, weight: 200 } }
       const { election } = await drafted(
@@ -114,7 +114,7 @@ describe('decimal weights', () => {
       assert.match((await draft(scene, { weightScale: 3 }, HALVES)).stderr, /weightScale: 30/)
     }))
 
-  it('give the tickets of a part of the list to the right exchanges @long', () =>
+  it('give the tickets of a part of the list to the right exchanges', () =>
     withSpares(async (scene) => {
       const { as, save, path } = scene
       const exchange = { weights: [1.5, 15], reserve: false }
@@ -141,7 +141,7 @@ describe('decimal weights', () => {
       )
     }))
 
-  it('pass from a meeting to its motions @long', () =>
+  it('pass from a meeting to its motions', () =>
     withSpares(async (scene) => {
       const { as, save, path, chain } = scene
       const file = await save(

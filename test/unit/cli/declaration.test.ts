@@ -118,7 +118,7 @@ describe('the declaration of a result', () => {
     })
   })
 
-  it('is refused with a forged proof, or the genesis file of another network @long', () => {
+  it('is refused with a forged proof, or the genesis file of another network', () => {
     const { chain, uuid } = aDeclaredMayor()
     return withChainCommands(chain, async (commands) => {
       const file = await written(commands, uuid)
@@ -142,7 +142,7 @@ describe('the declaration of a result', () => {
     })
   })
 
-  it('is valid HTML in every language @long', () => {
+  it('is valid HTML in every language', () => {
     const { chain, uuid } = aDeclaredMayor()
     return withChainCommands(chain, async (commands) => {
       for (const language of Object.keys(LANGUAGES)) {
@@ -155,7 +155,7 @@ describe('the declaration of a result', () => {
     })
   })
 
-  it('belongs to one archive, and follows a report that calls the result provisional @long', () => {
+  it('belongs to one archive, and follows a report that calls the result provisional', () => {
     const { chain, uuid } = aClosedMayor()
     return withChainCommands(chain, async (commands) => {
       const { run, path } = commands
@@ -194,7 +194,7 @@ describe('the declaration of a result', () => {
     })
   })
 
-  it('does not exist before protocol version 5 @long', () => {
+  it('does not exist before protocol version 5', () => {
     const chain = aChainOfVersion(4)
     const { id } = aTalliedPoll(chain)
     return withChainCommands(chain, async ({ run, path }) => {
@@ -202,7 +202,7 @@ describe('the declaration of a result', () => {
     })
   })
 
-  it('carries the votes of a large count @long', async () => {
+  it('carries the votes of a large count', async () => {
     const { chain, uuid } = await workInTurn(aClosedCount(), [1, 2, 3, 1])
     declareAll(chain, [uuid])
     await withChainCommands(chain, async (commands) => {
@@ -213,7 +213,7 @@ describe('the declaration of a result', () => {
     })
   })
 
-  it('has the sum of a poll, with the copy of an electorate in its place @long', () => {
+  it('has the sum of a poll, with the copy of an electorate in its place', () => {
     const chain = aChain()
     const names = { poll: 'The bridge', electorates: ['North', 'South'] }
     const rules = { questions: [{ kind: 'seats', seats: 1 }] } as const
@@ -254,7 +254,7 @@ describe('the declaration of a result', () => {
     })
   })
 
-  it('has a page for each declared motion of a meeting, and names a successor who signed @long', async () => {
+  it('has a page for each declared motion of a meeting, and names a successor who signed', async () => {
     const chain = aChain(aGenesis({ noticeBlocks: 2 }))
     const { id, word, count } = aMeetingWithCodes(chain)
     const motions = [1, 2, 3].map(word)
@@ -307,7 +307,7 @@ describe('a failed count', () => {
     ['too few ballots', { leastBallots: 2, releaseMs: 60_000 }, /too few ballots were cast/],
     ['silent trustees', { countMs: 3_600_000 }, /did not finish the count in time/],
   ] as const)
-    it(`is exported, verified and reported after ${cause} @long`, () => {
+    it(`is exported, verified and reported after ${cause}`, () => {
       const chain = aChain()
       const uuid = anOpenElection(chain, { draft: aDraftWith({ provisions }) })
       extend(chain, [aVote(chain, uuid, 0)])

@@ -22,7 +22,7 @@ async function makeLetters(voters: string, out: string): Promise<void> {
 }
 
 describe('psephos enrolment', () => {
-  it('makes the same roll at each registrar, although one desk dropped entries and one died @long', () =>
+  it('makes the same roll at each registrar, although one desk dropped entries and one died', () =>
     inLogInTown(async ({ path, network, enrolment, open, enrol }) => {
       for (const number of [1, 2, 3]) {
         const files = ['--key', path(`registrar-${number}.key`), '--out', path(`desk-${number}.key`)]

@@ -8,7 +8,7 @@ import { ADA, publicIn } from '../../support/client/voters-with-codes.ts'
 import { aChain, extend } from '../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, keyedElection } from '../../support/ledger/return-codes.ts'
 
-describe('psephos vote, repeated for the check numbers @long', () => {
+describe('psephos vote, repeated for the check numbers', () => {
   it('goes on without a receipt, writes that of the earlier ballot, and overwrites no file', () => {
     const [chain, opensAt] = [aChain(), Date.now()]
     extend(chain, [], opensAt - 10_000)

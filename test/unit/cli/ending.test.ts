@@ -93,7 +93,7 @@ describe('psephos election release', () => {
       assert.notEqual(b.recordOf(chain, uuid).phase, 'open')
     }))
 
-  it('refuses too few ballots, and the failed election can be held again with its provisions @long', () =>
+  it('refuses too few ballots, and the failed election can be held again with its provisions', () =>
     inTown(async ({ chain, as, run, path, write, administer }) => {
       const provisions = { paper: true, leastBallots: 3, releaseMs: 2000, countMs: 7_200_000 } as const
       const uuid = anOpenOne(chain, { provisions })
@@ -145,7 +145,7 @@ describe('psephos election declare', () => {
       await says(as(3, ...declare, '--lot', 'Ada', 'Ben'), /declared already, with the lot "Ben" "Ada"/, 1)
     }))
 
-  it('adds up only equal lots, signs no false one, and leaves a tie open on request @long', () =>
+  it('adds up only equal lots, signs no false one, and leaves a tie open on request', () =>
     inTown(async ({ chain, as, run }) => {
       const uuid = aTie(chain)
       const declare = ['election', 'declare', uuid]
@@ -164,7 +164,7 @@ describe('psephos election declare', () => {
       await says(as(3, ...declare), /Nothing is left to sign/)
     }))
 
-  it('waits for the paper totals, which a registrar can sign by their id @long', () =>
+  it('waits for the paper totals, which a registrar can sign by their id', () =>
     inTown(async ({ chain, as, run, write }) => {
       const uuid = anOpenOne(chain, { provisions: { paper: true } })
       b.closeElection(chain, uuid)
@@ -184,7 +184,7 @@ describe('psephos election declare', () => {
 })
 
 describe('a poll of which one electorate has closed early', () => {
-  it('loses a candidate everywhere, keeps its verdict, and is declared as a whole @long', () =>
+  it('loses a candidate everywhere, keeps its verdict, and is declared as a whole', () =>
     inTown(async ({ chain, as, change, run }) => {
       const { id, uuids } = aPoll(chain)
       closeEarly(chain, uuids[1])
@@ -224,7 +224,7 @@ describe('a poll of which one electorate has closed early', () => {
       assert.deepEqual(withdrawalsOf(b.recordOf(chain, uuids[0])), [])
     }, b.aChainOfVersion(4)))
 
-  it('is cancelled in protocol version 4 before any part is counted @long', () =>
+  it('is cancelled in protocol version 4 before any part is counted', () =>
     inTown(async ({ chain, change }) => {
       const { id, uuids } = aPoll(chain)
       closeEarly(chain, uuids[1])
@@ -238,7 +238,7 @@ describe('a poll of which one electorate has closed early', () => {
 })
 
 describe('the copy of one electorate', () => {
-  it('takes its place in the changes of the poll @long', () =>
+  it('takes its place in the changes of the poll', () =>
     inTown(async ({ chain, change, run, path, write, administer }) => {
       const { id, uuids } = aPoll(chain)
       b.extend(chain, c.agreed(chain, uuids[1], { kind: 'cancel' }))
@@ -280,7 +280,7 @@ describe('a retraction', () => {
       assert.equal(b.recordOf(chain, uuid).paper?.struck, 1)
     }))
 
-  it('takes back the signature under a roll @long', () =>
+  it('takes back the signature under a roll', () =>
     inTown(async ({ chain, change, run }) => {
       const { uuid } = b.aDraft()
       const signature = c.published(chain, b.aDraft())

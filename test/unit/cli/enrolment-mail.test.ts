@@ -6,7 +6,7 @@ import { inLogInTown, LOG_IN_ELECTION } from '../../support/enrolment/log-in-tow
 import { aMailServer, refusal } from '../../support/office/mail-server.ts'
 
 describe('psephos enrolment with a mail server', () => {
-  it('warns of doubtful settings, and lists the voters whose e-mail was refused or waits @long', () =>
+  it('warns of doubtful settings, and lists the voters whose e-mail was refused or waits', () =>
     inLogInTown(async ({ path, network, enrolment, open, enrol }) => {
       const refusals: Readonly<Record<string, Error>> = {
         'bo@athens.example': refusal(550, 'no such user'),
@@ -37,7 +37,7 @@ describe('psephos enrolment with a mail server', () => {
       }
     }))
 
-  it('warns a voter whose entry was replaced while its confirmation waited @long', () =>
+  it('warns a voter whose entry was replaced while its confirmation waited', () =>
     inLogInTown(async ({ path, network, enrolment, open, enrol }) => {
       let isLimited = true
       const server = await aMailServer({

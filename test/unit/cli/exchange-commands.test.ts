@@ -133,7 +133,7 @@ describe('psephos election draft with an exchange', () => {
     )
   })
 
-  it('drafts exchanges for each electorate of a poll, and goes on after an interruption @long', async () => {
+  it('drafts exchanges for each electorate of a poll, and goes on after an interruption', async () => {
     // Version 3 splits 12,000 voters into groups.
     const chain = aTown(3)
     const sizes = { weights: { 1: 12_000, 5: 30 } }
@@ -294,7 +294,7 @@ describe('psephos roll exchange', () => {
     })
   })
 
-  it('writes the roll out of all exchanges, and of the reserve of one that was abandoned @long', async () => {
+  it('writes the roll out of all exchanges, and of the reserve of one that was abandoned', async () => {
     const { chain, uuid, right } = heldExchanges()
     await withChainCommands(chain, async ({ run, path, write }) => {
       const rows = [...'ABCDEFGH'].map((name, i) => `${name},${i < 5 ? 1 : 5}\n`)
@@ -310,7 +310,7 @@ describe('psephos roll exchange', () => {
     })
   })
 
-  it('signs the roll that follows from the exchanges, and another one only if asked to @long', async () => {
+  it('signs the roll that follows from the exchanges, and another one only if asked to', async () => {
     const { chain, uuid, right, ones } = heldExchanges()
     await withChainCommands(chain, async ({ run, path, write, key }) => {
       const added = [...right, ...entriesOf(exchangingVoters(ones, 1), 1n)]
@@ -336,7 +336,7 @@ describe('psephos roll exchange', () => {
 })
 
 describe('an exchange', () => {
-  it('is shown as what it is, and not as a vote @long', async () => {
+  it('is shown as what it is, and not as a vote', async () => {
     const { chain, uuid, ones } = heldExchanges()
     await withChainCommands(chain, async ({ run, path }) => {
       const shown = (await run('election', 'show', ones.uuid)).stdout

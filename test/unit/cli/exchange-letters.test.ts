@@ -70,7 +70,7 @@ describe('letters for an exchange', () => {
       assert.match(readFileSync(path('others.html'), 'utf8'), /Go here: [^\n]*https:\/\/vote\.example/)
     }))
 
-  it('are divided among exchanges by the votes of each voter and by the hash of the ticket, also in reserve @long', () =>
+  it('are divided among exchanges by the votes of each voter and by the hash of the ticket, also in reserve', () =>
     inTemporaryDirectory(async (directory) => {
       const path = (name: string): string => join(directory, name)
       const { uuid: election } = ENROLLED
@@ -150,7 +150,7 @@ describe('letters for an exchange', () => {
       assert.match(refused.stderr, /voters-invalid: .*no exchange for voters with weight 7/)
     }))
 
-  it('are exchanged by a command that stores the credential for its owner alone @long', () =>
+  it('are exchanged by a command that stores the credential for its owner alone', () =>
     inTemporaryDirectory(async (directory) => {
       const path = (name: string): string => join(directory, name)
       const [code = ''] = await generate(path)

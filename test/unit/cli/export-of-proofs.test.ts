@@ -51,7 +51,7 @@ function withTallied(protocolVersion: number, use: (tallied: Tallied) => Promise
 }
 
 describe('the factor proofs of an election', () => {
-  it('are exported beside the archive, and leave nothing unproven in audit, verify and the report @long', () =>
+  it('are exported beside the archive, and leave nothing unproven in audit, verify and the report', () =>
     withTallied(4, async ({ uuid, path, run }) => {
       const exported = await run('export', uuid, '--out', path('a.bel'), '--json')
       assert.equal(JSON.parse(exported.stdout).proofs, path('a.proofs'))

@@ -128,7 +128,7 @@ describe('psephos governance', () => {
         assert.ok(text.includes(`address of new: ${good}`), text)
     }))
 
-  it('takes an upgrade from a proposal over approvals to a decision, and lists who is missing on the way @long', () =>
+  it('takes an upgrade from a proposal over approvals to a decision, and lists who is missing on the way', () =>
     inTown(async ({ chain, run }) => {
       const nothing = await run(undefined, 'list')
       assert.match(
@@ -190,7 +190,7 @@ describe('psephos governance', () => {
       )
     }, OLDEST_VERSION))
 
-  it('refuses in one line whoever is no validator, what cannot be decided, and what is not there @long', () =>
+  it('refuses in one line whoever is no validator, what cannot be decided, and what is not there', () =>
     inTown(async ({ run }) => {
       const refusals: readonly (readonly [string | undefined, readonly string[], RegExp])[] = [
         [
@@ -237,7 +237,7 @@ describe('psephos governance', () => {
       }
     }, OLDEST_VERSION))
 
-  it('takes in an institution by its card: proposed, compared, approved, and accepted by its own node @long', () =>
+  it('takes in an institution by its card: proposed, compared, approved, and accepted by its own node', () =>
     inTown(async ({ chain, file, run }) => {
       const card = file('theatre.json', encodeCard(anInstitution('Theatre', { made: justNow() })))
       const proposed = await run('validator 1', 'propose', 'join', card)

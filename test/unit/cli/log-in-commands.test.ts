@@ -138,7 +138,7 @@ async function withDesk<T>(answers: DeskAnswers, use: (address: string) => Promi
 }
 
 describe('psephos credentials enrol --log-in', () => {
-  it('stores the credential for its owner alone, hands the entry in, and says who can see what until when @long', () =>
+  it('stores the credential for its owner alone, hands the entry in, and says who can see what until when', () =>
     inTown([], async (town) => {
       const { path, enrol, check, chain } = town
       const entries: Entry[] = []
@@ -165,7 +165,7 @@ describe('psephos credentials enrol --log-in', () => {
       assert.equal((await check()).exitCode, 0)
     }))
 
-  it('says that nobody learns who votes if there is an exchange, and finds the entry on its roll @long', () =>
+  it('says that nobody learns who votes if there is an exchange, and finds the entry on its roll', () =>
     inTown([anExchangeDraft(0)], async (town) => {
       const { enrol, check, chain } = town
       const entries: Entry[] = []
@@ -195,7 +195,7 @@ describe('psephos credentials enrol --log-in', () => {
       assert.match(stderr, /show \S+mine\.txt\.enrolment\.json to The court \(21 0555 0100\)/)
     }))
 
-  it('tells a voter whose exchange was abandoned that nothing holds any more @long', () =>
+  it('tells a voter whose exchange was abandoned that nothing holds any more', () =>
     inTown([anExchangeDraft(0)], async (town) => {
       const { enrol, check, chain } = town
       assert.equal((await withDesk(aDesk(town, []), (desk) => enrol(desk))).exitCode, 0)
@@ -360,7 +360,7 @@ describe('psephos credentials enrol --log-in', () => {
       )
     }))
 
-  it('does not hand in at each of a flood of addresses that a desk names @long', () =>
+  it('does not hand in at each of a flood of addresses that a desk names', () =>
     inTown([], async (town) => {
       const entries: Entry[] = []
       const good = aDesk(town, entries)

@@ -146,7 +146,7 @@ describe('psephos meeting', () => {
   )
 
   it(
-    'refuses a changed motions.json, and lets a request to open expire @long',
+    'refuses a changed motions.json, and lets a request to open expire',
     meeting(async ({ motions, write, word, act, record }, chain) => {
       await word('Raise the dues?')
       const { seal, codes } = JSON.parse(readFileSync(motions, 'utf8')) as {
@@ -171,7 +171,7 @@ describe('psephos meeting', () => {
   )
 
   it(
-    'withdraws an unsigned motion for the next one, until all numbers are used @long',
+    'withdraws an unsigned motion for the next one, until all numbers are used',
     meeting(async ({ id, run, word }) => {
       for (const question of ['One?', 'Two?', '🚣'.repeat(60)]) await word(question)
       assert.match((await word('Four?')).stderr, /all 3 motions of this meeting are used/)
@@ -185,7 +185,7 @@ describe('psephos meeting', () => {
   )
 
   it(
-    'gives a motion its own earliest closing, and signs none that could not be closed in time @long',
+    'gives a motion its own earliest closing, and signs none that could not be closed in time',
     meeting(async ({ id, word, act, record }, chain) => {
       extend(chain, [], chain.state.head.time + 10_000)
       const { time } = chain.state.head
@@ -207,7 +207,7 @@ describe('psephos meeting', () => {
   )
 
   it(
-    'declares the results of all counted motions at once @long',
+    'declares the results of all counted motions at once',
     meeting(async ({ id, run, path, word, act, vote, count, record }) => {
       for (const motion of [1, 2]) {
         await word(`Motion ${motion}?`)

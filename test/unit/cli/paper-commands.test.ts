@@ -116,7 +116,7 @@ describe('the commands of psephos roll', () => {
 })
 
 describe('psephos roll strike', () => {
-  it('strikes off by name once enough registrars did, and the voter is told @long', () =>
+  it('strikes off by name once enough registrars did, and the voter is told', () =>
     inTown(async (town) => {
       const { run, file, chain } = town
       const receipt = await vote(town)
@@ -207,7 +207,7 @@ describe('psephos roll strike, if the roll comes from an exchange', () => {
   const tickets = [0, 1, 2].map((voter) => toHex(ticketOf(voter)))
   const register = `name,credential\n${['Ada', 'Ben', 'Cy'].map((name, i) => `${name},${tickets[i]}`).join('\n')}\n`
 
-  it('names the tickets of voters, says what waits for what, and takes credentials, too @long', async () => {
+  it('names the tickets of voters, says what waits for what, and takes credentials, too', async () => {
     const chain = anExchangedElection({ voters: 3, without: [2] })
     openElection(chain)
     await inTown(async ({ run, file }) => {
@@ -231,7 +231,7 @@ describe('psephos roll strike, if the roll comes from an exchange', () => {
     }, chain)
   })
 
-  it('takes the registers of all exchanges, also of those in reserve @long', async () => {
+  it('takes the registers of all exchanges, also of those in reserve', async () => {
     const chain = anExchangedElection({ voters: 3 })
     await inTown(async ({ run, file }) => {
       const registerOf = (first: number): string =>
@@ -274,7 +274,7 @@ describe('psephos roll voted', () => {
 })
 
 describe('psephos election paper', () => {
-  it('states the count of the paper ballots, and the result has them beside the electronic ones @long', () =>
+  it('states the count of the paper ballots, and the result has them beside the electronic ones', () =>
     inTown(async (town) => {
       const { run, file, chain } = town
       await vote(town)

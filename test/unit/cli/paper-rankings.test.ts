@@ -67,7 +67,7 @@ describe('psephos election paper, with details', () => {
       }),
     ))
 
-  it('refuses a count that does not account for each ballot, but takes a released file @long', () =>
+  it('refuses a count that does not account for each ballot, but takes a released file', () =>
     counting({}, async (state, chain) => {
       for (const [change, reason] of [
         [{ invalid: undefined }, /has 4 of the 5 ballots.*add "invalid"/],
@@ -85,7 +85,7 @@ describe('psephos election paper, with details', () => {
       assert.match(released.stderr, /lacks the rankings/)
     }))
 
-  it('derives the invalid ballots of a motion, of lists, and of a scanner’s file @long', () =>
+  it('derives the invalid ballots of a motion, of lists, and of a scanner’s file', () =>
     counting({ draft: aDraftWith(COMPANION, { questions: RULED_QUESTIONS }) }, async (state, chain) => {
       const result = DETAILED_TOTALS.counts.map((row) => row.map(Number))
       const scanned = 'Rank 1,Rank 2\nGreen,Blue\nRed,undervote\novervote,Red\nGreen,Blue\n'
@@ -93,7 +93,7 @@ describe('psephos election paper, with details', () => {
       assert.deepEqual(statedTotals(b.recordOf(chain, uuid), 0)[0]?.totals, DETAILED_TOTALS, stderr)
     }))
 
-  it('asks for a weight and for invalid ballots that do not follow @long', () => {
+  it('asks for a weight and for invalid ballots that do not follow', () => {
     const questions = [{ question: 'Who?', answers: ['A', 'B', 'C'], blank: false, min: 1, max: 2 }]
     const draft = aDraftWith({ rules: { questions: [{ kind: 'seats', seats: 2 }] } }, { questions })
     return counting({ draft, weights: [2n, 2n, 2n, 2n, 2n, 2n] }, async (state) => {
@@ -104,7 +104,7 @@ describe('psephos election paper, with details', () => {
     })
   })
 
-  it('reads and shows grades by their names @long', () => {
+  it('reads and shows grades by their names', () => {
     const extra = '{"type":"ScoreVoting","method":"MajorityJudgment","grades":["Good","Poor"]}'
     return counting({ draft: { questions: [{ ...MAYOR, extra }] } }, async (state) => {
       const { stdout, stderr } = await state(MAYOR_COUNT, `Ben,Ada,<Cy>\n${'Poor,Good,Poor\n'.repeat(4)}`)
@@ -112,7 +112,7 @@ describe('psephos election paper, with details', () => {
     })
   })
 
-  it('says that a network before version 4 takes no rankings @long', () =>
+  it('says that a network before version 4 takes no rankings', () =>
     counting(
       {},
       async (state, chain) => {
@@ -124,7 +124,7 @@ describe('psephos election paper, with details', () => {
 })
 
 describe('paper rankings', () => {
-  it('are read up to the number of piles and the number in a box that the ledger takes @long', () => {
+  it('are read up to the number of piles and the number in a box that the ledger takes', () => {
     const record = { draft: b.aDraft({ questions: [MAYOR] }) }
     const isRead = (rows: readonly string[]): boolean =>
       readPaperRankings(utf8(`Ada,Ben,<Cy>\n${rows.join('\n')}`), record, 0).ok

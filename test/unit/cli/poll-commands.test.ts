@@ -60,7 +60,7 @@ describe('a poll over several electorates', () => {
     cut = aTalliedPoll(partial, { unprepared: ['Piraeus'] })
   })
 
-  it('is listed, and shown with each electorate and the sum @long', () =>
+  it('is listed, and shown with each electorate and the sum', () =>
     inCounty(whole, async ({ run }) => {
       const list = await run('election', 'list')
       assert.match(list.stdout, new RegExp(`${poll.id} +3\n`))
@@ -78,7 +78,7 @@ describe('a poll over several electorates', () => {
       assert.match(text, /All 3 electorates together:.*Yes +6.*\nAthens\n.*Yes +1.*\nMarathon\n.*Yes +3/s)
     }))
 
-  it('goes on without an electorate that was abandoned, and says so wherever it has a sum @long', () =>
+  it('goes on without an electorate that was abandoned, and says so wherever it has a sum', () =>
     inCounty(partial, async ({ run, path }) => {
       const text = (await run('election', 'result', cut.id)).stdout
       assert.match(text, /2 of 3 electorates together, without Piraeus \(abandoned\):.*Yes +4/s)
@@ -99,7 +99,7 @@ describe('a poll over several electorates', () => {
       ])
     }))
 
-  it('has an archive for each electorate, which an audit accepts, and a report with the sum @long', () =>
+  it('has an archive for each electorate, which an audit accepts, and a report with the sum', () =>
     inCounty(whole, async ({ run, path }) => {
       assert.equal((await run('export', poll.id, '--out', path('archives'))).exitCode, 0)
       const files = readdirSync(path('archives')).filter((file) => !file.endsWith('.proofs'))
@@ -121,7 +121,7 @@ describe('a poll over several electorates', () => {
       )
     }))
 
-  it('adds up the paper ballots, too, and says whose are not counted yet @long', () => {
+  it('adds up the paper ballots, too, and says whose are not counted yet', () => {
     const chain = aChain()
     const { id, uuids } = aTalliedPoll(chain, { onPaper: ['Athens', 'Marathon'] })
     const count = (uuid: string): void => {

@@ -98,7 +98,7 @@ describe('psephos records', () => {
       { acts: (heights) => heights.slice(0, -1) },
     ))
 
-  it('writes a report with the figures of `election result`, once, and T38 with no secret and no ballot in any form @long', () =>
+  it('writes a report with the figures of `election result`, once, and T38 with no secret and no ballot in any form', () =>
     inOffice(tallied, async ({ run, path }) => {
       const { uuid } = tallied.draft
       const written = await run('records', uuid, '--html', path('report.html'), '--json')

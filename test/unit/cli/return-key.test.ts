@@ -168,7 +168,7 @@ describe('return codes by commands', () => {
       )
     }))
 
-  it('need a roll whose secret the printer has, and keep that secret until its key is on the chain @long', () =>
+  it('need a roll whose secret the printer has, and keep that secret until its key is on the chain', () =>
     withScene(async ({ chain, draft, generate, show, as, run, path, finishCeremony }) => {
       const uuid = await draft()
       await generate(uuid, 'plain')
@@ -218,7 +218,7 @@ describe('return codes by commands', () => {
       assert.deepEqual(readdirSync(codes), ['roll.json'])
     }))
 
-  it('have an encrypted secret if the key is encrypted, and a plain one as in earlier releases @long', () =>
+  it('have an encrypted secret if the key is encrypted, and a plain one as in earlier releases', () =>
     withScene(async ({ chain, draft, show, as, run, path, write, letters, locked, finishCeremony }) => {
       const printer = await locked('registrar 1', 'five green apples')
       const changed = await locked('registrar 1', 'seven yellow pears')
@@ -336,7 +336,7 @@ describe('return codes by commands', () => {
       }
     }))
 
-  it("cover each of a voter's ballot papers, and all papers on a spare letter @long", () =>
+  it("cover each of a voter's ballot papers, and all papers on a spare letter", () =>
     withScene(async ({ chain, draft, generate, show, as, path, letters, finishCeremony }) => {
       const papers = [
         { name: 'Mayor', questions: [YES_NO] },

@@ -40,7 +40,7 @@ function outcomeOf({ stdout }: CommandRun): string | undefined {
 }
 
 describe('a poll with rules', () => {
-  it('has one verdict in each command, table and report @long', () => {
+  it('has one verdict in each command, table and report', () => {
     const { chain, id } = aRuledPoll()
     return withChainCommands(chain, async ({ run, path }) => {
       const texts: string[] = []
@@ -56,7 +56,7 @@ describe('a poll with rules', () => {
     })
   })
 
-  it('exports the rules with each archive, which alone decides nothing @long', () => {
+  it('exports the rules with each archive, which alone decides nothing', () => {
     const { chain, id, uuids } = aRuledPoll({ onPaper: ['Athens'] })
     return withChainCommands(chain, async ({ run, path }) => {
       const { stdout } = await run('export', id, '--out', path('all'))
@@ -69,7 +69,7 @@ describe('a poll with rules', () => {
     })
   })
 
-  it('waits for the paper ballots of each electorate, and follows a correction @long', () => {
+  it('waits for the paper ballots of each electorate, and follows a correction', () => {
     const { chain, id, uuids } = aRuledPoll({ onPaper: ['Athens', 'Piraeus'] })
     return withChainCommands(chain, async ({ run }) => {
       const result = (): Promise<CommandRun> => run('election', 'result', id, '--json')
@@ -84,7 +84,7 @@ describe('a poll with rules', () => {
     })
   })
 
-  it('does not compare a part with all eligible voters after a failed check @long', () => {
+  it('does not compare a part with all eligible voters after a failed check', () => {
     const { chain, uuids } = aRuledPoll({ unprepared: ['Marathon'] })
     const parts = uuids.map((uuid) => ({
       ...recordFigures(recordOf(chain, uuid)),

@@ -23,7 +23,7 @@ async function textOf(file: string): Promise<string> {
 }
 
 describe('the records of a series', () => {
-  it('cover all ballot papers, with a cancelled one and its copy @long', () => {
+  it('cover all ballot papers, with a cancelled one and its copy', () => {
     const chain = aChain()
     const id = aVotingDay(chain)
     replaceCode(chain, memberUuid(id, 0), ADA)
@@ -50,7 +50,7 @@ describe('the records of a series', () => {
     })
   })
 
-  it("do not take a meeting's roster for a vote @long", () => {
+  it("do not take a meeting's roster for a vote", () => {
     const chain = aChain()
     const { id, word } = aMeetingWithCodes(chain)
     change(chain, word(1), { kind: 'open' })

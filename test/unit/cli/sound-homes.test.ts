@@ -113,7 +113,7 @@ describe('the check of a home', () => {
     ['cut short', (table: string) => truncateSync(table, 3000)],
     ['overwritten', (table: string) => writeFileSync(table, readFileSync(table).fill(0))],
   ] as const)
-    it(`stops a node for good whose table is ${what}, and repair mends it @long`, () =>
+    it(`stops a node for good whose table is ${what}, and repair mends it`, () =>
       withScene(4, async ({ at, run, done }) => {
         const table = readdirSync(at('home/data/chain')).find((name) => name.endsWith('.ldb'))
         damage(at(`home/data/chain/${table}`))
@@ -125,7 +125,7 @@ describe('the check of a home', () => {
         assert.equal((await loadNote(at('home'), 'backup'))?.failed, undefined)
       }))
 
-  it('sees that a lone validator has lost its last blocks, and names a backup that has them @long', () =>
+  it('sees that a lone validator has lost its last blocks, and names a backup that has them', () =>
     withScene(1, async ({ at, run, done, height }) => {
       await done('backup --home ./home --out ./copy')
       const log = readdirSync(at('home/data/chain')).find((name) => name.endsWith('.log'))
@@ -142,7 +142,7 @@ describe('the check of a home', () => {
       assert.match((await run('repair --home ./home')).stdout, /A backup has \d+ blocks, and this home 0/)
     }))
 
-  it('T31 does not take one of four validators for a new one after it has lost data/ @long', () =>
+  it('T31 does not take one of four validators for a new one after it has lost data/', () =>
     withScene(4, async ({ at, done }) => {
       await done('backup --home ./home --out ./copy')
       rmSync(at('home/data'), { recursive: true })
@@ -150,7 +150,7 @@ describe('the check of a home', () => {
       assert.ok(existsSync(dataPaths(at('home')).restored))
     }))
 
-  it('opens encrypted keys only with the passphrase, and takes a damaged one from a backup @long', () =>
+  it('opens encrypted keys only with the passphrase, and takes a damaged one from a backup', () =>
     withScene(4, async ({ at, run, done, write }) => {
       write('home/secret', 'a passphrase for tests\n')
       write('wrong', 'another long passphrase\n')
@@ -189,7 +189,7 @@ describe('the check of a home', () => {
       assert.equal(readFileSync(at('home/keys/trustee.seed'), 'utf8'), key)
     }))
 
-  it('T22 finds a deleted record of the trustee by the last backup, after which the trustee asks @long', () =>
+  it('T22 finds a deleted record of the trustee by the last backup, after which the trustee asks', () =>
     withScene(4, async ({ at, run, done }) => {
       await done('backup --home ./home --out ./copy')
       assert.deepEqual(await checkHomeFiles(await readHome(at('home'))), [])
@@ -206,7 +206,7 @@ describe('the check of a home', () => {
     }))
 
   for (const release of ['105071f', '30508cf', '48e3addb'] as const)
-    it(`passes a home of ${release}, and its backup @long`, () =>
+    it(`passes a home of ${release}, and its backup`, () =>
       inTemporaryDirectory(async (directory) => {
         const [home, copy] = [
           join(releasedFiles(directory, release), 'town', 'node-1'),
@@ -265,7 +265,7 @@ describe('a backup', () => {
       assert.doesNotMatch(await commands(), /repair/)
     }))
 
-  it('is made and used with the stored passphrase, which a restored home must be given @long', () =>
+  it('is made and used with the stored passphrase, which a restored home must be given', () =>
     withScene(1, async ({ at, run, done, write, height }) => {
       write('home.passphrase', 'a passphrase for tests\n')
       write(
@@ -287,7 +287,7 @@ describe('a backup', () => {
       ])
     }))
 
-  it('deletes only older backups of its own home that it replaces @long', () =>
+  it('deletes only older backups of its own home that it replaces', () =>
     withScene(1, async ({ at, done, write }) => {
       const day = (number: number): string => datedName(number * DAY_MS)
       const backUp = async (number: number, keep = 2): Promise<readonly string[]> => {

@@ -89,7 +89,7 @@ describe('spare codes by commands', () => {
       assert.deepEqual([scene.record().voted, eligibleOf(scene.record())?.voters], [1, 5])
     }))
 
-  it('are not signed if the roll file marks others than the register @long', () =>
+  it('are not signed if the roll file marks others than the register', () =>
     withSpares(async (scene) => {
       await scene.publish('registrar 1')
       await scene.save('register.csv', readFileSync(scene.path('codes/register.csv')))
@@ -103,7 +103,7 @@ describe('spare codes by commands', () => {
       assert.equal(scene.record().roll, undefined)
     }))
 
-  it('are printed with numbers and the rules of the draft, and forgotten @long', () =>
+  it('are printed with numbers and the rules of the draft, and forgotten', () =>
     withSpares(
       async ({ publish, path, save, as, uuid }) => {
         await publish('registrar 1')
@@ -120,7 +120,7 @@ describe('spare codes by commands', () => {
       { oneBallot: true, latestClosing: '+1h' },
     ))
 
-  it('are followed by strikes and by the list of those who voted @long', () =>
+  it('are followed by strikes and by the list of those who voted', () =>
     withSpares(async (scene) => {
       const { uuid, path } = scene
       await signed(scene)
@@ -151,7 +151,7 @@ describe('spare codes by commands', () => {
         assert.match(told(await run(scene, 1, 'change', kind, uuid, name, '--reason', reason)), refusal)
     }))
 
-  it('stay valid in a corrected copy, and revoked codes do not come back @long', () =>
+  it('stay valid in a corrected copy, and revoked codes do not come back', () =>
     withSpares(async (scene) => {
       const { path, as } = scene
       await signed(scene)
@@ -191,7 +191,7 @@ describe('spare codes by commands', () => {
       assert.equal(scene.record().course?.successor, copy)
     }))
 
-  it('are not counted as voters when a second roll is refused @long', () =>
+  it('are not counted as voters when a second roll is refused', () =>
     withSpares(async (scene) => {
       await signed(scene)
       const again = await scene.as(
@@ -204,7 +204,7 @@ describe('spare codes by commands', () => {
       assert.match(again.stderr, /accepted roll of 5 voters/)
     }))
 
-  it('serve all ballot papers of a voter with one letter @long', () =>
+  it('serve all ballot papers of a voter with one letter', () =>
     withPapers(
       async (scene) => {
         const { id, as, records } = scene
@@ -264,7 +264,7 @@ describe('spare codes by commands', () => {
       { spares: 3 },
     ))
 
-  it('reach the copy of a cancelled ballot paper by its codes, or else when they are repeated @long', () =>
+  it('reach the copy of a cancelled ballot paper by its codes, or else when they are repeated', () =>
     withPapers(
       async (scene) => {
         const { id, as, save, chain } = scene
@@ -321,7 +321,7 @@ describe('spare codes by commands', () => {
     [5, [0, 0]],
     [4, [1, 0]],
   ] as const)
-    it(`revoke a stolen code while only one ballot paper still votes, in protocol version ${version} @long`, () =>
+    it(`revoke a stolen code while only one ballot paper still votes, in protocol version ${version}`, () =>
       withPapers(
         async (scene) => {
           const { id, as, chain, records } = scene
@@ -350,7 +350,7 @@ describe('spare codes by commands', () => {
         { protocolVersion: version },
       ))
 
-  it('carry the strikes of a cancelled election into its copy @long', () =>
+  it('carry the strikes of a cancelled election into its copy', () =>
     withSpares(async (scene) => {
       await signed(scene)
       await agree(scene, 'replace', 'Cy')
@@ -364,7 +364,7 @@ describe('spare codes by commands', () => {
       assert.equal(recordOf(scene.chain, copy).paper?.struck, 1)
     }))
 
-  it('carry the strikes of an earlier original past a copy that was cancelled without them @long', () =>
+  it('carry the strikes of an earlier original past a copy that was cancelled without them', () =>
     withSpares(async (scene) => {
       await signed(scene)
       await strikeOff(scene, 'Cy')

@@ -37,7 +37,7 @@ describe('psephos change successor', () => {
       await says(change(4, 'cancel', uuid, '--reason', 'Typo'), /is signed by registrar 4/)
     }, aNetwork()))
 
-  it('is refused before protocol version 5, where commands refuse a removed key, too @long', () =>
+  it('is refused before protocol version 5, where commands refuse a removed key, too', () =>
     inTown(async ({ chain, change }) => {
       const uuid = frozenWith(chain, b.aDraft())
       amend(chain, LEAVES)
@@ -47,7 +47,7 @@ describe('psephos change successor', () => {
 })
 
 describe('after a change of officers', () => {
-  it('a meeting goes on without a registrar, and with the new keys of a trustee @long', () => {
+  it('a meeting goes on without a registrar, and with the new keys of a trustee', () => {
     const chain = aNetwork()
     return inAMeeting(chain, async ({ id, word, act, run, path, record }) => {
       amend(chain, LEAVES)
@@ -74,7 +74,7 @@ describe('after a change of officers', () => {
   })
 
   for (const joining of [undefined, 'registrar 4'])
-    it(`a cancelled election gets a copy with ${joining ? 'the successor' : 'the vacant seat'} @long`, () =>
+    it(`a cancelled election gets a copy with ${joining ? 'the successor' : 'the vacant seat'}`, () =>
       inTown(async ({ chain, change, run, administer, path, write }) => {
         const uuid = frozenWith(chain, b.aDraft())
         amend(chain, aChange('registrar', { leaving: 'registrar 3', ...(joining && { joining }) }))

@@ -148,7 +148,7 @@ describe('psephos vote', () => {
       assert.ok(peers.every(({ submitted }) => submitted.length === 0))
     }))
 
-  it('T27 keeps the ballot of a voter who stops waiting, and in version 4 gets it final before the next one @long', () => {
+  it('T27 keeps the ballot of a voter who stops waiting, and in version 4 gets it final before the next one', () => {
     const stop = new AbortController()
     let honest: TestChain | undefined
     const submit: Lies['submit'] = (batch) => {
@@ -277,7 +277,7 @@ describe('psephos vote', () => {
       assert.equal(toBase64(ballotCommitment(ballot!)), commitment)
     }))
 
-  it('takes lists and rankings in words, and opens or casts what it has repeated @long', () =>
+  it('takes lists and rankings in words, and opens or casts what it has repeated', () =>
     inTown(
       async ({ path, network, chain }) => {
         const args = ['vote', VOTERS_UUID, '--credential', path('credential.txt'), ...network]
@@ -323,7 +323,7 @@ function scanned(text: string): string {
 }
 
 describe('psephos challenge check', () => {
-  it('T39 says in words what an honest ballot would have said, with the network and without @long', () =>
+  it('T39 says in words what an honest ballot would have said, with the network and without', () =>
     inTown(async (town) => {
       const { vote, path, network, genesis } = town
       const { commitment } = json<{ commitment: string }>(await vote('--challenge', path('c.json'), '--json'))
@@ -411,7 +411,7 @@ describe('psephos challenge check', () => {
 })
 
 describe('psephos receipt check', () => {
-  it('says that the ballot counts, by its receipt and by the text of its QR code @long', () =>
+  it('says that the ballot counts, by its receipt and by the text of its QR code', () =>
     inTown(async ({ vote, path, network }) => {
       const voted = json<{ ballot: string; tracker: string }>(
         await vote('--receipt', path('r.json'), '--json'),
@@ -424,7 +424,7 @@ describe('psephos receipt check', () => {
       }
     }))
 
-  it('exits with 1 when another ballot counts in its place, and names it @long', () =>
+  it('exits with 1 when another ballot counts in its place, and names it', () =>
     inTown(async ({ vote, path, network, chain }) => {
       await vote('--receipt', path('r.json'))
       const { ballot } = madeBallot(chain)
@@ -459,7 +459,7 @@ describe('psephos receipt check', () => {
 })
 
 describe('psephos credentials check', () => {
-  it('T11 tells voters before the opening whether their own credential is on the roll, or another in its place @long', () =>
+  it('T11 tells voters before the opening whether their own credential is on the roll, or another in its place', () =>
     inTown(async ({ network, path }) => {
       const check = ['credentials', 'check', VOTERS_UUID, '--credential', path('credential.txt'), ...network]
       const run = await runCommand(check)
@@ -479,7 +479,7 @@ describe('psephos credentials check', () => {
       )
     }))
 
-  it('takes the link of a letter in place of the credential, if it is for this election @long', () =>
+  it('takes the link of a letter in place of the credential, if it is for this election', () =>
     inTown(async ({ network, path, vote }) => {
       const check = ['credentials', 'check', VOTERS_UUID, '--credential', path('credential.txt'), ...network]
       const link = letterLink('https://vote.example.org/', VOTERS_UUID, CREDENTIALS[0] ?? '')
@@ -496,7 +496,7 @@ describe('psephos credentials check', () => {
 })
 
 describe('psephos roll check', () => {
-  it('says who signed a roll on the chain, and that another one is accepted there @long', () =>
+  it('says who signed a roll on the chain, and that another one is accepted there', () =>
     inTown(async ({ network, path, chain }) => {
       const entries = CREDENTIALS.map((credential) => ({ credential: publicOf(credential), weight: 1n }))
       const check = async (count: number): Promise<CommandRun> => {
@@ -540,7 +540,7 @@ describe('psephos export', () => {
 })
 
 describe('psephos verify', () => {
-  it('runs every check of the audit on what a quorum certified, and says who certified it @long', () =>
+  it('runs every check of the audit on what a quorum certified, and says who certified it', () =>
     inTown(async ({ vote, network, chain }) => {
       await vote()
       const run = await runCommand(['verify', VOTERS_UUID, ...network])

@@ -69,7 +69,7 @@ describe('a challenge', () => {
     assert.match(refusal(createChallenge({ ...challengeOf(chain, honest), networkId })), /^wrong-network: /)
   })
 
-  it('has one text: a change of any character is noticed @long', () => {
+  it('has one text: a change of any character is noticed', () => {
     // Of what is drawn for proofs, a true branch does not need half: that may be anything.
     const [from, to] = [HONEST.indexOf('"randomness"'), HONEST.indexOf('"ballot"')]
     const step = Math.ceil(HONEST.length / 500)

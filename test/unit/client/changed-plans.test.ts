@@ -142,7 +142,7 @@ describe('a voter whose election changes', () => {
       ))
   }
 
-  it('is refused while the count waits, and that ballot cannot override one that is cast after the reopening @long', () =>
+  it('is refused while the count waits, and that ballot cannot override one that is cast after the reopening', () =>
     withVoter(async (chain, voter) => {
       const election = openWithCodes(chain, { provisions: { closing: RANGE } })
       const vote = { election, credential: ADA, answers }
@@ -175,7 +175,7 @@ describe('a voter whose election changes', () => {
       assert.deepEqual([status, awaits], ['closed', 'release'])
     }))
 
-  it('learns when the hold of an election of version 4 ends @long', async () => {
+  it('learns when the hold of an election of version 4 ends', async () => {
     const chain = aChainOfVersion(4)
     const election = openWithCodes(chain, { provisions: { closing: RANGE } })
     extend(chain, [], atSecond(100))
@@ -230,7 +230,7 @@ describe('a voter in a series', () => {
       assert.deepEqual(await found(), [2, 0])
     }))
 
-  it('gets the copy of a motion in its place, and the declaration of an earlier motion @long', async () => {
+  it('gets the copy of a motion in its place, and the declaration of an earlier motion', async () => {
     const chain = aChain()
     const meeting = aMeetingWithCodes(chain)
     const [first, second] = [meeting.word(1), meeting.word(2)]

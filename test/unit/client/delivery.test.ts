@@ -185,7 +185,7 @@ describe('casting at busy peers', () => {
     assert.ok(ms <= 180_000 + 26_000, `${ms} ms`)
   })
 
-  it('gives up after ten minutes @long', async () => {
+  it('gives up after ten minutes', async () => {
     const { end, ms } = await cast(busyFor(2 * IN_LINE_MAX_MS), { blockEveryMs })
     assert.equal(end, 'not-final-in-time')
     assert.ok(ms >= IN_LINE_MAX_MS && ms <= IN_LINE_MAX_MS + 1000, `${ms} ms`)
@@ -210,7 +210,7 @@ describe('casting at busy peers', () => {
     assert.ok(ms <= 11_000, `${ms} ms`)
   })
 
-  it('does not let one busy peer extend the wait @long', async () => {
+  it('does not let one busy peer extend the wait', async () => {
     const { end, ms, steps } = await cast(() => [says('busy'), says('accepted')], { blockEveryMs })
     assert.equal(end, 'not-final-in-time')
     assert.ok(ms <= CAST_TIMEOUT_MS + 1000 && !steps.includes('in-line'), `${ms} ms`)

@@ -138,7 +138,7 @@ describe('exports', () => {
     assert.equal(record.phase, 'tallied')
   })
 
-  it('T32 are read in however many pieces a peer sends them @long', async () => {
+  it('T32 are read in however many pieces a peer sends them', async () => {
     const { chain, uuid } = aTalliedElection()
     const inPieces: Lies = {
       pieces: function* (archive) {

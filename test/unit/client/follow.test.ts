@@ -38,7 +38,7 @@ describe('the verdict of the library', () => {
     await voter.close()
   })
 
-  it('adds up the electorates of a poll @long', async () => {
+  it('adds up the electorates of a poll', async () => {
     const chain = aChain()
     const { id, uuids } = aTalliedPoll(chain)
     const voter = await aVoterOf(chain)

@@ -119,7 +119,7 @@ describe('a log-in that a device prepares', () => {
     assert(!made.entry.includes(own), 'no desk sees the credential')
   })
 
-  it('draws tickets until they belong to the group of their exchange @long', async () => {
+  it('draws tickets until they belong to the group of their exchange', async () => {
     const drafts = [0, 1, 2, 3].map((group) => anExchangeDraft(group, { group, groups: 4 }))
     const chain = aChainWithExchanges(drafts)
     const seen = new Set<string>()

@@ -81,7 +81,7 @@ describe('looking a voter up', () => {
     })
   })
 
-  it("asks two peers if the other peer's head is an hour old @long", () =>
+  it("asks two peers if the other peer's head is an hour old", () =>
     afterFirstScreen({ blockEveryMs: WITNESS_MS / 2 }, async ({ voter, vote, requests, sleep }) => {
       await sleep(WITNESS_MS)
       await voter.lookUp(vote)
@@ -225,7 +225,7 @@ describe('preparing a ballot after a look-up', () => {
       aLongElection(undefined, 20),
     ))
 
-  it('looks the voter up again after a quarter of an hour @long', () =>
+  it('looks the voter up again after a quarter of an hour', () =>
     afterFirstScreen({ blockEveryMs: 60_000 }, async ({ voter, vote, requests, sleep }) => {
       await voter.lookUp(vote)
       await sleep(LOOK_UP_KEPT_MS)

@@ -217,7 +217,7 @@ describe('the freshest head: a quick peer that repeats an old head', () => {
     assert.equal(await read(), height)
   })
 
-  it('does not hide a ceremony from trustees without a validator @long', async () => {
+  it('does not hide a ceremony from trustees without a validator', async () => {
     const names = ['t1', 't2', 't3', 't4']
     const chain = aChain(aGenesis({ trustees: names.map(trusteeNamed), heartbeatMs: 10_000 }))
     const clock = createManualClock(GENESIS_TIME + 100)

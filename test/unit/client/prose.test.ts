@@ -95,7 +95,7 @@ describe('a text in Markdown', () => {
     )
   })
 
-  it('is drawn without hanging, even with more unfinished marks than a draft can hold @long', () => {
+  it('is drawn without hanging, even with more unfinished marks than a draft can hold', () => {
     for (const unit of ['[', '[a](', '[a](b(', ' **a', '*', ' ', '\n', '.', 'http://', '(www.'])
       assert.ok(drawProse(`https://a${unit.repeat(MAX_TRANSACTION_BYTES)}b`))
   })

@@ -250,7 +250,7 @@ describe('the list of all elections', () => {
     (most: number): NonNullable<Lies['elections']> =>
     (answer) => ({ ...answer, proofs: answer.proofs.slice(0, most) })
 
-  it('is read in pieces, none of which may be needlessly small @long', async () => {
+  it('is read in pieces, none of which may be needlessly small', async () => {
     const count = ELECTIONS_PIECE_MIN + 2
     const { chain, view } = aLongList(count)
     const listed = async (most: number) => {

@@ -120,7 +120,7 @@ describe('receipts', () => {
     assert.equal(verified.counts, false)
   })
 
-  it('T26 are refused with any byte of their text changed @long', () => {
+  it('T26 are refused with any byte of their text changed', () => {
     const made = aCastBallotOf(1)
     const receipt = receiptOf(made)
     // One byte in five, and others in each run: a whole text takes seconds.
@@ -131,7 +131,7 @@ describe('receipts', () => {
     }
   })
 
-  it('T26 are refused with any bit of the short fields changed, and where the long ones begin and end @long', () => {
+  it('T26 are refused with any bit of the short fields changed, and where the long ones begin and end', () => {
     const made = aCastBallot()
     const receipt = receiptOf(made)
     for (const value of Object.values(fieldsOf(receipt))) {

@@ -166,7 +166,7 @@ describe('the records of an election', () => {
     }
   })
 
-  it('lack nothing where peers leave nothing out, however the key ceremony went @long', async () => {
+  it('lack nothing where peers leave nothing out, however the key ceremony went', async () => {
     for (const step of ['certificates', 'commitments', 'dealings', 'keys'] as const) {
       // First one falls silent at this step, then another complains falsely, while the court is late.
       const stage = aStage(4, 2, { mandatory: ['court'] })

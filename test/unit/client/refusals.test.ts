@@ -66,7 +66,7 @@ describe('refusals: a peer that lies about a ballot', () => {
         assert.equal(await (await aScene([lie], [first, 'accepted'])).vote(), 'final')
       })
 
-  it('cannot make the client state what certified state does not show, even as the only peer @long', async () => {
+  it('cannot make the client state what certified state does not show, even as the only peer', async () => {
     for (const lie of ['struck-off', 'not-open', 'unknown-credential'])
       assert.equal(await (await aScene([lie])).vote(), 'not-final-in-time')
   })

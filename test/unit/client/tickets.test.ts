@@ -112,7 +112,7 @@ describe('voters on paper without their credentials', () => {
     ])
   })
 
-  it('include no voter whose ticket was retracted before a second registrar named it @long', async () => {
+  it('include no voter whose ticket was retracted before a second registrar named it', async () => {
     const own = anExchangedElection({ voters: 4 })
     openElection(own)
     extend(own, [cast(aBallot(beleniosOf(own, ELECTION), credentialNumber(1)))])
@@ -139,7 +139,7 @@ describe('voters on paper without their credentials', () => {
     assert.deepEqual(urn, { ballots: 2, leftOut: 1, struck: 2 })
   })
 
-  it('were not struck off rightly if a registrar has not signed, though validators certify it @long', async () => {
+  it('were not struck off rightly if a registrar has not signed, though validators certify it', async () => {
     const unsigned = aClosedElection((strike) =>
       strike.signature[0] === undefined ? strike : { ...strike, signature: new Uint8Array(64) },
     )

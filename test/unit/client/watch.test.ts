@@ -120,7 +120,7 @@ describe('a telephone in a meeting', () => {
     assert.equal(hall.clock.nextTimer(), undefined)
   })
 
-  it('follows new motions and a corrected copy, and stops at the end @long', async () => {
+  it('follows new motions and a corrected copy, and stops at the end', async () => {
     const hall = await aHall()
     const { chain, meeting, uuid } = hall
     change(chain, uuid, { kind: 'cancel' })
@@ -248,7 +248,7 @@ describe('a telephone in a meeting', () => {
     }
   })
 
-  it('reads now and then, although both peers hide every change @long', async () => {
+  it('reads now and then, although both peers hide every change', async () => {
     const hiding = { watch: saying(() => ({})) }
     const hall = await aHall(() => [hiding, hiding])
     hall.open()

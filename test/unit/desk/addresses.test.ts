@@ -109,7 +109,7 @@ describe('a desk whose validator moves', () => {
       await stores(right!)
     }))
 
-  it('takes the new address when the old one falls silent @long', () =>
+  it('takes the new address when the old one falls silent', () =>
     besideALoneValidator([], async ({ peers: [old, next], down, publish, stores }) => {
       down.add(next!)
       publish(next!)
@@ -119,7 +119,7 @@ describe('a desk whose validator moves', () => {
       await stores(next!)
     }))
 
-  it('keeps one address of the validator across restarts, and the observer that the clerk has named @long', () =>
+  it('keeps one address of the validator across restarts, and the observer that the clerk has named', () =>
     besideALoneValidator([3], async ({ peers: [, first, second, observer], publish, stores, restart }) => {
       for (const peer of [first!, second!, first!]) {
         publish(peer)
@@ -128,7 +128,7 @@ describe('a desk whose validator moves', () => {
       }
     }))
 
-  it('presets neither the old nor the new page in the next letters @long', () =>
+  it('presets neither the old nor the new page in the next letters', () =>
     withTownLetters('Name\nAda\nBen\n', async ({ chain, folder, peer, uuid, restart }) => {
       const moved = await aWebPeer(chain.networkId, () => viewOf(chain))
       try {

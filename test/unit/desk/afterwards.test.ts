@@ -265,7 +265,7 @@ describe('the result at the desk', () => {
 })
 
 describe('the result of several groups at the desk', () => {
-  it('is the sum of all results, and names the groups without one @long', () =>
+  it('is the sum of all results, and names the groups without one', () =>
     atADesk(async ({ chain, browser }) => {
       const { id, uuids } = aTalliedPoll(chain, {
         unprepared: ['Marathon'],
@@ -397,7 +397,7 @@ describe('the result of rankings at the desk', () => {
 
 describe('the notice of a result', () => {
   for (const validators of [1, 2])
-    it(`warns only of a lone validator, in a network of ${validators} @long`, () =>
+    it(`warns only of a lone validator, in a network of ${validators}`, () =>
       atADesk(
         async ({ chain, browser }) => {
           const { id, uuids } = aTalliedPoll(chain)

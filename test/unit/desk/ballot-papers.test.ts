@@ -38,7 +38,7 @@ async function choose(browser: Browser, page: string, election: string, name: st
 }
 
 describe('several ballot papers at the desk', () => {
-  it('are written in one form, published together and listed once @long', () =>
+  it('are written in one form, published together and listed once', () =>
     atADesk(async ({ browser, chain }) => {
       const questions = [2, 3, 4].flatMap((n) => [
         [`question-${n}`, `Seat ${n}?`],
@@ -81,7 +81,7 @@ describe('several ballot papers at the desk', () => {
       )
     }))
 
-  it('have one list, one set of letters and one result page @long', () =>
+  it('have one list, one set of letters and one result page', () =>
     withPapers(async (scene) => {
       const { id: election, as, save } = scene
       let { browser } = scene
@@ -130,7 +130,7 @@ describe('several ballot papers at the desk', () => {
       )
     }))
 
-  it('are compared from one file by a second registrar, who can then strike voters off @long', () =>
+  it('are compared from one file by a second registrar, who can then strike voters off', () =>
     withPapers(async (scene) => {
       const { id: election, records } = scene
       let { browser } = scene

@@ -62,7 +62,7 @@ async function noteSent({ folder }: Ward, what: 'handed' | 'refused'): Promise<v
 }
 
 describe('the doubt about the e-mail that a ballot counts', () => {
-  it('names the electorate that lacks the e-mail, also if another one has just got it @long', () =>
+  it('names the electorate that lacks the e-mail, also if another one has just got it', () =>
     withCountedPoll(async ({ wards: [first, second], doubt }) => {
       await noteSent(first!, 'handed')
       assert.match(await doubt(), new RegExp(`^cast-unsent ${second!.name}: You have not told`))
@@ -70,7 +70,7 @@ describe('the doubt about the e-mail that a ballot counts', () => {
       assert.match(await doubt(), /^cast-recent/)
     }))
 
-  it('stays until the clerk has reached a voter whose e-mail was refused @long', () =>
+  it('stays until the clerk has reached a voter whose e-mail was refused', () =>
     withCountedPoll(async ({ wards, browser, doubt }) => {
       for (const ward of wards) await noteSent(ward, 'refused')
       assert.match(await doubt(), /^cast-unsent/)
@@ -78,7 +78,7 @@ describe('the doubt about the e-mail that a ballot counts', () => {
       assert.equal(await doubt(), '')
     }))
 
-  it('does not stop the declaration if the register or the settings of the mail server are damaged @long', () =>
+  it('does not stop the declaration if the register or the settings of the mail server are damaged', () =>
     withCountedPoll(async ({ desk, wards, doubt }) => {
       for (const file of [wards[0]!.register, serverFile(desk).path]) {
         await replaceFile(file, '[')

@@ -109,7 +109,7 @@ async function withServer(use: (server: TestMailServer) => Promise<void>): Promi
 }
 
 describe('the e-mail that a ballot counts in your name', () => {
-  it('reaches the abstainer for whom the maker has voted, at the address of the second desk @long', () =>
+  it('reaches the abstainer for whom the maker has voted, at the address of the second desk', () =>
     withServer((server) =>
       withSpares(
         async (scene) => {
@@ -198,7 +198,7 @@ describe('the e-mail that a ballot counts in your name', () => {
       ),
     ))
 
-  it('names each ballot paper, so that a voter notices one that she has skipped @long', () =>
+  it('names each ballot paper, so that a voter notices one that she has skipped', () =>
     withServer((server) =>
       withPapers(
         async (scene) => {

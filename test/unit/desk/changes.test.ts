@@ -77,7 +77,7 @@ function cosign(chain: TestChain, uuid: string): void {
 }
 
 describe('changes of plans at the desk', () => {
-  it('name each ballot paper in the turnout and in a waiting request @long', () =>
+  it('name each ballot paper in the turnout and in a waiting request', () =>
     withPapers(async ({ browser, id: election }) => {
       const words = ({ text }: Reply): string => text.replace(/<[^>]+>|\n/g, '')
       const preview = await browser.send('change', { election, act: 'cancel', reason: 'A storm' })
@@ -85,7 +85,7 @@ describe('changes of plans at the desk', () => {
       assert.match(words(await confirm(browser, preview)), /Applies to: Mayor.*South/)
     }))
 
-  it('stop if a ballot paper cannot be read, but not if it was never drafted @long', () =>
+  it('stop if a ballot paper cannot be read, but not if it was never drafted', () =>
     withPapers(async ({ records }) => {
       const record = records()[0]!
       const scopeWith = (code: string): ReturnType<typeof scopeOf> => {
@@ -132,7 +132,7 @@ describe('changes of plans at the desk', () => {
       assert.doesNotMatch(Object.keys((await aCopyOf(scene, copy)).stored()).join(), /trustee|registrar/i)
     }))
 
-  it('warn of a withdrawn candidate in a copy, and skip a copy that had no roll @long', () =>
+  it('warn of a withdrawn candidate in a copy, and skip a copy that had no roll', () =>
     withPublished({ 'has-withdrawals': 'yes' }, async ({ browser, chain }, election) => {
       const change = { kind: 'withdraw', question: 0, answer: 1 } as const
       const request = aRequest(change, { expiresAt: Date.now() + 3_600_000 })
@@ -149,7 +149,7 @@ describe('changes of plans at the desk', () => {
       }
     }))
 
-  it('sign nothing that is wrong or unseen, and can be retracted @long', () =>
+  it('sign nothing that is wrong or unseen, and can be retracted', () =>
     withPublished(LATER, async ({ browser, chain }, election) => {
       const reason = 'x'.repeat(MAX_CHANGE_REASON_BYTES)
       const preview = await browser.send('change', { election, ...MOVE, reason })
@@ -169,7 +169,7 @@ describe('changes of plans at the desk', () => {
       assert.deepEqual(waiting(chain, election), [])
     }))
 
-  it('sign no extension of an end that has moved meanwhile @long', () =>
+  it('sign no extension of an end that has moved meanwhile', () =>
     withPublished(LATER, async (scene, election) => {
       const { browser, chain } = scene
       const preview = await browser.send('change', { election, ...MOVE, reason: 'A storm' })
@@ -181,7 +181,7 @@ describe('changes of plans at the desk', () => {
       assert.equal(waiting(chain, election).length, 1)
     }))
 
-  it('offer a later and an earlier end apart, each with its own times @long', () =>
+  it('offer a later and an earlier end apart, each with its own times', () =>
     withPublished({ ...LATER, 'has-earliest': 'yes', leastVoters: '3' }, async ({ browser }, election) => {
       const { text } = await browser.open(`changes?election=${election}`)
       assert.deepEqual(text.match(/(?<=act=)\w+/g), ['move', 'correct', 'shorten', 'draft'])
@@ -191,7 +191,7 @@ describe('changes of plans at the desk', () => {
       }
     }))
 
-  it('reach all groups of a poll @long', () =>
+  it('reach all groups of a poll', () =>
     withPublished(
       { ...LATER, 'has-withdrawals': 'yes', lists: 'several', groups: 'A\nB' },
       async ({ browser, chain }, election, other) => {
@@ -210,7 +210,7 @@ describe('changes of plans at the desk', () => {
       },
     ))
 
-  it('show the request of another registrar, and sign it in version 4 only for the groups that were shown @long', () =>
+  it('show the request of another registrar, and sign it in version 4 only for the groups that were shown', () =>
     withPublished(
       { lists: 'several', groups: 'A\nB' },
       async ({ chain, restart }, election, other) => {
@@ -239,7 +239,7 @@ describe('changes of plans at the desk', () => {
       { protocolVersion: 4 },
     ))
 
-  it('sign the request of another registrar for all groups in one step @long', () =>
+  it('sign the request of another registrar for all groups in one step', () =>
     withPublished({ lists: 'several', groups: 'A\nB' }, async ({ chain, restart }, ...uuids) => {
       extend(chain, [askedBy(chain, 'registrar 2', uuids, CANCEL)])
       const browser = await restart()
@@ -251,7 +251,7 @@ describe('changes of plans at the desk', () => {
       )
     }))
 
-  it('move all ballot papers together, but cancel and copy a single one @long', () =>
+  it('move all ballot papers together, but cancel and copy a single one', () =>
     withPapers(
       async ({ browser, chain, records, id }) => {
         const offered = await previewList(browser, { election: id, list: Buffer.from(WARD_LIST) })

@@ -13,7 +13,7 @@ import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
 
 describe('the desk', () => {
-  it('writes party lists, and copies them from its draft and from the network @long', () =>
+  it('writes party lists, and copies them from its draft and from the network', () =>
     atADesk(async (scene) => {
       const { press, publish, stored, election, path } = await anEditor(scene, 'parties')
       assert.equal(trialElection(stored(), 0, TEXTS).questions.length, 1)
@@ -63,7 +63,7 @@ describe('the desk', () => {
       }
     }))
 
-  it('copies a tallied election @long', () =>
+  it('copies a tallied election', () =>
     atADesk(
       async (scene) => {
         aTalliedPoll(scene.chain)
@@ -77,7 +77,7 @@ describe('the desk', () => {
       { registrars: 3 },
     ))
 
-  it('copies the settings of a meeting, but not its times @long', () =>
+  it('copies the settings of a meeting, but not its times', () =>
     atADesk(async ({ browser, chain }) => {
       extend(chain, [], Date.now())
       const settings = { name: 'Assembly', motions: '7', leastVoters: '40', spares: '0', oneBallot: 'yes' }

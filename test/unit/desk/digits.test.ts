@@ -127,7 +127,7 @@ describe('a draft with return codes', () => {
 })
 
 describe('return codes at the desk', () => {
-  it('lead from the draft to the key, the letters, a call and the report @long', () =>
+  it('lead from the draft to the key, the letters, a call and the report', () =>
     atADesk(
       async ({ browser: first, chain, folder, peer, restart }) => {
         let browser = first
@@ -276,7 +276,7 @@ describe('return codes at the desk', () => {
       { trustees: 2, registrar: 'registrar 2' },
     ))
 
-  it('leave codes and key to the printer, and name the missing key of a lapsed election @long', () =>
+  it('leave codes and key to the printer, and name the missing key of a lapsed election', () =>
     withSpares(
       async ({ uuid: election, browser, chain, folder, peer, record, restart, as, save, path }) => {
         const tasks = async (): Promise<string> =>
@@ -303,7 +303,7 @@ describe('return codes at the desk', () => {
       { trustees: 2 },
     ))
 
-  it('are new in a corrected copy, whose letters must be printed again @long', () =>
+  it('are new in a corrected copy, whose letters must be printed again', () =>
     withSpares(
       async ({ uuid: election, browser: first, folder, peer, restart, correct }) => {
         await bring(first, election)
@@ -325,7 +325,7 @@ describe('return codes at the desk', () => {
       { trustees: 2 },
     ))
 
-  it('get their keys with the signature if these are due, and count calls for all ballot papers @long', () =>
+  it('get their keys with the signature if these are due, and count calls for all ballot papers', () =>
     withPapers(
       async ({ id: election, browser: first, chain, records, restart }) => {
         for (const { draft } of records()) runCeremony(chain, draft.uuid)

@@ -196,7 +196,7 @@ describe('drafts at the desk', () => {
     poll: { lists: 'several', groups: 'North\nSouth' },
     series: { lists: 'papers', 'paper-1': 'Chair', 'paper-2': 'Board', 'column-2': 'Ward', 'values-2': '1' },
   }))
-    it(`copy a published ${kind} with two ranked offices, and warn of the equal name @long`, () =>
+    it(`copy a published ${kind} with two ranked offices, and warn of the equal name`, () =>
       atADesk(async (scene) => {
         const editor = await anEditor(scene, 'ranking')
         await editor.press('add-question', { 'paste-1': 'A\nB\nC', template: 'ranking' })
@@ -219,7 +219,7 @@ describe('drafts at the desk', () => {
         assert.match((await copy.press('check', WRITTEN)).text, /already has this name/)
       }))
 
-  it('do not copy the name of the administrator from the network @long', () =>
+  it('do not copy the name of the administrator from the network', () =>
     atADesk(async (scene) => {
       const { election, path, stored, publish } = await anEditor(scene)
       writeFileSync(join(path, 'draft.json'), JSON.stringify({ ...stored(), administrator: 'Sparta' }))
@@ -228,7 +228,7 @@ describe('drafts at the desk', () => {
       assert.ok(!('administrator' in (await aCopyOf(scene, election)).stored()))
     }))
 
-  it('are deleted with the folders of their groups, unless a group is published @long', () =>
+  it('are deleted with the folders of their groups, unless a group is published', () =>
     atADesk(async (scene) => {
       const elections = join(scene.folder, 'elections')
       const { election, path, press, stored, publish } = await anEditor(scene)
@@ -252,7 +252,7 @@ describe('drafts at the desk', () => {
       assert.match((await scene.browser.send('delete-draft', { election })).text, /cannot be deleted now/)
     }))
 
-  it('are deleted with their lists after a preview, but never once they are published @long', () =>
+  it('are deleted with their lists after a preview, but never once they are published', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       const { election, path } = await anEditor(scene)

@@ -143,7 +143,7 @@ describe("the rules in a draft's form", () => {
 
   for (const [what, changes] of [
     ['an election', {}],
-    ['an election with an exchange @long', { access: 'hidden', eligible: '40' }],
+    ['an election with an exchange', { access: 'hidden', eligible: '40' }],
   ] as const)
     it(`are published with ${what}`, () =>
       atADesk(async ({ browser }) => {
@@ -151,7 +151,7 @@ describe("the rules in a draft's form", () => {
         assert.match(page, /is published.*motion needs more than half.*Quorum/s)
       }))
 
-  it('need the sum of weights if the listed voters log in @long', () =>
+  it('need the sum of weights if the listed voters log in', () =>
     atADesk(async ({ browser }) => {
       const { election = '' } = await beginDraft(browser)
       const list = Buffer.from('name,weight\nAda,5\nBo,2')
@@ -183,7 +183,7 @@ describe("the rules in a draft's form", () => {
       assert.deepEqual(companionOf(recordOf(chain, election)).rules?.eligible, { people: 2, weight: 7 })
     }))
 
-  it('are published with a poll, shown on the page of each group, and copied to a new draft @long', () =>
+  it('are published with a poll, shown on the page of each group, and copied to a new draft', () =>
     atADesk(async ({ browser }) => {
       const poll = await published(browser, {
         lists: 'several',
@@ -198,7 +198,7 @@ describe("the rules in a draft's form", () => {
       assert.deepEqual([copy['decides-1'], copy.quorum, copy.eligible], ['motion', 'half', ''])
     }))
 
-  it('are not offered on an older network, and the form says why @long', () =>
+  it('are not offered on an older network, and the form says why', () =>
     atADesk(
       async ({ browser }) => {
         const { election } = await beginDraft(browser)

@@ -152,7 +152,7 @@ describe('the steps of a draft', () => {
       { protocolVersion: 3 },
     ))
 
-  it('leave out the spares for which a weighted list has no room @long', () =>
+  it('leave out the spares for which a weighted list has no room', () =>
     atADesk(async (s) => {
       const { election, publish } = await anEditor(s)
       await bringList(s.browser, election, 'Name,Weight\nAda,1500000000\nBen,700000000\nCy,1000\nDi,1000\n')
@@ -162,7 +162,7 @@ describe('the steps of a draft', () => {
       assert.equal(published, 1)
     }))
 
-  it('keep spares off when the access changes @long', () =>
+  it('keep spares off when the access changes', () =>
     atADesk(async (s) => {
       const { election, stored } = await anEditor(s)
       await saveStep(s, election, 'letters', { 'has-spares': '' })

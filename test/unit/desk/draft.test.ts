@@ -52,7 +52,7 @@ const draftIn = ({ folder }: DeskScene, uuid = ''): DraftContent =>
   JSON.parse(readFileSync(join(folder, 'elections', uuid, 'draft.json'), 'utf8'))
 
 describe('writing a draft at the desk', () => {
-  it('saves with every button, and adds and removes answers @long', () =>
+  it('saves with every button, and adds and removes answers', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       const fields = await beginDraft(browser)
@@ -66,7 +66,7 @@ describe('writing a draft at the desk', () => {
       assert.deepEqual([name, opensAt, timeZone], [WRITTEN.name, `${dayIn(20)} 08:00`, 'Europe/Athens'])
     }))
 
-  it('asks voters to rank or to grade the answers, and says what that costs in secrecy @long', () =>
+  it('asks voters to rank or to grade the answers, and says what that costs in secrecy', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       const answers = { 'question-1': 'Who?', 'answer-1-1': 'Ada', 'answer-1-2': 'Bo', 'answer-1-3': 'Cy' }
@@ -96,7 +96,7 @@ describe('writing a draft at the desk', () => {
       })
     }))
 
-  it('keeps invisible characters that a text needs, such as marks of direction @long', () =>
+  it('keeps invisible characters that a text needs, such as marks of direction', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       const fields = await beginDraft(browser)
@@ -106,7 +106,7 @@ describe('writing a draft at the desk', () => {
       assert.equal(draftIn(scene, fields.election).name, name)
     }))
 
-  it('does not undo what another window has saved @long', () =>
+  it('does not undo what another window has saved', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       const fields = await beginDraft(browser)
@@ -125,7 +125,7 @@ describe('writing a draft at the desk', () => {
       assert.equal(draftIn(scene, fields.election).name, 'Second window')
     }))
 
-  it('keeps what a button did, in whatever order the script saves the same form @long', () =>
+  it('keeps what a button did, in whatever order the script saves the same form', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       const fields: Record<string, string> = { ...(await beginDraft(browser)), name: 'The bridge' }
@@ -164,7 +164,7 @@ describe('writing a draft at the desk', () => {
       assert.equal(chain.blocks.length, length)
     }))
 
-  it('can begin again with the same questions and voters if the election was abandoned @long', () =>
+  it('can begin again with the same questions and voters if the election was abandoned', () =>
     atADesk(async (scene) => {
       const { chain } = scene
       let { browser } = scene

@@ -127,7 +127,7 @@ describe('the question about paper in a draft', () => {
       assert.deepEqual(provisionsOf(recordOf(chain, election)), { ...PAPER, releaseMs: 3 * DAY_MS })
     }))
 
-  it('adds no terms that an older network would refuse @long', () =>
+  it('adds no terms that an older network would refuse', () =>
     atADesk(
       async ({ browser, chain }) => {
         const election = await aDraftAtTheDesk(browser, { paper: 'yes' })
@@ -137,7 +137,7 @@ describe('the question about paper in a draft', () => {
       { protocolVersion: 4 },
     ))
 
-  it('leaves no way to strikes or totals after a "no" @long', () =>
+  it('leaves no way to strikes or totals after a "no"', () =>
     atADesk(async ({ browser, chain }) => {
       const election = aClosedVote(chain, { paper: false, release: true }, [2, 1])
       assert.doesNotMatch(
@@ -165,7 +165,7 @@ describe('the release of a count', () => {
       assert.equal(standingOf(chain, election), 'decrypting')
     }))
 
-  it('can be retracted @long', () =>
+  it('can be retracted', () =>
     atADesk(async ({ browser, chain }) => {
       const election = aClosedVote(chain, PAPER, [3, 1])
       const { text } = await browser.sign(await browser.open(`release?election=${election}`))
@@ -174,7 +174,7 @@ describe('the release of a count', () => {
       assert.deepEqual(recordOf(chain, election).requests!.waiting, [])
     }))
 
-  it('is blocked by an unsent tick, and warns of a strike that lacks signatures @long', () =>
+  it('is blocked by an unsent tick, and warns of a strike that lacks signatures', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       const election = aClosedVote(chain, PAPER, [3, 1])
@@ -190,7 +190,7 @@ describe('the release of a count', () => {
       ])
     }))
 
-  it('is one signature for all electorates of a poll, as is the declaration @long', () =>
+  it('is one signature for all electorates of a poll, as is the declaration', () =>
     atADesk(async ({ browser: first, chain, restart }) => {
       const terms = soon(chain)
       const uuids = voted(chain, electorateDrafts(chain, { release: true }, [terms, terms]), 2, 1)
@@ -223,7 +223,7 @@ describe('a strike that lacks signatures', () => {
   const signAgain = async (browser: Browser, election: string): Promise<Reply> =>
     browser.sign(await browser.open(`strike?election=${election}&again=yes`))
 
-  it('can be taken back for one voter @long', () =>
+  it('can be taken back for one voter', () =>
     atADesk(async (scene) => {
       const election = await halfStruck(scene)
       const { text } = await scene.browser.send('retract-strike', { election, voter, passphrase })
@@ -232,7 +232,7 @@ describe('a strike that lacks signatures', () => {
       assert.equal(recordOf(scene.chain, election).voted, 4)
     }))
 
-  it('is not taken back once another registrar has completed it @long', () =>
+  it('is not taken back once another registrar has completed it', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       const election = await halfStruck(scene)
@@ -243,7 +243,7 @@ describe('a strike that lacks signatures', () => {
       assert.match((await browser.open(`paper?election=${election}`)).text, /You have signed for 2 voters/)
     }))
 
-  it('is a task again when its signature is gone, even behind the strikes of others @long', () =>
+  it('is a task again when its signature is gone, even behind the strikes of others', () =>
     atADesk(async (scene) => {
       const { chain, restart } = scene
       const election = await halfStruck(scene)
@@ -258,7 +258,7 @@ describe('a strike that lacks signatures', () => {
     }))
 
   for (const isSignedLate of [false, true])
-    it(`can be signed again after its lapse${isSignedLate ? ' and the late signature of another' : ''} @long`, () =>
+    it(`can be signed again after its lapse${isSignedLate ? ' and the late signature of another' : ''}`, () =>
       atADesk(async (scene) => {
         const { chain, restart } = scene
         const election = await halfStruck(scene)
@@ -279,7 +279,7 @@ describe('a strike that lacks signatures', () => {
         })
       }))
 
-  it('can still be taken back while an older one is signed again @long', () =>
+  it('can still be taken back while an older one is signed again', () =>
     atADesk(async (scene) => {
       const { chain, restart } = scene
       const election = await halfStruck(scene)
@@ -301,7 +301,7 @@ describe('a strike that lacks signatures', () => {
       })
     }))
 
-  it('is no task once it has lapsed and is taken back @long', () =>
+  it('is no task once it has lapsed and is taken back', () =>
     atADesk(async (scene) => {
       const { chain, restart } = scene
       const election = await halfStruck(scene)
@@ -317,7 +317,7 @@ describe('a strike that lacks signatures', () => {
 })
 
 describe('an election with too few ballots', () => {
-  it('offers a reopening before any totals, and a copy once it has failed @long', () =>
+  it('offers a reopening before any totals, and a copy once it has failed', () =>
     atADesk(async ({ browser: first, chain, restart }) => {
       const terms = soon(chain)
       const closing = {
@@ -347,7 +347,7 @@ describe('an election with too few ballots', () => {
 })
 
 describe('a motion that has closed with too few ballots', () => {
-  it("can be cancelled from the meeting's page @long", () =>
+  it("can be cancelled from the meeting's page", () =>
     atADesk(async ({ chain, restart }) => {
       const terms = soon(chain)
       const [roster, motion = ''] = [0, 1].map((number) =>
@@ -371,7 +371,7 @@ describe('a motion that has closed with too few ballots', () => {
 
 describe('one electorate of a poll', () => {
   for (const status of ['cancelled', 'failed'])
-    it(`gets a copy in its place if it has the status ${status} @long`, () =>
+    it(`gets a copy in its place if it has the status ${status}`, () =>
       atADesk(async ({ chain, restart }) => {
         const terms = soon(chain)
         const drafts = electorateDrafts(chain, { paper: false, countMs: 5000 }, [terms, terms])
@@ -412,7 +412,7 @@ describe('the declaration', () => {
       assert.deepEqual(await duePages(browser, election), ['result'])
     }))
 
-  it('is in the archive, and can be verified there @long', () =>
+  it('is in the archive, and can be verified there', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       const election = aCountedVote(scene, [2, 1])
@@ -426,7 +426,7 @@ describe('the declaration', () => {
       )
     }))
 
-  it('leaves a tie open only on request, and can have a remark @long', () =>
+  it('leaves a tie open only on request, and can have a remark', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       const election = aCountedVote(scene, [1, 1])
@@ -438,7 +438,7 @@ describe('the declaration', () => {
       assert.deepEqual([lots, reason], [[], 'A <run-off> follows'])
     }))
 
-  it('signs nothing if the paper totals change in a second window @long', () =>
+  it('signs nothing if the paper totals change in a second window', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       const election = aCountedVote(scene, [1, 1])
@@ -451,7 +451,7 @@ describe('the declaration', () => {
       assert.doesNotMatch(text, /Order by lot/)
     }))
 
-  it('shows the second registrar the lot, and signs no other one @long', () =>
+  it('shows the second registrar the lot, and signs no other one', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       const election = aCountedVote(scene, [1, 1])
@@ -467,7 +467,7 @@ describe('the declaration', () => {
       assert.deepEqual(recordOf(chain, election).ending?.declaration?.lots, [{ question: 0, order: [0, 1] }])
     }, SECOND))
 
-  it('waits for the paper totals, even if nobody is struck off @long', () =>
+  it('waits for the paper totals, even if nobody is struck off', () =>
     atADesk(async ({ browser, chain }) => {
       const election = aClosedVote(chain, PAPER, [2, 1])
       agreeOn(chain, election, RELEASE)
@@ -480,7 +480,7 @@ describe('the declaration', () => {
       )
     }))
 
-  it('is one signature for all motions of a meeting, also after its end @long', () =>
+  it('is one signature for all motions of a meeting, also after its end', () =>
     atADesk(async ({ chain, restart }) => {
       const terms = soon(chain)
       const [roster, ...motions] = [0, 1, 2].map((number) =>
@@ -529,7 +529,7 @@ describe('a seat whose key the validators have replaced', () => {
       assert.deepEqual(registrarsOf(recordOf(chain, election)), ['registrar 1', 'registrar 3'].map(keyOf))
     }))
 
-  it("goes to a trustee's successor once this registrar agrees, too @long", () =>
+  it("goes to a trustee's successor once this registrar agrees, too", () =>
     atADesk(async ({ browser, chain }) => {
       const trustees = { mandatoryTrustees: [], trustees: [aTrustee('trustee 1')], trusteeThreshold: 1 }
       const terms = { ...soon(chain), ...trustees, closesAt: Date.now() + DAY_MS }
@@ -543,7 +543,7 @@ describe('a seat whose key the validators have replaced', () => {
       assert.deepEqual(presentDraft(recordOf(chain, roster)).trustees, [aTrustee('trustee 2')])
     }))
 
-  it('goes to nobody if the validators replace the successor in the meantime @long', () =>
+  it('goes to nobody if the validators replace the successor in the meantime', () =>
     atADesk(async (scene) => {
       const stale = await scene.browser.open(`successor?election=${vacated(scene)}`)
       await assertStaleSignsNothing(scene, stale, () =>
@@ -551,7 +551,7 @@ describe('a seat whose key the validators have replaced', () => {
       )
     }))
 
-  it('lets the successor sign at a desk of its own @long', () =>
+  it('lets the successor sign at a desk of its own', () =>
     atADesk(
       async (scene) => {
         const { browser, chain } = scene
@@ -565,7 +565,7 @@ describe('a seat whose key the validators have replaced', () => {
       { registrar: 'registrar 3' },
     ))
 
-  it('tells the removed registrar so, and offers nothing to sign @long', () =>
+  it('tells the removed registrar so, and offers nothing to sign', () =>
     atADesk(async (scene) => {
       const election = vacated(scene)
       assert.deepEqual(await duePages(scene.browser, election), [])

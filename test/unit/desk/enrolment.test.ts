@@ -37,7 +37,7 @@ async function bringVoters(browser: Browser, election: string): Promise<void> {
 }
 
 describe('an election whose voters log in, at the desk', () => {
-  it('says before it is published who can see what, and when @long', () =>
+  it('says before it is published who can see what, and when', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
       const page = await browser.open(`publish?election=${election}`)
@@ -52,7 +52,7 @@ describe('an election whose voters log in, at the desk', () => {
       assert.ok(problemCodes(few).includes('few-alike'))
     }))
 
-  it('says in German why its draft would be refused @long', () =>
+  it('says in German why its draft would be refused', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
       const lines = Array.from({ length: 80 }, (_, i) => `Voter ${i};v${i}@x.example;${i + 1}`)
@@ -64,7 +64,7 @@ describe('an election whose voters log in, at the desk', () => {
       assert.match(page.text, /zu viele verschiedene Stimmenzahlen.*<details>.*80 different weights/s)
     }))
 
-  it('says in German that a server has an invalid entry @long', () =>
+  it('says in German that a server has an invalid entry', () =>
     atADesk(async ({ browser, chain }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
       const place = { network: toHex(chain.networkId), election }
@@ -76,7 +76,7 @@ describe('an election whose voters log in, at the desk', () => {
       assert.match(page.text, /registrar 1<\/bdi>: Einige Einträge.*<details>.*one entry does not count/s)
     }))
 
-  it('can have several groups, each with its own exchange, list and desks @long', () =>
+  it('can have several groups, each with its own exchange, list and desks', () =>
     atADesk(async ({ browser, chain }) => {
       const groups = { access: 'hidden', lists: 'several', groups: 'North\nSouth' }
       const election = await aDraftAtTheDesk(browser, groups)
@@ -97,7 +97,7 @@ describe('an election whose voters log in, at the desk', () => {
       }
     }))
 
-  it('plans the exchanges from the list: one for each number of votes, several for many voters in version 3, and all in reserve @long', () =>
+  it('plans the exchanges from the list: one for each number of votes, several for many voters in version 3, and all in reserve', () =>
     atADesk(
       async ({ browser, chain }) => {
         const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
@@ -122,7 +122,7 @@ describe('an election whose voters log in, at the desk', () => {
       { protocolVersion: 3 },
     ))
 
-  it('shows who has enrolled and who is missing, and signs the list only with files from after the end @long', () =>
+  it('shows who has enrolled and who is missing, and signs the list only with files from after the end', () =>
     atADesk(async ({ browser, chain }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'log-in', leastBallots: '2' })
       const place = { network: toHex(chain.networkId), election }
@@ -169,7 +169,7 @@ describe('an election whose voters log in, at the desk', () => {
       assert.equal(recordOf(chain, election).roll?.voters, 2)
     }))
 
-  it('goes on with the exchange in reserve if the first one was abandoned @long', () =>
+  it('goes on with the exchange in reserve if the first one was abandoned', () =>
     atADesk(async ({ browser, chain }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'hidden', leastBallots: '2' })
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
@@ -198,7 +198,7 @@ describe('an election whose voters log in, at the desk', () => {
       assert.equal(recordOf(chain, reserve!.uuid).rolls[0]?.signers.length, 1)
     }))
 
-  it('refuses the file of another election, and one that was altered @long', () =>
+  it('refuses the file of another election, and one that was altered', () =>
     atADesk(async ({ browser, chain }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'log-in', leastBallots: '2' })
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })

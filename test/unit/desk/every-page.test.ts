@@ -35,7 +35,7 @@ async function checkAll(browser: Browser, election: string): Promise<ReadonlyMap
 }
 
 describe('every page of the desk', () => {
-  it('names its election, uses its zone, shows deadlines and marks final steps @long', () =>
+  it('names its election, uses its zone, shows deadlines and marks final steps', () =>
     withSpares(
       async (scene) => {
         const { uuid: election, browser, save, chain } = scene
@@ -82,7 +82,7 @@ describe('every page of the desk', () => {
       { timeZone, closesAt: new Date(Date.now() + 400_000).toISOString() },
     ))
 
-  it('explains a lapsed election in the language of the clerk, and advises a call if no node answers @long', () =>
+  it('explains a lapsed election in the language of the clerk, and advises a call if no node answers', () =>
     withSpares(async ({ uuid, browser, chain, record, silence, restart }) => {
       extend(chain, [], record().draft.opensAt)
       const { text } = await browser.send('language', { language: 'de', place: `election?election=${uuid}` })

@@ -32,7 +32,7 @@ describe('several groups of voters', () => {
     assert.equal(mistakeIn(names(257)), 'groups-invalid')
   })
 
-  it('are written in the form, which keeps their order and the version of the draft @long', () =>
+  it('are written in the form, which keeps their order and the version of the draft', () =>
     atADesk(async ({ browser }) => {
       const fields = await beginDraft(browser)
       const saved = await browser.send('draft', { ...fields, ...WRITTEN, ...GROUPS, does: 'save' })
@@ -47,7 +47,7 @@ describe('several groups of voters', () => {
       )
     }))
 
-  it('are published together, and each has its own tasks @long', () =>
+  it('are published together, and each has its own tasks', () =>
     atADesk(async ({ browser, chain, restart }) => {
       const election = await aDraftAtTheDesk(browser, GROUPS)
       assert.match(

@@ -32,7 +32,7 @@ describe("a desk's keyring", () => {
       }),
     ))
 
-  it("locks with a meeting's button, and shows a meeting's open keys on every page @long", () =>
+  it("locks with a meeting's button, and shows a meeting's open keys on every page", () =>
     atADesk(
       async (s) => {
         const { browser, chain } = s

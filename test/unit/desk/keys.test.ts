@@ -10,7 +10,7 @@ import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 const plain = (name: string): Uint8Array => Buffer.from(`${toHex(privateKeyOf(name))}\n`)
 
 describe("the desk's keys", () => {
-  it('are made with a name and a passphrase, and registered by a card @long', () =>
+  it('are made with a name and a passphrase, and registered by a card', () =>
     atADesk(async ({ browser, folder }) => {
       rmSync(join(folder, 'keys'), { recursive: true })
       const fields = { office: 'registrar', does: 'create', name: 'Ada <i>', passphrase: PASSPHRASE }
@@ -37,7 +37,7 @@ describe("the desk's keys", () => {
       assert.doesNotMatch(main, /<details/)
     }))
 
-  it('can be brought if the network knows them for this office @long', () =>
+  it('can be brought if the network knows them for this office', () =>
     atADesk(async ({ browser, folder }) => {
       rmSync(join(folder, 'keys'), { recursive: true })
       const bring = (office: string, file: Uint8Array): ReturnType<typeof browser.send> =>

@@ -7,7 +7,7 @@ import { ask, atADesk } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 
 describe('the languages of the desk', () => {
-  it('change on every page when the clerk chooses one, and lead back to the page @long', () =>
+  it('change on every page when the clerk chooses one, and lead back to the page', () =>
     atADesk(async ({ browser }) => {
       for (const [language, { direction }] of Object.entries(LANGUAGES)) {
         const { page, text } = await browser.send('language', { language, place: 'network' })
@@ -29,7 +29,7 @@ describe('the languages of the desk', () => {
       assert.match(stranger.text, /<html lang="de" dir="ltr">.*<h1>Dieses Fenster hat keinen Zugang/s)
     }))
 
-  it('can differ between the clerk and the voters @long', () =>
+  it('can differ between the clerk and the voters', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser)
       const page = await browser.open(`trial?election=${election}&language=de`)

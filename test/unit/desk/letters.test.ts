@@ -19,7 +19,7 @@ const SETTINGS = {
 const lettersIn = (file: string): string => file.slice(file.indexOf('</header>'))
 
 describe('the letters of a town', () => {
-  it('have its letterhead with one copy of the logo, at the desk as by the command @long', () =>
+  it('have its letterhead with one copy of the logo, at the desk as by the command', () =>
     withTownLetters(LIST, async ({ browser, uuid: election, folder, peer, save }) => {
       const file = async (which = 'batch'): Promise<string> =>
         (await browser.open(`letters-file?election=${election}&${which}=1`)).text
@@ -58,7 +58,7 @@ describe('the letters of a town', () => {
       assert.ok(!existsSync(out))
     }))
 
-  it('take a text with which people can vote, and preview it with an invented code @long', () =>
+  it('take a text with which people can vote, and preview it with an invented code', () =>
     withTownLetters(LIST, async ({ browser, uuid: election, folder }) => {
       await browser.send('letters', { election, ...SETTINGS })
       const write = async (text: string, more = {}): Promise<string> =>
@@ -80,7 +80,7 @@ describe('the letters of a town', () => {
       }
     }))
 
-  it('tell a field from a column of the same name, and give no date to a copy @long', () =>
+  it('tell a field from a column of the same name, and give no date to a copy', () =>
     withTownLetters(
       'Name,Contact,Greeting\nAda,555,Ms\nBen,556,Mr\n',
       async ({ browser, uuid: election, folder }) => {
@@ -102,7 +102,7 @@ describe('the letters of a town', () => {
       },
     ))
 
-  it('let the clerk delete the codes, and only the codes, as soon as all are printed @long', () =>
+  it('let the clerk delete the codes, and only the codes, as soon as all are printed', () =>
     withTownLetters(LIST, async ({ browser, uuid: election, folder }) => {
       const leftAfterDeleting = async (): Promise<readonly string[]> => {
         for (const what of ['codes', 'register']) await browser.send('destroy', { election, what })

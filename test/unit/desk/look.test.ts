@@ -64,7 +64,7 @@ describe('the look of an election at the desk', () => {
     ])
   })
 
-  it('suggests a darker shade for a pale colour, and keeps the logo meanwhile @long', () =>
+  it('suggests a darker shade for a pale colour, and keeps the logo meanwhile', () =>
     atADesk(async (scene) => {
       const earlier = await anEditor(scene)
       const pale = await scene.browser.send('look', { ...TOWN, colour: '#ffee00', newLogo: aLogo() })
@@ -79,7 +79,7 @@ describe('the look of an election at the desk', () => {
       assert.equal(toHex(readFileSync(join(path, stored().organiser!.logo!))), toHex(aLogo()))
     }))
 
-  it('names a refused picture at its field, and loses neither texts nor other pictures @long', () =>
+  it('names a refused picture at its field, and loses neither texts nor other pictures', () =>
     atADesk(async (scene) => {
       const { press, stored } = await anEditor(scene)
       await press('save', { 'picture-1-1-file': aPortrait(1) })
@@ -99,7 +99,7 @@ describe('the look of an election at the desk', () => {
     poll: { lists: 'several', groups: 'North\nSouth' },
     series: { lists: 'papers', 'paper-1': 'Bridge', 'paper-2': 'Council' },
   }))
-    it(`of an interrupted ${kind} is published later, shown without the draft, and copied @long`, () => {
+    it(`of an interrupted ${kind} is published later, shown without the draft, and copied`, () => {
       const line = aBrokenLine()
       return atADesk(async (first) => {
         const { election, publish } = await aPresentedDraft(first, typed)
@@ -144,7 +144,7 @@ describe('the look of an election at the desk', () => {
       assert.equal([...elections(chain.state)].length, 1)
     }))
 
-  it('gives a meeting the organiser, even if its publication is interrupted @long', () => {
+  it('gives a meeting the organiser, even if its publication is interrupted', () => {
     const line = aBrokenLine()
     return atADesk(async ({ browser, chain, folder }) => {
       extend(chain, [], Date.now())

@@ -48,7 +48,7 @@ async function untilBusy({ host, place, cookie }: Browser): Promise<void> {
 }
 
 describe('e-mails at the desk', () => {
-  it('go to a list of nothing but addresses @long', () =>
+  it('go to a list of nothing but addresses', () =>
     withMail('email\npia@club.example\nquin@club.example\n', {}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
@@ -60,7 +60,7 @@ describe('e-mails at the desk', () => {
     ['and can be paused', 'pause', false, 0],
     ['but do not go on with other settings', 'try-now', true, 0],
   ] as const)
-    it(`wait at a daily limit, ${title} @long`, () => {
+    it(`wait at a daily limit, ${title}`, () => {
       let tries = 0
       const reacts = (): void => {
         if (++tries === 2) throw refusal(550, '5.4.5 Daily user sending limit exceeded')
@@ -78,7 +78,7 @@ describe('e-mails at the desk', () => {
       })
     })
 
-  it('go on by themselves a minute after a limit, and after 15 more if it lasts @long', () => {
+  it('go on by themselves a minute after a limit, and after 15 more if it lasts', () => {
     let tries = 0
     const reacts = (): void => {
       if ([3, 4].includes(++tries)) throw refusal(550, '5.4.5 Daily user sending limit exceeded')
@@ -101,7 +101,7 @@ describe('e-mails at the desk', () => {
     })
   })
 
-  it('go out with a text that release 0.5 saved with a link but without a code @long', () =>
+  it('go out with a text that release 0.5 saved with a link but without a code', () =>
     withMail(LIST, {}, async ({ browser, server, folder, restart }) => {
       await browser.send('mail-server', settingsOf(server))
       const desk = join(folder, 'desk.json')
@@ -119,7 +119,7 @@ describe('e-mails at the desk', () => {
     }))
 
   for (const way of ['client secret', 'service account'] as const)
-    it(`go out by OAuth with a ${way}, which is never saved or sent as a password @long`, () =>
+    it(`go out by OAuth with a ${way}, which is never saved or sent as a password`, () =>
       withTokenIssuer(({ smtp, accounts }) =>
         withMail(LIST, smtp, async ({ browser, server, folder, restart }) => {
           const { oauth, secret } = accounts[way]
@@ -158,7 +158,7 @@ describe('e-mails at the desk', () => {
         }),
       ))
 
-  it('go out after a test and an example, and the desk knows what became of them @long', () =>
+  it('go out after a test and an example, and the desk knows what became of them', () =>
     withMail(
       LIST,
       { refuses: (address) => (address.startsWith('fay') ? refusal(550, 'no <such> user') : undefined) },
@@ -191,7 +191,7 @@ describe('e-mails at the desk', () => {
       },
     ))
 
-  it('that come back become a task, until the voter is reached or has another address @long', () =>
+  it('that come back become a task, until the voter is reached or has another address', () =>
     withMail(LIST, {}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
@@ -226,7 +226,7 @@ describe('e-mails at the desk', () => {
       )
     }))
 
-  it('that come back because of the sender mark no voter, and go out again together @long', () =>
+  it('that come back because of the sender mark no voter, and go out again together', () =>
     withMail(LIST, {}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
@@ -247,7 +247,7 @@ describe('e-mails at the desk', () => {
       assert.deepEqual(receivers(server).slice(5), receivers(server).slice(1, 4))
     }))
 
-  it('go to one voter again, and never to all because a name is unknown @long', () =>
+  it('go to one voter again, and never to all because a name is unknown', () =>
     withMail(LIST, {}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
@@ -264,7 +264,7 @@ describe('e-mails at the desk', () => {
       assert.deepEqual(receivers(server).slice(length), ['ada@athens.example'])
     }))
 
-  it('bring the codes only after a warning, and to the voters whose codes they are @long', () =>
+  it('bring the codes only after a warning, and to the voters whose codes they are', () =>
     withMail(LIST, {}, async ({ browser, server, folder }) => {
       await browser.send('mail-server', settingsOf(server))
       const mailing = 'codes'
@@ -297,7 +297,7 @@ describe('e-mails at the desk', () => {
         assert.doesNotMatch(await readFile(join(place, name), 'utf8'), /\w{5}-\w{6}-\w{5}-\w{6}/, name)
     }))
 
-  it('need the password once, which never reaches the disk @long', () =>
+  it('need the password once, which never reaches the disk', () =>
     withMail(
       LIST,
       {
@@ -328,7 +328,7 @@ describe('e-mails at the desk', () => {
       },
     ))
 
-  it('need the password again for another server, encryption or user @long', () => {
+  it('need the password again for another server, encryption or user', () => {
     let signIns = 0
     const onAuth: SMTPServerOptions['onAuth'] = (_auth, _session, done) => {
       signIns++
@@ -361,7 +361,7 @@ describe('e-mails at the desk', () => {
       },
     ))
 
-  it('remind everybody, or only those who have not voted, while people vote @long', () =>
+  it('remind everybody, or only those who have not voted, while people vote', () =>
     withMail(LIST, {}, async ({ browser, server, open }) => {
       await browser.send('mail-server', settingsOf(server))
       assert.match((await browser.open(pageOf('reminder'))).text, /once voting has begun/)

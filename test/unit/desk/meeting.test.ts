@@ -158,7 +158,7 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    'signs nothing without the hash of the plan, or after a code was replaced @long',
+    'signs nothing without the hash of the plan, or after a code was replaced',
     atAMeeting(async (scene) => {
       const { press, sees, word, record, replaceCode } = scene
       await word('Treasurer')
@@ -174,7 +174,7 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    'passes the rolls of all motions in one encrypted file, and unlocks only this meeting @long',
+    'passes the rolls of all motions in one encrypted file, and unlocks only this meeting',
     atAMeeting(async ({ browser, chain, roster, motions, press, sees, record }) => {
       const { registrars } = record(0).draft
       const step = { networkId: chain.networkId, election: roster, step: 'motions', registrars }
@@ -193,7 +193,7 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    "signs another registrar's reason only after showing it @long",
+    "signs another registrar's reason only after showing it",
     atAMeeting(async (scene) => {
       const { chain, press, sees, word, act, record, vote } = scene
       const ask = (kind: 'open' | 'close'): void => {
@@ -224,7 +224,7 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    'opens a motion only on its own page, which checks the codes @long',
+    'opens a motion only on its own page, which checks the codes',
     atAMeeting(async ({ browser, roster, word, act, record, replaceCode }) => {
       await word('Treasurer')
       await act(2, 'sign', 1)
@@ -238,7 +238,7 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    'notices a replaced code, rewords once, and lists the meeting without its motions @long',
+    'notices a replaced code, rewords once, and lists the meeting without its motions',
     atAMeeting(async (scene) => {
       const { browser, chain, roster, sees, word, act, record, replaceCode } = scene
       await word('Treasurer')

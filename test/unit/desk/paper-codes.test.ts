@@ -57,7 +57,7 @@ async function anOpenElection(
 }
 
 describe('the desk of a polling station', () => {
-  it('ticks off whoever gives up the credential with a code for this station, once @long', () =>
+  it('ticks off whoever gives up the credential with a code for this station, once', () =>
     atADesk(async (scene) => {
       const [ada = '', ben = ''] = await anOpenElection(scene)
       const { chain } = scene
@@ -153,7 +153,7 @@ describe('the desk of a polling station', () => {
       assert.match(text, /Number of votes for this code: 2\. Hand out a paper ballot for exactly this number/)
     }))
 
-  it('passes a code on to the other registrars, whose desks verify it but cannot tell who made it @long', () =>
+  it('passes a code on to the other registrars, whose desks verify it but cannot tell who made it', () =>
     atADesk(async (scene) => {
       const [ada = ''] = await anOpenElection(scene)
       const place = join(scene.folder, 'elections', election)

@@ -120,7 +120,7 @@ describe('paper rankings at the desk', () => {
       assert.match(words(await type('4 x 5 4 1')), /Ada: 5, Ben: 4, &\S+Cy\S+: 1 4 /)
     }))
 
-  it('come from a file, and are compared with another registrar’s before signing @long', () =>
+  it('come from a file, and are compared with another registrar’s before signing', () =>
     atADesk(async ({ browser, chain }) => {
       aPaperElection(chain)
       extend(chain, [aPaperCount(chain, election, 'registrar 2', MAYOR_TOTALS)])
@@ -137,7 +137,7 @@ describe('paper rankings at the desk', () => {
       assert.equal(agreedTotals(recordOf(chain, election)), undefined)
     }))
 
-  it('are saved while a person types, but not by an outdated window @long', () =>
+  it('are saved while a person types, but not by an outdated window', () =>
     atADesk(async ({ browser, chain, restart }) => {
       aPaperElection(chain)
       const { text } = await browser.open(PAGE)
@@ -150,7 +150,7 @@ describe('paper rankings at the desk', () => {
     [3, /Sign the totals of 5/],
     [4, /<textarea id="lines-1"/],
   ] as const)
-    it(`go on from a folder of release 0.5, on version ${protocolVersion} @long`, () =>
+    it(`go on from a folder of release 0.5, on version ${protocolVersion}`, () =>
       atADesk(
         async ({ browser, chain, folder }) => {
           const path = join(folder, 'elections', aPaperElection(chain))
@@ -165,7 +165,7 @@ describe('paper rankings at the desk', () => {
 })
 
 describe('paper totals of a weighted election with rules', () => {
-  it('need the weight and the invalid ballots, which must add up @long', () =>
+  it('need the weight and the invalid ballots, which must add up', () =>
     atADesk(async ({ browser, chain }) => {
       const rules = { questions: COMPANION.rules.questions.slice(0, 1) }
       const draft = aDraftWith({ rules }, { ...soon(chain), questions: RULED_QUESTIONS.slice(0, 1) })

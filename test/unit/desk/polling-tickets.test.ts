@@ -53,7 +53,7 @@ async function anOpenVote({ chain, folder }: DeskScene): Promise<void> {
 }
 
 describe('voters on paper at the desk, if their credentials are unknown', () => {
-  it('are ticked off by name, named by their tickets, and struck off by the trustees @long', () =>
+  it('are ticked off by name, named by their tickets, and struck off by the trustees', () =>
     atADesk(async (scene) => {
       const { chain } = scene
       await anOpenVote(scene)
@@ -75,7 +75,7 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
       assert.equal(recordOf(chain, ELECTION).paper?.struck, 1)
     }))
 
-  it('are called late only if they are not struck off, whatever one registrar has named alone @long', async () => {
+  it('are called late only if they are not struck off, whatever one registrar has named alone', async () => {
     for (const isStruck of [true, false])
       await atADesk(async (scene) => {
         const { chain } = scene

@@ -110,7 +110,7 @@ async function strike(browser: Browser, trust = ''): Promise<string> {
 }
 
 describe('the desk while people vote', () => {
-  it('shows the turnout, and says what to tell a voter whose code does not work @long', () =>
+  it('shows the turnout, and says what to tell a voter whose code does not work', () =>
     atADesk(async (scene) => {
       const { chain } = scene
       const vote = await anOpenVote(scene)
@@ -139,7 +139,7 @@ describe('the desk while people vote', () => {
       assert.match(await choose(browser, 'voting', 'cy', '14'), /The network does not answer/)
     }))
 
-  it('strikes off voters on paper together, whom the clerk has ticked by name or by list @long', () =>
+  it('strikes off voters on paper together, whom the clerk has ticked by name or by list', () =>
     atADesk(async (scene) => {
       const { chain } = scene
       const vote = await anOpenVote(scene)
@@ -211,7 +211,7 @@ describe('the desk while people vote', () => {
       )
     }))
 
-  it('lets a second registrar strike off the same voters by a file @long', () =>
+  it('lets a second registrar strike off the same voters by a file', () =>
     atADesk(
       async ({ browser, chain }) => {
         const { draft, chunks, signatures, keys } = aPreparation(chain.networkId, DRAFT, aRoll(3))
@@ -242,7 +242,7 @@ describe('the desk while people vote', () => {
       { registrar: 'registrar 2' },
     ))
 
-  it('passes one encrypted file with all strikes, which the second registrar opens and signs @long', () =>
+  it('passes one encrypted file with all strikes, which the second registrar opens and signs', () =>
     atADesk(async (scene) => {
       await anOpenVote(scene)
       const first = await scene.restart()
@@ -270,7 +270,7 @@ describe('the desk while people vote', () => {
       )
     }))
 
-  it('stops reminding of a mistaken strike, until a further voter is named @long', () =>
+  it('stops reminding of a mistaken strike, until a further voter is named', () =>
     atADesk(async (scene) => {
       await anOpenVote(scene)
       for (const voter of [0, 1]) {
@@ -286,7 +286,7 @@ describe('the desk while people vote', () => {
       }
     }))
 
-  it('says who may have voted twice if the strike came too late @long', () =>
+  it('says who may have voted twice if the strike came too late', () =>
     atADesk(async (scene) => {
       const { chain } = scene
       const vote = await anOpenVote(scene)
@@ -309,7 +309,7 @@ describe('the desk while people vote', () => {
 })
 
 describe('the list of who has voted', () => {
-  it('is made by a registrar with a reason and a date, and destroyed on this date @long', () =>
+  it('is made by a registrar with a reason and a date, and destroyed on this date', () =>
     atADesk(async (scene) => {
       const { chain, folder } = scene
       const vote = await anOpenVote(scene)

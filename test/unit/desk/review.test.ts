@@ -64,7 +64,7 @@ async function atBothDesks(
 }
 
 describe('the review of a draft', () => {
-  it('states the powers and a real risk to both clerks, and leads on to the codes @long', () => {
+  it('states the powers and a real risk to both clerks, and leads on to the codes', () => {
     const powers = /Kathrine.*extended until.*end early.*reopen.*Spares.*may withdraw/s
     let file: Uint8Array
     return atBothDesks(
@@ -91,7 +91,7 @@ describe('the review of a draft', () => {
     )
   })
 
-  it("shows a copy's differences, and the whole ballot unless they speak for themselves @long", () =>
+  it("shows a copy's differences, and the whole ballot unless they speak for themselves", () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       await browser.sign(await review(scene, ORIGINAL))
@@ -121,7 +121,7 @@ describe('the review of a draft', () => {
 })
 
 describe('a meeting of two registrars', () => {
-  it('needs only the file of its roll @long', () => {
+  it('needs only the file of its roll', () => {
     let election: string
     let file: Uint8Array
     return atBothDesks(

@@ -27,7 +27,7 @@ async function sign(browser: Browser, fields: Record<string, string>): Promise<s
 }
 
 describe('spare codes at the desk', () => {
-  it('are made, printed, given out, looked up and kept for a copy @long', () =>
+  it('are made, printed, given out, looked up and kept for a copy', () =>
     withSpares(async (scene) => {
       const { uuid: election, save, path } = scene
       let { browser } = scene
@@ -128,7 +128,7 @@ describe('spare codes at the desk', () => {
       assert.match(words(await browser.open(`letters?election=${copy}`)), /codes are deleted(?!.*there, too)/)
     }))
 
-  it('are compared by a second desk, which joins requests and knows the voters afterwards @long', () =>
+  it('are compared by a second desk, which joins requests and knows the voters afterwards', () =>
     withSpares(async (scene) => {
       const { uuid: election, path } = scene
       let { browser } = scene

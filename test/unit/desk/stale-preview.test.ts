@@ -56,7 +56,7 @@ describe('a preview that another window has made stale', () => {
       assert.equal(recordOf(chain, election).rolls.length, 1)
     }))
 
-  it('compares a roll with a list only after showing it @long', () =>
+  it('compares a roll with a list only after showing it', () =>
     atADesk(
       async ({ browser: first, chain, restart }) => {
         const election = await published(first, { printer: 'registrar 1' })
@@ -87,7 +87,7 @@ describe('a preview that another window has made stale', () => {
       { registrar: 'registrar 2' },
     ))
 
-  it('signs the enrolled voters only after showing them @long', () =>
+  it('signs the enrolled voters only after showing them', () =>
     atADesk(async ({ browser, chain }) => {
       const election = await published(browser, { access: 'log-in' })
       await useList(browser, election, ['ada', 'ben', 'cy'])

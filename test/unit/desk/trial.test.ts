@@ -28,7 +28,7 @@ describe('a draft as voters will see it', () => {
     assert.equal(election.opensAt, Date.parse('2027-05-03T08:00+03:00'))
   })
 
-  it('is served at the desk, in frames of the desk alone @long', () =>
+  it('is served at the desk, in frames of the desk alone', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser)
       const page = await browser.open('vote/')
@@ -57,7 +57,7 @@ describe('a draft as voters will see it', () => {
 })
 
 describe('the trial run', () => {
-  it('begins with the letter of an invented voter, whose picture opens the page at this desk @long', () =>
+  it('begins with the letter of an invented voter, whose picture opens the page at this desk', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser)
       const link = `http://${browser.host}/${browser.place}/vote/#${election}/${TRIAL_CODE}`
@@ -68,7 +68,7 @@ describe('the trial run', () => {
       assert.ok(!letter.text.includes('PRIVATE'))
     }))
 
-  it('has a letter that promises no second ballot if the draft allows only one @long', () =>
+  it('has a letter that promises no second ballot if the draft allows only one', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser, { 'has-oneBallot': 'yes' })
       const { text } = await browser.open(`trial-letter?election=${election}`)
@@ -76,7 +76,7 @@ describe('the trial run', () => {
       assert.doesNotMatch(text, /vote again/)
     }))
 
-  it('is done when the clerk says so, until the questions change @long', () =>
+  it('is done when the clerk says so, until the questions change', () =>
     atADesk(async ({ browser, restart }) => {
       const election = await aDraftAtTheDesk(browser)
       const stateOf = async (from: Browser): Promise<string | undefined> =>

@@ -10,7 +10,7 @@ import { aDocument, aPortrait } from '../../support/ledger/appearance.ts'
 
 describe('the form that signs a roll', () => {
   for (const [field, aFile] of Object.entries({ 'picture-1-1': () => aPortrait(1), 'document-1': aDocument }))
-    it(`is missing while the node withholds ${field} @long`, () => {
+    it(`is missing while the node withholds ${field}`, () => {
       let isWithheld = true
       return atADesk(
         async (scene) => {

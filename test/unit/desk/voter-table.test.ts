@@ -58,7 +58,7 @@ describe('the table of all voters', () => {
       assert.match((await browser.send('voters', { election, does: 'take', seen })).text, /Is this right/)
     }))
 
-  it('has pages, and knows which batch has the letter of a voter @long', () =>
+  it('has pages, and knows which batch has the letter of a voter', () =>
     withMail(numbered(501), {}, async ({ browser }) => {
       const election = ELECTION
       await browser.send('letters', { election, page: 'https://vote.example/' })
@@ -70,7 +70,7 @@ describe('the table of all voters', () => {
       assert.deepEqual(await rowsAt('99'), ['502 Voter 501 Code made Letter printed'])
     }))
 
-  it('shows e-mails and strikes, but no sign of who has voted electronically @long', () =>
+  it('shows e-mails and strikes, but no sign of who has voted electronically', () =>
     withMail(LIST, {}, async ({ browser: early, folder, open }) => {
       const election = ELECTION
       const table = `all-voters?election=${election}`

@@ -58,7 +58,7 @@ describe('the list of voters at the desk', () => {
       assert.doesNotMatch(text, /<b>/)
     }))
 
-  it('is shown as it was understood, and taken over when the clerk agrees @long', () =>
+  it('is shown as it was understood, and taken over when the clerk agrees', () =>
     atADesk(async (scene) => {
       publish(scene)
       const { browser, folder } = scene
@@ -88,7 +88,7 @@ describe('the list of voters at the desk', () => {
       )
     }))
 
-  it('is refused with the faulty line, in the clerk’s language @long', () =>
+  it('is refused with the faulty line, in the clerk’s language', () =>
     atADesk(async (scene) => {
       publish(scene)
       const { browser } = scene
@@ -149,7 +149,7 @@ async function checkLetters(browser: Browser, codes: string): Promise<void> {
 }
 
 describe('voting codes at the desk', () => {
-  it('are made and published once, also after an interruption, and lead to letters @long', () =>
+  it('are made and published once, also after an interruption, and lead to letters', () =>
     atADesk(async (scene) => {
       const { browser, chain, folder, restart } = scene
       publish(scene)

@@ -29,7 +29,7 @@ async function saveTwice(
 }
 
 describe('a form that is saved in two windows', () => {
-  it('replaces what the other window has saved only after it has said so @long', () =>
+  it('replaces what the other window has saved only after it has said so', () =>
     withMail(LIST, {}, async ({ browser, server }) => {
       const letters = { election, does: 'settings', language: 'en', page: 'http://127.0.0.1/vote/' }
       const place = `letters?election=${election}`

@@ -87,7 +87,7 @@ function between(sent: Omit<BallotBeside, 'election'>): string {
 
 describe('T06 accelerators with components of small order', () => {
   for (const [index, torsion] of TORSION_POINTS.entries())
-    it(`component ${index} of 8, in each point: the octuple is the same, and so is what is found @long`, () => {
+    it(`component ${index} of 8, in each point: the octuple is the same, and so is what is found`, () => {
       const changed = Array.from({ length: PLACES }, (_, place) =>
         withPoint(good.accelerator, place, (point) => point.add(torsion)),
       )
@@ -146,7 +146,7 @@ const codeOf = (ballot: Ballot): string => {
 }
 
 describe('T10 wrong accelerators of valid ballots', () => {
-  it('cost time alone, wherever the wrong point is: the ballot is valid, and its sender is named @long', () => {
+  it('cost time alone, wherever the wrong point is: the ballot is valid, and its sender is named', () => {
     const changes: readonly ((point: Point) => Point)[] = [
       (point) => point.add(GENERATOR),
       (point) => point.negate(),

@@ -34,7 +34,7 @@ describe('archives', () => {
       assert.deepEqual(Buffer.from(writeArchive(archive.timestamp, archive.entries)), fixture(name))
     })
 
-  it('hold as many files as a large election has @long', () => {
+  it('hold as many files as a large election has', () => {
     const files = Array.from({ length: 60_000 }, (_, i) => ({ name: `${i}`, content: utf8(`${i}`) }))
     const read = unwrap(decodeTar(encodeTar(files, 5)))
     assert.equal(read.files.length, files.length)

@@ -82,7 +82,7 @@ describe('the audit of decryptions', () => {
     assert.ok(decodeProofsFile(utf8(text.padEnd(MAX_PROOFS_FILE_BYTES))).ok)
   })
 
-  it('refuses a file in which any one bit was flipped @long', () => {
+  it('refuses a file in which any one bit was flipped', () => {
     const file = encodeProofsFile(proofsOf(honest))
     for (let bit = 0; bit < 8 * file.length; bit++) {
       const damaged = file.map((byte, at) => (at === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte))

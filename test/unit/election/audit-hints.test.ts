@@ -55,7 +55,7 @@ describe('an audit with hints', () => {
     }
   })
 
-  it('reports the same with wrong hints, whatever is wrong with them @long', () => {
+  it('reports the same with wrong hints, whatever is wrong with them', () => {
     const expected = auditArchive(archive)
     const bytes = (hints.length - 48) / 20
     const changedAt = (at: number): Uint8Array => hints.map((byte, index) => (index === at ? byte ^ 1 : byte))

@@ -143,14 +143,14 @@ describe('the audit of archives', () => {
       assert.equal(auditArchive(pack(files), undefined, verify).ok, true)
     })
 
-    it(`refuses ${name} with any field changed and all hashes made right again @long`, function () {
+    it(`refuses ${name} with any field changed and all hashes made right again`, function () {
       if (ALL) this.timeout(0)
       const mutations = share(changes(files), fixture % 4, 4)
       assert.deepEqual(accepted(mutations), [])
       assert.ok(mutations.length > 30, `${mutations.length} mutations are too few`)
     })
 
-    it(`refuses ${name} with anything left out and all hashes made right again @long`, function () {
+    it(`refuses ${name} with anything left out and all hashes made right again`, function () {
       if (ALL) this.timeout(0)
       const mutations = share(omissions(files), fixture, 8)
       assert.deepEqual(accepted(mutations), [])

@@ -42,7 +42,7 @@ describe('a roll of several pieces', () => {
       assert.equal(parseRoll(cut).ok, false)
   })
 
-  it('has one first bad line, whoever looks for it and between whichever pieces it is @long', () => {
+  it('has one first bad line, whoever looks for it and between whichever pieces it is', () => {
     for (const place of [PIECE_VOTERS - 1, voters - 2]) {
       // A later fault is not the first one.
       const json = jsonOf([...swapped(place), credentials[0]!])

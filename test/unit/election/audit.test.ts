@@ -466,7 +466,7 @@ describe('the audit refuses', () => {
     )
   })
 
-  it('T05 JSON that is not canonical, in every file @long', () => {
+  it('T05 JSON that is not canonical, in every file', () => {
     const spaced = (text: string): string => text.replace(/[:,]/, '$& ')
     const doubled = (text: string): string => text.replace(/^\{("[a-z_]+":)/, '{$10,$1')
     const padded = (text: string): string => `${text}\n`

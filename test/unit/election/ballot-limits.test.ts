@@ -77,14 +77,14 @@ describe('the limits of the roll', () => {
     return parsed.error.detail
   }
 
-  it('count its lines before any point is looked at @long', () => {
+  it('count its lines before any point is looked at', () => {
     const line = `"${'f'.repeat(64)}"`
     const lines = (count: number): string => `[${`${line},`.repeat(count - 1)}${line}]`
     assert.match(detailOf(lines(MAX_ROLL_ENTRIES)), /line 1: /)
     assert.match(detailOf(lines(MAX_ROLL_ENTRIES + 1)), /more than 1048576 lines/)
   })
 
-  it('count its characters before they are parsed @long', () => {
+  it('count its characters before they are parsed', () => {
     assert.doesNotMatch(detailOf(' '.repeat(MAX_ROLL_JSON)), /characters/)
     assert.match(detailOf(' '.repeat(MAX_ROLL_JSON + 1)), /characters/)
   })

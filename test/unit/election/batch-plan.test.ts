@@ -53,7 +53,7 @@ describe('the plan of a batch', () => {
     }
   })
 
-  it('is right for large questions and many of them, on the kernel as in BigInt @long', () => {
+  it('is right for large questions and many of them, on the kernel as in BigInt', () => {
     const questions = [
       aQuestion({ answers: Array.from({ length: 50 }, (_, index) => `${index}`), min: 0, max: 50 }),
       aQuestion({ answers: ['x'], blank: true, min: 0, max: 1 }),

@@ -102,7 +102,7 @@ describe('T41 after an exchange, whose credential is whose', () => {
   })
 
   for (const trustees of [[], [1, 2], [1, 3], [2, 3], [3, 4]])
-    it(`is only guessed by all registrars with ${trustees.length === 0 ? 'no trustee' : `trustees ${trustees.join(' and ')}`}, as if by chance @long`, () => {
+    it(`is only guessed by all registrars with ${trustees.length === 0 ? 'no trustee' : `trustees ${trustees.join(' and ')}`}, as if by chance`, () => {
       const right = held.map((one) => hits(one, trustees))
       for (const [i, name] of Object.keys(HUNCHES).entries()) {
         const sum = right.reduce((total, one) => total + one[i]!, 0)
@@ -116,7 +116,7 @@ describe('T41 after an exchange, whose credential is whose', () => {
     [2, 3, 4],
     [1, 2, 3, 4],
   ])
-    it(`is known to trustees ${trustees.join(', ')}, who can decrypt, together with a registrar @long`, () => {
+    it(`is known to trustees ${trustees.join(', ')}, who can decrypt, together with a registrar`, () => {
       for (const one of held.slice(0, 3)) assert.deepEqual(hits(one, trustees), all)
     })
 

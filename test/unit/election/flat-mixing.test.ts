@@ -124,7 +124,7 @@ describe('a flat shuffle', () => {
     for (let seed = 0; seed < 8; seed++) assert.equal(faultOf(aCheat(1, TORSION_POINTS[4]!, seed)), INVALID)
   })
 
-  it('uses no random byte twice when it draws many at once @long', () => {
+  it('uses no random byte twice when it draws many at once', () => {
     const same = concatAll(Array(2049).fill(aFlatRow(1)))
     const shuffle = aShuffle([same])
     const words = Array.from({ length: shuffle.length / 32 }, (_, i) => bigEndian(wordAt(shuffle, i)))
@@ -132,7 +132,7 @@ describe('a flat shuffle', () => {
     assert.equal(shuffleFault(election, [same], shuffle), undefined)
   })
 
-  it('has pinned bytes when it is long enough for the bulk operations @long', () => {
+  it('has pinned bytes when it is long enough for the bulk operations', () => {
     const long = [aFlatRow(1025)]
     const shuffle = aShuffle(long)
     assert.equal(sha256Hex(shuffle), '9f2a2ce077ecf4d601d4c3e745291554661b432320cb21f2236f85fb7005525d')

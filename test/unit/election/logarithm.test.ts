@@ -36,7 +36,7 @@ describe('discrete logarithms', () => {
     )
   })
 
-  it('are found at both ends of 2^40, with one table, and not beyond @long', () => {
+  it('are found at both ends of 2^40, with one table, and not beyond', () => {
     assert.equal(MAX_TOTAL_WEIGHT, 2n ** 40n)
     const logarithms = arithmetic().logarithms(MAX_TOTAL_WEIGHT, 1)
     for (const m of [MAX_TOTAL_WEIGHT, 0n]) assert.equal(logarithms.find(power(m)), m)

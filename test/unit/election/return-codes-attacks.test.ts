@@ -185,6 +185,6 @@ describe('with return codes', () => {
   for (const { title, succeeds, bugs } of ATTACKS) {
     it(title, () => assert.ok(!succeeds(product)))
     for (const [bug, plant] of Object.entries(bugs))
-      it(`"${title}" fails if ${bug} @long`, async () => assert.ok(succeeds(await planted(plant))))
+      it(`"${title}" fails if ${bug}`, async () => assert.ok(succeeds(await planted(plant))))
   }
 })

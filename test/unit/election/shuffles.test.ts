@@ -38,7 +38,7 @@ describe('a shuffle', () => {
     }
   })
 
-  it('puts them into every order, and changes every ciphertext @long', () => {
+  it('puts them into every order, and changes every ciphertext', () => {
     const before = ciphertexts(3)
     const orders = new Set(
       Array.from({ length: 60 }, (_, seed) => {

@@ -41,7 +41,7 @@ describe('the votes that weights give away', () => {
       assert.ok(Math.abs(readableVotes(groupsOf(weights)) - byBruteForce(weights)) < 1e-9, `${weights}`)
   })
 
-  it('are estimated well where they are not counted @long', () => {
+  it('are estimated well where they are not counted', () => {
     const random = numbers(11)
     for (const voters of [10, 14, 18])
       for (const max of [10, 100, 1000, 100_000, 10_000_000]) {
@@ -63,7 +63,7 @@ describe('the votes that weights give away', () => {
     assert.ok(readableVotes(groupsOf(many(200, 1))) < 0.01)
   })
 
-  it('are found beside thousands of voters of one weight, too @long', () => {
+  it('are found beside thousands of voters of one weight, too', () => {
     for (const voters of [1100, 5000, 100_000]) {
       const readable = readableVotes(groupsOf([...many(voters, 1), voters]))
       assert.ok(Math.abs(readable - 1) < 0.01, `${voters}: ${readable}`)
@@ -71,7 +71,7 @@ describe('the votes that weights give away', () => {
     assert.ok(readableVotes(groupsOf([...many(5000, 1), 10])) < 0.01)
   })
 
-  it('are measured in seconds for 200,000 voters of different weights @long', () => {
+  it('are measured in seconds for 200,000 voters of different weights', () => {
     const random = numbers(13)
     const weights = Array.from({ length: 200_000 }, () => BigInt(random(10_000_000)))
     const before = process.cpuUsage()

@@ -134,7 +134,7 @@ async function until(isTrue: () => Promise<boolean> | boolean): Promise<void> {
 }
 
 describe('an enrolment desk for an election with exchanges', () => {
-  it('makes a roll for each exchange, and hands in all ballots when they open, also of a reserve @long', () =>
+  it('makes a roll for each exchange, and hands in all ballots when they open, also of a reserve', () =>
     withExchanges(async ({ chain, client, directory, open, enrol }) => {
       const desk = await open()
       const devices = [await enrol(desk, 'ada'), await enrol(desk, 'bo'), await enrol(desk, 'cy')]
@@ -166,7 +166,7 @@ describe('an enrolment desk for an election with exchanges', () => {
       await restarted.stop()
     }))
 
-  it('has each voter of a large election in one group, and in the same one in reserve @long', () => {
+  it('has each voter of a large election in one group, and in the same one in reserve', () => {
     const plans = [false, true].flatMap((isReserve) => [
       ...[0, 1, 2].map((group) => ({ group, groups: 3, isReserve })),
       { weight: 2n, isReserve },

@@ -13,7 +13,7 @@ import { aMailServer, refusal } from '../../support/office/mail-server.ts'
 import { MAILBOX, withTokenIssuer } from '../../support/office/oauth-mail.ts'
 
 describe('the e-mails of an enrolment desk', () => {
-  it('wait while tokens are denied, log why, and renew a token that expires soon @long', () =>
+  it('wait while tokens are denied, log why, and renew a token that expires soon', () =>
     withTokenIssuer(async (service) => {
       const server = await aMailServer(service.smtp)
       const { oauth, secret: password } = service.accounts['client secret']
@@ -52,7 +52,7 @@ describe('the e-mails of an enrolment desk', () => {
       }
     }))
 
-  it('wait for as long as a daily limit lasts, and then go on @long', async () => {
+  it('wait for as long as a daily limit lasts, and then go on', async () => {
     const ids = ['a', 'b'].map((digit) => digit.repeat(64))
     let tries = 0
     let isLimited = true
@@ -90,7 +90,7 @@ describe('the e-mails of an enrolment desk', () => {
     }
   })
 
-  it('wait after many refusals in a row, and no address is given up or logged @long', async () => {
+  it('wait after many refusals in a row, and no address is given up or logged', async () => {
     const ids = Array.from({ length: REFUSED_IN_A_ROW_MAX + 2 }, (_, i) => `${10 + i}`)
     let relays = false
     const server = await aMailServer({
@@ -124,7 +124,7 @@ describe('the e-mails of an enrolment desk', () => {
     }
   })
 
-  it('do not count as sent if the server breaks off instead of answering @long', async () => {
+  it('do not count as sent if the server breaks off instead of answering', async () => {
     const server = await aMailServer({ reacts: (_mail, drop) => drop() })
     const { book } = await Book.open(memoryDatabase(), () => undefined)
     const log: string[] = []

@@ -88,7 +88,7 @@ describe('opening an enrolment desk', () => {
     await assert.rejects(opening(draft, cancel), /was cancelled: The board has decided so/)
   })
 
-  it('fails for an abandoned election, although the desk knows it from an earlier start @long', async () => {
+  it('fails for an abandoned election, although the desk knows it from an earlier start', async () => {
     const draft = aDraft({ ...TIMES, opensAt: Date.now() + 600_000 })
     const abandon = async (chain: TestChain, data: string): Promise<void> => {
       await saveFacts(data, {
@@ -103,7 +103,7 @@ describe('opening an enrolment desk', () => {
     await assert.rejects(opening(draft, abandon), /was abandoned/)
   })
 
-  it('fails for an election with spare codes @long', () =>
+  it('fails for an election with spare codes', () =>
     assert.rejects(
       opening(aDraftWith({ provisions: { spares: 5 } }, TIMES)),
       /a registrar must make its codes/,

@@ -60,7 +60,7 @@ describe('the server of an enrolment desk', () => {
 })
 
 describe('the room for requests: a stranger who does not finish requests to a desk', () => {
-  it('is refused when they fill their room, and small requests are still answered @long', async () => {
+  it('is refused when they fill their room, and small requests are still answered', async () => {
     const server = await startServer(
       { token: () => ({}) } as never,
       { listen: { host: '127.0.0.1', port: 0, isLoopback: true }, address: 'http://127.0.0.1/' },

@@ -78,12 +78,12 @@ describe('an enrolment desk that restarts after each log-in', () => {
     return answers
   }
 
-  it('takes only the shown number if it is new @long', async () => {
+  it('takes only the shown number if it is new', async () => {
     const answers = await answersTo(['00042', 'M00043', '00044'], 'new')
     assert.deepEqual(answers, ['not-on-list', 'receipt', 'not-on-list'])
   })
 
-  it('takes both numbers if release 0.5 has used its directory @long', async () => {
+  it('takes both numbers if release 0.5 has used its directory', async () => {
     const answers = await answersTo(['00042', 'M00043', '00044'], 'of 0.5')
     assert.deepEqual(answers, ['receipt', 'receipt', 'receipt'])
   })

@@ -146,7 +146,7 @@ const bits = (outcomes: readonly Outcome[]): number => outcomes.filter((outcome)
 describe('T17 a dealer who reveals last and looks for a polynomial that gives the key it wants', () => {
   const COUNT = 400
 
-  it('has its way in half of the ceremonies, as anybody, because it has committed before @long', () => {
+  it('has its way in half of the ceremonies, as anybody, because it has committed before', () => {
     const outcomes = ceremonies({ rushing: 1, hasCommitments: true, fallsSilent: false }, COUNT)
     assertNear(bits(outcomes), COUNT, 1 / 2)
     assert.ok(outcomes.every(({ draws, ceremony }) => draws === 1 && ceremony.faults.length === 0))
@@ -157,7 +157,7 @@ describe('T17 a dealer who reveals last and looks for a polynomial that gives th
     assert.ok(bits(outcomes) >= COUNT * 0.99, `${bits(outcomes)} of ${COUNT}`)
   })
 
-  it('and falls silent otherwise is left out by name, and gets one fresh draw for it: 3 of 4 @long', () => {
+  it('and falls silent otherwise is left out by name, and gets one fresh draw for it: 3 of 4', () => {
     const outcomes = ceremonies({ rushing: 1, hasCommitments: true, fallsSilent: true }, COUNT)
     assertNear(bits(outcomes), COUNT, 3 / 4)
     const silent = outcomes.filter(({ draws }) => draws > 1)
@@ -169,7 +169,7 @@ describe('T17 a dealer who reveals last and looks for a polynomial that gives th
     }
   })
 
-  it('gets no more draws than it has accomplices to lose, each of them left out by name @long', () => {
+  it('gets no more draws than it has accomplices to lose, each of them left out by name', () => {
     const count = 200
     const outcomes = ceremonies({ rushing: 3, hasCommitments: true, fallsSilent: true }, count)
     assertNear(bits(outcomes), count, 15 / 16)
@@ -225,7 +225,7 @@ describe('T17 a mandatory trustee who reveals last and looks for a key that give
     return Array.from({ length: COUNT }, () => lastMandatory(hasCommitments, random)).filter(Boolean).length
   }
 
-  it('has its way in half of the ceremonies, as anybody, because it has committed before @long', () => {
+  it('has its way in half of the ceremonies, as anybody, because it has committed before', () => {
     assertNear(successes(true), COUNT, 1 / 2)
   })
 

@@ -286,7 +286,7 @@ describe('a ceremony with too few who remain', () => {
     assert.equal(toHex(stateRoot(loaded)), toHex(stateRoot(chain.state)))
   })
 
-  it('keeps who was at fault in the ceremony where the reason has no room for all names @long', () => {
+  it('keeps who was at fault in the ceremony where the reason has no room for all names', () => {
     const trustees = Array.from({ length: MAX_TRUSTEES }, (_, i) => ({
       name: `${i}`.padStart(64, '☂'),
       publicKey: keyOf(`trustee ${i}`),

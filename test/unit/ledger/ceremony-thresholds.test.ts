@@ -52,7 +52,7 @@ describe('T21 the threshold of a draft', () => {
       }
     })
 
-  it('is computed nowhere: no file that knows it makes it out of a number of trustees or members @long', () => {
+  it('is computed nowhere: no file that knows it makes it out of a number of trustees or members', () => {
     const arithmetic = (code: string): readonly string[] =>
       [
         /\b(?:trustees|members|all)\.length\)? *(?:[/%]|- 1\b|\* 2\b)/g,

@@ -74,7 +74,7 @@ describe('a key ceremony', () => {
     [2, 2],
     [4, 3],
   ] as const)
-    it(`makes a key that ${threshold} of ${size} decrypt @long`, async () => {
+    it(`makes a key that ${threshold} of ${size} decrypt`, async () => {
       const stage = aStage(size, threshold, { hasRoll: true })
       for (const step of STEPS) {
         assert.equal(stageCeremony(stage).step, step)

@@ -123,7 +123,7 @@ describe('a draft', () => {
       assert.match(checked.error.detail, detail)
     })
 
-  it('takes as much of everything as the limits say, and not one more @long', () => {
+  it('takes as much of everything as the limits say, and not one more', () => {
     const perQuestion = Math.ceil(MAX_CHOICES / MAX_QUESTIONS)
     const atLimit = (make: (more: number) => Partial<ElectionDraft>): void => {
       const inside = checkDraft(aDraft(make(0)))

@@ -80,7 +80,7 @@ describe('T30 evidence of equivocation', () => {
     )
   })
 
-  it('T30 convicts every validator of the largest network in one block @long', () => {
+  it('T30 convicts every validator of the largest network in one block', () => {
     const chain = aChain(aGenesis({ validators: MAX_VALIDATORS }))
     const all = chain.genesis.validators.map(({ name }) => evidenceAgainst(chain.networkId, name))
     extend(chain, all, undefined, () => true)

@@ -201,7 +201,7 @@ describe('a genesis file', () => {
       assert.equal(parseGenesis(bytes).ok, false)
   })
 
-  it('takes as many of everything as the limits say, and not one more @long', () => {
+  it('takes as many of everything as the limits say, and not one more', () => {
     const atLimit = (change: (json: Json, more: number) => void): void => {
       const inside = parseGenesis(fileWith((json) => change(json, 0)))
       assert.ok(inside.ok, inside.ok ? '' : inside.error.detail)

@@ -245,8 +245,7 @@ for (let version = OLDEST_VERSION; version <= NEWEST_VERSION; version++)
       const kind = name.split(':')[0] as TransactionKind
       const last = LAST_VERSIONS[kind] ?? NEWEST_VERSION
       if (version < FIRST_VERSIONS[kind] || version > last) continue
-      const tag = version < last ? ' @long' : ''
-      it(`of kind ${name} is valid only in its phases, and from version ${FIRST_VERSIONS[kind]} on${tag}`, async () => {
+      it(`of kind ${name} is valid only in its phases, and from version ${FIRST_VERSIONS[kind]} on`, async () => {
         if (RANKED.includes(kind)) ranked ??= await aLife(version, true)
         const [chain, transaction] = await assertRow(name, RANKED.includes(kind) ? ranked! : plain, version)
         assert.equal(transaction.kind, kind)

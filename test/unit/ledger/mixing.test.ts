@@ -105,7 +105,7 @@ async function archiveOf({ chain, uuid }: Mixed): Promise<Uint8Array> {
 }
 
 describe('an election with lists and rankings', () => {
-  it('is shuffled by as many trustees as can decrypt, and its archive passes the audit @long', async () => {
+  it('is shuffled by as many trustees as can decrypt, and its archive passes the audit', async () => {
     const election = aClosedElection()
     const { chain, uuid, record } = election
     const awaited = (): readonly number[] => awaitedTrustees(record(), electionCeremony(chain.state, uuid)!)

@@ -110,7 +110,7 @@ describe('the pieces of files', () => {
     assert.equal(missingPieces(recordOf(chain, OTHER)), 1)
   })
 
-  it("count against the administrator's share of the network @long", () => {
+  it("count against the administrator's share of the network", () => {
     const chain = aChain()
     const drafts = Array.from({ length: 50 }, (_, i) =>
       draftBy(chain, naming(aReference(MAX_DOCUMENT_BYTES), 'a'.repeat(49 - i) + 'b'.repeat(i + 1))),

@@ -180,7 +180,7 @@ describe('a proof', () => {
     assert.equal(verifyCounting(recordOf(grown, uuid), counting).ok, false)
   })
 
-  it('T26 is refused with any byte of it flipped @long', () => {
+  it('T26 is refused with any byte of it flipped', () => {
     const recordProof = proveRecord(chain.state, uuid)!
     const boardProof = proveOnBoard(chain.state, uuid, older)!
     const countingProof = proveCounting(chain.state, uuid, roll[1]!.credential)!

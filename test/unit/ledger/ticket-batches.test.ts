@@ -27,13 +27,8 @@ function batchSizes(voters: number, version: number): readonly (readonly number[
 describe('a ticket that one registrar leaves out of its list', () => {
   for (const [title, voters, version, sizes] of [
     ['is opened with all others if they are too few for two batches', 30, NEWEST_VERSION, [[], [30]]],
-    [
-      'is opened with the 20 tickets that an earlier batch leaves waiting @long',
-      41,
-      NEWEST_VERSION,
-      [[20], [21]],
-    ],
-    ['is still opened alone under protocol version 3 @long', 21, 3, [[20], [1]]],
+    ['is opened with the 20 tickets that an earlier batch leaves waiting', 41, NEWEST_VERSION, [[20], [21]]],
+    ['is still opened alone under protocol version 3', 21, 3, [[20], [1]]],
   ] as const)
     it(title, () => assert.deepEqual(batchSizes(voters, version), sizes))
 })

@@ -46,12 +46,12 @@ describe('a ticket of an exchange with other registrars', () => {
     return chain
   }
 
-  it('is refused by the ledger of version 4 @long', () => {
+  it('is refused by the ledger of version 4', () => {
     const chain = aChainWithFalseExchange(4)
     assertRefused(chain, tickets.aTicketStrike(chain, 'registrar 1', [2]), 'unknown-ticket', 'check')
   })
 
-  it('is looked up again after the upgrade if it was named before @long', () => {
+  it('is looked up again after the upgrade if it was named before', () => {
     const chain = aChainWithFalseExchange(3)
     extend(chain, [tickets.aTicketStrike(chain, 'registrar 1', [0, 2])])
     upgradeToVersion4(chain)

@@ -92,7 +92,7 @@ function vote(chain: TestChain, voters: readonly number[]): void {
 }
 
 describe('a voter who voted on paper, and whose credential nobody knows', () => {
-  it('waits for 39 others, and is struck off with nineteen of them @long', () => {
+  it('waits for 39 others, and is struck off with nineteen of them', () => {
     const chain = anExchangedElection({ voters: 40 })
     openElection(chain)
     vote(chain, [3])
@@ -182,7 +182,7 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
     restart(chain)
   })
 
-  it('shares its batch evenly with many others, and each exchange has one batch at a time @long', () => {
+  it('shares its batch evenly with many others, and each exchange has one batch at a time', () => {
     const chain = anExchangedElection({ voters: MAX_BATCH_TICKETS + 4 })
     openElection(chain)
     const all = upTo(MAX_BATCH_TICKETS + 2)
@@ -196,7 +196,7 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
     assert.equal(recordOf(chain, ELECTION).tickets?.batches, 2)
   })
 
-  it('cannot be told from others of the batch by the registrars who named the tickets @long', () => {
+  it('cannot be told from others of the batch by the registrars who named the tickets', () => {
     const chain = anExchangedElection({ voters: 24 })
     extend(chain, [aTicketStrike(chain, 'registrar 1', upTo(20))])
     extend(chain, [aTicketStrike(chain, 'registrar 2', upTo(10))])
@@ -208,7 +208,7 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
     assert.equal(kinds.size, 2, 'those who are struck off, and the others')
   })
 
-  it('is opened by the ticket for the reserve only if the first exchange was abandoned @long', () => {
+  it('is opened by the ticket for the reserve only if the first exchange was abandoned', () => {
     const reserve = { voters: 5, stated: { isReserve: true }, number: 1 }
     const abandoned = aTicketChain()
     draftExchange(abandoned, 0)
@@ -311,7 +311,7 @@ describe('the trustees of an exchange', () => {
     return chain
   }
 
-  it('take no turns: the second of two shuffles at the same time is made again @long', () => {
+  it('take no turns: the second of two shuffles at the same time is made again', () => {
     const chain = beginning()
     const [one, other] = ['trustee 3', 'trustee 2'].map((name) => aTicketShuffle(chain, name))
     assertLastRefused(chain, [one!, other!], 'wrong-step')

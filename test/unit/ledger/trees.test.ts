@@ -146,7 +146,7 @@ describe("the root of a block's transactions", () => {
     assert.equal(toHex(transactionsRoot(transactions)), toHex(LIST.hashTreeRoot(transactions)))
   }
 
-  it('is the SSZ root of their list, whatever their number and lengths @long', () => {
+  it('is the SSZ root of their list, whatever their number and lengths', () => {
     isSszRoot([])
     for (const length of [0, 1, 31, 32, 33, 64, 65, 491, 1023, 1025, MAX_TRANSACTION_BYTES])
       isSszRoot([length])

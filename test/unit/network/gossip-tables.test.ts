@@ -104,7 +104,7 @@ describe('the tables of gossip', () => {
     assert.equal(pubsub.seenCache.entries.size, 1)
   })
 
-  it('keep only the newest entries about messages @long', async () => {
+  it('keep only the newest entries about messages', async () => {
     const { score, seenCache } = (await aPair()).pubsub
     for (let i = 0; i <= MAX_SEEN_IDS; i++) {
       score.deliveryRecords.ensureRecord(String(i))

@@ -113,7 +113,7 @@ async function refusalOf(answerTo: (request: string) => Buffer): Promise<Network
 
 describe('a dialled WebSocket', () => {
   for (const [what, answer] of Object.entries(ANSWERS))
-    it(`T32 is closed if the server answers with ${what} @long`, async () => {
+    it(`T32 is closed if the server answers with ${what}`, async () => {
       await refusalOf((request) => Buffer.concat([Buffer.from(headersFor(request)), answer]))
     })
 

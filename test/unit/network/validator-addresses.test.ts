@@ -135,7 +135,7 @@ describe('hostile addresses of a validator', () => {
     assert.deepEqual(lines, ['peer connected'])
   })
 
-  it('do not give its peer id any number of connections that are never closed @long', async () => {
+  it('do not give its peer id any number of connections that are never closed', async () => {
     const lines: string[] = []
     const host = await aHost(lines, { tuning: { maxConnections: 4 } })
     host.keep([await aPort('closing', CHEAT)])

@@ -49,7 +49,7 @@ describe('a peer that sends small or empty frames', () => {
     return { ours: node.getConnections()[0] as Inside, theirs, streams }
   }
 
-  it('fills few pieces with a message in frames of one byte, and the message arrives @long', async () => {
+  it('fills few pieces with a message in frames of one byte, and the message arrives', async () => {
     const { theirs, streams } = await connect()
     const id = idOf(await theirs.newStream('/test'))
     await eventually('the stream', () => streams.length === 1)
@@ -100,7 +100,7 @@ describe('a peer that sends small or empty frames', () => {
       await theirs.newStream('/test')
       theirs.maConn.send(new Uint8Array(2))
     },
-    'if it sends pings and takes no replies @long': ({ ours, theirs }) => {
+    'if it sends pings and takes no replies': ({ ours, theirs }) => {
       // To our node, a corked socket looks like one whose peer does not read.
       ours.maConn.socket.cork()
       theirs.muxer.send(repeated(header(PING, SYN, 0, 1), 40_000))

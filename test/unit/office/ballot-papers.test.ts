@@ -71,7 +71,7 @@ describe('the draft of several ballot papers', () => {
     assert.match(faultOf({ exchange: true }), /need voting codes/)
   })
 
-  it('has a limited number of papers @long', () => {
+  it('has a limited number of papers', () => {
     const papers = (length: number): object[] =>
       Array.from({ length }, (_, i) => ({ ...NORTH, name: `Council of ward ${i}` }))
     assert.equal(faultOf({ papers: papers(MAX_SERIES) }), '')

@@ -109,7 +109,7 @@ describe('psephos/office', () => {
       await assert.rejects(first.makeCodes(id, { voters, out: path('late') }), /accepted its roll/)
     }))
 
-  it('makes the rolls of ballot papers and of electorates, and no codes for an exchange @long', () =>
+  it('makes the rolls of ballot papers and of electorates, and no codes for an exchange', () =>
     inOffice(async (office) => {
       const { administrator, first, publish, path, chain } = office
       const papers = [

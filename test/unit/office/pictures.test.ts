@@ -74,13 +74,13 @@ describe("a clerk's picture", () => {
     }
   })
 
-  it('is turned by its metadata, and loses them @long', async () => {
+  it('is turned by its metadata, and loses them', async () => {
     const { bytes } = unwrap(await prepareFile('picture', fixture('turned-6.jpg')))
     assert.equal(quartersOf(bytes), UPRIGHT)
     assert.ok(!Buffer.from(bytes).includes('At home'))
   })
 
-  it('is decoded even if it is small and plain @long', async () => {
+  it('is decoded even if it is small and plain', async () => {
     const [jpeg, png] = [aPortrait(1), Buffer.from(aLogo()).fill(7, 60, 90)]
     const stuffed = Buffer.concat([jpeg.subarray(0, -2), utf8('At home'), jpeg.subarray(-2)])
     assert.ok(fitsFrame('picture', png) && fitsFrame('picture', stuffed))
@@ -97,7 +97,7 @@ describe("a clerk's picture", () => {
     assert.deepEqual([...shrunk(edge, { width: 1, height: 1 }).data], [255, 0, 0, 128])
   })
 
-  it('fits its frame even if it is noise @long', () => {
+  it('fits its frame even if it is noise', () => {
     const noise = (x: number, y: number): readonly number[] =>
       [1, 2, 3, 4].map((i) => Math.sin(x * i + y * 999) * 1e6)
     const bytes = new PhotonImage(painted({ width: 300, height: 300 }, noise).data, 300, 300).get_bytes()
@@ -129,7 +129,7 @@ describe("a clerk's picture", () => {
     assert.ok(framesFit(fixture('lossy.webp'), { width: 48, height: 32 }))
   })
 
-  it('is refused with the name of its format, or as damaged @long', async () => {
+  it('is refused with the name of its format, or as damaged', async () => {
     for (const [bytes, message] of [
       [utf8('<?xml version="1.0"?><svg/>'), /picture-svg.*SVG.*JPEG or PNG/],
       [utf8('<!DOCTYPE html><svg/>'), /HTML/],

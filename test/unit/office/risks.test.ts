@@ -41,7 +41,7 @@ describe('the risks of an older protocol version', () => {
   })
 
   for (const protocolVersion of [3, NEWEST_VERSION])
-    it(`are shown at the desk if version ${protocolVersion} has any @long`, () =>
+    it(`are shown at the desk if version ${protocolVersion} has any`, () =>
       atADesk(
         async ({ browser }) => {
           const election = await aDraftAtTheDesk(browser)

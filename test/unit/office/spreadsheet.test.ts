@@ -44,7 +44,7 @@ describe('a table for people', () => {
     for (const cell of text.split(/[\n,]/)) assert.doesNotMatch(cell, /^"?[=+@-]/)
   })
 
-  it('gives back any text @long', async () => {
+  it('gives back any text', async () => {
     const cell = fc
       .string({ unit: fc.constantFrom(...'=+-@\'",;|\tab7'), minLength: 1, maxLength: 6 })
       .filter((text) => text.trim() === text)

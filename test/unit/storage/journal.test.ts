@@ -130,7 +130,7 @@ describe('a damaged journal', () => {
     }
   })
 
-  it('never makes the decoder throw, however many records a frame has @long', () => {
+  it('never makes the decoder throw, however many records a frame has', () => {
     const records = new Array<Uint8Array>(200_000).fill(new Uint8Array(0))
     const read = decodeJournal(journalFile(4, [records]))
     assert.ok(read.ok && read.records.length === records.length)

@@ -43,7 +43,7 @@ describe('the last-signed record in a file', () => {
       await guard.close()
     }))
 
-  it('is refused when any bit of it is flipped or it is cut anywhere @long', () =>
+  it('is refused when any bit of it is flipped or it is cut anywhere', () =>
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'last-signed.json')
       await signed(path, SLOT)

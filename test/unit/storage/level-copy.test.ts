@@ -9,7 +9,7 @@ import { inTemporaryDirectory } from '../../support/basics/temporary-directory.t
 const WHOLE = { from: Uint8Array.of(0), to: Uint8Array.of(255) }
 
 describe('a copy of a database that is being written to', () => {
-  it('has all batches up to one, whenever it is taken @long', () =>
+  it('has all batches up to one, whenever it is taken', () =>
     inTemporaryDirectory(async (directory) => {
       const from = join(directory, 'chain')
       const database = await openLevelDatabase(from)

@@ -65,7 +65,7 @@ describe('LevelDB', () => {
       await (await openLevelDatabase(path)).close()
     }))
 
-  it('has every batch that was reported written when its process is killed @long', async () => {
+  it('has every batch that was reported written when its process is killed', async () => {
     await inTemporaryDirectory(async (path) => {
       const reported = await killedWriter(path, 20)
       const database = await openLevelDatabase(path)

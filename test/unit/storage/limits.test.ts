@@ -15,7 +15,7 @@ describe('the limits of storage', () => {
     assert.throws(() => checkBatch([{ type: 'put', key: KEY, value: larger }]), AssertionFailure)
   })
 
-  it('allow a batch of the largest size and none that is larger @long', () => {
+  it('allow a batch of the largest size and none that is larger', () => {
     const largest = new Array(MAX_BATCH_OPERATIONS).fill({ type: 'remove', key: KEY })
     checkBatch(largest)
     assert.throws(() => checkBatch([...largest, { type: 'remove', key: KEY }]), AssertionFailure)

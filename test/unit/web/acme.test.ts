@@ -146,7 +146,7 @@ describe('the renewal by ACME', () => {
     ['soon', HOUR_MS],
     ['99999999999', MAX_DEMANDED_MS],
   ] as const)
-    it(`keeps the pause of "Retry-After: ${header}", also after a restart @long`, async () => {
+    it(`keeps the pause of "Retry-After: ${header}", also after a restart`, async () => {
       let requests = 0
       const refuse: RequestListener = (_, response) => {
         requests++
@@ -163,7 +163,7 @@ describe('the renewal by ACME', () => {
       })
     })
 
-  it('logs the cause of each failure, and keeps the stored certificate @long', () =>
+  it('logs the cause of each failure, and keeps the stored certificate', () =>
     withAuthority(
       (_, response) => void response.end('x'.repeat(MAX_ANSWER_BYTES + 1)),
       async (options) => {

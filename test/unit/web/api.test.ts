@@ -152,7 +152,7 @@ describe('the addresses for software', () => {
     assert.equal(early.error.code, 'not-tallied')
   })
 
-  it('give a result with the electronic votes, those on paper, and the sum @long', async () => {
+  it('give a result with the electronic votes, those on paper, and the sum', async () => {
     const chain = aChain()
     const { id, uuids } = aTalliedPoll(chain, { onPaper: ['Athens'] })
     const [uuid = ''] = uuids
@@ -270,7 +270,7 @@ describe('the addresses for software', () => {
 })
 
 describe('the address of factor proofs', () => {
-  it('gives the file that an export writes, and an error before protocol version 4 @long', async () => {
+  it('gives the file that an export writes, and an error before protocol version 4', async () => {
     for (const protocolVersion of [3, 4]) {
       const chain = aChain(aGenesis({ protocolVersion }))
       aTalliedPoll(chain)
@@ -337,7 +337,7 @@ describe('the addresses for software when plans change', () => {
       })
     })
 
-  it('state the release, and a result as provisional until it is declared with its lot @long', async () => {
+  it('state the release, and a result as provisional until it is declared with its lot', async () => {
     const { chain, uuid } = aClosedMayor()
     assert.equal((await ask(chain, `elections/${uuid}`)).awaits, 'release')
     countMayor(chain, uuid)

@@ -32,7 +32,7 @@ describe('a connection to the pages', () => {
     return Buffer.concat(parts).toString('latin1', 0, 16)
   }
 
-  it('ends if the headers or the body of a request do not arrive @long', async () => {
+  it('ends if the headers or the body of a request do not arrive', async () => {
     const refused = 'HTTP/1.1 408 Req'
     assert.equal(await answerTo('GET / HTTP/1.1\r\nhost:'), refused)
     // The handler of this test answers without reading the body, and the connection ends all the same.
@@ -43,7 +43,7 @@ describe('a connection to the pages', () => {
     assert.equal(await answerTo('GET / HTTP/1.1\r\nhost: a\r\nexpect: x\r\n\r\n'), '')
   })
 
-  it('ends if nobody reads the answer @long', async () => {
+  it('ends if nobody reads the answer', async () => {
     const socket = createConnection({ host: '127.0.0.1', port: listener.port })
     socket.write('GET / HTTP/1.1\r\nhost: a\r\n\r\n')
     while (listener.connections() === 0) await new Promise((resolve) => setTimeout(resolve, 5))

@@ -83,7 +83,7 @@ const VERDICTS: readonly (readonly [status: string, title: string, scene: () => 
   ['carried', 'a motion', () => aCount({ questions: [MOTION] }, ['Yes'])],
   ['failed', 'a motion', () => aCount({ questions: [MOTION] }, ['No'])],
   ['elected', 'a declared lot', aDeclaredMayor],
-  ['elected', 'lists and a ranking with paper @long', () => aRuledElection(true)],
+  ['elected', 'lists and a ranking with paper', () => aRuledElection(true)],
   ['funded', 'a budget', () => aCount(BUDGET, ['Yes', 'Yes', 'No'])],
   ['tied', 'a seat', () => aCount(SEAT, ['Yes', 'No'])],
   ['nobody', 'a seat', () => aCount(SEAT, [])],

@@ -88,7 +88,7 @@ describe("the questions of the pages' visitors", () => {
     await Promise.all(flood)
   })
 
-  it('are all answered if 500 telephones at one address wait, read and cast together @long', async () => {
+  it('are all answered if 500 telephones at one address wait, read and cast together', async () => {
     const telephones = 500
     const crowd = { watch: aGathering(telephones), cast: aGathering(telephones) }
     await serve(async function* (protocol) {

@@ -67,7 +67,7 @@ describe('the liar in round changes', () => {
     assert.ok(favoured > 5 && favoured < 20)
   })
 
-  it('proposes another block over a prepared one, and its friends vote for it unseen @long', async () => {
+  it('proposes another block over a prepared one, and its friends vote for it unseen', async () => {
     const stage = aStage()
     const block = stage.block([0])
     const prepared = toHex(blockId(block.header))

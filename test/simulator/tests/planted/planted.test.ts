@@ -77,7 +77,7 @@ describe('an edit', () => {
 })
 
 describe('a copy of the sources', () => {
-  it('has the bug, the simulator and the packages, and leaves the checkout alone @long', async () => {
+  it('has the bug, the simulator and the packages, and leaves the checkout alone', async () => {
     const [bug] = PLANTED
     assert.ok(bug)
     const [{ file, replace }] = bug.edits as [(typeof bug.edits)[0]]

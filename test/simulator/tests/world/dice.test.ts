@@ -47,7 +47,7 @@ describe('a plan', () => {
     assert.notDeepEqual(createPlan(7, undefined, ADVERSARIES), createPlan(8, undefined, ADVERSARIES))
   })
 
-  it('has at most f adversaries of n, and twins of one index with two seats @long', () => {
+  it('has at most f adversaries of n, and twins of one index with two seats', () => {
     const sizes = new Set<number>()
     const kinds = new Set<string>()
     for (let seed = 0; seed < 600; seed++) {

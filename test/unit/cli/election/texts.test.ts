@@ -76,7 +76,7 @@ describe('texts of an election in a terminal', () => {
       assert.match(asked.stderr, ORDER)
     }))
 
-  it('cannot begin a line of the commands that describe an election and its result @long', () =>
+  it('cannot begin a line of the commands that describe an election and its result', () =>
     inElection(async ({ run }, uuid, tally) => {
       tally()
       assertOwnLines(await run('election', 'list'))
@@ -89,7 +89,7 @@ describe('the rule for ties', () => {
   it('is shown before the count', () =>
     inElection(async ({ run }, uuid) => assert.match((await run('election', 'show', uuid)).stdout, ORDER)))
 
-  it('is shown to a registrar before the roll is signed @long', () => {
+  it('is shown to a registrar before the roll is signed', () => {
     const chain = aChain()
     const draft = aDraft({ questions: QUESTIONS })
     extend(chain, [aPreparation(chain.networkId, draft, aRoll(3), false).draft])

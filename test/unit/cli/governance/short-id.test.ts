@@ -82,7 +82,7 @@ describe('two motions whose ids begin alike', () => {
       assert.equal(approvals(), 2)
     }))
 
-  it('are not mistaken at a terminal, where a short id shows the measure and needs a yes @long', () =>
+  it('are not mistaken at a terminal, where a short id shows the measure and needs a yes', () =>
     inTown(async ({ swap, approvals, run }) => {
       const id = swap()
       const refused = await run(['approve', id.slice(0, 16)], aPerson(''))

@@ -115,7 +115,7 @@ describe('a file of prepared ballots', () => {
 })
 
 describe('threads that make ballots', () => {
-  it('make a valid one for each credential, each thread several orders, all of them different @long', async () => {
+  it('make a valid one for each credential, each thread several orders, all of them different', async () => {
     const count = 2 * BALLOTS_PER_ORDER * 2 + 3
     const credentials = Array.from({ length: count }, (_, i) => createCredential(seededRandom(`voter ${i}`)))
     const made: Ballot[] = []
@@ -156,7 +156,7 @@ describe('threads that make ballots', () => {
     assert.throws(() => purposeOf(record, chain.networkId), /only exchanges credentials/)
   })
 
-  it('end when nobody wants more of them @long', async () => {
+  it('end when nobody wants more of them', async () => {
     const credentials = Array.from({ length: 200 }, (_, i) => createCredential(seededRandom(`voter ${i}`)))
     for await (const batch of makeBallots(recordOf(chain, uuid), credentials)) {
       assert.equal(batch.length, BALLOTS_PER_ORDER)

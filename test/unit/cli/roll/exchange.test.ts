@@ -100,11 +100,11 @@ async function rollAfter(weight: bigint, changes: Partial<ElectionDraft>): Promi
 }
 
 describe('the exchanges that count: a further exchange', () => {
-  it('adds no votes if it has other registrars than its election @long', async () => {
+  it('adds no votes if it has other registrars than its election', async () => {
     assert.match(await rollAfter(1000n, FRIEND), /"totalWeight": ?3\b/)
   })
 
-  it('does not count if it was drafted after its election, so that it cannot hold up the roll @long', async () => {
+  it('does not count if it was drafted after its election, so that it cannot hold up the roll', async () => {
     const chain = aChain()
     const uuid = withFurther(chain, 2n, {})
     await withChainCommands(chain, async ({ run, path }) => {
@@ -113,7 +113,7 @@ describe('the exchanges that count: a further exchange', () => {
     })
   })
 
-  it('is found out if the list of voters has too few people of its weight @long', async () => {
+  it('is found out if the list of voters has too few people of its weight', async () => {
     const chain = aChain()
     const { election, exchanges } = draftExchanges(chain, [{ weight: 1000n, groups: 1 }])
     const voters = exchangingVoters(exchanges[0]!, 2)
@@ -180,7 +180,7 @@ describe('the exchanges that count: a further exchange', () => {
     assert.ok(prepared.ok, prepared.ok ? '' : prepared.error.detail)
   })
 
-  it('gets no roll from a registrar, nor does an exchange get the tickets of another group @long', async () => {
+  it('gets no roll from a registrar, nor does an exchange get the tickets of another group', async () => {
     const drafts = [0, 0].map((group, number) => anExchangeDraft(number, { group, groups: 2 }))
     const [stray] = exchangingVoters(anExchangeDraft(2, { group: 1, groups: 2 }), 1)
     await withChainCommands(aChainWithExchanges(drafts), async ({ run, path, key }) => {
@@ -227,7 +227,7 @@ describe('the times and ballots of an exchange: an exchange that keeps the voter
     assert.equal(isCounting(chain, 0, 1000), true)
   })
 
-  it('stops the roll if it has tickets but no ballots, and is shown to a registrar who goes on @long', async () => {
+  it('stops the roll if it has tickets but no ballots, and is shown to a registrar who goes on', async () => {
     const chain = aChain()
     const sizes = [1n, 5n].map((weight) => ({ weight, groups: 1 }))
     const { election, exchanges } = draftExchanges(chain, sizes)
@@ -282,7 +282,7 @@ describe('an exchange that was open for seconds', () => {
   })
 
   for (const missing of [1, 0])
-    it(`is ${missing > 0 ? 'shown' : 'not shown'} with its times at the desk if it lacks ${missing} of 3 ballots @long`, () =>
+    it(`is ${missing > 0 ? 'shown' : 'not shown'} with its times at the desk if it lacks ${missing} of 3 ballots`, () =>
       atADesk(
         async ({ browser, chain }) => {
           const { election, exchanges } = draftExchanges(chain)
@@ -300,7 +300,7 @@ describe('an exchange that was open for seconds', () => {
 const at = (seconds: number): number => GENESIS_TIME + 1000 * seconds
 
 describe('groups of voters that the administrator leaves out', () => {
-  it('are all named by each command, whether their exchange was abandoned or does not count @long', async () => {
+  it('are all named by each command, whether their exchange was abandoned or does not count', async () => {
     const chain = aChain()
     const election = aDraft({ ...thresholdTrustees(3, 2), opensAt: at(1000), closesAt: at(2000) })
     const sizes = [1n, 99n, 5n, 7n, 9n].map((weight) => ({ weight, groups: weight === 9n ? 2 : 1 }))
@@ -422,11 +422,11 @@ describe('a credential that is handed in again in a reserve', () => {
     })
   })
 
-  it('is not struck off when the voter who copied it votes on paper @long', async () => {
+  it('is not struck off when the voter who copied it votes on paper', async () => {
     assert.deepEqual(await struckWeights(NEWEST_VERSION), [30n])
   })
 
-  it('is still struck off under protocol version 3 @long', async () => {
+  it('is still struck off under protocol version 3', async () => {
     assert.deepEqual(await struckWeights(3), [1n, 30n])
   })
 })

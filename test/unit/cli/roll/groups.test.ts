@@ -93,7 +93,7 @@ function withGroups(
 }
 
 describe('one group for each person: a registrar who signs the rolls of exchanges', () => {
-  it('refuses a person whom it has signed for in another group, but not in the reserve of the same group @long', () =>
+  it('refuses a person whom it has signed for in another group, but not in the reserve of the same group', () =>
     withGroups(async ({ sign, register, isAccepted }) => {
       assert.match((await sign(0, register(0, 'Ada', 'Ben'))).stderr, /NOT COMPARED: .* 2 other exchanges/)
       for (const i of [1, 3]) {
@@ -105,7 +105,7 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       assert.ok(isAccepted(1) && isAccepted(2))
     }))
 
-  it('refuses a ticket that it has signed for another weight @long', () =>
+  it('refuses a ticket that it has signed for another weight', () =>
     withGroups(
       async ({ sign, register, isAccepted }) => {
         await sign(0, register(0, 'Ada', 'Ben'))
@@ -115,7 +115,7 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       [1n, 5n].map((weight) => ({ weight, groups: 1 })),
     ))
 
-  it('compares the registers of all exchanges at once @long', () =>
+  it('compares the registers of all exchanges at once', () =>
     withGroups(async ({ sign, register, isAccepted }) => {
       // A group and its reserve have the same tickets here.
       const own = register(0, 'Ada', 'Ben')
@@ -127,13 +127,13 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       assert.ok(isAccepted(0))
     }))
 
-  it('is warned of rolls that are not accepted, because their maker can still replace them @long', () =>
+  it('is warned of rolls that are not accepted, because their maker can still replace them', () =>
     withGroups(async ({ sign, register }) => {
       const { stderr } = await sign(0, register(0, 'Ada', 'Ben'), register(1, 'Cy', 'Dora'))
       assert.match(stderr, /NOT COMPARED: .* 2 other exchanges.*can still be replaced/)
     }))
 
-  it('refuses a register that has the name of another voter as an address @long', () =>
+  it('refuses a register that has the name of another voter as an address', () =>
     withGroups(async ({ sign, register, write, isAccepted }) => {
       const [, ada, ben] = readFileSync(register(0, 'Ada', 'Ben'), 'utf8').split('\n')
       const withAddress = (cell: string): string =>
@@ -144,7 +144,7 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       assert.ok(isAccepted(0))
     }))
 
-  it("is warned at the election's roll until it has compared the accepted rolls of all groups @long", () =>
+  it("is warned at the election's roll until it has compared the accepted rolls of all groups", () =>
     withGroups(async ({ sign, register, hold, path }) => {
       const registers = [register(0, 'Ada', 'Ben'), register(1, 'Cy', 'Dora')]
       await sign(0, registers[0]!)
@@ -159,7 +159,7 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       assert.doesNotMatch(again.stderr, /NOT COMPARED/)
     }))
 
-  it('keeps the first register of a roll, and is warned of needlessly small groups @long', () =>
+  it('keeps the first register of a roll, and is warned of needlessly small groups', () =>
     withGroups(async ({ sign, register }) => {
       assert.match(
         (await sign(0, register(0, 'Ada', 'Ben'))).stderr,
@@ -180,7 +180,7 @@ function registerOf(names: readonly string[], keys: readonly Uint8Array[]): stri
 }
 
 describe('the register of an exchanged roll: a registrar of an election with exchanges', () => {
-  it('neither signs nor strikes with an invented register, and skips that of an unused reserve @long', async () => {
+  it('neither signs nor strikes with an invented register, and skips that of an unused reserve', async () => {
     const chain = aTicketChain()
     const { election, exchanges } = draftExchanges(chain)
     const { uuid } = election
@@ -214,7 +214,7 @@ describe('the register of an exchanged roll: a registrar of an election with exc
     })
   })
 
-  it('signs a roll of which another registrar has published a copy in the reserve of another weight @long', async () => {
+  it('signs a roll of which another registrar has published a copy in the reserve of another weight', async () => {
     const chain = aTicketChain()
     const sizes = [1n, 5n].map((weight) => ({ weight, groups: 1 }))
     const { exchanges } = draftExchanges(chain, sizes)

@@ -93,7 +93,7 @@ describe('commands for an election that names its maker', () => {
       { registrarThreshold: 3 },
     ))
 
-  it('refuse the files of a replaced roll @long', () =>
+  it('refuse the files of a replaced roll', () =>
     withMaker(async ({ generate, publish, sign }) => {
       const old = await generate('old')
       for (const directory of [old, await generate('fresh')]) succeeded(await publish(2, directory))
@@ -124,7 +124,7 @@ describe('commands for an election that names its maker', () => {
       { spares: 2 },
     ))
 
-  it('let the maker publish files from elsewhere only after a comparison with its own list @long', () =>
+  it('let the maker publish files from elsewhere only after a comparison with its own list', () =>
     withMaker(async ({ uuid, voters, as, path, generate, publish }) => {
       const codes = await generate('codes')
       for (const name of ['roll.json', 'register.csv']) copyFileSync(join(codes, name), path(name))
@@ -137,7 +137,7 @@ describe('commands for an election that names its maker', () => {
       )
     }))
 
-  it('keep the maker and the codes in a copy, and sign only the register that the maker signed @long', () =>
+  it('keep the maker and the codes in a copy, and sign only the register that the maker signed', () =>
     withMaker(async ({ chain, uuid, voters, run, change, path, draft, generate, publish, sign }) => {
       const codes = await generate('codes')
       succeeded(await publish(2, codes))
@@ -163,7 +163,7 @@ describe('commands for an election that names its maker', () => {
       await says(sign(3, second, undefined, copy), /register-differs/, 1)
     }))
 
-  it('pass the role to a successor @long', () =>
+  it('pass the role to a successor', () =>
     withMaker(async ({ chain, uuid, change, generate, publish, sign }) => {
       const codes = await generate('codes')
       succeeded(await publish(2, codes))
@@ -178,7 +178,7 @@ describe('commands for an election that names its maker', () => {
       await says(sign(3, own), /is accepted/)
     }))
 
-  it('name the holder of the accepted codes, also after its seat has passed on @long', () =>
+  it('name the holder of the accepted codes, also after its seat has passed on', () =>
     withMaker(async ({ chain, uuid, run, change, generate, publish, sign }) => {
       const codes = await generate('codes')
       succeeded(await publish(2, codes))
@@ -190,7 +190,7 @@ describe('commands for an election that names its maker', () => {
       await says(run('election', 'show', uuid), /only\s+from\s+registrar\s+2,/)
     }))
 
-  it('warn a maker whose retraction drops other signatures, and go on without it after a withdrawal @long', () =>
+  it('warn a maker whose retraction drops other signatures, and go on without it after a withdrawal', () =>
     withMaker(
       async ({ uuid, run, administer, change, path, draft, generate, publish, sign }) => {
         const codes = await generate('codes')
@@ -208,7 +208,7 @@ describe('commands for an election that names its maker', () => {
       { registrarThreshold: 3 },
     ))
 
-  it('warn of the last roll, and then name the way out @long', () =>
+  it('warn of the last roll, and then name the way out', () =>
     withMaker(async ({ chain, uuid, generate, publish }) => {
       for (let i = 0; i < MAX_ROLL_REPLACEMENTS; i++)
         b.extend(chain, rollChunksBy(chain, uuid, 'registrar 2', 1 + i))
@@ -218,7 +218,7 @@ describe('commands for an election that names its maker', () => {
       await says(publish(2, last), /is complete/)
     }))
 
-  it('sign with return codes, whose printer is the maker @long', () =>
+  it('sign with return codes, whose printer is the maker', () =>
     withMaker(
       async ({ uuid, run, write, generate, publish, sign }) => {
         const shown = write('shown.json', succeeded(await run('election', 'show', uuid, '--json')))
@@ -229,7 +229,7 @@ describe('commands for an election that names its maker', () => {
       { returnCodes: true, spares: 2 },
     ))
 
-  it('verify the counted election, and list the fingerprints in its records @long', () => {
+  it('verify the counted election, and list the fingerprints in its records', () => {
     const { chain, uuid } = aMakersElection()
     return inTown(async ({ run }) => {
       succeeded(await run('verify', uuid))
@@ -237,7 +237,7 @@ describe('commands for an election that names its maker', () => {
     }, chain)
   })
 
-  it('sign all ballot papers of a series together, and replace none once one is accepted @long', () =>
+  it('sign all ballot papers of a series together, and replace none once one is accepted', () =>
     withPapers(
       async (scene) => {
         const { id, as, save, records } = scene
@@ -294,7 +294,7 @@ describe('the field "maker" of a draft file', () => {
       await says(administer('draft', write('draft.json', JSON.stringify(FILE))), /"maker".*version 5/, 1)
     }, aNetwork(4)))
 
-  it('binds the roster of a meeting, but not its motions @long', () =>
+  it('binds the roster of a meeting, but not its motions', () =>
     withMaker(async ({ chain, voters, run, as, write, path, publish, sign }) => {
       const { questions: _, ...file } = FILE
       const key = ['--key', path('administrator 1.key'), '--json']

@@ -185,7 +185,7 @@ describe('psephos trustee forget', () => {
       assert.match(said, /No key of this home fits.*new backup of its home.*THEN DESTROY/s)
     }))
 
-  it('forgets nothing without the word yes, a new backup, or a month that is over @long', () =>
+  it('forgets nothing without the word yes, a new backup, or a month that is over', () =>
     withHomes(['A'], async (scene) => {
       const { on, at } = scene
       await refuses(scene, '2025-02', /^error: no-month-keys: .*trustee month-keys/)
@@ -229,7 +229,7 @@ describe('psephos trustee forget', () => {
       succeeds(await forget(scene, 'A', '2025-02'))
     }))
 
-  it("keeps an exchange's key until its election has ended, even if that is not drafted yet @long", () =>
+  it("keeps an exchange's key until its election has ended, even if that is not drafted yet", () =>
     withHomes(['A'], async (scene) => {
       const { on, at } = scene
       await startWithMonthKeys(scene, ['A'])

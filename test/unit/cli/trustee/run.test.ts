@@ -102,7 +102,7 @@ describe('psephos trustee run', () => {
       assertRefused(await run(home), /^error: key-missing: there is no .*trustee\.seed: this is not the home/)
     }))
 
-  it('has its home for itself, against a second trustee and against a daemon, until it stops @long', () =>
+  it('has its home for itself, against a second trustee and against a daemon, until it stops', () =>
     withHome(4, async ({ home, peers }) => {
       const options = { home: await openHome(home), peers, pollMs: 1000, logger: SILENT }
       const trustee = await startTrustee(options)

@@ -85,7 +85,7 @@ function aDecryptionOfSums(chain: TestChain, uuid: string, name: string): readon
 
 describe('the bound on the size of an archive', () => {
   for (const [name, [one, answer, times]] of Object.entries(CASES))
-    it(`grows with each ballot, shuffle and decryption by more than the archive, with ${name} @long`, async () => {
+    it(`grows with each ballot, shuffle and decryption by more than the archive, with ${name}`, async () => {
       const chain = aChain()
       const draft = { questions: Array(times).fill(one), ...thresholdTrustees(2, 2) }
       const uuid = anOpenElection(chain, { voters: 2, draft })

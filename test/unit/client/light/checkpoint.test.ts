@@ -75,7 +75,7 @@ describe("a checkpoint's file", () => {
     assert.ok(!parseCheckpoint(padded(CHECKPOINT_BYTES_MAX + 1), chain.trust).ok)
   })
 
-  it('has at most 256 changes, and a client learns further ones from its peers @long', async () => {
+  it('has at most 256 changes, and a client learns further ones from its peers', async () => {
     const length = CHECKPOINT_CHANGES_MAX + 2
     const sets = Array.from({ length }, (_, i) => ({ from: i + 1, names: validatorNames(1, i + 1) }))
     const long = aLightChain({ length, sets })

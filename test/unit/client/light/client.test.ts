@@ -119,7 +119,7 @@ describe('following a chain', () => {
     assert.deepEqual([(await followed(setup)).head.height, setup.store.blocks().length], [200, 3])
   })
 
-  it('asks again where more sets end than one answer holds @long', async () => {
+  it('asks again where more sets end than one answer holds', async () => {
     const sets = Array.from({ length: 100 }, (_, i) => ({ from: 1 + 2 * i, names: validatorNames(1, 1 + i) }))
     const restless = aLightChain({ length: 250, sets })
     const { transport, asked } = aLightTransport({ a: honest(restless) })

@@ -40,7 +40,7 @@ describe('the way to a head', () => {
     assert.deepEqual(oneMore, { code: 'not-enough-trust', requests: LIGHT_REQUESTS_MAX })
   })
 
-  it('T32 takes so many light blocks and not one more @long', async () => {
+  it('T32 takes so many light blocks and not one more', async () => {
     const chain = aRestlessChain(LIGHT_BLOCKS_MAX + 1, 2)
     const all = Array.from({ length: chain.height }, (_, i) => chain.light(1 + i))
     const ask = () => assert.fail('nobody is asked')

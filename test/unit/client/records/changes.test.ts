@@ -152,7 +152,7 @@ describe('the records of an election whose plans changed', () => {
     assert.deepEqual(urn, { ballots: 2, leftOut: 2, revoked: 1, struck: 1 })
   })
 
-  it('have the retraction of a signature under the roll @long', async () => {
+  it('have the retraction of a signature under the roll', async () => {
     const [chain, draft] = [aChain(), aDraftWith({ provisions: PROVISIONS })]
     const { uuid } = draft
     const signature = published(chain, draft)

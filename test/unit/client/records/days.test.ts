@@ -64,7 +64,7 @@ describe('the ballots of an election by days', () => {
     ])
   })
 
-  it('T34 never tell of few people: quiet days are told with those around them, and a quiet election has no days @long', async () => {
+  it('T34 never tell of few people: quiet days are told with those around them, and a quiet election has no days', async () => {
     const rows = await daysOf([many, 3, 0, many, 2])
     assert.deepEqual(
       rows.map(({ ballots }) => ballots),

@@ -88,7 +88,7 @@ describe('the records of an election with an end', () => {
     assert.deepEqual(await client.urn(await client.export(scene.uuid)), { ballots: 4, leftOut: 1, struck: 1 })
   })
 
-  it('are refused with a release, totals, lot or successor that the registrars have not signed @long', async () => {
+  it('are refused with a release, totals, lot or successor that the registrars have not signed', async () => {
     const scene = aDeclaredElection()
     const client = await aClientOn(scene)
     const { archive, record } = await client.export(scene.uuid)
@@ -129,7 +129,7 @@ describe('the records of an election with an end', () => {
     'takes too long': [(scene) => release(scene), 'held request request released countBegun failed'],
   }
   for (const [cause, [act, expected]] of Object.entries(FAILURES))
-    it(`end with a count that ${cause}, whose archive fits the record @long`, async () => {
+    it(`end with a count that ${cause}, whose archive fits the record`, async () => {
       const leastBallots = expected === 'held failed' ? 4 : 2
       const provisions = { release: true, releaseMs: 60_000, countMs: 60_000, leastBallots } as const
       const scene = aVotedElection(provisions, [2, 2])
@@ -146,7 +146,7 @@ describe('the records of an election with an end', () => {
       assert.equal(differenceOf(exported.record, auditArchive(exported.archive)), undefined)
     })
 
-  it('end with a count that the registrars give up, which is no cancellation @long', async () => {
+  it('end with a count that the registrars give up, which is no cancellation', async () => {
     const scene = aVotedElection(undefined, [1, 1])
     const { chain, uuid } = scene
     closeElection(chain, uuid)
@@ -169,7 +169,7 @@ describe('the voters who are struck off', () => {
     assert.deepEqual(await struckOff(scene), [1])
   })
 
-  it('are not those whose first signature was that of a removed key, even after its succession @long', async () => {
+  it('are not those whose first signature was that of a removed key, even after its succession', async () => {
     const scene = aVotedElection({ release: true }, [1, 0])
     strike(scene, 1, [0, 1, 2, 3])
     strike(scene, 2, [0])

@@ -145,7 +145,7 @@ describe('a result of protocol version 5', () => {
     assert.deepEqual([shown.status, shown.finality, shown.declaration?.lots], ['declared', 'declared', lots])
   })
 
-  it('is neither provisional nor declared in an older election @long', () => {
+  it('is neither provisional nor declared in an older election', () => {
     const chain = aChainOfVersion(4)
     const uuid = frozenWith(chain, aDraftWith({ rules: { questions: [MOTION] } }))
     extend(chain, [], atSecond(10))
@@ -157,7 +157,7 @@ describe('a result of protocol version 5', () => {
     assert.ok(!('finality' in decisionJson(decision)))
   })
 
-  it('is missing after a failed count, and the election says why @long', () => {
+  it('is missing after a failed count, and the election says why', () => {
     const { chain, uuid } = aVotedElection({ leastBallots: 3, releaseMs: 60_000 }, [1, 0])
     closeElection(chain, uuid)
     assert.match(
@@ -200,7 +200,7 @@ describe('the verdict of a poll', () => {
     )
   }
 
-  it('survives a withdrawal after one electorate has closed @long', async () => {
+  it('survives a withdrawal after one electorate has closed', async () => {
     const { chain, id, uuids } = aPoll()
     const [town, village] = uuids as [string, string]
     agree({ chain, uuid: town }, { kind: 'move', from: atSecond(20), to: atSecond(30) })

@@ -52,7 +52,7 @@ async function changeCount(path: string, change: (stored: Record<string, unknown
 }
 
 describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
-  it('signs the list of the honest files although the false one came first @long', () =>
+  it('signs the list of the honest files although the false one came first', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const [honest, invented] = [await evidence(['ada']), await evidence(['ada', 'ben', 'cy'])]
       const lone = await bring(fileOf(3, invented, { registrar: 'All of them', terms: { opensAt: 1 } }))
@@ -67,7 +67,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs(), true)
     }))
 
-  it('does not sign for a person whom the clerk has taken off the list since the files came @long', () =>
+  it('does not sign for a person whom the clerk has taken off the list since the files came', () =>
     withClerk(async ({ evidence, bring, signs, takeList, path }) => {
       const file = await evidence(['ada', 'cy'])
       for (const number of [1, 2, 3]) await bring(fileOf(number, file))
@@ -76,14 +76,14 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.doesNotMatch(await readFile(join(path, 'credentials', 'register.csv'), 'utf8'), /Cy/)
     }))
 
-  it('takes the word of the clerk, not of a file, that the election has one desk @long', () =>
+  it('takes the word of the clerk, not of a file, that the election has one desk', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const page = await bring(fileOf(3, await evidence(['ada']), { terms: { audiences: ['desk'] } }))
       assert.match(page, /before enrolment ended: registrar 1, registrar 2/)
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
     }))
 
-  it('asks for the third file if one of two hides a key of the provider @long', () =>
+  it('asks for the third file if one of two hides a key of the provider', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       await bring(fileOf(1, honest))
@@ -95,7 +95,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs(), true)
     }))
 
-  it('does not end enrolment at the time of an outvoted file @long', () =>
+  it('does not end enrolment at the time of an outvoted file', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'], Date.now() + DAY_MS)
       for (const number of [1, 2]) await bring(fileOf(number, honest))
@@ -103,7 +103,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs({ complete: 'yes' }), false)
     }))
 
-  it('needs files of most desks from after the end, and does not wait for the last one @long', () =>
+  it('needs files of most desks from after the end, and does not wait for the last one', () =>
     withClerk(async ({ path, evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       for (const number of [1, 2]) await bring(fileOf(number, honest))
@@ -115,14 +115,14 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
     }))
 
-  it('asks about the third file although two agree, because an entry in it alone would count @long', () =>
+  it('asks about the third file although two agree, because an entry in it alone would count', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       for (const number of [1, 3]) await bring(fileOf(number, honest))
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
     }))
 
-  it('keeps the newer file of a desk against an older one, and against one without a time @long', () =>
+  it('keeps the newer file of a desk against an older one, and against one without a time', () =>
     withClerk(async ({ evidence, bring }) => {
       const [final, interim] = [await evidence(['ada', 'ben']), await evidence(['ada'])]
       await bring(fileOf(2, final))
@@ -131,7 +131,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.doesNotMatch(await bring(fileOf(2, final)), /did not work/)
     }))
 
-  it('awaits a desk whose file was exported while late entries could come, whatever its settings @long', () =>
+  it('awaits a desk whose file was exported while late entries could come, whatever its settings', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const closesAt = Date.now() - DAY_MS
       const honest = await evidence(['ada'], closesAt)
@@ -146,14 +146,14 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs(), true)
     }))
 
-  it('does not sign while late entries can come, whatever time the files state @long', () =>
+  it('does not sign while late entries can come, whatever time the files state', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'], Date.now() - 1)
       for (const number of [1, 2, 3]) await bring(fileOf(number, honest, { exportedAt: 9e15 }))
       assert.equal(await signs({ complete: 'yes' }), false)
     }))
 
-  it('counts the file of an earlier release, and says that it has no time @long', () =>
+  it('counts the file of an earlier release, and says that it has no time', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       for (const number of [1, 3]) await bring(fileOf(number, honest))
@@ -164,7 +164,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs(), true)
     }))
 
-  it('goes on working after huge texts, broken characters and times beyond the calendar @long', () =>
+  it('goes on working after huge texts, broken characters and times beyond the calendar', () =>
     withClerk(async ({ path, evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       assert.match(await bring(fileOf(3, honest, { terms: { closesAt: 1e300 } })), /Import this file/)
@@ -176,7 +176,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.equal(await signs(), true)
     }))
 
-  it("keeps an honest file against a forged one with that desk's key @long", () =>
+  it("keeps an honest file against a forged one with that desk's key", () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       const own = fileOf(1, honest)
@@ -190,7 +190,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
     [['desk'], true],
     [['desk', 'second'], false],
   ] as const)
-    it(`counts the one file that an earlier release stored again, with ${audiences.length} desks in it @long`, () =>
+    it(`counts the one file that an earlier release stored again, with ${audiences.length} desks in it`, () =>
       withClerk(async ({ path, evidence, bring, signs }) => {
         await bring(fileOf(1, await evidence(['ada']), { terms: { audiences } }))
         const directory = join(path, 'enrolment')
@@ -230,7 +230,7 @@ function withFiles(
 }
 
 describe('a new count at the moment of signing', () => {
-  it('is shown first if its notes differ, also with the same number of voters @long', () =>
+  it('is shown first if its notes differ, also with the same number of voters', () =>
     withFiles('log-in', async ({ honest, third, bring, takeList, sign }) => {
       await bring(...honest, third([ADA, BEN]))
       await takeList(THREE_VOTERS.replace('Ben;', 'Benno;'))
@@ -240,7 +240,7 @@ describe('a new count at the moment of signing', () => {
 })
 
 describe('a final file that stops the count', () => {
-  it('is named, and can be removed and replaced @long', () =>
+  it('is named, and can be removed and replaced', () =>
     withFiles('log-in', async ({ honest, third, bring, remove, sign, accepted, othersSign, path }) => {
       await bring(third([BEN]))
       const [name] = (await readdir(join(path, 'enrolment'))).filter((one) => one.endsWith('.evidence'))
@@ -262,7 +262,7 @@ describe('a final file that stops the count', () => {
       assert.equal(accepted(), 2)
     }))
 
-  it('leaves no count behind if it was the only one @long', () =>
+  it('leaves no count behind if it was the only one', () =>
     withFiles('log-in', async ({ third, bring, remove, path }) => {
       await bring(third([BEN]))
       assert.match(await remove('registrar 1'), /1 of 3 voters/)
@@ -282,7 +282,7 @@ describe('a desk that did not draft the election', () => {
 })
 
 describe('two different files of one enrolment desk', () => {
-  it('do not stop a clerk who has signed from reaching the roll of the other one @long', () =>
+  it('do not stop a clerk who has signed from reaching the roll of the other one', () =>
     withFiles('log-in', async ({ honest, third, bring, sign, othersSign, browser, accepted, path }) => {
       const [own, other] = [third([BEN, CY], FINAL + 1), third([BEN])]
       await bring(...honest, own)
@@ -303,14 +303,14 @@ describe('two different files of one enrolment desk', () => {
       assert.doesNotMatch(await readFile(join(kept.credentials, 'register.csv'), 'utf8'), /Ben/)
     }))
 
-  it('do not let the file of one desk alone give the names of an accepted roll @long', () =>
+  it('do not let the file of one desk alone give the names of an accepted roll', () =>
     withFiles('hidden', async ({ honest, third, bring, othersSign, paperPeople }) => {
       await othersSign(honest, 'registrar 2', 'registrar 3')
       await bring(third([ADA]))
       assert.equal(await paperPeople(), undefined)
     }))
 
-  it('do not make a clerk use a register of an exchange that accepted another roll @long', () =>
+  it('do not make a clerk use a register of an exchange that accepted another roll', () =>
     withFiles('hidden', async ({ honest, third, bring, othersSign, paperPeople }) => {
       const other = third([CY])
       await othersSign([...honest, other], 'registrar 2', 'registrar 3')
@@ -353,7 +353,7 @@ async function signingPage(browser: Browser, chain: TestChain): Promise<string> 
 }
 
 describe('gaps in the exchanges: a clerk at the desk', () => {
-  it('is told of small groups, and of voters without an exchange, before signing @long', () =>
+  it('is told of small groups, and of voters without an exchange, before signing', () =>
     atADesk(async ({ browser, chain }) => {
       const text = await signingPage(browser, chain)
       assert.match(text, /no exchange for some voters.*Votes per voter: 7, 5\..*Sign and publish/s)

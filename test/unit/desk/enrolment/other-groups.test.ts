@@ -134,7 +134,7 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
 }
 
 describe('a person whose number of votes is corrected after the roll of the old number was accepted', () => {
-  it('does not get on the roll of the new number, although a desk has kept that ballot @long', () =>
+  it('does not get on the roll of the new number, although a desk has kept that ballot', () =>
     withClerk(async ({ entry, file, bring, sign, coSign, takeList }) => {
       const both = [await entry('ada'), await entry('cy')]
       await bring(file(1, both), file(2, both), file(3, [...both, await entry('ben', 900, 'c')]))
@@ -149,7 +149,7 @@ describe('a person whose number of votes is corrected after the roll of the old 
 })
 
 describe('a reserve that is not needed', () => {
-  it('gets no roll from the desk, so that no second result can be compared with the first @long', () =>
+  it('gets no roll from the desk, so that no second result can be compared with the first', () =>
     withClerk(async ({ entry, file, bring, sign, published }) => {
       const all = [await entry('ada'), await entry('cy')]
       await bring(file(1, all), file(2, all), file(3, all))
@@ -161,7 +161,7 @@ describe('a reserve that is not needed', () => {
 const QUESTION = /name="complete"/
 
 describe('an accepted roll of one group of an exchange', () => {
-  it('does not make a clerk drop an honest desk from the roll of another group @long', () =>
+  it('does not make a clerk drop an honest desk from the roll of another group', () =>
     withClerk(async ({ entry, file, accept, bring, sign, coSign }) => {
       const [ada, ben, cy] = [await entry('ada'), await entry('ben'), await entry('cy')]
       const honest = [file(1, [ada, ben, cy]), file(2, [ada, ben, cy, await entry('hal')])]
@@ -171,7 +171,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.equal(coSign(1), 2)
     }))
 
-  it('does not take away the question about missing files @long', () =>
+  it('does not take away the question about missing files', () =>
     withClerk(async ({ entry, file, accept, bring, sign, coSign }) => {
       const [ada, cy] = [await entry('ada'), await entry('cy')]
       const files = [file(1, [ada, await entry('ben'), cy]), file(3, [ada, await entry('ben', 2000), cy])]
@@ -181,7 +181,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.equal(coSign(1), undefined)
     }))
 
-  it('does not hide a group whose voters are all in a missing file @long', () =>
+  it('does not hide a group whose voters are all in a missing file', () =>
     withClerk(async ({ entry, file, accept, bring }) => {
       const cy = await entry('cy')
       const files = [file(1, [cy]), file(3, [cy])]
@@ -189,7 +189,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.match(await bring(...files), QUESTION)
     }))
 
-  it('keeps its register when a later file puts another name beside a key @long', () =>
+  it('keeps its register when a later file puts another name beside a key', () =>
     withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
       const open = keys()
       const early = file(3, [await entry('cy', 900, 'c', open)], CLOSES_AT)
@@ -201,7 +201,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.deepEqual(await paperPeople(), ['Cy'])
     }))
 
-  it('keeps its register also while another group still needs a roll @long', () =>
+  it('keeps its register also while another group still needs a roll', () =>
     withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
       const open = keys()
       const files = [file(1, []), file(2, []), file(3, [await entry('cy', 900, 'c', open)], CLOSES_AT)]
@@ -210,7 +210,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.deepEqual(await paperPeople(), ['Cy'])
     }))
 
-  it('has its names although each group was accepted from other files @long', () =>
+  it('has its names although each group was accepted from other files', () =>
     withClerk(async ({ entry, file, accept, bring, paperPeople }) => {
       const both = [await entry('ada'), await entry('cy')]
       const honest = [file(1, both), file(2, both)]
@@ -223,7 +223,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.deepEqual(await paperPeople(), ['Ada', 'Ben', 'Cy', 'Hal'])
     }))
 
-  it('keeps the name that most desks hold against an older log-in in an unused file, and says so @long', () =>
+  it('keeps the name that most desks hold against an older log-in in an unused file, and says so', () =>
     withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
       const open = keys()
       const [cy, hal] = [await entry('cy', 900, 'c', open), await entry('hal', 1000, 'c', open)]
@@ -233,7 +233,7 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.deepEqual(await paperPeople(), ['Cy'])
     }))
 
-  it("never keeps a helper's name beside a key, in whatever order the files come @long", () =>
+  it("never keeps a helper's name beside a key, in whatever order the files come", () =>
     withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
       const open = keys()
       const [ada, cy, hal] = [
@@ -251,7 +251,7 @@ describe('an accepted roll of one group of an exchange', () => {
 })
 
 describe('an outvoted file with a later end of enrolment', () => {
-  it('makes the desk name the other desks and ask, but does not stop the roll @long', () =>
+  it('makes the desk name the other desks and ask, but does not stop the roll', () =>
     withClerk(async ({ entry, file, bring, sign, coSign }) => {
       const ada = await entry('ada')
       const extended = file(1, [ada], CLOSES_AT + 90_000_000, CLOSES_AT + 86_400_000)
@@ -265,7 +265,7 @@ describe('an outvoted file with a later end of enrolment', () => {
 })
 
 describe('a roll that the ledger refuses', () => {
-  it('does not keep the clerk from signing the next one @long', () =>
+  it('does not keep the clerk from signing the next one', () =>
     withClerk(async ({ entry, file, exhaust, bring, sign, coSign }) => {
       const all = [await entry('ada'), await entry('cy')]
       exhaust(1)
@@ -283,7 +283,7 @@ describe('a person whom a later file moves to another group', () => {
     return { honest: [file(1, both), file(2, both)], undated, later }
   }
 
-  it('is not signed onto a second roll after the first one was accepted @long', () =>
+  it('is not signed onto a second roll after the first one was accepted', () =>
     withClerk(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 0)
       await clerk.bring(...honest, undated)
@@ -295,7 +295,7 @@ describe('a person whom a later file moves to another group', () => {
       assert.match(page, /on the accepted roll of another group[^<]*mal/)
     }, LONG_LIST))
 
-  it('is left out alike by a clerk who did not sign the first roll @long', () =>
+  it('is left out alike by a clerk who did not sign the first roll', () =>
     withClerk(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 0)
       await clerk.bring(...honest, later)
@@ -306,7 +306,7 @@ describe('a person whom a later file moves to another group', () => {
       assert.deepEqual(await clerk.paperPeople(), ['ada', 'ben', 'mal'])
     }, LONG_LIST))
 
-  it('is not left out for a key that the person has replaced since an early file @long', () =>
+  it('is not left out for a key that the person has replaced since an early file', () =>
     withClerk(async ({ keysIn, entry, file, accept, bring, sign, coSign }) => {
       const [old, renewed] = [
         await entry('ada', 2000, 'a', keysIn(0)),
@@ -319,7 +319,7 @@ describe('a person whom a later file moves to another group', () => {
       assert.equal(coSign(1), 1)
     }, LONG_LIST))
 
-  it('is named, and signed onto a second roll only if the clerk insists @long', () =>
+  it('is named, and signed onto a second roll only if the clerk insists', () =>
     withClerk(async ({ keysIn, entry, file, bring, sign, coSign }) => {
       const [first, second] = [
         await entry('mal', 900, 'c', keysIn(0)),
@@ -335,7 +335,7 @@ describe('a person whom a later file moves to another group', () => {
       assert.equal(coSign(1), 1)
     }, LONG_LIST))
 
-  it('is signed onto the new roll when the clerk can still withdraw the old one @long', () =>
+  it('is signed onto the new roll when the clerk can still withdraw the old one', () =>
     withClerk(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 1)
       await clerk.bring(...honest, undated)
@@ -345,7 +345,7 @@ describe('a person whom a later file moves to another group', () => {
       assert.deepEqual([clerk.coSign(0), clerk.coSign(1)], [2, 1])
     }, LONG_LIST))
 
-  it('makes the desk ask if it does not know who is on the accepted roll @long', () =>
+  it('makes the desk ask if it does not know who is on the accepted roll', () =>
     withClerk(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 0)
       await clerk.accept(0, [...honest, undated])

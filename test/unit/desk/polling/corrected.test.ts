@@ -177,7 +177,7 @@ async function answer(scene: PapersScene, election: string, copy: string, does: 
 
 describe('a paper voter from before a correction', () => {
   for (const counts of [true, false])
-    it(`is ${counts ? 'struck off again' : 'left alone'} if the clerk says so @long`, () =>
+    it(`is ${counts ? 'struck off again' : 'left alone'} if the clerk says so`, () =>
       withSpares(async (scene) => {
         await makeCodes(scene, scene.uuid, LIST)
         scene.open()
@@ -187,13 +187,13 @@ describe('a paper voter from before a correction', () => {
         assert.equal(await answer(scene, copy, copy, counts ? 'carry' : 'no-carry'), Number(counts))
       }))
 
-  it('is struck off the copy of one ballot paper @long', () =>
+  it('is struck off the copy of one ballot paper', () =>
     withOpenPapers(async (scene) => {
       await strikeCy(scene, scene.id)
       assert.equal(await answer(scene, scene.id, await correctPaper(scene), 'carry'), 1)
     }))
 
-  it('is struck off the open papers at once, and off the copy when it is ready @long', () =>
+  it('is struck off the open papers at once, and off the copy when it is ready', () =>
     withOpenPapers(async (scene) => {
       const copy = await correctPaper(scene)
       await strikeCy(scene, scene.id)
@@ -201,13 +201,13 @@ describe('a paper voter from before a correction', () => {
       assert.equal(await answer(scene, scene.id, copy, 'carry'), 1)
     }))
 
-  it('who must vote again stays on the copy if the tick was not signed yet @long', () =>
+  it('who must vote again stays on the copy if the tick was not signed yet', () =>
     withOpenPapers(async (scene) => {
       await tickCy(scene, scene.id)
       assert.equal(await answer(scene, scene.id, await correctPaper(scene), 'no-carry'), 0)
     }))
 
-  it("who must vote again stays on the copy if a command reads the desk's file @long", () =>
+  it("who must vote again stays on the copy if a command reads the desk's file", () =>
     withOpenPapers(async (scene) => {
       const { id, chain } = scene
       await strikeCy(scene, id)
@@ -234,7 +234,7 @@ describe('a paper voter from before a correction', () => {
       assert.equal(namedIn(recordOf(chain, copy)), 2)
     }))
 
-  it('who must vote again is struck off the copy by a later file, but not by an earlier one @long', () =>
+  it('who must vote again is struck off the copy by a later file, but not by an earlier one', () =>
     withOpenPapers(async (scene) => {
       const { id: election, chain } = scene
       await strikeCy(scene, election)
@@ -255,7 +255,7 @@ describe('a paper voter from before a correction', () => {
       assert.equal(await namedAfter(earlier.replace(/none$/m, `${copy}=yes`)), 1)
     }))
 
-  it('is asked about for each of two copies @long', () =>
+  it('is asked about for each of two copies', () =>
     withOpenPapers(async (scene) => {
       const { id: election, chain } = scene
       await strikeCy(scene, election)
@@ -280,7 +280,7 @@ describe('a paper voter from before a correction', () => {
       )
     }))
 
-  it('is still asked about during the count at a desk without ticks @long', () =>
+  it('is still asked about during the count at a desk without ticks', () =>
     withSpares(async (scene) => {
       await makeCodes(scene, scene.uuid, LIST)
       scene.open()
@@ -296,7 +296,7 @@ describe('a paper voter from before a correction', () => {
     }))
 
   for (const isRenamed of [false, true])
-    it(`is looked for after the closing if ${isRenamed ? 'the name is unclear' : 'no clerk has decided'} @long`, () =>
+    it(`is looked for after the closing if ${isRenamed ? 'the name is unclear' : 'no clerk has decided'}`, () =>
       withSpares(async (scene) => {
         await makeCodes(scene, scene.uuid, LIST)
         scene.open()
@@ -315,7 +315,7 @@ describe('a paper voter from before a correction', () => {
         assert.match(await see(scene, 'paper', copy), /1 voter was ticked off.*value="twice"/s)
       }))
 
-  it('is a task on the copy although the clerk dismissed as many strikes of the original @long', () =>
+  it('is a task on the copy although the clerk dismissed as many strikes of the original', () =>
     withOpenPapers(async (scene) => {
       const { id: election } = scene
       await strikeElsewhere(scene, election, 'Cy')
@@ -327,7 +327,7 @@ describe('a paper voter from before a correction', () => {
       assert.ok(/1 paper voter can/.test(await see(scene, 'paper', election)))
     }))
 
-  it('who must vote again is struck off the copy only by a new tick @long', () =>
+  it('who must vote again is struck off the copy only by a new tick', () =>
     withOpenPapers(async (scene) => {
       const { id: election, chain } = scene
       await strikeCy(scene, election)
@@ -378,7 +378,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
     })
   }
 
-  it('strikes off no earlier voter whose name has changed @long', () =>
+  it('strikes off no earlier voter whose name has changed', () =>
     withCopy(
       async (scene, copy) => {
         assert.match(
@@ -391,7 +391,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       LIST.replace('Cy,13', 'Cy Lee,13'),
     ))
 
-  it('leaves an unclear name to search for only after the answer Yes @long', () =>
+  it('leaves an unclear name to search for only after the answer Yes', () =>
     withCopy(async (scene, copy) => {
       assert.doesNotMatch(await bring(scene, copy, 'No', 'Sy'), /Still to be found/)
       assert.match(await bring(scene, copy, 'Yes', 'Sy'), /Still to be found/)
@@ -399,7 +399,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       assert.deepEqual(await namedAfterSigning(scene, copy), [1])
     }))
 
-  it('needs its own answer, which holds only for the list in the preview @long', () =>
+  it('needs its own answer, which holds only for the list in the preview', () =>
     withCopy(async (scene, election) => {
       await bring(scene, election, 'No', 'Cy', 'Ben')
       const browser = await scene.restart()
@@ -412,7 +412,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       assert.match(await press(browser, second, 'No'), /Nobody is ticked off now/)
     }))
 
-  it('strikes off a voter who has voted on paper again, despite unknown fields in the file @long', () =>
+  it('strikes off a voter who has voted on paper again, despite unknown fields in the file', () =>
     withCopy(async (scene, copy) => {
       const file = paperFileOf({ path: join(scene.folder, 'elections', copy) })
       await file.change((all) => ({ ...all, again: ['00'], ruledOut: [{ name: 'Cy', about: '13' }] }))
@@ -421,7 +421,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
     }))
 
   for (const does of ['carry', 'no-carry'])
-    it(`is dated by the last correction that ruled out ballots, after "${does}" in a second copy @long`, () =>
+    it(`is dated by the last correction that ruled out ballots, after "${does}" in a second copy`, () =>
       withCopy(async (scene, first) => {
         await strikeCy(scene, first)
         const second = await correct(scene, first)
@@ -434,7 +434,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
         assert.deepEqual(await namedAfterSigning(scene, second), [2])
       }))
 
-  it('is not read before the clerk has decided on a second copy, although no voter of the first is known @long', () =>
+  it('is not read before the clerk has decided on a second copy, although no voter of the first is known', () =>
     withCopy(async (scene, first) => {
       const second = await correct(scene, first)
       makeKey(scene, second)
@@ -444,7 +444,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       assert.match(text, new RegExp(`value="${draftedAt(recordOf(scene.chain, second))}"[^>]*>Yes`))
     }))
 
-  it('strikes earlier voters off the other ballot papers, and later ones off the copy, too @long', () =>
+  it('strikes earlier voters off the other ballot papers, and later ones off the copy, too', () =>
     withCopyOfPaper(async (scene, copy) => {
       const { id } = scene
       assert.match(await bring(scene, id, 'No', 'Cy', 'Ben'), /Nobody is ticked off now.*separate lists/s)
@@ -455,7 +455,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       assert.deepEqual(await namedAfterSigning(scene, id, [copy]), [1])
     }))
 
-  it('passes its answer on to its unclear names, and to no later list @long', () =>
+  it('passes its answer on to its unclear names, and to no later list', () =>
     withCopyOfPaper(async (scene, copy) => {
       const { id } = scene
       await bring(scene, id, 'All voted before', 'Zed')
@@ -471,7 +471,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       assert.equal(namedIn(recordOf(scene.chain, copy)), 1)
     }))
 
-  it('waits for the decision on earlier ballots, even if these have only unclear names @long', () =>
+  it('waits for the decision on earlier ballots, even if these have only unclear names', () =>
     withOpenPapers(async (scene) => {
       const { id: election } = scene
       await bring(scene, election, 'Continue', 'Zed')
@@ -483,7 +483,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       assert.match(text, /Did everybody on this list vote after/)
     }))
 
-  it('can be from between the corrections of two ballot papers @long', () =>
+  it('can be from between the corrections of two ballot papers', () =>
     withCopyOfPaper(async (scene, first) => {
       const { id } = scene
       const second = await correctPaper(scene, 2, WARD_LIST.replace(/^.*(Ada|Ben).*\n/gm, ''))
@@ -492,7 +492,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       assert.deepEqual(await namedAfterSigning(scene, id, [first, second]), [1, 0])
     }))
 
-  it('keeps its answer if the second copy of a ballot paper is not ready yet @long', () =>
+  it('keeps its answer if the second copy of a ballot paper is not ready yet', () =>
     withCopyOfPaper(async (scene, first) => {
       const { id } = scene
       const second = await correctPaper(scene, 0, WARD_LIST, first)
@@ -540,7 +540,7 @@ describe("the clerk's answer on a corrected ballot paper", () => {
 })
 
 describe('a corrected copy', () => {
-  it('keeps a spare letter, unclear names and the strikes of others as tasks @long', () =>
+  it('keeps a spare letter, unclear names and the strikes of others as tasks', () =>
     withSpares(async (scene) => {
       const { uuid, folder } = scene
       await makeCodes(scene, uuid, LIST)
@@ -562,7 +562,7 @@ describe('a corrected copy', () => {
       assert.doesNotMatch(await see(scene, 'election', copy), /Give spare letter/)
     }))
 
-  it('does not bring back a voter who is removed after a replacement @long', () =>
+  it('does not bring back a voter who is removed after a replacement', () =>
     withOpenPapers(async (scene) => {
       const { id: election } = scene
       await change(scene, 'replace', election, 'Cy', ...registerOf(scene, election))
@@ -582,7 +582,7 @@ describe('a corrected copy', () => {
 })
 
 describe('an act that is partly made', () => {
-  it('asks registrars who struck off different voters to swap files @long', () =>
+  it('asks registrars who struck off different voters to swap files', () =>
     withOpenPapers(async (scene) => {
       await strikeElsewhere(scene, scene.id, 'Ben')
       const browser = await tickCy(scene, scene.id)
@@ -593,7 +593,7 @@ describe('an act that is partly made', () => {
       assert.match(await strike(browser, scene.id), /Send your file.*value="take-over".*view=handover/s)
     }))
 
-  it('names only the extended ballot papers, and in version 4 asks to extend the others @long', () =>
+  it('names only the extended ballot papers, and in version 4 asks to extend the others', () =>
     withOpenPapers(
       async (scene) => {
         const { chain, id } = scene

@@ -128,7 +128,7 @@ async function change({ as }: PapersScene, ...args: readonly string[]): Promise<
     succeeded(await as(`registrar ${one}`, 'change', ...args, '--reason', 'Why', '--yes'))
 }
 
-describe('paper voters of several ballot papers @long', () => {
+describe('paper voters of several ballot papers', () => {
   it('reach the other registrars although their list has a removed voter', () =>
     withPapers(
       async (scene) => {

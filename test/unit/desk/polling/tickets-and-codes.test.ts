@@ -83,7 +83,7 @@ async function showCode(browser: Browser, only = 'yes', station = 'Room 1'): Pro
 }
 
 describe('one paper ballot for each voter: a voter who wants two paper ballots', () => {
-  it('gets none for a code unless the clerk says that no other place hands out ballots @long', () =>
+  it('gets none for a code unless the clerk says that no other place hands out ballots', () =>
     atAStation(async (browser) => {
       assert.doesNotMatch(await showCode(browser, ''), TAKEN)
       const refused = await showCode(browser, 'no')
@@ -95,13 +95,13 @@ describe('one paper ballot for each voter: a voter who wants two paper ballots',
       assert.match(await showCode(browser), /Ticked off: .*name="only" value="yes" checked/s)
     }))
 
-  it('gets one for two codes that reach two windows of a desk at the same moment @long', () =>
+  it('gets one for two codes that reach two windows of a desk at the same moment', () =>
     atAStation(async (browser) => {
       const pages = await Promise.all(['1', '2', '3'].map((table) => showCode(browser, 'yes', table)))
       assert.equal(pages.filter((page) => TAKEN.test(page)).length, 1)
     }))
 
-  it('gets none for a code after one by name @long', () =>
+  it('gets none for a code after one by name', () =>
     atAStation(async (browser) => {
       await browser.send('paper', { election, voter: toHex(ticketOf(0)) })
       assert.match(await showCode(browser), /Voters have been ticked off by name/)
@@ -113,7 +113,7 @@ describe('one paper ballot for each voter: a voter who wants two paper ballots',
       assert.match(await showCode(await restart()), /Voters have been ticked off by name/)
     }))
 
-  it('gets none by name after one for a code, but a list of ballots that were handed out is still taken @long', () =>
+  it('gets none by name after one for a code, but a list of ballots that were handed out is still taken', () =>
     atAStation(async (browser) => {
       const send = async (fields: Record<string, string>): Promise<string> =>
         (await browser.send('paper', { election, ...fields })).text
@@ -167,7 +167,7 @@ function openWith(chain: TestChain, handed: readonly Uint8Array[], atDesk = fals
 }
 
 describe('a voter whose ticket another voter has handed in as a credential', () => {
-  it('is still struck off by that ticket, and does not vote twice @long', async () => {
+  it('is still struck off by that ticket, and does not vote twice', async () => {
     const chain = aTicketChain()
     openWith(chain, [ticketOf(BEN), credentialOf(BEN), credentialOf(2)])
     const ballot = aBallot(beleniosOf(chain, ELECTION), credentialNumber(BEN))
@@ -240,7 +240,7 @@ async function struckByCommand(files: readonly string[]): Promise<ElectionRecord
 }
 
 describe('a telephone code for a credential that is also a ticket', () => {
-  it('does not shut the polling station, and gets one paper ballot @long', async () => {
+  it('does not shut the polling station, and gets one paper ballot', async () => {
     await atADesk(async ({ chain, folder, restart }) => {
       openWith(chain, [credentialOf(0), ticketOf(BEN), credentialOf(2)], true)
       await keepTickets(folder)
@@ -262,7 +262,7 @@ describe('a telephone code for a credential that is also a ticket', () => {
     })
   })
 
-  it("is refused in another registrar's file without the loss of this desk's tick of the ticket @long", () =>
+  it("is refused in another registrar's file without the loss of this desk's tick of the ticket", () =>
     atADesk(async ({ chain, folder, restart }) => {
       openWith(chain, [credentialOf(0), ticketOf(BEN), credentialOf(2)], true)
       await keepTickets(folder)
@@ -277,7 +277,7 @@ describe('a telephone code for a credential that is also a ticket', () => {
       assert.match(text, /<ol><li><bdi>Ben/)
     }))
 
-  it("lets the clerk tick off a voter whom only another registrar's file names @long", () =>
+  it("lets the clerk tick off a voter whom only another registrar's file names", () =>
     atADesk(async ({ chain, folder, restart }) => {
       openWith(chain, [0, 1, 2].map(credentialOf), true)
       await keepTickets(folder)
@@ -290,12 +290,12 @@ describe('a telephone code for a credential that is also a ticket', () => {
       assert.doesNotMatch((await browser.send('paper', { election, voter })).text, /untick-file/)
     }))
 
-  it('strikes off that credential, and not the owner of the ticket @long', async () => {
+  it('strikes off that credential, and not the owner of the ticket', async () => {
     const record = await struckByCommand([codeOf(BEN)])
     assert.deepEqual([record.paper?.struck, record.tickets], [1, undefined])
   })
 
-  it('does not shield the owner of the ticket, who is struck off by name @long', async () => {
+  it('does not shield the owner of the ticket, who is struck off by name', async () => {
     const codes = `${codeOf(BEN)}\n${codeOf(credentialNumber(2))}`
     assert.equal((await struckByCommand([codes, 'Ben'])).tickets?.waiting, 1)
   })

@@ -78,7 +78,7 @@ async function assertHasCodes({ chain, browser, folder }: DeskScene, voters: num
 }
 
 describe("the codes of the accepted roll: a registrar that publishes a copy of another one's roll", () => {
-  it('cannot have it accepted after its author has signed another one @long', async () => {
+  it('cannot have it accepted after its author has signed another one', async () => {
     let copy: Uint8Array | undefined
     const sent = (batch: readonly Transaction[], chain: TestChain): void => {
       copy ??= cheatCopies(chain, batch)
@@ -96,7 +96,7 @@ describe("the codes of the accepted roll: a registrar that publishes a copy of a
     )
   })
 
-  it('cannot make its author begin again by dropping the copy before it is signed @long', async () => {
+  it('cannot make its author begin again by dropping the copy before it is signed', async () => {
     let [drops, most] = [0, 2]
     let copy: Uint8Array | undefined
     const sent = (batch: readonly Transaction[], chain: TestChain): void => {
@@ -122,7 +122,7 @@ describe("the codes of the accepted roll: a registrar that publishes a copy of a
     )
   })
 
-  it('leaves the desk with the old codes if it signs the copy during the correction @long', async () => {
+  it('leaves the desk with the old codes if it signs the copy during the correction', async () => {
     let copy: Uint8Array | undefined
     const sent = (batch: readonly Transaction[], chain: TestChain): void => {
       copy ??= cheatCopies(chain, batch)
@@ -139,7 +139,7 @@ describe("the codes of the accepted roll: a registrar that publishes a copy of a
     )
   })
 
-  it('leaves the desk with the old codes if it publishes them again, and the roll is accepted @long', async () => {
+  it('leaves the desk with the old codes if it publishes them again, and the roll is accepted', async () => {
     const chunks: Transaction[] = []
     const sent = (batch: readonly Transaction[]): void => {
       if (chunks.length === 0) chunks.push(...batch)
@@ -158,7 +158,7 @@ describe("the codes of the accepted roll: a registrar that publishes a copy of a
 })
 
 describe('the codes of the accepted roll: a registrar that has a copy with weights of 1 accepted', () => {
-  it("leaves the author's desk with its codes and letters, also after a correction @long", async () => {
+  it("leaves the author's desk with its codes and letters, also after a correction", async () => {
     const chunks: Transaction[] = []
     const sent = (batch: readonly Transaction[]): void => void chunks.push(...batch)
     await atADesk(
@@ -200,7 +200,7 @@ describe("the codes of other rolls: a registrar that has a roll accepted which i
 })
 
 describe('a corrected list: a registrar that signs a roll so that its author cannot replace it', () => {
-  it("does not keep the author's desk from taking the corrected list @long", async () => {
+  it("does not keep the author's desk from taking the corrected list", async () => {
     await atADesk(async ({ chain, browser, folder }) => {
       // The author's signature is withdrawn first, so that the cheat's signature does not accept the roll.
       await correctTheRoll(chain, browser, () => {
@@ -236,7 +236,7 @@ function drafted(chain: DeskScene['chain']): string {
 }
 
 describe('corrected addresses: a registrar that has the roll of an outdated list accepted', () => {
-  it('makes the desk warn before it sends, and use the addresses that the clerk has corrected @long', () =>
+  it('makes the desk warn before it sends, and use the addresses that the clerk has corrected', () =>
     atADesk(
       async ({ chain, browser, folder }) => {
         const election = drafted(chain)
@@ -292,7 +292,7 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
       { registrars: 3 },
     ))
 
-  it("serves only the accepted roll's codes and list before any form is sent, and changes no file @long", () =>
+  it("serves only the accepted roll's codes and list before any form is sent, and changes no file", () =>
     atADesk(
       async ({ chain, browser: first, folder, restart }) => {
         const election = drafted(chain)
@@ -329,7 +329,7 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
     ['has incomplete addresses', 'street,municipality', 'New A,Town', 'Old A'],
     ['has no addresses', 'ward', 'North', 'Old A'],
   ] as const)
-    it(`makes no letter lose its address if the newest list ${change} @long`, () =>
+    it(`makes no letter lose its address if the newest list ${change}`, () =>
       atADesk(
         async ({ chain, browser, folder }) => {
           const election = drafted(chain)
@@ -353,7 +353,7 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         { registrars: 3 },
       ))
 
-  it('makes the desk name a new weight under a moved number, and a replaced namesake @long', () =>
+  it('makes the desk name a new weight under a moved number, and a replaced namesake', () =>
     atADesk(
       async ({ chain, browser, folder }) => {
         const election = drafted(chain)
@@ -373,7 +373,7 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
       { registrars: 3 },
     ))
 
-  it('does not make a desk that has signed it use a list with other numbers @long', () =>
+  it('does not make a desk that has signed it use a list with other numbers', () =>
     atADesk(
       async ({ chain, browser, folder, restart }) => {
         const election = drafted(chain)
@@ -421,7 +421,7 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
       { registrars: 3, registrar: 'registrar 3' },
     ))
 
-  it('leaves no address of a replaced list in the letters @long', () =>
+  it('leaves no address of a replaced list in the letters', () =>
     atADesk(
       async (s) => {
         const draft = aDeskDraft({
@@ -448,7 +448,7 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
       { registrars: 3 },
     ))
 
-  it('leaves the corrected addresses to a corrected copy, unless its own list changes them @long', () =>
+  it('leaves the corrected addresses to a corrected copy, unless its own list changes them', () =>
     atADesk(
       async ({ chain, browser, folder }) => {
         const election = drafted(chain)

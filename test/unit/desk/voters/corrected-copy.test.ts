@@ -25,7 +25,7 @@ async function accepted(s: SparesScene, list = LIST): Promise<void> {
 }
 
 describe('a corrected copy at the desk', () => {
-  it('keeps a corrected e-mail address @long', () =>
+  it('keeps a corrected e-mail address', () =>
     withSpares(async (s) => {
       await accepted(s, 'Name,Email\nAda,stranger@a.example\nBen,b@a.example\nCy,c@a.example\n')
       const folder = (uuid: string) => new ElectionFolder({ path: s.folder } as never, uuid)
@@ -42,7 +42,7 @@ describe('a corrected copy at the desk', () => {
       assert.equal((await ada(copy)).address, 'ada@a.example')
     }))
 
-  it('names a voter who is left out before the signature @long', () =>
+  it('names a voter who is left out before the signature', () =>
     withSpares(async (s) => {
       await accepted(s)
       succeeded(
@@ -80,7 +80,7 @@ describe('a corrected copy at the desk', () => {
       assert.match(visibleHtml(preview.text), /Fay/)
     }))
 
-  it('asks everywhere for new letters once the old codes are deleted @long', () =>
+  it('asks everywhere for new letters once the old codes are deleted', () =>
     withSpares(async (s) => {
       const election = s.uuid
       await accepted(s)

@@ -29,7 +29,7 @@ const codesFile = ({ folder }: DeskScene, uuid: string, name: string): string =>
   join(folder, 'elections', uuid, 'credentials', name)
 
 describe('desks with a named maker', () => {
-  it('name the maker with one tick, which is off at first and does not go with log-ins @long', () =>
+  it('name the maker with one tick, which is off at first and does not go with log-ins', () =>
     atADesk(async (scene) => {
       const editor = await anEditor(scene)
       assert.equal(editor.stored().maker, undefined)
@@ -99,7 +99,7 @@ describe('desks with a named maker', () => {
     await atADesk((maker) => atADesk((second) => both(maker, second), { ...options, ...SECOND }), options)
   })
 
-  it('publish the codes of several ballot papers, which a command signs @long', () =>
+  it('publish the codes of several ballot papers, which a command signs', () =>
     withPapers(
       async (scene) => {
         const { id, browser, as, save, records } = scene
@@ -112,7 +112,7 @@ describe('desks with a named maker', () => {
       { maker: 'registrar 1' },
     ))
 
-  it('keep the maker and the codes in a corrected copy @long', () =>
+  it('keep the maker and the codes in a corrected copy', () =>
     withSpares(
       async (scene) => {
         const { uuid, save, cosign, chain } = scene

@@ -143,7 +143,7 @@ describe('the mapping of a list at the desk', () => {
         assert.deepEqual(text.match(/type="file"|>Continue</g), ['type="file"', '>Continue<'])
     }))
 
-  it('joins a name in order, and remembers columns but no rows for another election @long', () =>
+  it('joins a name in order, and remembers columns but no rows for another election', () =>
     atADesk(async (scene) => {
       const { upload, press, answer, take } = await clerkAt(
         scene,
@@ -170,14 +170,14 @@ describe('the mapping of a list at the desk', () => {
       assert.deepEqual(await next.take(), ['Pia May Rook 15', 'Quin Sala 20', 'Rae Jo Tull 40'])
     }))
 
-  it('reads a voter file of Belenios without logins @long', () =>
+  it('reads a voter file of Belenios without logins', () =>
     withClerk(async ({ upload, answer, take }) => {
       await upload('pia@club.example,,12\nquin@club.example\n')
       await answer({}, YES)
       assert.deepEqual(await take(), ['pia@club.example 12', 'quin@club.example 1'])
     }))
 
-  it('leaves out or keeps any line @long', () =>
+  it('leaves out or keeps any line', () =>
     withClerk(async ({ upload, press, answer, take }) => {
       await upload('Name\nAl\nBo\nCy\nDi\nAl\nEd\nFay\nGus\nHal\nTotal\n')
       assert.match(await press('columns', { lines: '5, 99' }), /no voter on line &quot;99/)
@@ -192,7 +192,7 @@ describe('the mapping of a list at the desk', () => {
       assert.match(await press('columns', { 'skip-1': 'yes', 'skip-2': 'yes' }), /leave no voter/)
     }))
 
-  it('asks for sheet, spelling, separator, heading and decimal sign if the file leaves them open @long', () =>
+  it('asks for sheet, spelling, separator, heading and decimal sign if the file leaves them open', () =>
     withClerk(async ({ upload, press, answer, take }) => {
       assert.doesNotMatch(await upload('Name;Votes\nPia;1.250\nQuin;2\n'), /value="read"/)
       assert.match(await answer({}, YES), /What is &quot;1.250/)
@@ -218,7 +218,7 @@ describe('the mapping of a list at the desk', () => {
       assert.match(await answer({ 'column-0-1': 'id' }), /Quin Sala<\/bdi><\/td><td><bdi>Sala/)
     }))
 
-  it('reads a station’s list like the election’s, or by the columns that the clerk chooses @long', () =>
+  it('reads a station’s list like the election’s, or by the columns that the clerk chooses', () =>
     withClerk(async (clerk, scene) => {
       await clerk.upload('Xa;Xb;Xc\nRook;Pia;7\nSala;Quin;9\n')
       await clerk.answer({ headingRow: '1', 'column-0-0': 'family', 'column-1-0': 'given' })
@@ -234,7 +234,7 @@ describe('the mapping of a list at the desk', () => {
       )
     }))
 
-  it('keeps the reading of a list without a mapping, also for its stations @long', () =>
+  it('keeps the reading of a list without a mapping, also for its stations', () =>
     withClerk(async ({ folder }, scene) => {
       const file = await storeList(
         folder,
@@ -249,7 +249,7 @@ describe('the mapping of a list at the desk', () => {
       )
     }))
 
-  it('names the column for ballot papers, and is inherited by the copy of one paper @long', () =>
+  it('names the column for ballot papers, and is inherited by the copy of one paper', () =>
     withPapers(
       async (scene) => {
         const { upload, answer, take, folder } = await clerkAt(scene, scene.id)

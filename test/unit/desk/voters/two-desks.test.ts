@@ -80,7 +80,7 @@ describe('the desks of two registrars', () => {
       await assertStaleSignsNothing(scene, preview, () => bring('Eve'))
     }))
 
-  it('unfold a ballot that the desk has drafted but not published @long', () =>
+  it('unfold a ballot that the desk has drafted but not published', () =>
     atADesk(async (s) => {
       const { election } = await anEditor(s)
       const questions = [{ question: 'Sell the park?', answers: ['Yes', 'No'], min: 1, max: 1, blank: false }]
@@ -92,7 +92,7 @@ describe('the desks of two registrars', () => {
       assert.match(visibleHtml((await browser.open(`codes?election=${election}`)).text), /Sell the park/)
     }))
 
-  it('publish no rival of a roll that arrives while the codes are made @long', () =>
+  it('publish no rival of a roll that arrives while the codes are made', () =>
     atADesk(async (s) => {
       const draft = aDeskDraft()
       const election = draft.uuid
@@ -111,7 +111,7 @@ describe('the desks of two registrars', () => {
       assert.equal(recordOf(s.chain, election).rolls.length, 1)
     }, SECOND))
 
-  it('print the place for paper votes that a clerk without the draft types @long', () =>
+  it('print the place for paper votes that a clerk without the draft types', () =>
     atADesk(async (s) => {
       await prepare(s)
       await s.browser.send('codes', { election, passphrase })

@@ -83,7 +83,7 @@ describe('the limits of evidence: a padded file of evidence', () => {
       )
     }))
 
-  it('has only a few of its keys tried for a token, if it is the only file @long', () =>
+  it('has only a few of its keys tried for a token, if it is the only file', () =>
     inTemporaryDirectory(async (directory) => {
       const entries = [await town.entry('ada', [town.ticket(0)])]
       const enrolledWith = async (kid: string): Promise<number> => {

@@ -70,7 +70,7 @@ describe('a key that an older log-in of another person lists', () => {
     ])
   })
 
-  it('has at most 101 notes, which name every pair, however many keys a desk has copied @long', () => {
+  it('has at most 101 notes, which name every pair, however many keys a desk has copied', () => {
     const notes = Array.from({ length: 200_000 }, (_, i) => ({
       code: 'key-shared' as const,
       detail: 'shared',
@@ -231,7 +231,7 @@ describe('an entry that a cheating desk has altered', () => {
     )
   }
 
-  it('does not let a helping voter remove a voter from the roll @long', async () => {
+  it('does not let a helping voter remove a voter from the roll', async () => {
     await handIn(stripped(ada))
     assert.deepEqual(await handIn(ada), [200, 200])
     await handIn(await loggedIn('eve', ada))

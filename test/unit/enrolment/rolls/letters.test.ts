@@ -131,7 +131,7 @@ describe('a full group of an exchange', () => {
     town = sharedEnrolment()
   })
 
-  it('keeps the people who logged in when a registrar fills it with letters, also for them @long', () =>
+  it('keeps the people who logged in when a registrar fills it with letters, also for them', () =>
     inTemporaryDirectory(async (directory) => {
       const entries = [await town.entry('v0', [town.ticket(0), town.ticket(2)])]
       const paths = await Promise.all(DESKS.map((desk) => town.evidence(directory, desk, { entries })))

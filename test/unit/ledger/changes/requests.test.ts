@@ -49,7 +49,7 @@ import { assertImpossible, openInVersion4, openWith } from './stage.ts'
 const CANCEL = aRequest({ kind: 'cancel' })
 
 for (const version of [4, 5])
-  describe(`requests for a change of plans in version ${version}${version === 4 ? ' @long' : ''}`, () => {
+  describe(`requests for a change of plans in version ${version}`, () => {
     const open = (provisions: Provisions) => openWith(provisions, undefined, aChainOfVersion(version))
 
     it('T46 change nothing until enough registrars have signed the same one', () => {
@@ -121,7 +121,7 @@ for (const version of [4, 5])
       assert.equal(recordOf(chain, uuid).phase, 'abandoned')
     })
 
-    it('T45 of one registrar are limited even if they expire at once @long', () => {
+    it('T45 of one registrar are limited even if they expire at once', () => {
       const { chain, uuid } = open({})
       // From version 5 on, a cancellation has further room.
       const most = MAX_CHANGE_ACTS + (version === 4 ? 0 : MAX_ENDING_ACTS)

@@ -97,7 +97,7 @@ describe('a request', () => {
     }
   })
 
-  it('T45 of a registrar that has used up its signatures can still end the election @long', () => {
+  it('T45 of a registrar that has used up its signatures can still end the election', () => {
     const chain = opened({ closing: RANGE })
     const later: Act = { kind: 'move', from: atSecond(20), to: atSecond(30) }
     for (let sent = 0; sent < MAX_CHANGE_ACTS; sent += MAX_OTHER_REQUESTS) {

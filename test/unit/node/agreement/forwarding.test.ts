@@ -58,7 +58,7 @@ describe('a node that gets many authentic messages of one validator', () => {
     assert.equal(forwarded, 1)
   })
 
-  it('forwards a vote and its first contradiction, also after a flood, and no further ones @long', async () => {
+  it('forwards a vote and its first contradiction, also after a flood, and no further ones', async () => {
     for (let index = 0; index < SENT; index++) await send(prepare(1000 + index, 0))
     for (let index = 0; index < SENT; index++) await send(prepare(0, index))
     assert.equal(forwarded, 2)

@@ -45,7 +45,7 @@ describe('a proposer', () => {
     assert.equal(await size(), voters)
   })
 
-  it('proposes less after a block on which agreement took too long, however many rounds were lost before @long', async () => {
+  it('proposes less after a block on which agreement took too long, however many rounds were lost before', async () => {
     const voters = 3 * MIN_PROPOSED_TRANSACTIONS
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, voters)

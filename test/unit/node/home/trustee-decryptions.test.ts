@@ -86,7 +86,7 @@ describe('a shared record of decryptions that is full', () => {
     return files
   }
 
-  it('still allows one tally of each election, also after a restart @long', async () => {
+  it('still allows one tally of each election, also after a restart', async () => {
     const files = await aRecordOf(32)
     await openDecryptions('home', files).record(NEW)
     const again = openDecryptions('home', files)

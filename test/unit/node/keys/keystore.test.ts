@@ -67,7 +67,7 @@ describe('a keystore', () => {
       assert.equal(await outcome(await aKeystore(), purpose), 'passphrase-wrong', purpose)
   })
 
-  it('is refused when any byte of it is flipped, cut off or added @long', async () => {
+  it('is refused when any byte of it is flipped, cut off or added', async () => {
     const file = await aKeystore()
     for (let i = 0; i < file.length; i++) {
       const flipped = file.slice()

@@ -33,7 +33,7 @@ describe("a trustee's backup", () => {
     assert.ok(!(fromUtf8(file) ?? '').includes(toHex(SEED)))
   })
 
-  it('is refused with another passphrase, and when any byte of it is flipped @long', async () => {
+  it('is refused with another passphrase, and when any byte of it is flipped', async () => {
     const file = await aBackup()
     assert.equal(await outcome(file, 'another passphrase'), 'passphrase-wrong')
     for (let i = 0; i < file.length; i++) {

@@ -64,7 +64,7 @@ async function next(answer: AsyncGenerator<Uint8Array>): Promise<Uint8Array> {
 }
 
 describe('the archive that a node serves', () => {
-  it('is read from the database as far as its reader has come, and is that of the moment of the request @long', async () => {
+  it('is read from the database as far as its reader has come, and is that of the moment of the request', async () => {
     const { on, uuid, read, ask } = await aServedElection()
     const expected = await wholeArchive(on, uuid)
     const answer = ask()

@@ -214,7 +214,7 @@ describe('the answer to watch', () => {
     await client.stop()
   })
 
-  it('is incomplete for the changes that the node has forgotten @long', async () => {
+  it('is incomplete for the changes that the node has forgotten', async () => {
     const chain = aChain(aGenesis({ administrators: 20 }))
     const node = aNode(chain)
     const perBlock = 64

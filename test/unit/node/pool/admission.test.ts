@@ -48,7 +48,7 @@ describe('the pool of a network before protocol version 4', () => {
     assert.equal(await offer(on, signature), 'wrong-step')
   })
 
-  it("does not keep its node from agreeing on an older node's block with what it refuses @long", async () => {
+  it("does not keep its node from agreeing on an older node's block with what it refuses", async () => {
     const { network, chunk } = await aReplacedRoll(4)
     const far = aDraft({ uuid: 'FarAwayTimes1234', closesAt: 9e15 })
     const { draft } = aPreparation(network.networkId, { ...far, opensAt: 8e15 }, aRoll(1))

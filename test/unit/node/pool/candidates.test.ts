@@ -70,7 +70,7 @@ describe("a block's bytes", () => {
     ['one uuid', () => 'same'],
     ['different uuids', (i: number) => `draft ${i}`],
   ] as const)
-    it(`are not taken from ballots by large drafts with ${what} @long`, async () => {
+    it(`are not taken from ballots by large drafts with ${what}`, async () => {
       const on = await aNodeChain()
       const { uuid } = await openElectionOn(on, VOTERS)
       await vote(on, uuid)
@@ -81,7 +81,7 @@ describe("a block's bytes", () => {
       assert.ok(block.length > VOTERS)
     })
 
-  it('are not taken from the ballots of one election by the large ballots of another @long', async () => {
+  it('are not taken from the ballots of one election by the large ballots of another', async () => {
     const on = await aNodeChain()
     const [small, large] = [aDraft(), aDraft({ uuid: uuidOf('large'), questions: questionsOf(24, 2) })]
     for (const draft of [small, large]) {
@@ -127,7 +127,7 @@ describe("a block's bytes", () => {
     assert.equal(ballotsIn(await nextBlock(on, 40_000), uuid), VOTERS)
   })
 
-  it('are not taken from ballots by transactions for which the block has no points left @long', async () => {
+  it('are not taken from ballots by transactions for which the block has no points left', async () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 8)
     const draft = aDraft({ ...LATER, uuid: uuidOf('later') })

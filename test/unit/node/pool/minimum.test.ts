@@ -143,7 +143,7 @@ describe('an election or office holder with little waiting', () => {
     world = await aWorld()
   })
 
-  it("passes the clients' line, which stays closed for the election that fills it by gossip @long", async () => {
+  it("passes the clients' line, which stays closed for the election that fills it by gossip", async () => {
     const { on, honest, hostile } = world
     const { pool, gossip, submit } = aNode(on)
     await gossip(hostile.ballots.slice(0, -1))
@@ -152,7 +152,7 @@ describe('an election or office holder with little waiting', () => {
     assert.equal(await submit(hostile.ballots.at(-1)!), 'busy')
   })
 
-  it("has space in a pool that another administrator's drafts and invented trustees fill @long", async () => {
+  it("has space in a pool that another administrator's drafts and invented trustees fill", async () => {
     const { on, honest, hostile } = world
     const { gossip } = aNode(on, { maxTransactions: 512 })
     for (const one of [...hostile.drafts, ...hostile.certificates, ...hostile.ballots.slice(0, 64)])
@@ -197,7 +197,7 @@ describe('an election or office holder with little waiting', () => {
     assert.deepEqual(await gossip([world.early.honest]), ['accepted'])
   })
 
-  it('gets its next transaction into the next block, whatever others have waiting or in verification @long', async () => {
+  it('gets its next transaction into the next block, whatever others have waiting or in verification', async () => {
     const { on, honest, hostile } = world
     const flood = fc.record({
       kind: fc.constantFrom('ballots', 'drafts', 'certificates'),

@@ -275,7 +275,7 @@ describe('the pool', () => {
     assert.equal(on.pool.size, 0)
   })
 
-  it('T10 lets one peer offer no more than its budget, while others are served @long', async () => {
+  it('T10 lets one peer offer no more than its budget, while others are served', async () => {
     const on = await aNodeChain()
     const garbage = Uint8Array.of(0)
     const codes = await Promise.all(

@@ -104,7 +104,7 @@ describe("one party's valid transactions", () => {
     assert.deepEqual(kinds, ['rollChunk', rolls[0]!.keys[0]!.kind])
   })
 
-  it("leave a validator's motion space in the pool, if they are the ballots of several elections @long", async () => {
+  it("leave a validator's motion space in the pool, if they are the ballots of several elections", async () => {
     const on = await aNodeChain({ pool: { maxTransactions: 64 } })
     const voters = [57, 7, 1]
     for (const [i, { uuid }] of (await openElectionsOn(on, voters)).entries())

@@ -138,7 +138,7 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
     return { from, head, hasSignedAbove }
   }
 
-  it('does not keep a validator from voting that has all proven blocks @long', async () => {
+  it('does not keep a validator from voting that has all proven blocks', async () => {
     const others = [0, 1, FAULTY].map(nameOf)
     const cut = (): void => {
       for (const other of others) network.hub.cut(other, nameOf(2))
@@ -150,7 +150,7 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
     await network.runUntil(hasSignedAbove(head), heartbeatMs + roundTimeoutMs + 500, 'a vote')
   })
 
-  it('does not prolong the wait of a validator that restarts @long', async () => {
+  it('does not prolong the wait of a validator that restarts', async () => {
     const { from, hasSignedAbove } = await aLaggingValidator(() => network.stop(2), 6000)
     await startKeepingAll(2)
     const { heartbeatMs, roundTimeoutMs } = network.genesis.parameters
@@ -158,7 +158,7 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
     await network.runUntil(hasSignedAbove(from), limitMs, 'a vote')
   })
 
-  it('does not keep the trustee of a validator that restarts silent @long', async () => {
+  it('does not keep the trustee of a validator that restarts silent', async () => {
     await aLaggingValidator(async () => {
       await network.stop(2)
       const { genesis, networkId, clock } = network

@@ -92,7 +92,7 @@ describe('T24 a trustee whose board lies about a dealing', () => {
     ['by another transaction', ({ ...one }) => ({ ...one, kind: 'rollSignature' }) as unknown as Transaction],
   ]
   for (const [what, lie] of lies) {
-    it(`T24 neither complains nor publishes a key: a dealing ${what} @long`, async () => {
+    it(`T24 neither complains nor publishes a key: a dealing ${what}`, async () => {
       let isLying = true
       const [on, draft] = await atTheShares(async (dealing) =>
         isLying && dealing !== undefined ? lie(dealing) : dealing,

@@ -74,7 +74,7 @@ const rankingsOf = ({ on, draft }: Mixed): readonly string[] =>
 const BOTH = [0, 1].map((voter) => String(answersOf(voter)[2])).toSorted()
 
 describe('trustees of an election with rankings', () => {
-  it('shuffle in turns, then decrypt, and then the result is there @long', async () => {
+  it('shuffle in turns, then decrypt, and then the result is there', async () => {
     const mixed = await aClosedElection()
     const { on, draft } = mixed
     for (const parts of [
@@ -90,7 +90,7 @@ describe('trustees of an election with rankings', () => {
     assert.deepEqual(waitingOn(on), [])
   })
 
-  it('makes another shuffle after a restart @long', async () => {
+  it('makes another shuffle after a restart', async () => {
     const mixed = await aClosedElection()
     const { on, trustees } = mixed
     const hashes: string[] = []
@@ -121,7 +121,7 @@ describe('trustees of an election with rankings', () => {
     assert.deepEqual(rankingsOf(mixed), BOTH)
   })
 
-  it('T22 decrypts the shuffled ballots of few voters only if its operator allows it @long', async () => {
+  it('T22 decrypts the shuffled ballots of few voters only if its operator allows it', async () => {
     const decryptions = memoryDecryptions()
     const log = aCollectedLog()
     const mixed = await aClosedElection({ C: { minVoters: 3, decryptions, logger: log.logger } })
@@ -136,7 +136,7 @@ describe('trustees of an election with rankings', () => {
     assert.equal((await decryptions.recorded(waiting!))?.hash, waiting!.hash)
   })
 
-  it('T22 names the restore of its home also if few voters have voted @long', async () => {
+  it('T22 names the restore of its home also if few voters have voted', async () => {
     const decryptions = memoryDecryptions()
     const { on } = await aClosedElection({ C: { minVoters: 3, decryptions } })
     await decryptions.markRestored(on.clock.now())
@@ -163,7 +163,7 @@ describe('trustees of an election with rankings', () => {
     ],
   ]
   for (const [what, shuffles, change, reason] of LIES)
-    it(`T22 do not decrypt ballots that ${what}, though a quorum of validators certifies it @long`, async () => {
+    it(`T22 do not decrypt ballots that ${what}, though a quorum of validators certifies it`, async () => {
       const { on, draft, trustees } = await aClosedElection()
       for (let i = 0; i < shuffles; i++) await finaliseWaiting(on)
       for (const trustee of Object.values(trustees)) await trustee.stop()

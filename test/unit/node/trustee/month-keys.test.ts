@@ -66,7 +66,7 @@ describe('a trustee that gets month keys during a key ceremony', () => {
     [3, ['seed', 'seed']],
     [4, ['seed', 'seed']],
   ] as const)
-    it(`stays with one source of secrets, and decrypts: step ${steps}${steps === 1 ? '' : ' @long'}`, async () => {
+    it(`stays with one source of secrets, and decrypts: step ${steps}`, async () => {
       const on = await aNodeChain()
       const before = NAMES.map((name) => startTrusteeOn(on, name))
       const { draft, registrars } = await aDraftOn(on, heldBy(2, ['A', 'B'], ['M']))

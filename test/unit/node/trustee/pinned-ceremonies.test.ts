@@ -120,7 +120,7 @@ async function withCopiedShare({ on, views }: Stage, signer: 'C' | 'quorum') {
 }
 
 describe('a trustee that has lost its record', () => {
-  it('deals another polynomial in a second ceremony with the same id and threshold 1 @long', async () => {
+  it('deals another polynomial in a second ceremony with the same id and threshold 1', async () => {
     const constants = []
     for (const held of [heldBy(2, NAMES), heldBy(1, [...NAMES, 'quorum'])]) {
       const { dealing } = (await aCeremony(3, held)).views[3]!.ceremony.members[0]!
@@ -163,7 +163,7 @@ describe('a trustee that has lost its record', () => {
     assert.deepEqual(await answersTo(stage.on, 'A', [view], { transactions }), [])
   })
 
-  it('neither shuffles nor decrypts under a draft with other trustees @long', async () => {
+  it('neither shuffles nor decrypts under a draft with other trustees', async () => {
     for (const [changes, kind] of [
       [{}, 'partialDecryption'],
       [{ questions: [ALL_TYPES[2]!] }, 'mixingPart'],
@@ -205,7 +205,7 @@ describe('a trustee with its record', () => {
 
 describe('an election whose ceremony an earlier release began', () => {
   for (const steps of [1, 2, 3])
-    it(`gets its result if the daemons are upgraded after step ${steps} @long`, async () => {
+    it(`gets its result if the daemons are upgraded after step ${steps}`, async () => {
       const { on, draft } = await aCeremony(steps, heldBy(2, NAMES, ['M']), steps)
       for (const name of [...NAMES, 'M']) startTrusteeOn(on, name)
       for (let step = steps; step < 4; step++) await finaliseWaiting(on)

@@ -12,7 +12,7 @@ import { anyBeleniosOf, recordOf } from '../../../support/ledger/ledger-builders
 import { aClosedCount, pieceLoader, workInTurn } from '../../../support/ledger/review-builders.ts'
 
 describe('a thread that reviews a count', () => {
-  it('finds the accepted outcome of each work, with its input in a file or in memory @long', async () => {
+  it('finds the accepted outcome of each work, with its input in a file or in memory', async () => {
     const { chain, uuid } = await workInTurn(aClosedCount(), [1, 2, 3, 1])
     const record = recordOf(chain, uuid)
     await inTemporaryDirectory(async (directory) => {
@@ -30,7 +30,7 @@ describe('a thread that reviews a count', () => {
     })
   })
 
-  it('shuffles with the generators of earlier threads, if it needs more or fewer @long', async () => {
+  it('shuffles with the generators of earlier threads, if it needs more or fewer', async () => {
     const { chain, uuid } = aClosedCount()
     const election = anyBeleniosOf(chain, uuid)
     for (const count of [3, 5, 2]) {

@@ -4,7 +4,7 @@ import { encodeAnyBallot } from '../../../../core/election/index.ts'
 import { ThreadSealer } from '../../../../node/trustee/sealer.ts'
 import { aBallot, aChain, aFrozenElection, beleniosOf } from '../../../support/ledger/ledger-builders.ts'
 
-describe('the thread that seals envelopes @long', () => {
+describe('the thread that seals envelopes', () => {
   it('answers each job with its own result, starts again after a failure, and ends when stopped', async () => {
     const chain = aChain()
     const election = beleniosOf(chain, aFrozenElection(chain))

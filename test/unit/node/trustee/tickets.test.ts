@@ -66,7 +66,7 @@ async function callLast(on: NodeChain, voter = 0): Promise<void> {
 const openBatch = (on: NodeChain): TicketBatch => recordOn(on, ELECTION).tickets!.open[0]!
 
 describe('the trustees of an exchange', () => {
-  it('shuffle and decrypt the tickets of voters on paper by themselves @long', async () => {
+  it('shuffle and decrypt the tickets of voters on paper by themselves', async () => {
     const { on } = await aStage(22)
     await strikeOn(
       on,
@@ -78,7 +78,7 @@ describe('the trustees of an exchange', () => {
     assert.equal(recordOn(on, ELECTION).paper?.struck, 20)
   })
 
-  it('need no dead one, and a restarted one goes on @long', async () => {
+  it('need no dead one, and a restarted one goes on', async () => {
     const { on, trustees } = await aStage(3)
     await trustees.C.stop()
     await callLast(on)
@@ -90,7 +90,7 @@ describe('the trustees of an exchange', () => {
     assert.equal(recordOn(on, ELECTION).paper?.struck, 1)
   })
 
-  it('refuse the false decryption of another one, and open the batch without it @long', async () => {
+  it('refuse the false decryption of another one, and open the batch without it', async () => {
     const { on } = await aStage(3, {
       A: {
         adversary: (corrupted) =>
@@ -131,7 +131,7 @@ describe('the trustees of an exchange', () => {
     assert.equal(recordOn(on, ELECTION).tickets?.waiting, 1)
   })
 
-  it('T22 wait for the operator of a home that was restored after the exchange @long', async () => {
+  it('T22 wait for the operator of a home that was restored after the exchange', async () => {
     const decryptions = memoryDecryptions()
     const { on, trustees } = await aStage(3, { A: { decryptions } })
     await trustees.B.stop()
@@ -146,7 +146,7 @@ describe('the trustees of an exchange', () => {
     assert.equal(recordOn(on, ELECTION).paper?.struck, 1)
   })
 
-  it('do the same without a validator @long', async () => {
+  it('do the same without a validator', async () => {
     const { on, trustees } = await aStage(3)
     await callLast(on)
     for (const trustee of Object.values(trustees)) await trustee.stop()
@@ -167,7 +167,7 @@ describe('the trustees of an exchange', () => {
     for (const trustee of alone) await trustee.stop()
   })
 
-  it('T22 ask their operator about a successor of a registrar, unless they execute the chain @long', async () => {
+  it('T22 ask their operator about a successor of a registrar, unless they execute the chain', async () => {
     const decryptions = memoryDecryptions()
     const keys = { leaving: keyOf('registrar 3'), joining: keyOf('invented') }
     const succession = { office: 'registrar', ...keys, name: 'Invented', time: 0, signers: [0, 1] } as const
@@ -211,7 +211,7 @@ describe('the trustees of an exchange', () => {
     ],
   ]
   for (const [what, change, reason] of LIES)
-    it(`T22 do not open tickets that ${what}, whatever the validators say @long`, async () => {
+    it(`T22 do not open tickets that ${what}, whatever the validators say`, async () => {
       const log = aCollectedLog()
       const lying = (open: OpenBatch): OpenBatch =>
         open.batch.shuffles.length < 2 ? open : { ...open, batch: { ...open.batch, ...change(open.batch) } }

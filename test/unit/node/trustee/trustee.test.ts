@@ -89,7 +89,7 @@ const fullOnce: Adversary = ({ board }) => {
 }
 
 describe('the trustee', () => {
-  it('goes through the ceremony with the others, and decrypts after the closing, and then the result is there @long', async () => {
+  it('goes through the ceremony with the others, and decrypts after the closing, and then the result is there', async () => {
     const on = await aNodeChain()
     const names = ['A', 'B', 'C', 'M']
     const trustees = names.map((name) => startTrusteeOn(on, name))
@@ -270,7 +270,7 @@ describe('the trustee', () => {
     await trustee.stop()
   })
 
-  it('T38 writes no secret into its log, and says what it does and why something was not taken @long', async () => {
+  it('T38 writes no secret into its log, and says what it does and why something was not taken', async () => {
     const { logger, lines } = aCollectedLog()
     const on = await aNodeChain()
     for (const name of ['A', 'M']) startTrusteeOn(on, name, { logger })

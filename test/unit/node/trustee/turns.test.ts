@@ -97,7 +97,7 @@ async function finishWithB(on: NodeChain, uuid: string): Promise<void> {
 
 describe('a slow trustee among silent ones', () => {
   for (const version of [3, 4])
-    it(`goes on with its recount and its shuffle after its turn, in protocol version ${version} @long`, async () => {
+    it(`goes on with its recount and its shuffle after its turn, in protocol version ${version}`, async () => {
       const { recount, shuffle, changes } = aSlowTrustee()
       const { on, uuid, passTurnsTo, shufflers } = await aClosedElection(changes, version)
       await passTurnsTo(2)
@@ -113,7 +113,7 @@ describe('a slow trustee among silent ones', () => {
       assert.equal(shuffle.aborted().length, 1)
     })
 
-  it('signs a shuffle again in its next turn, if no block took it in time @long', async () => {
+  it('signs a shuffle again in its next turn, if no block took it in time', async () => {
     const { recount, shuffle, changes } = aSlowTrustee()
     for (const delay of [recount, shuffle]) delay.end()
     const { on, passTurnsTo, shufflers } = await aClosedElection(changes)
@@ -122,7 +122,7 @@ describe('a slow trustee among silent ones', () => {
     assert.deepEqual([shufflers(), shuffle.aborted().length], [[1], 1])
   })
 
-  it('stops its work when another trustee has shuffled @long', async () => {
+  it('stops its work when another trustee has shuffled', async () => {
     const { recount, shuffle, changes } = aSlowTrustee()
     recount.end()
     const { on, passTurnsTo, shufflers } = await aClosedElection(changes)
@@ -132,7 +132,7 @@ describe('a slow trustee among silent ones', () => {
     assert.deepEqual([shufflers(), recount.aborted(), shuffle.aborted()], [[2], [true], [true]])
   })
 
-  it('makes a new shuffle if its last one was false @long', async () => {
+  it('makes a new shuffle if its last one was false', async () => {
     const inline = createInlineMixer('A')
     let made = 0
     const mixer: Mixer = async (job, signal) => {
@@ -158,7 +158,7 @@ describe('a slow trustee among silent ones', () => {
     assert.deepEqual(shuffle.aborted(), [false])
   })
 
-  it('opens a batch of tickets although peers fail before it has read all of its transactions @long', async () => {
+  it('opens a batch of tickets although peers fail before it has read all of its transactions', async () => {
     const on = await aNodeChain()
     let isFailing = false
     let asked = 0

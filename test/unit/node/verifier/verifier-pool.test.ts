@@ -18,7 +18,7 @@ describe('the threads that verify ballots', () => {
   })
   afterEach(() => pool.stop())
 
-  it('do not judge an accelerator by another one that came with the same ballot @long', async () => {
+  it('do not judge an accelerator by another one that came with the same ballot', async () => {
     const [first, second] = accelerated(jobsOf(election, ballotsOf(election, 2)))
     assert.ok(first && second)
     const falseFirst = { ...first, accelerator: second.accelerator }

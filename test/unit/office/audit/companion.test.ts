@@ -59,7 +59,7 @@ describe('the companion beside an archive', () => {
       }
     }))
 
-  it('gives the report of an archive its verdict, and is needed to print rankings @long', () =>
+  it('gives the report of an archive its verdict, and is needed to print rankings', () =>
     withExported(false, async ({ archive, companion }) => {
       await outputOf('audit', archive, '--html', `${archive}.html`)
       assert.match(readFileSync(`${archive}.html`, 'utf8'), /The motion has failed.*Winner: <bdi>Blue/s)
@@ -84,7 +84,7 @@ describe('the companion beside an archive', () => {
       }
     }))
 
-  it('gives verify the verdict with the paper ballots, which export says that the archive lacks @long', () =>
+  it('gives verify the verdict with the paper ballots, which export says that the archive lacks', () =>
     withExported(true, async ({ archive, companion, online }) => {
       assert.match(await outputOf('verify', ...online), /Winner: Green.*Turnout: 7 of 7/s)
       await outputOf('records', ...online, '--html', `${archive}.html`)
@@ -101,7 +101,7 @@ describe('the companion beside an archive', () => {
       assert.deepEqual([exported.companion, exported.lacksPaperBallots], [companion, true])
     }))
 
-  it('has the rules that election show gives, and the verdict of records and of saved ballots @long', () =>
+  it('has the rules that election show gives, and the verdict of records and of saved ballots', () =>
     withExported(true, async ({ archive, online }) => {
       const { rules, timeZone, description } = JSON.parse(
         await outputOf('election', 'show', ...online, '--json'),

@@ -10,7 +10,7 @@ import { aWholeElection } from '../../../support/election/whole-election.ts'
 const prompter = { progress: () => {}, signal: () => new AbortController().signal }
 
 describe('the hints of an archive', () => {
-  it('are written beside it by several threads, and an audit takes them @long', () =>
+  it('are written beside it by several threads, and an audit takes them', () =>
     inTemporaryDirectory(async (directory) => {
       const { archive } = aWholeElection({
         seed: 'written hints',

@@ -25,7 +25,7 @@ describe('an audit on several threads', () => {
     weights: Array.from({ length: BALLOTS }, (_, voter) => BigInt(1 + voter)),
   })
 
-  it('reports what one thread would, of a good archive and of a bad one, and says how far it is @long', async () => {
+  it('reports what one thread would, of a good archive and of a bad one, and says how far it is', async () => {
     const files = unpack(archive)
     const ballots = files.flatMap(({ text }, index) => (text.startsWith('{"election_uuid"') ? [index] : []))
     const bad = [0, BALLOTS_AT_ONCE + 8, BALLOTS - 1].reduce((some, ballot) => {
@@ -51,7 +51,7 @@ describe('an audit on several threads', () => {
     }
   })
 
-  it('reports the same of a file that every thread reads for itself @long', () =>
+  it('reports the same of a file that every thread reads for itself', () =>
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'archive.bel')
       writeFileSync(path, archive)
@@ -63,7 +63,7 @@ describe('an audit on several threads', () => {
       }
     }))
 
-  it('stops its threads and ends when it is told to @long', async () => {
+  it('stops its threads and ends when it is told to', async () => {
     const stop = new AbortController()
     const stopped = auditWith(threads(1), archive, () => stop.abort(), stop.signal)
     await assert.rejects(stopped, { name: 'AbortError' })

@@ -57,7 +57,7 @@ describe('the results in an audit', () => {
     assert.ok(!page.includes('<script'))
   })
 
-  it('explain every kind of count in a report that is valid HTML, and never show an unusual number, which can mark a ballot @long', async () => {
+  it('explain every kind of count in a report that is valid HTML, and never show an unusual number, which can mark a ballot', async () => {
     const counted = aCountedArchive()
     const page = reportPage({ board: { facts: archiveFacts(counted), audit: auditArchive(counted) } })
     assert.deepEqual(await htmlFaults(page), [])

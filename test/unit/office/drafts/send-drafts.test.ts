@@ -45,7 +45,7 @@ describe('the parties of a draft file', () => {
     assert.deepEqual([draft.registrars, draft.trustees], [[honest.publicKey], [honest]])
   })
 
-  it('are not reported as drafted if the poll exists with others @long', () =>
+  it('are not reported as drafted if the poll exists with others', () =>
     withChainCommands(
       aChain(aGenesis({ trustees: [aTrustee('trustee 1'), aTrustee('trustee 2')] })),
       async ({ run, write, key }) => {
@@ -84,7 +84,7 @@ describe('psephos election draft', () => {
       assert.match(shown.stderr, /Council: B:.*Stranger/s)
     }))
 
-  it('keeps the times of a reserve that it drafted before an interruption @long', () => {
+  it('keeps the times of a reserve that it drafted before an interruption', () => {
     const chain = aTown()
     let isCut = true
     const refuses = (transaction: Transaction): boolean =>
@@ -146,7 +146,7 @@ describe('the owner of an id: an administrator whose uuid another one has taken'
     )
   })
 
-  it('is told so by the desk, which does not show the other election as published @long', () =>
+  it('is told so by the desk, which does not show the other election as published', () =>
     atADesk(
       async ({ browser, restart }) => {
         const election = await aDraftAtTheDesk(browser)
@@ -167,7 +167,7 @@ describe('the owner of a poll: a poll among whose ids another administrator draf
   const publish = (browser: Browser, election: string): ReturnType<Browser['send']> =>
     browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
 
-  it('is not published if a group was taken, and the desk names the key @long', () =>
+  it('is not published if a group was taken, and the desk names the key', () =>
     atADesk(
       async ({ browser, chain, restart }) => {
         const election = await aDraftAtTheDesk(browser, groups)
@@ -190,7 +190,7 @@ describe('the owner of a poll: a poll among whose ids another administrator draf
       },
     ))
 
-  it('is not published if its id was taken, and the desk names the key @long', () =>
+  it('is not published if its id was taken, and the desk names the key', () =>
     atADesk(
       async ({ browser, restart }) => {
         const election = await aDraftAtTheDesk(browser, groups)
@@ -208,7 +208,7 @@ describe('the owner of a poll: a poll among whose ids another administrator draf
       },
     ))
 
-  it('gains no group at the desk @long', () => {
+  it('gains no group at the desk', () => {
     let seen: Transaction | undefined
     return atADesk(
       async ({ browser, chain, restart }) => {
@@ -236,7 +236,7 @@ function draftAsOther(chain: TestChain, draft: ElectionDraft): void {
 }
 
 describe('the ids of other administrators: a clerk at the desk', () => {
-  it('is told that another administrator has taken the id of an exchange @long', () =>
+  it('is told that another administrator has taken the id of an exchange', () =>
     atADesk(async ({ browser, chain }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
       draftAsOther(

@@ -324,7 +324,7 @@ describe('psephos credentials letters', () => {
       assert.match(page, /投票終了：2027年5月9日日曜日 16:00 UTC/)
     }, '氏名,郵便番号,都道府県,市区町村,番地,建物名\n山田 花子,1000001,東京都,千代田区,千代田1-1,桜ビル301\n佐藤 健,〒060-0001,北海道,札幌市,北一条西2,\n'))
 
-  it('writes more than 500 letters into several files, or none @long', () =>
+  it('writes more than 500 letters into several files, or none', () =>
     atAnOffice(async ({ dir, out, letters }) => {
       const voters = Array.from({ length: LETTERS_IN_FILE_MAX + 1 }, () => ({ name: 'Ada', weight: 1n }))
       const issued = issueCredentials(UUID, voters)

@@ -38,7 +38,7 @@ describe('signing in to a mail server by OAuth', () => {
     it(`works with a ${way}`, () =>
       withAccount(way, async (send) => assert.deepEqual(await send(), { what: 'handed' })))
 
-  it('keeps a token until it is withdrawn or expires soon @long', () =>
+  it('keeps a token until it is withdrawn or expires soon', () =>
     withAccount('service account', async (send, service, { mails }) => {
       await send()
       await send()

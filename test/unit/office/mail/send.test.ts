@@ -131,17 +131,17 @@ describe('a mailing', () => {
 
   for (const [what, command, reply, code] of [
     ['421 as the greeting', /^$/, '421 4.3.2 too many connections', 'mail-busy'],
-    ['421 after EHLO @long', /^EHLO/, '421 4.7.0 come later', 'mail-busy'],
-    ['421 for the sender @long', /^MAIL/, '421 4.4.2 too many in this minute', 'mail-busy'],
-    ['the limit of a tenant @long', /^RCPT/, '550 5.7.233 over the limit for external mail', 'mail-busy'],
-    ['the limit of a mailbox @long', /^\.$/, '550 5.4.5 enough for today', 'mail-busy'],
-    ['a refusal to greet @long', /^$/, '554 5.7.1 not from your network', 'mail-sender-refused'],
-    ['a rule against the sender @long', /^RCPT/, '550 5.7.26 unauthenticated', undefined],
+    ['421 after EHLO', /^EHLO/, '421 4.7.0 come later', 'mail-busy'],
+    ['421 for the sender', /^MAIL/, '421 4.4.2 too many in this minute', 'mail-busy'],
+    ['the limit of a tenant', /^RCPT/, '550 5.7.233 over the limit for external mail', 'mail-busy'],
+    ['the limit of a mailbox', /^\.$/, '550 5.4.5 enough for today', 'mail-busy'],
+    ['a refusal to greet', /^$/, '554 5.7.1 not from your network', 'mail-sender-refused'],
+    ['a rule against the sender', /^RCPT/, '550 5.7.26 unauthenticated', undefined],
   ] as const)
     it(`marks no voter after ${what}`, async () =>
       assert.deepEqual(await interrupted(command, reply), [code, { handed: 10, waiting: 2 }]))
 
-  it('goes to 200 voters over few connections, and keeps the reason of each refusal @long', () =>
+  it('goes to 200 voters over few connections, and keeps the reason of each refusal', () =>
     withServer(
       { refuses: (address) => (/^v\d*7@/.test(address) ? refusal(550, 'no such user') : undefined) },
       async (server, jobFor, path) => {
@@ -197,7 +197,7 @@ describe('a mailing', () => {
       },
     ))
 
-  it('goes on after its process was killed, and writes to nobody twice @long', () => {
+  it('goes on after its process was killed, and writes to nobody twice', () => {
     let kill = (): void => {}
     return withServer(
       { reacts: ({ to }) => void (to === 'v5@athens.example' && kill()) },
@@ -243,7 +243,7 @@ describe('a mailing', () => {
     })
   })
 
-  it('reaches the other voters although the server puts off the first ten in every pass @long', () =>
+  it('reaches the other voters although the server puts off the first ten in every pass', () =>
     withServer(
       { refuses: (address) => (/^v(\d|10)@/.test(address) ? refusal(450, 'no such domain') : undefined) },
       async (_server, jobFor, path) => {

@@ -77,7 +77,7 @@ ple: mailbox full`
 })
 
 describe('the name of an election', () => {
-  it("does not put a voter's code into the administrator's web address @long", () =>
+  it("does not put a voter's code into the administrator's web address", () =>
     withMail(
       'Name;E-mail\nAda;ada@athens.example\nBen;ben@athens.example\n',
       {},

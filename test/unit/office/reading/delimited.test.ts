@@ -65,7 +65,7 @@ describe('a text with columns', () => {
       assert.equal(cells(`id,name,address\n1,Ada,"${address}"`)[1]![2], address.trim())
   })
 
-  it('is refused at once past its limits @long', () => {
+  it('is refused at once past its limits', () => {
     const long = 20_000_000
     for (const [text, message] of [
       [`Ada\n"${'x'.repeat(long)}"`, /line 2: a cell has more than 32767 characters/],

@@ -169,7 +169,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
       )
     }))
 
-  it('has each enrolled voter on its roll, and is warned of unclear cells @long', () =>
+  it('has each enrolled voter on its roll, and is warned of unclear cells', () =>
     withList(async (voters, directory) => {
       const town = anEnrolment()
       const entries = await Promise.all(

@@ -36,7 +36,7 @@ describe('the limits of readers: a party that chooses a size', () => {
     assert.deepEqual([isTotal(digits), isDated(digits)], [false, false])
   })
 
-  it('cannot fill the memory with a small workbook @long', () => {
+  it('cannot fill the memory with a small workbook', () => {
     const wide = odsOf(1000, 1_000_000, cellOf(255, '') + cellOf(1, 'a'))
     const long = odsOf(1, 1_000_000, cellOf(1, 'a'.repeat(30_000)))
     for (const read of [wide, long]) assert.equal(read.ok || read.error.code, 'file-too-large')
@@ -57,7 +57,7 @@ describe('the limits of readers: a party that chooses a size', () => {
     assert.equal(form.safeParse({ list: [0, 0, 0], record: { a: 0, b: 0 } }).error?.issues.length, 2)
   })
 
-  it('cannot overflow the stack with an answer in single bytes @long', async () => {
+  it('cannot overflow the stack with an answer in single bytes', async () => {
     async function* pieces(): AsyncGenerator<Uint8Array> {
       yield Uint8Array.of(0, 3, 0, 0)
       for (let i = 0; i < 3 << 16; i++) yield Uint8Array.of(1)

@@ -13,7 +13,7 @@ import { outcomeOf, READINGS_FILE, type Readers, type Reading } from '../../../p
 
 const READERS: Readers = { readVoterList, readRankings, readPabulib, readHolders, readEnrolments, readList }
 
-describe('the lists and sheets in the tests of 48e3addb @long', () => {
+describe('the lists and sheets in the tests of 48e3addb', () => {
   let readings: readonly Reading[] = []
   before(() => {
     readings = JSON.parse(brotliDecompressSync(readFileSync(READINGS_FILE)).toString())

@@ -26,7 +26,7 @@ describe('the text of a file', () => {
       assert.equal(whole.text, names.join('\n'))
     })
 
-  it('is never read in a wrong code page, however short it is @long', () => {
+  it('is never read in a wrong code page, however short it is', () => {
     let right = 0
     let refused = 0
     for (const { names, bytes, language, encoding } of LISTS) {

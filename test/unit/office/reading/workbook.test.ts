@@ -179,7 +179,7 @@ describe('a workbook', () => {
     assert.deepEqual(read('1990-05-02', '02.05.90 00:00:00'), [['1990-05-02 00:00:00']])
   })
 
-  it('may use a limited number of formats @long', () => {
+  it('may use a limited number of formats', () => {
     const read = (length: number) => {
       const rows = Array.from({ length }, (_, i) => [{ value: 1, style: i + 1 }])
       return readWorkbook(

@@ -7,7 +7,7 @@ import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { aRuledElection, RULED_QUESTIONS } from '../../../support/ledger/companions.ts'
 import { recordOf } from '../../../support/ledger/ledger-builders.ts'
 
-describe('a result for programs @long', () => {
+describe('a result for programs', () => {
   let record: ElectionRecord
   before(() => {
     const { chain, uuid } = aRuledElection()

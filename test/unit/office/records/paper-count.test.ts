@@ -123,7 +123,7 @@ describe('a ranking with paper ballots', () => {
     made = aRankingWithPaper()
   })
 
-  it('has no winners in commands and reports, and a turnout with the voters on paper @long', async () => {
+  it('has no winners in commands and reports, and a turnout with the voters on paper', async () => {
     const { chain, uuid } = made
     await withChainCommands(chain, async ({ run, path }) => {
       const result = (await run('election', 'result', uuid, '--save', path('result.csv'))).stdout
@@ -185,7 +185,7 @@ async function send(browser: Browser, fields: Readonly<Record<string, string>>):
 const VERSION_4 = { protocolVersion: 4 }
 
 describe('a registrar whose paper totals were overruled in protocol version 4', () => {
-  it('reads at the desk that other totals count, and signs again after both people have typed again @long', () =>
+  it('reads at the desk that other totals count, and signs again after both people have typed again', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       overrule(scene)
@@ -220,7 +220,7 @@ describe('a registrar who states paper totals by a request', () => {
     Date.now = now
   })
 
-  it('joins, challenges and returns to the agreed totals, and signs again once its request has expired @long', () => {
+  it('joins, challenges and returns to the agreed totals, and signs again once its request has expired', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain, { voters: 4 })
     closeElection(chain, uuid)
@@ -318,7 +318,7 @@ describe('the limit on paper totals: a registrar that states paper totals withou
 })
 
 describe('a report after the registrars have agreed on paper totals', () => {
-  it('says that the result includes them @long', async () => {
+  it('says that the result includes them', async () => {
     const chain = aChain()
     const uuid = anOpenElection(chain, { voters: 4 })
     const registrars = ['registrar 1', 'registrar 2']

@@ -212,7 +212,7 @@ describe('a poll whose electorates differ', () => {
       )
   })
 
-  it('has a warning of different descriptions beside its sum @long', () =>
+  it('has a warning of different descriptions beside its sum', () =>
     withChainCommands(chain, async ({ run, path }) => {
       for (const command of ['show', 'result']) {
         assert.match((await run('election', command, id)).stdout, WARNING)
@@ -228,7 +228,7 @@ describe('a poll whose electorates differ', () => {
       )
     }))
 
-  it('has a result that names the electorate in which one registrar decides alone @long', () =>
+  it('has a result that names the electorate in which one registrar decides alone', () =>
     withChainCommands(chain, async ({ run }) => {
       assert.match((await run('election', 'result', id)).stdout, /^South: One registrar alone can decide/m)
     }))
@@ -253,7 +253,7 @@ describe('a poll whose electorates differ', () => {
     assert.match(text, /^.?South.?: One registrar alone/m)
   })
 
-  it('is pointed out to a registrar who signs a roll @long', () => {
+  it('is pointed out to a registrar who signs a roll', () => {
     const early = aChain()
     const { drafts } = anUnlikePoll(early)
     return withChainCommands(early, async ({ run, write, key }) => {
@@ -270,7 +270,7 @@ describe('a poll whose electorates differ', () => {
     })
   })
 
-  it('is the only kind of poll with these warnings @long', () => {
+  it('is the only kind of poll with these warnings', () => {
     const alike = aChain()
     const poll = aTalliedPoll(alike)
     return withChainCommands(alike, async ({ run }) => {

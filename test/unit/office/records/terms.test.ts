@@ -67,7 +67,7 @@ function atTheDesk(record: WithCompanion): string {
 }
 
 describe('the terms: an election whose times differ from those in the file of its administrator', () => {
-  it('is shown as the chain has it to registrars who publish, check or sign its roll @long', () =>
+  it('is shown as the chain has it to registrars who publish, check or sign its roll', () =>
     withElection(60_000, async ({ run, path, key }) => {
       const roll = path('codes/roll.json')
       for (const { exitCode, stderr } of [

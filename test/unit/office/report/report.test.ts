@@ -78,7 +78,7 @@ describe('the report of an election', () => {
     content = await contentOf(aTalliedStage())
   })
 
-  it('is valid HTML, of a network as of a file, at every time @long', async () => {
+  it('is valid HTML, of a network as of a file, at every time', async () => {
     const stage = aStage(2, 1, { hasRoll: true })
     extend(stage.chain, [], stage.draft.opensAt)
     const abandoned = await contentOf(stage).then(({ chain }) => ({ chain }))

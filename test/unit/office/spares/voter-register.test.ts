@@ -67,7 +67,7 @@ async function giveFirstSpare(
   for (const registrar of registrars) extend(chain, [aSignature(chain, uuid, registrar, request)])
 }
 
-describe('a spare letter @long', () => {
+describe('a spare letter', () => {
   it('stays with its voter when the only paper that gave it out is corrected', () =>
     inTown(async (town) => {
       const { id, both, zip, path } = town
@@ -218,7 +218,7 @@ async function signBoth({ publish, save, path, cosign }: SparesScene): Promise<s
   return register
 }
 
-describe('a corrected copy @long', () => {
+describe('a corrected copy', () => {
   it("keeps the code of a removed voter's namesake", () =>
     withSpares(async (scene) => {
       const { save, path, as, uuid, correct } = scene
@@ -291,7 +291,7 @@ function swapped(file: string, a: string, b: string): string {
   return readFileSync(file, 'utf8').replace(new RegExp(`${a}|${b}`, 'g'), (one) => (one === a ? b : a))
 }
 
-describe('a register that comes after the signing @long', () => {
+describe('a register that comes after the signing', () => {
   it('cannot renumber the spares', () =>
     withSpares(async (scene) => {
       const { save, path, as, uuid } = scene

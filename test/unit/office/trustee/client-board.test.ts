@@ -292,7 +292,7 @@ describe('the board of a trustee that runs alone', () => {
     assert.equal((await board.elections()).length, 1)
   })
 
-  it('finds its election among many of others, a bounded number at each look @long', async () => {
+  it('finds its election among many of others, a bounded number at each look', async () => {
     const chain = aChain(aGenesis({ validators: 4 }))
     const others = Array.from({ length: 3 * MAX_NEW_READS }, (_, i) =>
       aDraft({ uuid: createUuid(seededRandom(`of others ${i}`)) }),
@@ -315,7 +315,7 @@ describe('the board of a trustee that runs alone', () => {
     assert.ok(asked.includes(uuid), 'and once it is known it is read at every look')
   })
 
-  it('reads all of its elections in turn where there are too many for one look @long', async () => {
+  it('reads all of its elections in turn where there are too many for one look', async () => {
     const chain = aChain(aGenesis({ validators: 4 }))
     const drafts = Array.from({ length: MAX_OWN_READS + 1 }, (_, i) =>
       aDraft({ ...TRUSTEES, uuid: createUuid(seededRandom(`own ${i}`)) }),

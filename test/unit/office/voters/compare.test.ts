@@ -105,7 +105,7 @@ async function compare(browser: Browser, register?: string): Promise<string> {
 const namedIn = ({ chain }: DeskScene): number => undecidedStrikes(recordOf(chain, election))
 
 describe('the comparison of people: the desk of a second registrar', () => {
-  it('does not sign a roll with the right numbers but other people or weights @long', () =>
+  it('does not sign a roll with the right numbers but other people or weights', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       publish(scene)
@@ -124,7 +124,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
       assert.match(await compare(browser, REGISTER), /You have signed the list/)
     }, SECOND))
 
-  it('strikes off only the people whom the register named when the roll was signed @long', () =>
+  it('strikes off only the people whom the register named when the roll was signed', () =>
     atADesk(async (scene) => {
       const addKeys = publish(scene)
       await bringList(scene.browser, election, LIST)
@@ -152,7 +152,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
       assert.deepEqual(await PLACES.register.find(folder), [join(folder, kept[0]!)])
     }, SECOND))
 
-  it("marks another registrar's names as not checked if it has no register, and asks @long", () =>
+  it("marks another registrar's names as not checked if it has no register, and asks", () =>
     atADesk(async (scene) => {
       const addKeys = publish(scene)
       signElsewhere(scene)
@@ -167,7 +167,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
       assert.match(await strike(browser, election, { trust: 'yes' }), /You have signed for 1 voter/)
     }, SECOND))
 
-  it('keeps the register of an accepted roll before the opening, and not after it @long', async () => {
+  it('keeps the register of an accepted roll before the opening, and not after it', async () => {
     for (const isOpen of [false, true])
       await atADesk(async (scene) => {
         const { browser, chain } = scene
@@ -195,7 +195,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
       { ...SECOND, protocolVersion: 3 },
     ))
 
-  it('makes codes of its own beside a false roll, and replaces them for a newer list @long', () =>
+  it('makes codes of its own beside a false roll, and replaces them for a newer list', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       publish(scene)
@@ -228,7 +228,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
 })
 
 describe('the comparison of people: the commands of a second registrar', () => {
-  it('compare the people, and say so if they have not @long', () =>
+  it('compare the people, and say so if they have not', () =>
     atADesk(async (scene) => {
       publish(scene)
       const roll = await commandsOf(scene)
@@ -249,7 +249,7 @@ describe('the comparison of people: the commands of a second registrar', () => {
       assert.match((await roll(...sign)).stdout, /is accepted.*NOT COMPARED: who is on the roll/s)
     }, SECOND))
 
-  it('replace a published roll, also by an earlier one @long', () =>
+  it('replace a published roll, also by an earlier one', () =>
     atADesk(async (scene) => {
       publish(scene)
       const roll = await commandsOf(scene)
@@ -261,7 +261,7 @@ describe('the comparison of people: the commands of a second registrar', () => {
       assert.equal(recordOf(scene.chain, election).rolls.length, 2)
     }, SECOND))
 
-  it('strike off only with the register with which the roll was signed @long', () =>
+  it('strike off only with the register with which the roll was signed', () =>
     atADesk(async (scene) => {
       const addKeys = publish(scene)
       const roll = await commandsOf(scene)
@@ -325,13 +325,13 @@ function afterSigning(
 }
 
 describe('what is not compared: a registrar who follows the documented commands', () => {
-  it('is told who is left out of a roll, and which addresses only the register has @long', () =>
+  it('is told who is left out of a roll, and which addresses only the register has', () =>
     afterSigning(async (_roll, _folder, { stderr }) => {
       assert.match(stderr, /not on the roll: "Ada \(99\)"/)
       assert.match(stderr, /NOT COMPARED.*Ben \(12\): ada@town\.example/)
     }))
 
-  it("is told if only another registrar's files say which voter a line means @long", () =>
+  it("is told if only another registrar's files say which voter a line means", () =>
     afterSigning(async (roll, folder) => {
       const strike = async (list: string, ...more: string[]): Promise<string> =>
         (await roll('strike', uuid, list, '--register', WITH_ADDRESS, ...more)).stdout
@@ -344,7 +344,7 @@ describe('what is not compared: a registrar who follows the documented commands'
       assert.match(await strike('name,number\nAda,99\n'), /is Ada \(11\)\. NOT CHECKED/)
     }))
 
-  it('is told of a voter who is twice in a list or in a file of codes @long', () =>
+  it('is told of a voter who is twice in a list or in a file of codes', () =>
     afterSigning(async (roll) => {
       const twice = await roll('strike', uuid, 'name\nBen\n12\n', '--register', WITH_ADDRESS)
       assert.match(twice.stderr, /lines 2, 3 mean the same voter/)
@@ -354,7 +354,7 @@ describe('what is not compared: a registrar who follows the documented commands'
       assert.match((await roll('strike', uuid, scans, '--station', '1')).stderr, /lines 1, 2 mean the same/)
     }))
 
-  it('lists who has voted only with the register of the signing @long', () =>
+  it('lists who has voted only with the register of the signing', () =>
     afterSigning(async (roll, folder) => {
       const voted = ['voted', uuid, '--out', join(folder, 'voted.csv'), '--register']
       const swapped = `name,credential,number\nAda,${BEN},11\nBen,${ADA},12\n`

@@ -8,7 +8,7 @@ const [UUID, RESERVE] = ['ExchangeExchange', 'ReserveReserve11']
 const GROUPS = 3
 
 describe('new private credentials', () => {
-  it('belong to one of several exchanges and to its reserve, whether few or many are drawn @long', async () => {
+  it('belong to one of several exchanges and to its reserve, whether few or many are drawn', async () => {
     const among = { group: 2, groups: GROUPS, reserve: RESERVE }
     for (const count of [5, 450]) {
       const told: number[] = []

@@ -140,7 +140,7 @@ describe('a file with hostile lines', () => {
     ['entries', entriesIn],
     ['a register', registered],
   ] as const) {
-    it(`keeps every voter of ${what} in CSV, or is refused by line @long`, () =>
+    it(`keeps every voter of ${what} in CSV, or is refused by line`, () =>
       keepsAll(joined(NAMES.map(lineOf), entries), credentials, read))
 
     it(`keeps every voter of ${what} in JSON, or is refused by line`, () => {

@@ -122,7 +122,7 @@ describe('lists of a polling station', () => {
     assert.equal(voter?.isUnconfirmed, true)
   })
 
-  it('leave such lines to the clerk at the desk, whose search shows a namesake who has not enrolled @long', () =>
+  it('leave such lines to the clerk at the desk, whose search shows a namesake who has not enrolled', () =>
     atADesk(async ({ chain, folder, restart }) => {
       const registrars = [keyOf('registrar 1'), keyOf('registrar 2')]
       const draft = { registrars, closesAt: Date.now() + 3_600_000 }

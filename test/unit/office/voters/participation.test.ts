@@ -77,7 +77,7 @@ describe('who has taken part', () => {
     assert.deepEqual(told(await participation([4, 3, 2, 1, 0])), all.toReversed())
   })
 
-  it('is also read with the file of secret codes @long', () =>
+  it('is also read with the file of secret codes', () =>
     withSpares(async ({ uuid, folder, peer, path, publish, cosign, open, vote }) => {
       await publish('registrar 1')
       await copyFile(path('codes/register.csv'), path('register.csv'))

@@ -89,7 +89,7 @@ async function publishCopy(chain: Parameters<typeof extend>[0], roll: string): P
 }
 
 describe('the seal of a register: a registrar without the codes', () => {
-  it('cannot have a desk keep an invented register of a roll that it has published first @long', () =>
+  it('cannot have a desk keep an invented register of a roll that it has published first', () =>
     atADesk(
       async ({ chain, browser, folder }) => {
         const files = await made(folder)
@@ -183,7 +183,7 @@ describe('the seal of a register: a registrar without the codes', () => {
       await assert.rejects(read, /its codes cannot vote in AnotherVote27x/)
     }))
 
-  it('cannot give the commands an invented register or renamed entries without a warning @long', () =>
+  it('cannot give the commands an invented register or renamed entries without a warning', () =>
     inTemporaryDirectory(async (folder) => {
       const files = await made(folder)
       const chain = aChain()

@@ -84,7 +84,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       assert.match((await scene.browser.open(`paper?election=${election}`)).text, /Nobody is ticked off now/)
     }, SECOND))
 
-  it('takes the whole file back, and keeps its own ticks @long', () =>
+  it('takes the whole file back, and keeps its own ticks', () =>
     atADesk(async (scene) => {
       const { browser } = scene
       prepare(scene)
@@ -101,7 +101,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       assert.match(await strike(browser, election), /You have signed for 1 voter/)
     }, SECOND))
 
-  it('signs the other ticks if one that it kept earlier is on no roll @long', () =>
+  it('signs the other ticks if one that it kept earlier is on no roll', () =>
     atADesk(async (scene) => {
       prepare(scene)
       const place = join(scene.folder, 'elections', election)
@@ -119,7 +119,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       assert.match(text, /You have signed for 1 voter.*1 voter is ticked off/s)
     }, SECOND))
 
-  it('does not take a telephone code in it as checked, nor its station as a name @long', () =>
+  it('does not take a telephone code in it as checked, nor its station as a name', () =>
     atADesk(async (scene) => {
       prepare(scene)
       await takeOver(scene.browser, election, lineOf('Ben', 'Ada 11'))
@@ -127,7 +127,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       assert.equal(namedIn(scene), 0)
     }, SECOND))
 
-  it("can keep a register after the other registrar's lone strike, and then shows the holder of a code @long", () =>
+  it("can keep a register after the other registrar's lone strike, and then shows the holder of a code", () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       prepare(scene)
@@ -169,7 +169,7 @@ describe('a file with telephone codes from another registrar', () => {
     assert.equal(checkLines(TEXTS, election, lines).contradicting.length, 8)
   })
 
-  it("cannot fill the desk's file with blanks that no page shows @long", () =>
+  it("cannot fill the desk's file with blanks that no page shows", () =>
     atADesk(async (scene) => {
       freeze(scene)
       const blanks = ' '.repeat(30_000)
@@ -285,7 +285,7 @@ async function aDroppedList(isOvertaken: boolean): Promise<string> {
 }
 
 describe('a list of tickets that peers take, and that never becomes final', () => {
-  it('is no failure if enough other registrars have named its tickets meanwhile @long', async () => {
+  it('is no failure if enough other registrars have named its tickets meanwhile', async () => {
     assert.match(await aDroppedList(true), /Done, and final.*1 more will be/s)
   })
 

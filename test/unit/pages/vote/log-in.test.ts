@@ -299,13 +299,13 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     return state.arrival?.kind === 'refused' ? state.arrival.code : undefined
   }
 
-  it('does not say "enrolled" for the receipt of the desk that gave it a worthless token, and needs a new key @long', async () => {
+  it('does not say "enrolled" for the receipt of the desk that gave it a worthless token, and needs a new key', async () => {
     assert.equal(await enrol(2, anOpenEntry(place), 'a.b.c'), 'token-invalid')
     assert.equal(usableKey(state), undefined)
     assert.equal(await enrol(0), 'enrolled')
   })
 
-  it('counts a registrar once, however many addresses its desk has @long', async () => {
+  it('counts a registrar once, however many addresses its desk has', async () => {
     site.push(`${cheat.address}/second/`, `${cheat.address}/third/`)
     assert.equal(await enrol(2, anOpenEntry(place), 'a.b.c'), 'token-invalid')
   })
@@ -340,7 +340,7 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     ])
   })
 
-  it('keeps an entry against an earlier log-in that the cheating desk got through the honest desk itself @long', async () => {
+  it('keeps an entry against an earlier log-in that the cheating desk got through the honest desk itself', async () => {
     const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
     const token = await logIn(own, 2)
     const body = JSON.stringify(taken.with(await logIn(taken, 0)))
@@ -348,7 +348,7 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     assert.equal((await fetch(`${site[0]}entries`, { method: 'POST', body })).status, 409)
   })
 
-  it('is not locked out of an honest desk by an earlier entry that the cheating desk sends there again and again @long', async () => {
+  it('is not locked out of an honest desk by an earlier entry that the cheating desk sends there again and again', async () => {
     const first = anOpenEntry(place)
     const token = await logIn(first, 0)
     assert.deepEqual([await enrol(0, first, token), await enrol(0)], ['enrolled', 'enrolled'])
@@ -381,7 +381,7 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     assert.deepEqual(state.keys.of(place.election), latest, 'the earlier key can belong to another person')
   })
 
-  it('needs one more log-in if the cheating desk refuses an entry that came through it @long', async () => {
+  it('needs one more log-in if the cheating desk refuses an entry that came through it', async () => {
     isRefusing = true
     assert.deepEqual([await enrol(2), await enrol(0)], ['unconfirmed', 'enrolled'])
   })
@@ -394,7 +394,7 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     assert.deepEqual([await enrol(0, own, token), await enrol(1)], ['unconfirmed', 'enrolled'])
   })
 
-  it('asks for another log-in if the cheating desk has put its own entry into one honest desk @long', async () => {
+  it('asks for another log-in if the cheating desk has put its own entry into one honest desk', async () => {
     const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
     const token = await logIn(own, 2)
     await fetch(`${site[1]}entries`, {

@@ -4,8 +4,10 @@ import type { ClientDependencies, Trust } from '../../client/index.ts'
 import { isWebSocket, withoutWebSockets } from '../../network/multiaddrs.ts'
 import { openHome, type PublicHome, readHome } from '../../node/home/home.ts'
 import { loadKey } from '../../node/keys/keys.ts'
+import { OfficeError } from '../office/error.ts'
 import { type Connection, knownPeers, type NetworkOptions, trustOf, withClient } from '../office/network.ts'
 import { openSession, type Session, type SigningOffice } from '../office/offices.ts'
+import { completed, givenIn } from './advice.ts'
 import type { Prompter } from './prompter.ts'
 /**
  * Reads the genesis file and the peers' addresses for the network that the options identify. If the options
@@ -40,7 +42,12 @@ export async function withNetwork<T>(
   // With `canDial`, the client may also ask validators that joined later. Leave it unset if the user names
   // peers, so that the client asks only those peers.
   const canDial = options.peer === undefined ? (address: string) => !isWebSocket(address) : undefined
-  return withClient(trust, peers, prompter, use, { ...more, ...(canDial && { canDial }) })
+  try {
+    return await withClient(trust, peers, prompter, use, { ...more, ...(canDial && { canDial }) })
+  } catch (error) {
+    if (error instanceof OfficeError) error.message = completed(error.message, givenIn(options))
+    throw error
+  }
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Defines the types of the context that every command receives from the process. */
 
+import type { Given, RepeatedOptions } from './advice.ts'
 import type { Screen } from './operating/screen.ts'
 import type { Output } from './output.ts'
 import type { Prompter } from './prompter.ts'
@@ -36,10 +37,13 @@ export interface Surroundings extends Pick<Prompter, 'signal'> {
   readonly self: readonly string[]
 }
 
-export interface Context extends Surroundings, Output, Prompter {}
+export interface Context extends Surroundings, Output, Prompter {
+  /** The user's options, for the commands that this one advises. */
+  readonly given: Given
+}
 
 /** The command-line options that answer a command's prompts in advance. */
-export interface Answers {
+export interface Answers extends RepeatedOptions {
   /** A file with the current passphrase of the keys, or `-` for standard input. */
   readonly passphraseFile?: string
   /** Whether to skip the confirmation prompt before an action. */

@@ -4,6 +4,7 @@
  */
 import { type Command, CommanderError } from 'commander'
 import { OfficeError } from '../office/error.ts'
+import { givenIn } from './advice.ts'
 import type { Answers, Context, Surroundings } from './context.ts'
 import { crashOf, type ExitCode, failureOf } from './error.ts'
 import { createOutput, type Output, type Sink } from './output.ts'
@@ -87,6 +88,7 @@ function createContext(surroundings: Surroundings, output: Output, answers: Answ
   return {
     ...surroundings,
     ...output,
+    given: givenIn(answers),
     passphrase: (of) => async () => {
       const { presentPassphrase } = await import('./passphrase.ts')
       return presentPassphrase(passphraseFile, of, { ...surroundings, ...output })

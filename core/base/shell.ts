@@ -1,29 +1,73 @@
 /**
  * Builds the commands that psephos prints as advice. People paste them into a POSIX shell, and their values
- * can come from another party, such as the name of a candidate.
+ * can come from another party, such as the name of a candidate. A command is one line of visible characters,
+ * so cleaning it for a terminal does not change it.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - The shells of Windows and fish have other rules. There, only words without special characters are safe.
  */
+import { utf8 } from './bytes.ts'
 
-/** One word of a command, or several words. An empty list is no word. */
+/** One value, which is never an option, or a list of words, which can have options. */
 export type ShellValue = string | number | readonly (string | number)[]
 
 /** A word that no shell changes. */
 const PLAIN = /^[\w./:+-][\w./:+@=,-]*$/
 /** The characters that keep a meaning between double quotes. */
-const ACTIVE = /["$`!]|\\(?:[\\\n]|$)/
+const ACTIVE = /["$`!]|\\(?:\\|$)/
+/** A joiner that belongs to the spelling of Persian or of a script of South Asia. */
+const SPELLING = /(?<=[\p{scx=Arabic}\p{sc=Syriac}\u0900-\u0dff])(?<=[^\u{10000}-\u{10ffff}])\p{Join_C}/u
+/** A character that cannot be copied from a screen, or that continues a long run of blanks. */
+const HIDDEN = new RegExp(`(?!${SPELLING.source})[\\p{C}\\p{Zl}\\p{Zp}]|(?<=\\s{3})\\s`, 'u')
+/** The characters that a format of `printf` has as numbers. */
+const ESCAPED = new RegExp(`${HIDDEN.source}|['"\`!%\\\\]|^-`, 'gu')
+const LIKE_OPTION = /^-./s
 
 /**
- * Tags a template that is a command, and quotes each value so that the shell passes it on unchanged. An empty
- * list also removes the blank before it.
+ * Tags a template that is a command or a part of one, and quotes each value so that the shell passes it on
+ * unchanged. An empty list also removes the blank before it. A value that begins with a dash is joined to its
+ * option by `=`; without an option it is taken for a path, and gets `./`.
  */
 export function shell(literals: TemplateStringsArray, ...values: readonly ShellValue[]): string {
-  return values.reduce<string>((before, value, index) => {
-    const words = [value].flat().map((word) => quote(String(word)))
-    return `${words.length === 0 ? before.replace(/ $/, '') : before}${words.join(' ')}${literals[index + 1]}`
-  }, literals[0]!)
+  return values.reduce<string>((before, value, i) => appended(before, value) + literals[i + 1], literals[0]!)
+}
+
+/** Returns the words of an option with its values; none if there is no value. */
+export function optionWords(flag: string, value: ShellValue | undefined): readonly string[] {
+  const values = [value ?? []].flat().map(String)
+  if (values.some((one) => LIKE_OPTION.test(one))) return values.map((one) => `${flag}=${one}`)
+  return values.length === 0 ? [] : [flag, ...values]
+}
+
+/** Returns the words of a name that is the last argument of a command, and may look like an option. */
+export function lastArgument(name: string): readonly string[] {
+  return LIKE_OPTION.test(name) ? ['--', name] : [name]
+}
+
+function appended(before: string, value: ShellValue): string {
+  if (typeof value === 'string' && LIKE_OPTION.test(value) && before.endsWith(' '))
+    return /(?:^| )--[\w-]+ $/.test(before)
+      ? `${before.trimEnd()}=${quote(value)}`
+      : before + quote(`./${value}`)
+  const words = [value].flat().map((word) => quote(String(word)))
+  return words.length === 0 ? before.replace(/ $/, '') : before + words.join(' ')
 }
 
 /** Prefers double quotes, because the command prompt of Windows knows no others. */
 function quote(word: string): string {
   if (PLAIN.test(word)) return word
+  if (HIDDEN.test(word)) return spelledOut(word)
   return ACTIVE.test(word) ? `'${word.replaceAll("'", "'\\''")}'` : `"${word}"`
+}
+
+/**
+ * Lets `printf` make the word. The shell drops line feeds at the end of its output, so these need the quotes
+ * `$'…'` of POSIX.1-2024, which an older `sh` reads as harmless text.
+ */
+function spelledOut(word: string): string {
+  const body = word.replace(/(?<!\n)\n+$/, '')
+  const format = body.replace(ESCAPED, (character) =>
+    Array.from(utf8(character), (byte) => `\\${byte.toString(8).padStart(3, '0')}`).join(''),
+  )
+  return `"$(printf '${format}')"${"$'\\n'".repeat(word.length - body.length)}`
 }

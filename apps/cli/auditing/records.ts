@@ -10,6 +10,7 @@ import {
   hasPaperBallots,
   recordFigures,
 } from '../../../client/index.ts'
+import { optionWords, shell } from '../../../core/base/index.ts'
 import { provisionsOf, statusOf } from '../../../core/ledger/index.ts'
 import { type ExportOptions, exportArchives } from '../../office/audit/export.ts'
 import { writeHints } from '../../office/audit/hints.ts'
@@ -50,7 +51,7 @@ export async function runExport(
       const ballots = ballotsOnBoard(record)
       const hasPaper = hasPaperBallots(recordFigures(record))
       const { spares, withdrawals } = provisionsOf(record)
-      const hintsOption = hints[i] === undefined ? '' : ` --hints ${hints[i]}`
+      const { network } = context.given
       context.say(
         `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${statusText(record)}; ` +
           'its last event is certified by a quorum.',
@@ -62,9 +63,13 @@ export async function runExport(
           ? []
           : [`${companion}: any rules and translations. Keep it beside the archive.`]),
         ...(files === undefined ? [] : [`${files}: the statements, pictures and documents.`]),
-        ...(hasPaper ? [`${LACKS_PAPER} psephos election result ${id} shows the whole result.`] : []),
-        ...(spares || withdrawals ? [`${LACKS_CHANGES} psephos verify ${draft.uuid} checks them.`] : []),
-        `Recount it: psephos audit ${archive}${hintsOption}`,
+        ...(hasPaper
+          ? [LACKS_PAPER + shell` For the whole result: psephos election result ${id} ${network}`]
+          : []),
+        ...(spares || withdrawals
+          ? [LACKS_CHANGES + shell` To check them: psephos verify ${draft.uuid} ${network}`]
+          : []),
+        shell`Recount it: psephos audit ${archive} ${optionWords('--hints', hints[i])}`,
       )
       const events = (board?.height ?? -1) + 1
       const about = { election: draft.uuid, archive, bytes, phase, status: statusOf(record), events, ballots }
@@ -140,8 +145,8 @@ async function writeDeclaration(id: string, { file, network, context, language }
   await writeNewFile(file, await declarationPage(id, network, language, context), 0o644)
   context.say(
     `${file}: the declaration, with its proof. Open or print it in any browser.`,
-    `Its annex: psephos records ${id} --html FILE`,
-    `To check it without a network: psephos verify ${file} --genesis genesis.json`,
+    shell`Its annex: psephos records ${id} --html report.html ${context.given.network}`,
+    shell`To check it without a network: psephos verify ${file} ${context.given.genesis}`,
   )
   context.end({ ok: true, id, declaration: file })
 }
@@ -174,7 +179,7 @@ async function reportSeries(
   const failure = problem === undefined ? '' : ', with a check that FAILED'
   context.say(
     `${file}: the report of ${oneLine(series.name)}${failure}. ` +
-      'For all acts in one of its parts: psephos records UUID --html FILE',
+      shell`For all acts in one of its parts: psephos records UUID --html FILE ${context.given.network}`,
   )
   context.end({ ok: problem === undefined, series: series.id, name: series.name, report: file })
   if (problem !== undefined) throw auditFailure(problem)
@@ -185,7 +190,8 @@ async function reportAll(poll: CertifiedPoll, { file, network, context, language
   const failure = problem === undefined ? '' : ' and a check that FAILED'
   context.say(
     `${file}: the report of ${oneLine(poll.name)}, with the sum of ${poll.electorates.length} ` +
-      `electorates${failure}. For all acts in one of them: psephos records UUID --html FILE`,
+      `electorates${failure}. For all acts in one of them: ` +
+      shell`psephos records UUID --html FILE ${context.given.network}`,
   )
   context.end({
     ok: problem === undefined,

@@ -5,7 +5,7 @@
  */
 
 import { type Client, invalidText } from '../../../client/index.ts'
-import { fromHex } from '../../../core/base/index.ts'
+import { fromHex, shell } from '../../../core/base/index.ts'
 import { credentialSecret, parseCredential, publicCredential } from '../../../core/election/index.ts'
 import { eligibleOf, isVoid } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -72,7 +72,8 @@ function complaintText(file: string, enrolled: EnrolmentFile | undefined): strin
   if (receipts.length === 0)
     return (
       'No desk has given a receipt for it, so you have not enrolled with it. ' +
-      `Repeat \`credentials enrol\` with --out ${file} as long as enrolment is open, or ask ${registrar}`
+      `Ask ${registrar}. As long as enrolment is open, you can also repeat \`credentials enrol\` with ` +
+      shell`--out ${file}`
     )
   const help = contact === undefined ? '' : ` (${contact})`
   return (

@@ -4,6 +4,7 @@ import type { NetworkOptions } from '../../office/network.ts'
 import { copyCodes } from '../../office/spares/copy.ts'
 import type { CredentialsOptions } from '../../office/voters/credentials.ts'
 import { registerIn } from '../../office/voters/credentials-file.ts'
+import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { confirmVoters } from '../voters.ts'
@@ -31,7 +32,7 @@ export async function runCopy(
     context.say(
       ...(made.areAllNew ? [allNew] : kept),
       `${options.out} is PRIVATE. Publish its roll:`,
-      `  psephos roll publish ${election} ${made.roll} --key REGISTRAR.key ...`,
+      `  ${publishCommand(election, made.roll, context.given)}`,
       'If the original had an accepted roll, the other registrars sign with --old-register.',
       ...(await secretText(options.out)),
     )

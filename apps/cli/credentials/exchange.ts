@@ -3,6 +3,7 @@
  * credential. Not even the office that printed the letter learns who owns the new credential.
  */
 
+import { shell } from '../../../core/base/index.ts'
 import { isFailure, OfficeError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
@@ -61,7 +62,7 @@ export async function runExchange(uuid: string, options: ExchangeOptions, contex
         '',
         `If you lose it, exchange the letter again until ${localTime(closesAt)}: the last exchange counts.`,
         `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,
-        `  psephos credentials check ${election} --credential ${out} ...`,
+        shell`  psephos credentials check ${election} --credential ${out} ${context.given.network}`,
       )
       context.end({ ok: true, election, exchange: uuid, out, height, wasExchanged, closesAt })
     },

@@ -22,7 +22,7 @@ import {
   registrarsIn,
   takeToken,
 } from '../../../client/index.ts'
-import { reasonOf, toHex } from '../../../core/base/index.ts'
+import { reasonOf, shell, toHex } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
@@ -334,6 +334,6 @@ async function sayWhatNow(
     `Until ${localTime(closesAt)} you can enrol again, for example if you lose the file. ` +
       'The newest entry that most desks have counts.',
     `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,
-    `  psephos credentials check ${uuid} --credential ${out} ...`,
+    shell`  psephos credentials check ${uuid} --credential ${out} ${context.given.network}`,
   )
 }

@@ -5,6 +5,7 @@
 
 import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
+import { shell } from '../../../core/base/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { loadElection } from '../../office/letters/election-file.ts'
@@ -31,6 +32,7 @@ import { returnSecretsIn } from '../../office/voters/return-secret.ts'
 import { scaleOf } from '../../office/voters/scale.ts'
 import { generateTickets, type TicketsOptions } from '../../office/voters/tickets.ts'
 import { testTrustees } from '../../office/voters/trustees-test.ts'
+import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
@@ -50,7 +52,7 @@ export async function runGenerate(typed: GenerateOptions, context: Context): Pro
   const weighted = isWeighted ? `, total weight ${votesText(made.totalWeight, scaleOf(voters.voters))}` : ''
   context.say(
     `${made.voters} credentials for election ${election}${weighted}:`,
-    ...filesText(election, made.roll, files),
+    ...filesText(election, made.roll, context, files),
     ...(options.spares
       ? [`Print the ${options.spares} spare codes with psephos credentials letters --spares.`]
       : []),
@@ -60,7 +62,7 @@ export async function runGenerate(typed: GenerateOptions, context: Context): Pro
       : [
           `  ${made.reserveRoll}  public: the same letters for the exchange in reserve;`,
           '    publish it only if the first exchange is abandoned, with',
-          `    psephos roll publish ${reserve} ${made.reserveRoll} --key REGISTRAR.key ...`,
+          `    ${publishCommand(reserve, made.reserveRoll!, context.given)}`,
         ]),
   )
   context.end({ ok: true, election, ...made, ...files })
@@ -89,9 +91,9 @@ export async function runTickets(file: string, options: TicketsOptions, context:
     '',
     'Each directory is PRIVATE. Print its letters, and publish the roll before the exchange opens; ' +
       'if people also log in, make the roll with both (psephos enrolment roll --letters):',
-    `  psephos credentials letters ${join(out, 'EXCHANGE')} ` +
-      `--draft ${join(out, 'EXCHANGE', 'exchange.json')} ...`,
-    `  psephos roll publish EXCHANGE ${join(out, 'EXCHANGE', 'roll.json')} --key REGISTRAR.key ...`,
+    shell`  psephos credentials letters ${join(out, 'EXCHANGE')} ` +
+      shell`--draft ${join(out, 'EXCHANGE', 'exchange.json')} --out FILE.html`,
+    `  ${publishCommand('EXCHANGE', join(out, 'EXCHANGE', 'roll.json'), context.given)}`,
   )
   context.end({ ok: true, election, voters, exchanges: made })
 }
@@ -124,12 +126,17 @@ export async function runCollect(
     'An entry does not prove who made it, and a file can show another name than it enrols.',
     'Before you publish or sign the roll, check in the table that each file enrols only its sender.',
     `  ${made.matchesFile}  CONFIDENTIAL: the table of the voters that each file enrols`,
-    ...filesText(election, made.roll, files),
+    ...filesText(election, made.roll, context, files),
   )
   context.end({ ok: true, election, ...made, ...files })
 }
 
-function filesText(election: string, roll: string, files?: IssuedFiles): readonly string[] {
+function filesText(
+  election: string,
+  roll: string,
+  { given }: Context,
+  files?: IssuedFiles,
+): readonly string[] {
   const { credentials, letters, register, reserveRegister } = files ?? {}
   return [
     ...(credentials === undefined
@@ -146,7 +153,7 @@ function filesText(election: string, roll: string, files?: IssuedFiles): readonl
       ? []
       : [`  ${reserveRegister}  CONFIDENTIAL: the same for the exchange in reserve`]),
     `  ${roll}  public: publish it with`,
-    `    psephos roll publish ${election} ${roll} --key REGISTRAR.key ...`,
+    `    ${publishCommand(election, roll, given)}`,
   ]
 }
 
@@ -188,7 +195,7 @@ export async function runLetters(
           'Open it in a browser that is offline, and print it. After you have posted the letters, delete it:'
       : 'PRIVATE: anybody who has these files can vote in place of all these voters. Open them in ' +
           'a browser that is offline, and print them. After you have posted the letters, delete them:',
-    `  psephos credentials forget ${directory}${back ? ' --home DIR' : ''}`,
+    shell`  psephos credentials forget ${directory} ${back ? context.given.network : []}`,
   )
   context.end({
     ok: true,

@@ -1,6 +1,6 @@
 /** Implements `psephos election draft`. */
 
-import { isoTime } from '../../../core/base/index.ts'
+import { isoTime, shell } from '../../../core/base/index.ts'
 import { allTrustees } from '../../../core/ledger/index.ts'
 import { draftedTable, listedExchanges } from '../../office/exchange/view.ts'
 import { localTime } from '../../office/local-time.ts'
@@ -18,7 +18,8 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
   }
   const { plan, final, weights } = drafted
   const { papers, poll } = plan
-  if (papers !== undefined) return reportDraftedPapers(papers, context)
+  const { voters = 'voters.csv' } = options
+  if (papers !== undefined) return reportDraftedPapers(papers, voters, context)
   const { record, height } = final[0]!
   const draft = { ...plan.content.drafts[0]!, uuid: record.draft.uuid }
   const exchanges = plan.content.exchanges.map((own) => listedExchanges(own))
@@ -49,7 +50,8 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
             'psephos roll exchange UUID writes afterwards. Their trustees make the keys by themselves.'
         : 'Before they open, each of them needs its own roll (psephos credentials, psephos roll publish). ' +
             'Their trustees make the keys by themselves.',
-      `  psephos election show ${id} ...     shows how far they are`,
+      'To see how far they are:',
+      shell`  psephos election show ${id} ${context.given.network}`,
     )
     return context.end({ ok: true, poll: id, ...times, electorates, ...(weights && { weights }) })
   }
@@ -64,9 +66,10 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
       '',
       `Their trustees make the keys by themselves. Make sure that they are running: ${trustees.join(', ')}.`,
       'Each exchange needs its own roll before it opens, with the tickets of the voters who logged in. ' +
-        'When all are decrypted:',
-      `  psephos roll exchange ${draft.uuid} --out ./roll ...     writes the roll of the election`,
-      `  psephos election show ${draft.uuid} ...     shows how far they are`,
+        'When all are decrypted, write the roll of the election:',
+      shell`  psephos roll exchange ${draft.uuid} --out ./roll ${context.given.network}`,
+      'To see how far they are:',
+      shell`  psephos election show ${draft.uuid} ${context.given.network}`,
     )
     return context.end({
       ok: true,
@@ -77,18 +80,22 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
       ...(weights && { weights }),
     })
   }
-  const advice = printerAdvice(draft)
-  const shown = advice.length > 0 ? '--draft show.json ' : ''
+  const advice = printerAdvice(draft, context)
+  const { uuid } = draft
+  const shown = advice.length > 0 ? ['--draft', 'show.json'] : []
   context.say(
     `Election ${draft.uuid} is drafted (final at height ${height}).`,
     `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,
     'Before it opens, its trustees make its key by themselves. ' +
       `Make sure that they are running: ${trustees.join(', ')}.`,
-    `  psephos election show ${draft.uuid} ...     shows their progress, and who has to act next`,
+    'To see their progress, and who has to act next:',
+    shell`  psephos election show ${draft.uuid} ${context.given.network}`,
     'Its roll must also be published before it opens:',
-    ...(advice.length > 0 ? [`  psephos election show ${draft.uuid} --json ... > show.json`] : []),
-    `  psephos credentials generate --voters voters.csv --election ${draft.uuid} ${shown}--out ./letters`,
-    `  psephos roll publish ${draft.uuid} ./letters/roll.json --key REGISTRAR.key ...`,
+    ...(advice.length > 0
+      ? [shell`  psephos election show ${draft.uuid} --json ${context.given.network} > show.json`]
+      : []),
+    shell`  psephos credentials generate --voters ${voters} --election ${uuid} ${shown} --out ./letters`,
+    shell`  psephos roll publish ${uuid} ./letters/roll.json --key REGISTRAR.key ${context.given.network}`,
     ...advice,
   )
   context.end({ ok: true, election: draft.uuid, height, ...times, ...(weights && { weights }) })

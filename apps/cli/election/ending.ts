@@ -1,7 +1,7 @@
 /** Implements `psephos election release`, `election declare` and `meeting declare`. */
 
 import { reconciliationOf } from '../../../client/index.ts'
-import { isoTime, present } from '../../../core/base/index.ts'
+import { isoTime, present, shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
 import type { Session } from '../../office/offices.ts'
 import { resultFields } from '../../office/records/result-text.ts'
@@ -34,7 +34,8 @@ export async function release(
   const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)
   if (reported.made)
     context.say(
-      `The count no longer waits for a release. To wait for the result: psephos election result ${id} --wait`,
+      'The count no longer waits for a release. To wait for the result: ' +
+        shell`psephos election result ${id} --wait ${context.given.network}`,
     )
   const reconciliations = plan.records.filter((record) => !isRoster(record)).map(reconciliationJson)
   context.end({ ...reported, leftOut: leftOutJson(plan), reconciliations })
@@ -52,7 +53,8 @@ export function runDeclare(id: string, options: EndingOptions, context: Context)
     const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)
     if (reported.made)
       context.say(
-        `The result is declared. To print the declaration: psephos records ${id} --declaration FILE.html`,
+        'The result is declared. To print the declaration: ' +
+          shell`psephos records ${id} --declaration declaration.html ${context.given.network}`,
       )
     const results = plan.contests.map(({ records, decision }) => ({
       elections: records.map(({ draft }) => draft.uuid),

@@ -13,6 +13,7 @@ import {
 } from '../../../client/index.ts'
 import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/records/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
+import { shell } from '../../../core/base/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
 import {
@@ -160,7 +161,7 @@ export async function runResult(id: string, options: ResultOptions, context: Con
       ...(beside === undefined ? [] : [beside]),
       ...changedLines(record, time),
       `Certified at height ${height}. ${proofsText(record)}`,
-      'To recount the ballots: psephos verify, or psephos export and then psephos audit.',
+      shell`To recount the ballots: psephos verify ${id} ${context.given.network}`,
       ...(saved === undefined ? [] : ['', saved]),
     )
     context.end({

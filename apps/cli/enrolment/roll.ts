@@ -1,9 +1,10 @@
 /** Implements `psephos enrolment export`, `roll` and `forget`. */
-import { listText } from '../../../core/base/index.ts'
+import { listText, shell } from '../../../core/base/index.ts'
 import { exportEvidence, forgetEntries } from '../../enrolment/entries/records.ts'
 import type { MergeFault } from '../../enrolment/evidence/merge.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment/rolls/roll.ts'
 import { readSettings } from '../../enrolment/settings.ts'
+import { publishCommand } from '../advice.ts'
 import type { Context } from '../context.ts'
 import { type ListOption, listInUse } from '../voters.ts'
 
@@ -32,7 +33,7 @@ export async function runRoll(
     `${enrolled} of ${eligible} voters have enrolled for "${electionName}". Desks: ${listText(registrars)}.`,
     ...(byLetter === 0 ? [] : [`${byLetter} others have a letter.`]),
     ...faults.map((fault) => `! ${faultText(fault)}`),
-    ...rollsText(made),
+    ...rollsText(made, context),
     ...(missing === undefined ? [] : missingText(missing, made)),
   )
   context.end({ ok: true, ...made })
@@ -40,8 +41,8 @@ export async function runRoll(
 
 function missingText(missing: string, { election, isExchange }: MadeRolls): readonly string[] {
   const letters = isExchange
-    ? `psephos credentials tickets show.json --voters ${missing} --out LETTERS`
-    : `psephos credentials generate --voters ${missing} --election ${election} --out LETTERS`
+    ? shell`psephos credentials tickets show.json --voters ${missing} --out LETTERS`
+    : shell`psephos credentials generate --voters ${missing} --election ${election} --out LETTERS`
   return [
     `  ${missing}  CONFIDENTIAL: who is on no roll. ` +
       'To send them letters, do this before you publish, and repeat the command with --letters LETTERS:',
@@ -55,14 +56,14 @@ function faultText({ desk: registrar, detail, people }: MergeFault): string {
   return `${prefix}${detail}${who}`
 }
 
-function rollsText({ rolls, empty, isExchange }: MadeRolls): readonly string[] {
+function rollsText({ rolls, empty, isExchange }: MadeRolls, { given }: Context): readonly string[] {
   return [
     ...(isExchange ? [] : ['There is no exchange, so whoever has the register can see who voted.']),
     ...rolls.flatMap(({ election, voters, roll, register, isReserve }) => {
       const condition = isReserve ? 'only if the first exchange is abandoned, ' : ''
       return [
         `  ${roll}  public: ${voters} voters; publish it ${condition}with`,
-        `    psephos roll publish ${election} ${roll} --key REGISTRAR.key ...`,
+        `    ${publishCommand(election, roll, given)}`,
         `  ${register}  CONFIDENTIAL: who has which entry of the roll; psephos roll strike needs it`,
       ]
     }),

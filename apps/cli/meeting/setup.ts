@@ -1,7 +1,7 @@
 /** Implements `psephos meeting draft` and `psephos meeting prepare`. */
 import { join } from 'node:path'
 import { followMeeting } from '../../../client/index.ts'
-import { ok } from '../../../core/base/index.ts'
+import { ok, optionWords, shell } from '../../../core/base/index.ts'
 import { provisionsOf, seriesIdIn } from '../../../core/ledger/index.ts'
 import { replaceFile } from '../../office/files.ts'
 import { planMeeting } from '../../office/meeting/drafts.ts'
@@ -17,14 +17,14 @@ export async function runDraft(file: string, options: OfficeOptions, context: Co
   )
   const roster = drafted!.plan.content.drafts[0]!
   const { uuid } = roster
-  const id = seriesIdIn(uuid)
+  const id = seriesIdIn(uuid)!
   const { spares } = provisionsOf({ ...roster, draft: roster })
-  const withSpares = spares === undefined ? '' : ` --spares ${spares}`
+  const more = optionWords('--spares', spares)
   context.say(
     `Meeting ${id} is drafted. Before it begins:`,
-    `  psephos credentials generate --voters members.csv --election ${uuid} --out ./letters${withSpares}`,
-    `  psephos roll publish ${uuid} ./letters/roll.json --key REGISTRAR.key ...`,
-    `  psephos meeting prepare ${id} ./letters ...`,
+    shell`  psephos credentials generate --voters members.csv --election ${uuid} --out ./letters ${more}`,
+    shell`  psephos roll publish ${uuid} ./letters/roll.json --key REGISTRAR.key ${context.given.network}`,
+    shell`  psephos meeting prepare ${id} ./letters ${context.given.network}`,
     `The screen for the hall is results.html#${id}/hall`,
   )
   context.end({ ok: true, meeting: id, roster: uuid })

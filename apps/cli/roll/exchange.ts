@@ -2,7 +2,7 @@
  * `psephos roll exchange`: builds an election's roll from the results of its exchanges, and writes it to
  * `roll.json`.
  */
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import { sizesText, sizesView } from '../../office/exchange/credentials.ts'
 import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/exchange/roll.ts'
 import type { NetworkOptions } from '../../office/network.ts'
@@ -41,8 +41,8 @@ export async function runExchange(
       : []),
     `${file} is the roll of election ${uuid}, hash ${hash}. ` +
       'Every registrar and auditor gets the same one. Publish it, then let the other registrars sign it:',
-    `  psephos roll publish ${uuid} ${file} --key REGISTRAR.key ...`,
-    `  psephos roll sign ${uuid} ${file} --key REGISTRAR.key ...`,
+    shell`  psephos roll publish ${uuid} ${file} --key REGISTRAR.key ${context.given.network}`,
+    shell`  psephos roll sign ${uuid} ${file} --key REGISTRAR.key ${context.given.network}`,
   )
   context.end({ ok: true, election: uuid, file, hash, ...sizesView(roll, eligible) })
 }

@@ -1,4 +1,6 @@
 /** Implements `psephos roll return-key`, and words the advice of other commands to run it. */
+
+import { shell } from '../../../core/base/index.ts'
 import { type AccompaniedDraft, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { approve, hashOfPlan } from '../../office/plan.ts'
@@ -7,16 +9,22 @@ import { type KeyStanding, planReturnKeys, signReturnKeys } from '../../office/v
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
-export const RETURN_KEY_ADVICE: readonly string[] = [
-  'WITHOUT ITS RETURN KEY, THE ELECTION DOES NOT OPEN. When the roll is accepted and the trustees have made ' +
-    'their key, the first registrar sends it from the directory of the codes:',
-  '  psephos roll return-key DIR --key REGISTRAR.key ...',
-]
+/** Says how the first registrar sends the return key. */
+export function returnKeyAdvice({ given }: Context): readonly string[] {
+  return [
+    'WITHOUT ITS RETURN KEY, THE ELECTION DOES NOT OPEN. When the roll is accepted and the trustees have ' +
+      'made their key, the first registrar sends it from the directory of the codes:',
+    shell`  psephos roll return-key DIR --key REGISTRAR.key ${given.network}`,
+  ]
+}
 
 /** Says who makes the codes of a new draft with return codes; nothing for other drafts. */
-export function printerAdvice(draft: AccompaniedDraft): readonly string[] {
+export function printerAdvice(draft: AccompaniedDraft, context: Context): readonly string[] {
   if (!provisionsOf({ ...draft, draft }).returnCodes) return []
-  return ["With return codes, only the draft's first registrar can make the codes.", ...RETURN_KEY_ADVICE]
+  return [
+    "With return codes, only the draft's first registrar can make the codes.",
+    ...returnKeyAdvice(context),
+  ]
 }
 
 const STATES: Readonly<Record<KeyStanding['state'], string>> = {

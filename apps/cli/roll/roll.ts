@@ -2,7 +2,7 @@
 
 import { votesText } from '../../../client/format/index.ts'
 import type { Client } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/garbage.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
@@ -27,7 +27,7 @@ import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { reportPapers } from '../series/registrar.ts'
 import { confirmAllotment, type ListOption, listInUse } from '../voters.ts'
-import { RETURN_KEY_ADVICE } from './return-key.ts'
+import { returnKeyAdvice } from './return-key.ts'
 
 export async function runCheck(
   file: string,
@@ -153,17 +153,17 @@ function report(
   }
   const { voters } = withoutSpares(roll)
   const hash = toHex(roll.hash)
-  const lists = isExchanged ? '' : '--voters LIST --register REGISTER '
+  const lists = isExchanged ? [] : ['--voters', 'LIST', '--register', 'REGISTER']
   const missing = registrarThreshold - signatures
   const more = missing === 1 ? '1 more registrar' : `${missing} more registrars`
   context.say(
     accepted
       ? `The roll of election ${election} is accepted: ${voters} voters, hash ${hash}.`
       : `The roll of election ${election} is complete; ${more} must sign it: ` +
-          `psephos roll sign ${election} FILE ${lists}--key REGISTRAR.key ...`,
+          shell`psephos roll sign ${election} FILE ${lists} --key REGISTRAR.key ${context.given.network}`,
     ...sparesText(roll),
     ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
-    ...(signed.awaitsReturnKey ? RETURN_KEY_ADVICE : []),
+    ...(signed.awaitsReturnKey ? returnKeyAdvice(context) : []),
   )
   context.end({ ok: true, election, voters, hash, ...signed, weights, compared, isExchanged })
 }

@@ -3,7 +3,7 @@
 import { courseLines } from '../../../client/changes/index.ts'
 import { custodyOf, recordFigures } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
-import { isoTime } from '../../../core/base/index.ts'
+import { isoTime, shell } from '../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -32,7 +32,7 @@ import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 
-export function reportDraftedPapers({ id, drafts }: PlannedPapers, context: Context): void {
+export function reportDraftedPapers({ id, drafts }: PlannedPapers, voters: string, context: Context): void {
   const { opensAt, closesAt } = drafts[0]!
   context.say(
     `The ballot papers ${id} are drafted.`,
@@ -41,9 +41,10 @@ export function reportDraftedPapers({ id, drafts }: PlannedPapers, context: Cont
     table([['uuid', 'ballot paper'], ...drafts.map(({ uuid, name }) => [uuid, name])]),
     '',
     'Their trustees make the keys by themselves. Before they open, a registrar makes the codes:',
-    `  psephos election show ${id} --json ... > papers.json`,
-    `  psephos credentials generate --voters voters.csv --election ${id} --draft papers.json --out ./letters`,
-    ...printerAdvice(drafts[0]!),
+    shell`  psephos election show ${id} --json ${context.given.network} > papers.json`,
+    shell`  psephos credentials generate --voters ${voters} --election ${id} ` +
+      '--draft papers.json --out ./letters',
+    ...printerAdvice(drafts[0]!, context),
   )
   const papers = drafts.map(({ uuid, name }) => ({ election: uuid, name }))
   context.end({ ok: true, election: id, opensAt: isoTime(opensAt), closesAt: isoTime(closesAt), papers })
@@ -93,7 +94,8 @@ export async function runPapersResult(
 ): Promise<void> {
   if ((await resultFileOf(options)) !== undefined)
     throw usageError(
-      `--save writes the result of one ballot paper; psephos election show ${id} has their uuids`,
+      '--save writes the result of one ballot paper; for their uuids, run ' +
+        shell`psephos election show ${id} ${context.given.network}`,
     )
   await withNetwork(options, context, async ({ client }) => {
     const { series, papers } = await fetchPapers(client, id)
@@ -116,7 +118,7 @@ export async function runPapersResult(
       context.say(resultText(decision), `\n${ballotsText(record)}`, paperText(record) ?? '')
       views.push({ ...paper, ...resultFields(decision), voted: record.voted })
     }
-    context.say('To recount the ballots: psephos verify.')
+    context.say(shell`To recount the ballots: psephos verify ${id} ${context.given.network}`)
     const result = papers.map(({ record }) => (record.result ? toIntegers(record.result) : null))
     context.end({ ok: true, election: id, result, papers: views })
   })

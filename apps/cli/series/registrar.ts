@@ -1,6 +1,6 @@
 /** Implements `psephos credentials generate` and the `roll` commands for several ballot papers. */
 
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import { usageError } from '../../office/error.ts'
 import { generatePapers } from '../../office/series/codes.ts'
 import { loadPapers } from '../../office/series/papers.ts'
@@ -12,7 +12,7 @@ import type { RollPlan } from '../../office/voters/roll-signing.ts'
 import { standingOf } from '../../office/voters/roll-transactions.ts'
 import type { Context } from '../context.ts'
 import { secretText } from '../credentials/printers-key.ts'
-import { RETURN_KEY_ADVICE } from '../roll/return-key.ts'
+import { returnKeyAdvice } from '../roll/return-key.ts'
 import { confirmAllotment, votersForLetters } from '../voters.ts'
 
 export async function runGeneratePapers(
@@ -24,16 +24,18 @@ export async function runGeneratePapers(
   const plan = draft === undefined ? undefined : await loadPapers(draft)
   if (plan?.id !== id)
     throw usageError(
-      `save your own "psephos election show ${id} --json" in a file, and give it with --draft FILE`,
+      'give --draft FILE, and make that file yourself: ' +
+        shell`psephos election show ${id} --json ${context.given.network} > FILE`,
     )
   const voters = await votersForLetters(options, context)
   await confirmAllotment(plan.series, voters, context)
+  const { key, network } = context.given
   const made = await generatePapers(plan, voters, options, context)
   context.say(
     `${made.voters} credentials for the ${made.papers.length} ballot papers ${id}:`,
     `  ${options.out}  PRIVATE: psephos credentials letters prints them, credentials forget removes them`,
     `  ${made.roll}  CONFIDENTIAL: all rolls and registers, for the other registrars`,
-    `    psephos roll publish ${id} ${made.roll} --voters ${options.voters} --key REGISTRAR.key ...`,
+    shell`    psephos roll publish ${id} ${made.roll} --voters ${options.voters} ${key} ${network}`,
     ...(await secretText(options.out)),
   )
   context.end({ ok: true, election: id, ...made })
@@ -62,12 +64,13 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
     '',
     accepted
       ? 'These rolls are accepted.'
-      : `${registrarThreshold} registrars must sign: psephos roll sign ${id} FILE --voters LIST --key REGISTRAR.key ...`,
+      : `${registrarThreshold} registrars must sign: ` +
+          shell`psephos roll sign ${id} FILE --voters LIST --key REGISTRAR.key ${context.given.network}`,
     all.compared === 'people'
       ? 'By the registers, each paper has exactly the people who get it by your list. This does not show ' +
           'that they have their codes, or that the maker of the codes has deleted them.'
       : 'NOT COMPARED: who gets which paper. Add --voters FILE.',
-    ...(papers.some(({ record }) => awaitsReturnKey(record)) ? RETURN_KEY_ADVICE : []),
+    ...(papers.some(({ record }) => awaitsReturnKey(record)) ? returnKeyAdvice(context) : []),
   )
   context.end({
     ok: true,

@@ -5,7 +5,7 @@
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
 import { asResult, type BallotShelf, type Client, type Trust, verifyReceipt } from '../../../client/index.ts'
-import { fromBase64, reasonOf } from '../../../core/base/index.ts'
+import { fromBase64, reasonOf, shell } from '../../../core/base/index.ts'
 import { parseCredential } from '../../../core/election/index.ts'
 import { isFailure, OfficeError, orFail } from '../../office/error.ts'
 import { readText, writeNewFile } from '../../office/files.ts'
@@ -134,7 +134,7 @@ async function saveReceipt(
     const written = verifyReceipt(await readText(path, RECEIPT_BYTES_MAX).catch(() => ''), trust)
     if (!written.ok || written.value.tracker !== tracker)
       await writeNewFile(path, (await client.receipt(fromBase64(tracker)!)).receipt, 0o600)
-    context.say(`The receipt can be checked: psephos receipt verify ${path} --genesis FILE`)
+    context.say(shell`The receipt can be checked: psephos receipt verify ${path} ${context.given.genesis}`)
     return { receipt: path }
   } catch (error) {
     if (!isFailure(error) || error.code === 'interrupted') throw error
@@ -178,7 +178,7 @@ export async function tellDigits(
     throw new OfficeError(
       error.code,
       `your ballot is final, but no check numbers came (${error.message}). To ask again, repeat ` +
-        `psephos vote ${uuid} on this machine. Without the numbers, ${CALL_THE_OFFICE}`,
+        `this command on this machine. Without the numbers, ${CALL_THE_OFFICE}`,
     )
   }
 }

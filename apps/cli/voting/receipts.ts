@@ -16,7 +16,7 @@ import {
   type Trust,
   verifyReceipt,
 } from '../../../client/index.ts'
-import { fromBase64, isoTime, toHex } from '../../../core/base/index.ts'
+import { fromBase64, isoTime, shell, toHex } from '../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -212,10 +212,11 @@ export async function runReceiptVerify(
   const trust = await readTrust(options.genesis, options.checkpoint)
   const verified = ofFile(file, verifyReceipt(await readText(file, RECEIPT_BYTES_MAX), trust))
   const { election, tracker, weight, height, time, counts, isOld = false } = verified
+  const check = shell`psephos receipt check ${file} ${context.given.network}`
   const needsCheck = isOld || trust.checkpoint === undefined
   const weighted = weight === 1n ? '' : `, of weight ${weight}`
   context.say(
-    ...verdictLines(isOld, trust),
+    ...verdictLines(isOld, trust, check),
     `A quorum of the validators of "${trust.genesis.network}" signed that ballot`,
     '',
     `  ${tracker}`,
@@ -223,20 +224,20 @@ export async function runReceiptVerify(
     `is on the board of election ${election} at height ${height} (${localTime(time)}).`,
     counts
       ? `At that height it was the ballot that counts for its credential${weighted}.`
-      : 'At that height it did not count for the credential in the receipt. psephos receipt check says why.',
+      : `At that height it did not count for the credential in the receipt. To see why, run ${check}`,
   )
   context.end({ ok: true, election, tracker, weight, height, time: isoTime(time), counts, isOld, needsCheck })
 }
 
-function verdictLines(isOld: boolean, { checkpoint }: Trust): readonly string[] {
+function verdictLines(isOld: boolean, { checkpoint }: Trust, check: string): readonly string[] {
   if (isOld)
     return [
       'The receipt has valid signatures, but it is old: the validators have changed since.',
-      'Former validators could have forged it. To rule that out, run psephos receipt check.',
+      `Former validators could have forged it. To rule that out, run ${check}`,
     ]
   if (checkpoint !== undefined) return ['The receipt is genuine.']
   return [
     'The receipt is genuine, unless the validators have changed and former ones have forged it.',
-    'To rule that out, run psephos receipt check.',
+    `To rule that out, run ${check}`,
   ]
 }

@@ -1,6 +1,6 @@
 /** Handles `--replaces`, with which a voter names the ballot that a new one replaces. */
 import { type CastOptions, PsephosError } from '../../../client/index.ts'
-import { fromBase64 } from '../../../core/base/index.ts'
+import { fromBase64, shell } from '../../../core/base/index.ts'
 import { usageError } from '../../office/error.ts'
 
 export interface ReplacesOption {
@@ -17,5 +17,5 @@ export function replacesIn({ replaces }: ReplacesOption): CastOptions['replaces'
 
 /** Returns the option that replaces the ballot that has kept a cast out; undefined after any other error. */
 export function optionToReplace(error: unknown): string | undefined {
-  return error instanceof PsephosError && error.tracker ? `--replaces ${error.tracker}` : undefined
+  return error instanceof PsephosError && error.tracker ? shell`--replaces ${error.tracker}` : undefined
 }

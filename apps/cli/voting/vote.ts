@@ -24,7 +24,7 @@ import {
   type PreparedBallot,
   shownQuestion,
 } from '../../../client/index.ts'
-import { fromBase64, jsonOf, type Result } from '../../../core/base/index.ts'
+import { fromBase64, jsonOf, type Result, shell } from '../../../core/base/index.ts'
 import {
   applies,
   companionOf,
@@ -326,7 +326,7 @@ async function endChallenged(
   context.say(
     `The ballot was opened and not cast: ${file} has all the randomness that this device used to encrypt it.`,
     `Check it on a device that you trust more than this one:\n`,
-    `  psephos challenge check ${file} --commitment ${commitment} --genesis FILE --peer ADDRESS\n`,
+    shell`  psephos challenge check ${file} --commitment ${commitment} --genesis FILE --peer ADDRESS\n`,
     'Anybody who sees the file can see your choices. Run vote again to vote, or to challenge once more.',
   )
   return { election: uuid, challenged: true, commitment, challenge: file }
@@ -406,7 +406,7 @@ async function writeReceipt(
   }
   try {
     await writeNewFile(path, json, 0o600)
-    context.say(`The receipt can be checked: psephos receipt verify ${path} --genesis FILE`)
+    context.say(shell`The receipt can be checked: psephos receipt verify ${path} ${context.given.genesis}`)
     return { receipt: path }
   } catch (error) {
     if (!isFailure(error)) throw error
@@ -445,12 +445,14 @@ function isAnswer(value: unknown): value is readonly number[] {
 async function layoutsOf(
   client: Client,
   record: ElectionRecord,
-  context: Pick<Context, 'warn'>,
+  context: Pick<Context, 'warn' | 'given'>,
 ): Promise<readonly Layout[]> {
   const booklet = await asResult(client.booklet(record))
   if (!booklet.ok) context.warn(`the statements are not shown: ${oneLine(booklet.error.detail)}`)
   const profiles = booklet.ok ? booklet.value?.profiles : undefined
-  const advice = `   To see pictures and documents: psephos election files ${record.draft.uuid} --out DIRECTORY`
+  const advice =
+    '   To see pictures and documents: ' +
+    shell`psephos election files ${record.draft.uuid} --out DIRECTORY ${context.given.network}`
   return record.draft.questions.map(shownQuestion).map((question, i) => {
     const own = companionOf(record).appearance?.questions?.[i] ?? {}
     const order = own.randomOrder ? shownOrder(question, systemRandom) : [...question.answers.keys()]

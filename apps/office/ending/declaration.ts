@@ -1,6 +1,7 @@
 /** Plans the declaration of a result, with the lots for its ties. `signChange` signs the plan. */
 import { addFigures, type Figures, recordFigures } from '../../../client/index.ts'
 import { type Decision, decide, type OpenTie, openTies, withLot } from '../../../client/verdict/index.ts'
+import { optionWords, shell } from '../../../core/base/index.ts'
 import {
   type DeclarationAct,
   type ElectionRecord,
@@ -113,11 +114,11 @@ function declarationOf(record: ElectionRecord, lots: readonly Lot[]): Declaratio
 }
 
 function tieOpen({ records, ties: [tie] }: Contest): OfficeError {
-  const names = tie!.names.map((name) => `"${oneLine(name)}"`).join(' ')
+  const lot = shell`${optionWords('--lot', tie!.names)}`
   return new OfficeError(
     'tie-open',
     `${electionName(records[0]!)}: question ${tie!.question + 1} has a tie. Draw a lot, and give the names in ` +
-      `the order in which they win, such as --lot ${names}. To declare the tie as it is, add --leave-tie`,
+      `the order in which they win, such as ${lot}. To declare the tie as it is, add --leave-tie`,
   )
 }
 

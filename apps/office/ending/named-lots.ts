@@ -1,9 +1,9 @@
 /** Reads a lot that a registrar gives as names, in the order in which they win. */
 
 import { type OpenTie, withLot } from '../../../client/verdict/index.ts'
+import { optionWords, shell } from '../../../core/base/index.ts'
 import type { Family } from '../changes/scope.ts'
 import { OfficeError } from '../error.ts'
-import { oneLine } from '../text.ts'
 import { nameKey } from '../voters/names.ts'
 import { contestsOf, type DrawnLots } from './declaration.ts'
 
@@ -19,13 +19,13 @@ export function lotsFrom(family: Family, names: readonly string[], lots: DrawnLo
       const own = withLot(lots[election] ?? [], { question: tie.question, order })
       return lotsFrom(family, names.slice(order.length), { ...lots, [election]: own })
     }
-  const open = contests.flatMap(({ ties }) => ties.map((tie) => quoted(tie.names)))
+  const open = contests.flatMap(({ ties }) => ties.map((tie) => lotOption(tie.names)))
   throw new OfficeError(
     'lot-unfit',
-    `--lot ${quoted(names)} fits no tie. ` +
+    `${lotOption(names)} fits no tie. ` +
       (open.length === 0
         ? 'No tie is open; leave these names out'
-        : `Give all names of a tie: ${open.join('; ')}`),
+        : `Give all names of a tie: ${open.join(' or ')}`),
   )
 }
 
@@ -47,10 +47,10 @@ export function requireDeclaredLot({ all, isPoll }: Family, names: readonly stri
     ),
   )
   if (drawn.map(nameKey).join('\n') === names.map(nameKey).join('\n')) return
-  const how = drawn.length === 0 ? 'without a lot' : `with the lot ${quoted(drawn)}`
+  const how = drawn.length === 0 ? 'without a lot' : `with ${lotOption(drawn)}`
   throw new OfficeError('lot-unfit', `the result is declared already, ${how}, and can never change`)
 }
 
-function quoted(names: readonly string[]): string {
-  return names.map((name) => `"${oneLine(name)}"`).join(' ')
+function lotOption(names: readonly string[]): string {
+  return shell`${optionWords('--lot', names)}`
 }

@@ -23,7 +23,7 @@ import {
   waitingText,
 } from '../../../client/index.ts'
 import { type Decision, decide, finalityLines, turnoutShare } from '../../../client/verdict/index.ts'
-import { isoTime, present, toHex } from '../../../core/base/index.ts'
+import { isoTime, present, shell, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { splitDescription } from '../../../core/election/rules/index.ts'
 import {
@@ -301,7 +301,7 @@ export function whyNoResult(read: CertifiedElection): string {
 function waitText(record: ElectionRecord): string {
   const { awaits, release } = record.ending ?? {}
   const lines = awaitedLines(reconciliationOf(record), ENGLISH_CHANGES)
-  const command = `psephos election release ${record.draft.uuid}`
+  const command = shell`psephos election release ${record.draft.uuid} --key REGISTRAR.key --home DIR`
   if (release !== undefined && awaits !== 'voting' && awaits !== 'others') return 'Its count is released.'
   const canRelease = release === undefined && awaits !== 'ballots' && awaits !== 'others'
   return [...lines, ...(canRelease ? [`Registrars release it with: ${command}`] : [])].join(' ')

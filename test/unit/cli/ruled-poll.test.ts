@@ -65,7 +65,7 @@ describe('a poll with rules', () => {
       for (const archive of archives)
         assert.equal(outcomeOf(await runCommand(['audit', archive, '--json'])), 'part-of-poll')
       assert.equal(outcomeOf(await run('verify', uuids[0]!, '--json')), 'part-of-poll')
-      assert.ok(stdout.includes(`psephos election result ${id} shows the whole result`))
+      assert.ok(stdout.includes(`whole result: psephos election result ${id} --`))
     })
   })
 

@@ -1,0 +1,48 @@
+/**
+ * Repeats the user's options in the commands that psephos advises, so that these work when they are pasted. A
+ * placeholder in capitals stands for an option that the user did not give.
+ */
+import { join } from 'node:path'
+import { optionWords, shell } from '../../core/base/index.ts'
+import type { NetworkOptions } from '../office/network.ts'
+import { completed, givenIn } from './advice.ts'
+
+/** The options that advice repeats. */
+export interface RepeatedOptions extends NetworkOptions {
+  readonly key?: string
+  readonly passphraseFile?: string
+}
+
+/** Options as words for the tag `shell`. Put them after the arguments, because `--peer` takes many values. */
+export interface Given {
+  readonly network: readonly string[]
+  /** The network for a command that works offline. */
+  readonly genesis: readonly string[]
+  /** The key. Use it only in a registrar's command, and for the same registrar. */
+  readonly key: readonly string[]
+}
+
+/** Returns the words that repeat these options. */
+export function givenIn({ home, genesis, checkpoint, peer, key, passphraseFile }: RepeatedOptions): Given {
+  const file = genesis ?? (home === undefined ? 'FILE' : join(home, 'genesis.json'))
+  const source = genesis === undefined ? optionWords('--home', home ?? 'DIR') : optionWords('--genesis', file)
+  const changes = optionWords('--checkpoint', checkpoint)
+  return {
+    network: [...source, ...changes, ...optionWords('--peer', peer)],
+    genesis: [...optionWords('--genesis', file), ...changes],
+    key: [
+      ...optionWords('--key', key ?? 'REGISTRAR.key'),
+      ...optionWords('--passphrase-file', passphraseFile === '-' ? 'FILE' : passphraseFile),
+    ],
+  }
+}
+
+/** Completes the commands in a text of the office, which knows no options and ends them with `--home DIR`. */
+export function completed(text: string, { network }: Given): string {
+  return text.replace(/--home DIR$/gm, () => shell`${network}`)
+}
+
+/** Returns the command with which the maker of a roll publishes it. */
+export function publishCommand(election: string, roll: string, { key, network }: Given): string {
+  return shell`psephos roll publish ${election} ${roll} ${key} ${network}`
+}

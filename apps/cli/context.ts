@@ -23,6 +23,8 @@ export interface Surroundings extends Pick<Prompter, 'signal'> {
    * keyboard.
    */
   readonly screen?: Screen
+  /** Whether the streams that are terminals may show colours. */
+  readonly hasColours?: boolean
   /** The scrypt cost parameter (n) for new keystores. Only tests set it, to override the default. */
   readonly scryptN?: number
   /** Takes the log of a daemon, as lines of JSON. Default: the standard error of the process. */

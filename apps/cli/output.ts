@@ -1,27 +1,26 @@
 /**
  * Prints the output of commands. Progress goes to stderr. Text for people goes to stdout; with `--json`,
  * stdout gets exactly one JSON object at the end. Control characters are removed from all text, so that a
- * name or a peer cannot control the terminal.
+ * name or a peer cannot control the terminal. Text is wrapped and coloured only if its stream is a terminal.
  *
  * Remaining risks (docs/security/risks.md):
  * - In a terminal, another party's text can imitate psephos or reorder words. Commands mark control
  *   characters, and warn of right-to-left text. If a log-in command warns, the name that it shows may be
  *   false.
+ * - The terminal itself breaks a word or command that is wider than a line, and does not indent the rest.
  * - Many short lines can push other text out of sight.
  */
 import { assert } from '../../core/base/index.ts'
-import { printable, toJson } from '../office/text.ts'
+import { toJson } from '../office/text.ts'
+import { columnsOf, layOut, type Passage, plainText, type Sink } from './layout/layout.ts'
 import type { Prompter } from './prompter.ts'
-
-/** A stream for text output: the process's stdout or stderr, or a test's buffer. */
-export interface Sink {
-  write(text: string): unknown
-}
 
 export interface Output extends Pick<Prompter, 'progress' | 'warn'> {
   readonly isJson: boolean
+  /** Returns the width of a stream's terminal, or undefined if the stream is no terminal. */
+  columns(stream: 'stdout' | 'stderr'): number | undefined
   /** Prints lines for people; prints nothing with `--json`. */
-  say(...lines: readonly string[]): void
+  say(...lines: readonly Passage[]): void
   /** Adds fields to the JSON object that the command ends with, even if it fails. */
   include(fields: object): void
   /**
@@ -36,7 +35,13 @@ export interface Output extends Pick<Prompter, 'progress' | 'warn'> {
   fail(code: string, detail: string): void
 }
 
-export function createOutput(isJson: boolean, stdout: Sink, stderr: Sink): Output {
+export function createOutput(isJson: boolean, stdout: Sink, stderr: Sink, hasColours = false): Output {
+  const print = (sink: Sink, passages: readonly Passage[]): void => {
+    const columns = columnsOf(sink)
+    const text =
+      columns === undefined ? plainText(passages) : layOut(passages, { columns, hasColours }).join('\n')
+    sink.write(`${text}\n`)
+  }
   let hasEnded = false
   const included = {}
   const end = (value: object): void => {
@@ -46,15 +51,16 @@ export function createOutput(isJson: boolean, stdout: Sink, stderr: Sink): Outpu
   }
   return {
     isJson,
-    progress: (line) => void stderr.write(`${printable(line)}\n`),
-    warn: (line) => void stderr.write(`warning: ${printable(line)}\n`),
+    columns: (stream) => columnsOf({ stdout, stderr }[stream]),
+    progress: (line) => print(stderr, [line]),
+    warn: (line) => print(stderr, [[{ state: 'warn', text: 'warning:' }, ` ${line}`]]),
     say: (...lines) => {
-      if (!isJson) stdout.write(`${printable(lines.join('\n'))}\n`)
+      if (!isJson) print(stdout, lines)
     },
     include: (fields) => void Object.assign(included, fields),
     end,
     fail: (code, detail) => {
-      stderr.write(`error: ${printable(`${code}: ${detail}`)}\n`)
+      print(stderr, [[{ state: 'fail', text: 'error:' }, ` ${code}: ${detail}`]])
       if (!hasEnded) end({ ok: false, error: { code, detail } })
     },
   }

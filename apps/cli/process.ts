@@ -66,7 +66,7 @@ export async function runProcess(version: string): Promise<void> {
     // both stdin and stderr are terminals.
     ...(isatty(0) && process.stderr.isTTY ? { terminal: createTerminal(process.stdin, process.stderr) } : {}),
     ...(isatty(0) && process.stdout.isTTY ? { screen: createScreen(process.stdin, process.stdout) } : {}),
-    ...(process.stdout.isTTY ? { columns: process.stdout.columns } : {}),
+    hasColours: !process.env.NO_COLOR && process.env.TERM !== 'dumb',
     signal,
     onHangUp,
     uncaught,

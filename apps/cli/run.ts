@@ -7,14 +7,14 @@ import { OfficeError } from '../office/error.ts'
 import { givenIn } from './advice.ts'
 import type { Answers, Context, Surroundings } from './context.ts'
 import { crashOf, type ExitCode, failureOf } from './error.ts'
-import { createOutput, type Output, type Sink } from './output.ts'
+import { layOutHelp } from './layout/help.ts'
+import { COLUMNS_USUAL, columnsOf, type Sink } from './layout/layout.ts'
+import { createOutput, type Output } from './output.ts'
 import { createProgram } from './program.ts'
-import { helpWidth, wrapParagraphs } from './prose.ts'
 
 export interface Process extends Surroundings {
   readonly stdout: Sink
   readonly stderr: Sink
-  readonly columns?: number
   /** Rejects with the first uncaught error of this process. */
   readonly uncaught?: Promise<never>
 }
@@ -44,19 +44,20 @@ const OF_NODES: readonly string[] = [
  * the exit code and never rejects.
  */
 export async function runCommandLine(args: readonly string[], around: Process): Promise<0 | ExitCode> {
-  const { stdout, stderr, columns, uncaught, ...surroundings } = around
+  const { stdout, stderr, uncaught, ...surroundings } = around
   // Look for --json before parsing, so that parse errors are printed as JSON too.
-  const output = createOutput(args.includes('--json'), stdout, stderr)
+  const output = createOutput(args.includes('--json'), stdout, stderr, around.hasColours)
   const program = createProgram(
     around.version,
     (answers) => createContext(surroundings, output, answers),
     args.find((arg) => !arg.startsWith('-')),
   )
-  const width = helpWidth(columns)
+  const columns = columnsOf(stdout)
   const quiet = {
-    writeOut: (text: string) => void stdout.write(wrapParagraphs(text, width)),
+    writeOut: (text: string) => void stdout.write(layOutHelp(text, columns)),
     writeErr: () => {},
-    getOutHelpWidth: () => width,
+    // At a terminal, `commander` must not wrap, because it would break commands.
+    getOutHelpWidth: () => (columns === undefined ? COLUMNS_USUAL : Number.MAX_SAFE_INTEGER),
   }
   for (const command of withInner(program)) command.exitOverride().configureOutput(quiet)
   let isDaemon = false
@@ -94,7 +95,7 @@ function createContext(surroundings: Surroundings, output: Output, answers: Answ
       return presentPassphrase(passphraseFile, of, { ...surroundings, ...output })
     },
     confirms: async (understood) => {
-      for (const line of understood) output.progress(line)
+      if (understood.length > 0) output.progress(understood.join('\n'))
       if (yes === true || terminal === undefined || output.isJson) return true
       return /^(?:y|yes|)$/i.test((await terminal.ask('Is that right? [yes] ', 'shown')).trim())
     },

@@ -2,8 +2,11 @@
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
 import { OfficeError } from '../office/error.ts'
-import { printable } from '../office/text.ts'
 import type { Terminal } from './context.ts'
+import { COLUMNS_USUAL, columnsOf, layOut, plainText } from './layout/layout.ts'
+
+/** Minimum number of columns that a question leaves for its answer. */
+const ANSWER_COLUMNS_MIN = 8
 
 /**
  * Creates a terminal from two streams. If `input` supports raw mode, raw mode is on while a question waits
@@ -25,20 +28,27 @@ function ask(
   signal?: AbortSignal,
 ): Promise<string> {
   return new Promise((resolve, reject) => {
-    output.write(printable(question))
-    const lines = createInterface({ input, output: echo, terminal: true, historySize: 0 })
-    const close = (): void => {
-      lines.close()
-      if (echo !== output) output.write('\n')
-    }
+    const columns = (columnsOf(output) ?? COLUMNS_USUAL) - ANSWER_COLUMNS_MIN
+    const words = question.trimEnd()
+    const text = layOut([words], { columns }).join('\n') + plainText([question.slice(words.length)])
+    // `readline` draws its prompt again when the user edits the answer.
+    const prompt = text.slice(text.lastIndexOf('\n') + 1)
+    const lines = createInterface({ input, output: echo, prompt, terminal: true, historySize: 0 })
+    output.write(text)
+    let isLineEnded = false
+    const close = (): void => lines.close()
     lines.once('line', (line) => {
+      isLineEnded = echo === output
       resolve(line)
       close()
     })
     // Ctrl-C and the end of the input both cancel the question.
     lines.once('SIGINT', close)
     signal?.addEventListener('abort', close, { once: true })
-    lines.once('close', () => reject(new OfficeError('interrupted', 'the question was not answered')))
+    lines.once('close', () => {
+      if (!isLineEnded) output.write('\n')
+      reject(new OfficeError('interrupted', 'the question was not answered'))
+    })
   })
 }
 

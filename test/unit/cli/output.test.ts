@@ -39,6 +39,18 @@ describe("the commands' output", () => {
     assert.equal(printable('Zoë\tψ\n'), 'Zoë\tψ\n')
   })
 
+  it('wraps and colours only the stream that is a terminal, at its present width', () => {
+    const [stdout, stderr] = [aSink(), { ...aSink(), isTTY: true, columns: 0 }]
+    const output = createOutput(false, stdout, stderr, true)
+    const long = 'word '.repeat(16)
+    output.say([long, { state: 'ok', text: 'up' }])
+    output.progress(`${long}end`)
+    stderr.columns = 17
+    output.warn('how they voted')
+    assert.equal(stdout.text(), `${long}up\n`)
+    assert.equal(stderr.text(), `${long.trim()}\n    end\n\x1b[33mwarning:\x1b[39m how they\n    voted\n`)
+  })
+
   it('aligns columns, numbers to the right', () => {
     assert.equal(
       table([

@@ -51,6 +51,15 @@ describe('a question at the terminal', () => {
     assert.match(shown(), /Type yes: .*yes/s)
   })
 
+  it('is wrapped, and stays on the screen when the answer is edited', async () => {
+    const { terminal, strike, shown } = aTerminal()
+    const answer = terminal.ask(`\n${'word '.repeat(14)}Type yes: `, 'shown')
+    strike('yx\u007fes\r')
+    assert.equal(await answer, 'yes')
+    const afterErasing = shown().split('\u001b[0J')[1]!
+    assert.ok(afterErasing.startsWith('    Type yes: y'), afterErasing)
+  })
+
   it('can be asked again, and an earlier secret is no history', async () => {
     const { terminal, strike } = aTerminal()
     for (const line of ['first secret', '']) {

@@ -1,0 +1,111 @@
+/**
+ * Lays out text for a terminal or a pipe. Every string loses its control characters here. Colour comes only
+ * from a {@link Marked} value, so no string of another party can cause it.
+ */
+import { oneLine, printable, table } from '../../office/text.ts'
+import { drawTable, readTable } from './tables.ts'
+import { blanksBefore, wrapLine } from './wrap.ts'
+
+/** The width of a terminal that reports none. */
+export const COLUMNS_USUAL = 80
+
+/** The ANSI codes of green, yellow and red. */
+const COLOURS = { ok: 32, warn: 33, fail: 31 } as const
+
+/** Words of psephos that name a state. */
+export interface Marked {
+  readonly state: keyof typeof COLOURS
+  readonly text: string
+}
+
+export type Span = string | Marked
+
+/** Lines of text, a line that is made of spans, or a table whose first row has the headings. */
+export type Passage = string | readonly Span[] | { readonly rows: readonly (readonly Span[])[] }
+
+export interface Display {
+  readonly columns: number
+  readonly hasColours?: boolean
+}
+
+/** A stream for text output: the process's stdout or stderr, or a test's buffer. */
+export interface Sink {
+  write(text: string): unknown
+  readonly isTTY?: boolean
+  readonly columns?: number
+}
+
+/** Returns the present width of a stream's terminal, or undefined if the stream is no terminal. */
+export function columnsOf({ isTTY, columns }: Sink): number | undefined {
+  return isTTY ? columns || COLUMNS_USUAL : undefined
+}
+
+/** Returns the text for a pipe, which is neither wrapped nor coloured. */
+export function plainText(passages: readonly Passage[]): string {
+  const textOf = (span: Span): string => (typeof span === 'string' ? span : span.text)
+  const texts = passages.map((passage) => {
+    if (typeof passage === 'string') return passage
+    return 'rows' in passage
+      ? table(passage.rows.map((row) => row.map(textOf)))
+      : passage.map(textOf).join('')
+  })
+  return printable(texts.join('\n'))
+}
+
+/** Returns the lines for a terminal. A line is too wide only if a command or a single word is. */
+export function layOut(passages: readonly Passage[], { columns, hasColours }: Display): readonly string[] {
+  const paint = (span: Span, clean: (text: string) => string): string => {
+    if (typeof span === 'string') return clean(span)
+    // Each word has its own codes, because a line can break between them.
+    return clean(span.text).replace(/\S+/g, hasColours ? `\x1b[${COLOURS[span.state]}m$&\x1b[39m` : '$&')
+  }
+  const parts: (readonly string[])[] = []
+  const texts: string[] = []
+  const endText = (): void => {
+    parts.push(
+      fitLines(
+        texts.splice(0).flatMap((text) => text.split('\n')),
+        columns,
+      ),
+    )
+  }
+  for (const passage of passages) {
+    if (typeof passage === 'string') texts.push(printable(passage))
+    else if ('rows' in passage) {
+      endText()
+      const cellsAt = (i: number): readonly string[] =>
+        passage.rows.map((row) => paint(row[i] ?? '', oneLine))
+      parts.push(
+        drawTable(
+          passage.rows[0]!.map((_, i) => ({ cells: cellsAt(i), isRight: false })),
+          columns,
+        ),
+      )
+    } else texts.push(passage.map((span) => paint(span, printable)).join(''))
+  }
+  endText()
+  return parts.flat()
+}
+
+function fitLines(lines: readonly string[], columns: number): readonly string[] {
+  const parts: (readonly string[])[] = []
+  for (let at = 0; at < lines.length; at++) {
+    const found = readTable(lines, at)
+    if (found === undefined) {
+      let line = lines[at]!
+      while (line.length > columns && goesOn(lines[at]!, lines[at + 1] ?? '')) line += ` ${lines[++at]}`
+      parts.push(wrapLine(line, columns))
+    } else {
+      const indent = ' '.repeat(blanksBefore(lines[at + 1]!))
+      parts.push(drawTable(found, columns - indent.length).map((line) => line && indent + line))
+      at += found[0]!.cells.length
+    }
+  }
+  return parts.flat()
+}
+
+/** Says whether a sentence was broken by hand after `line`, as texts for pipes are at about 100 columns. */
+function goesOn(line: string, next: string): boolean {
+  const isUnfinished = /^\S.{70,130} [a-z]+,?$/.test(line) && !line.includes('  ')
+  return isUnfinished && /^(?!psephos )[a-z][a-z'-]*[,.]?(?: |$)/.test(next) && !next.includes('  ')
+}

@@ -1,0 +1,70 @@
+/**
+ * Wraps lines between words. The rest of a line is indented further than its start, so that a break does not
+ * move another party's text to the place where a line of psephos begins.
+ */
+import widthOf from 'fast-string-width'
+import { wordsOfLine } from './words.ts'
+
+/** The further indent of the rest of a line. It differs from the two blanks before commands and list items. */
+const HANG = 4
+
+export interface Wrapping {
+  /** The further indent of the rest of a sentence. Only psephos' own text may do without. */
+  readonly hang?: number
+  readonly split?: (line: string) => readonly string[]
+}
+
+/**
+ * Wraps a sentence, a list item, or a row whose columns are two blanks apart. A command or word that is wider
+ * than `columns` stays whole.
+ */
+export function wrapLine(
+  line: string,
+  columns: number,
+  { hang = HANG, split = wordsOfLine }: Wrapping = {},
+): readonly string[] {
+  if (widthOf(line) <= columns) return [line]
+  const words = split(line)
+  const indent = blanksBefore(line)
+  const gap = words.findIndex((word, i) => i > 0 && blanksBefore(word) > 1)
+  if (gap < 0) return fill(words, columns, /^ +(?:\d+\.|->?) /.exec(line)?.[0].length ?? indent + hang)
+  const start = lastColumnStart(words, columns / 2)
+  if (start !== undefined) return fill(words, columns, start)
+  // The first column is wide, so the second one gets lines of its own.
+  const below = indent + HANG
+  const second = [' '.repeat(below) + words[gap]!.trimStart(), ...words.slice(gap + 1)]
+  const first = words.slice(0, gap)
+  return [...(hang === 0 ? [first.join('')] : fill(first, columns, below)), ...fill(second, columns, below)]
+}
+
+/** Puts as many words on each line as fit. Further lines have the indent, unless a long word needs its room. */
+export function fill(words: readonly string[], columns: number, indent: number): readonly string[] {
+  const lines: string[] = []
+  let line = ''
+  for (const word of words) {
+    if (line === '' || widthOf(line + word) <= columns) line += word
+    else {
+      lines.push(line)
+      const text = word.trimStart()
+      line = ' '.repeat(indent + widthOf(text) <= columns ? indent : Math.min(indent, HANG)) + text
+    }
+  }
+  return [...lines, line]
+}
+
+/** Returns where the last column starts that starts at `max` or before, apart from the first column. */
+function lastColumnStart(words: readonly string[], max: number): number | undefined {
+  let start: number | undefined
+  let width = 0
+  for (const word of words) {
+    const blanks = blanksBefore(word)
+    if (width + blanks > max) break
+    if (width > 0 && blanks > 1) start = width + blanks
+    width += widthOf(word)
+  }
+  return start
+}
+
+export function blanksBefore(text: string): number {
+  return text.search(/[^ ]|$/)
+}

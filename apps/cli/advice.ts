@@ -5,7 +5,6 @@
 import { join } from 'node:path'
 import { optionWords, shell } from '../../core/base/index.ts'
 import type { NetworkOptions } from '../office/network.ts'
-import { completed, givenIn } from './advice.ts'
 
 /** The options that advice repeats. */
 export interface RepeatedOptions extends NetworkOptions {

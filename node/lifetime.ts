@@ -1,4 +1,6 @@
 /** Handles how a long-running service, such as a daemon, stops or fails. */
+
+import { shell } from '../core/base/index.ts'
 import { NetworkError, type NetworkErrorCode } from '../network/index.ts'
 import { StorageError, type StorageErrorCode } from '../storage/index.ts'
 import { NodeError, type NodeErrorCode } from './error.ts'
@@ -64,7 +66,7 @@ export async function stopWith(signal: AbortSignal | undefined, { stop }: Lifeti
 export function nodeError(error: unknown, directory?: string): NodeError {
   const failure = codedError(error)
   if (directory === undefined || !REPAIRABLE.has(failure.code)) return failure
-  const advice = `psephos repair --home ${directory} shows what is wrong and can repair it`
+  const advice = shell`to see what is wrong and repair it, run psephos repair --home ${directory}`
   return new NodeError(failure.code, `${failure.message}; ${advice}`, error)
 }
 

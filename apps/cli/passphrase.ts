@@ -4,7 +4,7 @@
  * them.
  */
 import { stat } from 'node:fs/promises'
-import { unicodeText } from '../../core/base/index.ts'
+import { shell, unicodeText } from '../../core/base/index.ts'
 import { faultOfPassphrase, normalisePassphrase, type Protection } from '../../node/keys/keystore.ts'
 import { OfficeError, usageError } from '../office/error.ts'
 import { readAtMost, readInput } from '../office/files.ts'
@@ -99,7 +99,9 @@ async function readPassphrase(file: string, sources: Sources): Promise<string> {
   const about =
     file === '-' || process.platform === 'win32' ? undefined : await stat(file).catch(() => undefined)
   if (about?.isFile() === true && (about.mode & 0o004) !== 0)
-    sources.warn(`every user of this machine can read the passphrase; restrict it with chmod 600 ${file}`)
+    sources.warn(
+      shell`every user of this machine can read the passphrase; restrict it with chmod 600 ${file}`,
+    )
   return normalisePassphrase(text)
 }
 

@@ -49,14 +49,6 @@ export function oneLine(text: string): string {
   return printable(text.replace(/(?<=\S)\s{4,}|[\n\t\u2028\u2029]/g, ' '))
 }
 
-/**
- * Quotes a name for use in a suggested shell command, so that the shell executes no part of the name when the
- * user pastes the command.
- */
-export function shellWord(name: string): string {
-  return /["$`\\!]/.test(name) ? `'${name.replaceAll("'", "'\\''")}'` : `"${name}"`
-}
-
 type Cell = string | number | bigint
 
 /**

@@ -21,15 +21,22 @@ const SPELLING = /(?<=[\p{scx=Arabic}\p{sc=Syriac}\u0900-\u0dff])(?<=[^\u{10000}
 const HIDDEN = new RegExp(`(?!${SPELLING.source})[\\p{C}\\p{Zl}\\p{Zp}]|(?<=\\s{3})\\s`, 'u')
 /** The characters that a format of `printf` has as numbers. */
 const ESCAPED = new RegExp(`${HIDDEN.source}|['"\`!%\\\\]|^-`, 'gu')
+const FLAG = /^--[a-z-]+$/
 const LIKE_OPTION = /^-./s
 
 /**
  * Tags a template that is a command or a part of one, and quotes each value so that the shell passes it on
  * unchanged. An empty list also removes the blank before it. A value that begins with a dash is joined to its
- * option by `=`; without an option it is taken for a path, and gets `./`.
+ * option by `=`; without an option it is taken for a path, and gets `./`. Double quotes around a value ask for
+ * quotes even if it needs none, which sets a name apart from the sentence around it.
  */
 export function shell(literals: TemplateStringsArray, ...values: readonly ShellValue[]): string {
-  return values.reduce<string>((before, value, i) => appended(before, value) + literals[i + 1], literals[0]!)
+  return values.reduce<string>((before, value, i) => {
+    const after = literals[i + 1]!
+    return literals[i]!.endsWith('"') && after.startsWith('"')
+      ? appended(before.slice(0, -1), value, FLAG) + after.slice(1)
+      : appended(before, value, PLAIN) + after
+  }, literals[0]!)
 }
 
 /** Returns the words of an option with its values; none if there is no value. */
@@ -44,7 +51,9 @@ export function lastArgument(name: string): readonly string[] {
   return LIKE_OPTION.test(name) ? ['--', name] : [name]
 }
 
-function appended(before: string, value: ShellValue): string {
+/** Adds a value to a command. Words that match `bare` get no quotes. */
+function appended(before: string, value: ShellValue, bare: RegExp): string {
+  const quote = (word: string): string => (bare.test(word) ? word : quoted(word))
   if (typeof value === 'string' && LIKE_OPTION.test(value) && before.endsWith(' '))
     return /(?:^| )--[\w-]+ $/.test(before)
       ? `${before.trimEnd()}=${quote(value)}`
@@ -54,8 +63,7 @@ function appended(before: string, value: ShellValue): string {
 }
 
 /** Prefers double quotes, because the command prompt of Windows knows no others. */
-function quote(word: string): string {
-  if (PLAIN.test(word)) return word
+function quoted(word: string): string {
   if (HIDDEN.test(word)) return spelledOut(word)
   return ACTIVE.test(word) ? `'${word.replaceAll("'", "'\\''")}'` : `"${word}"`
 }

@@ -11,7 +11,7 @@
  */
 import { readdir, rm } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { toHex } from '../../core/base/index.ts'
+import { shell, toHex } from '../../core/base/index.ts'
 import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/index.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import { createDirectory } from '../file-system.ts'
@@ -19,7 +19,6 @@ import { BACKUP_MANIFEST, dataPaths, exists, readAnyHome, refuseBackup } from '.
 import { loadNote, type NotedBackup, type Notes, saveNote } from '../home/notes.ts'
 import type { AskPassphrase } from '../keys/keys.ts'
 import { nodeError } from '../lifetime.ts'
-import { pathWord } from '../repair/advice.ts'
 import { damageOf, type OnHeight } from '../repair/check-chain.ts'
 import { checkHome, damageOfCopy } from '../repair/check-home.ts'
 import { isEmptyDirectory } from '../repair/findings.ts'
@@ -158,8 +157,9 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
 function damagedCopy(what: string, { home, out }: BackupOptions): NodeError {
   return new NodeError(
     'storage-damaged',
-    `no backup was made, because the copy is damaged: ${what}. Keep your older backups. Stop the node, and ` +
-      `run psephos repair --home ${pathWord(home)}. If that finds nothing, check the disk of ${dirname(out)}`,
+    `no backup was made, because the copy is damaged: ${what}. Keep your older backups. ` +
+      `If the home is sound, check the disk of ${dirname(out)}. ` +
+      shell`To check the home, stop the node, and run psephos repair --home ${home}`,
   )
 }
 

@@ -7,7 +7,7 @@
  * and a peer cannot choose a command that the operator is told to run.
  */
 import { dirname } from 'node:path'
-import { durationText } from '../../core/base/index.ts'
+import { durationText, optionWords, shell } from '../../core/base/index.ts'
 import { applies } from '../../core/ledger/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
 import type { Notes } from '../home/notes.ts'
@@ -74,7 +74,7 @@ interface Facts {
   readonly network: NodeFacts | undefined
   readonly now: number
   /** The option `--home` of a command. */
-  readonly atHome: string
+  readonly atHome: readonly string[]
 }
 
 type Rule = (facts: Facts) => readonly Omit<Task, 'code'>[]
@@ -97,7 +97,7 @@ export function tasksOf(
   now: number,
 ): readonly Task[] {
   const node = report !== undefined && (home === undefined || isNodeOf(home, report)) ? report : undefined
-  const facts = { home, node, network: report, now, atHome: `--home ${argument(home?.directory ?? 'DIR')}` }
+  const facts = { home, node, network: report, now, atHome: optionWords('--home', home?.directory ?? 'DIR') }
   return TASK_CODES.flatMap((code) => RULES[code](facts).map((task) => ({ code, ...task })))
 }
 
@@ -105,16 +105,11 @@ function isNodeOf({ peerId, name }: HomeFacts, report: NodeFacts): boolean {
   return peerId === undefined ? name === report.name : peerId === report.peerId
 }
 
-/** Quotes a word for a shell if it needs quotes. */
-function argument(word: string): string {
-  return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
-}
-
 function decryptionTasks({ home, atHome }: Facts): ReturnType<Rule> {
   return (home?.waiting ?? []).map((waiting) => ({
     urgency: 'now',
     text: decryptionText(waiting),
-    command: `psephos trustee allow ${argument(waiting.election)} ${atHome}`,
+    command: shell`psephos trustee allow ${waiting.election} ${atHome}`,
   }))
 }
 
@@ -138,7 +133,7 @@ function damageTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
   const failed = home?.backup?.failed
   if (failed?.isDamage !== true) return []
   const found = `A backup found damage ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`
-  return [{ urgency: 'now', text: `${found} Stop the node first.`, command: `psephos repair ${atHome}` }]
+  return [{ urgency: 'now', text: `${found} Stop the node first.`, command: shell`psephos repair ${atHome}` }]
 }
 
 /** Says how urgent the renewal of a certificate is. Returns undefined if it has enough time left. */
@@ -154,7 +149,7 @@ export function certificateUrgency(
 
 function certificateTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
   const { served, problem } = home?.certificate ?? {}
-  const command = `psephos doctor ${atHome}`
+  const command = shell`psephos doctor ${atHome}`
   const cause = problem && `The node gets no new one: ${sentence(problem.reason)} ${advised(problem.advice)}`
   if (served === undefined) {
     const text = `The pages have no certificate, so voters cannot open them. ${cause}`
@@ -185,14 +180,13 @@ function backupTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
     const text =
       `The last backup lacks a key that ${good.place} has. Stop the node, and take the key from there. ` +
       'If you have removed it on purpose, delete the backups that have it, and make a new one.'
-    return [{ urgency: 'soon', text, command: `psephos repair ${atHome} --backup ${argument(good.place)}` }]
+    return [{ urgency: 'soon', text, command: shell`psephos repair ${atHome} --backup ${good.place}` }]
   }
   if (home?.changedAt === undefined) return []
   const text = backupText(home, home.changedAt, now)
   if (text === undefined) return []
   const known = good === undefined ? home.backupFolder : dirname(good.place)
-  const folder = known === undefined ? 'FOLDER' : argument(known)
-  return [{ urgency: 'soon', text, command: `psephos backup ${atHome} --into ${folder}` }]
+  return [{ urgency: 'soon', text, command: shell`psephos backup ${atHome} --into ${known ?? 'FOLDER'}` }]
 }
 
 function backupText({ backup, backupFolder }: HomeFacts, changedAt: number, now: number): string | undefined {
@@ -217,7 +211,7 @@ function recoveryTasks({ node, atHome }: Facts): ReturnType<Rule> {
     ? ['Stop the node first.', 'repair']
     : ['If this lasts, do what the line "It waits" of its status says.', 'status']
   const text = `The validator has no vote, because ${why}. ${advice}`
-  return [{ urgency: 'now', text, command: `psephos ${command} ${atHome}` }]
+  return [{ urgency: 'now', text, command: shell`psephos ${command} ${atHome}` }]
 }
 
 function releaseTasks({ node }: Facts): ReturnType<Rule> {
@@ -236,7 +230,7 @@ function motionTasks({ node, atHome }: Facts): ReturnType<Rule> {
   return awaited.slice(0, MAX_TASKS_OF_A_KIND).map(({ proposer, until }) => ({
     urgency: 'soon',
     text: `A motion of ${proposer} waits for your decision. Undecided, it lapses after height ${until}.`,
-    command: `psephos governance list ${atHome}`,
+    command: shell`psephos governance list ${atHome}`,
   }))
 }
 
@@ -245,11 +239,11 @@ function protocolTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
   if (network === undefined || network.isCatchingUp) return []
   const { version, upgrade } = network.protocol
   if (applies('factorProofs', upgrade?.version ?? version)) return []
-  const task = (advice: string, command = 'list'): ReturnType<Rule> => [
+  const task = (advice: string, command = ['list']): ReturnType<Rule> => [
     {
       urgency: 'soon',
       text: `Protocol version ${version} has known risks, which psephos status lists. ${advice}`,
-      command: `psephos governance ${command} ${atHome}`,
+      command: shell`psephos governance ${command} ${atHome}`,
     },
   ]
   // The ledger takes a motion only for the version after the present one.
@@ -259,6 +253,6 @@ function protocolTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
   if (node?.role !== 'validator') return task('Ask the validators to upgrade.')
   return task(
     `Choose a HEIGHT some days after ${node.height}: with the default timing, a day has 86,400 blocks.`,
-    `propose upgrade --protocol ${version + 1} --at HEIGHT`,
+    ['propose', 'upgrade', '--protocol', `${version + 1}`, '--at', 'HEIGHT'],
   )
 }

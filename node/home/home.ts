@@ -20,7 +20,7 @@
 
 import { mkdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fromUtf8, present, unicodeText, utf8 } from '../../core/base/index.ts'
+import { fromUtf8, present, shell, unicodeText, utf8 } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { type Genesis, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
 import { peerNameOf } from '../../network/index.ts'
@@ -200,7 +200,7 @@ export async function readHome(directory: string): Promise<PublicHome> {
   throw new NodeError(
     'genesis-missing',
     `${directory} does not belong to a network yet: give it the genesis file of the founders with ` +
-      `psephos genesis join --home ${directory} FILE`,
+      shell`psephos genesis join --home ${directory} FILE`,
   )
 }
 

@@ -10,7 +10,7 @@ import { isIP } from 'node:net'
 import { availableParallelism } from 'node:os'
 import { isMap, isNode, isScalar, type Node, stringify } from 'yaml'
 import * as z from 'zod'
-import { present, unicodeText } from '../../core/base/index.ts'
+import { present, shell, unicodeText } from '../../core/base/index.ts'
 import { listenSocket, peerAt, type Socket } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../log-levels.ts'
@@ -199,7 +199,8 @@ export function parseSettings(file: string | Uint8Array, place: string): NodeSet
   const { settings, faults } = checkSettings(file)
   if (settings !== undefined) return settings
   const [first = { reason: 'malformed' }, ...others] = faults
-  const more = others.length === 0 ? '' : ` (and ${others.length} more: psephos config check ${place})`
+  const more =
+    others.length === 0 ? '' : shell`. To see this and ${others.length} more: psephos config check ${place}`
   throw new NodeError('settings-invalid', `${faultText(first, place)}${more}`)
 }
 

@@ -6,7 +6,7 @@
  */
 import { type FileHandle, open } from 'node:fs/promises'
 import { resolve } from 'node:path'
-import { fromHex, toHex, unicodeText, utf8 } from '../../core/base/index.ts'
+import { fromHex, shell, toHex, unicodeText, utf8 } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { NodeError } from '../error.ts'
 import { createFile } from '../file-system.ts'
@@ -107,7 +107,7 @@ export async function readKeyFile(path: string): Promise<Uint8Array> {
       const mode = (about.mode & 0o777).toString(8)
       throw new NodeError(
         'key-exposed',
-        `${path} is open to group or others (mode ${mode}): chmod 600 ${path}`,
+        `${path} is open to group or others (mode ${mode}): ${shell`chmod 600 ${path}`}`,
       )
     }
     const bytes = await readUpTo(file, MAX_KEY_FILE_BYTES)

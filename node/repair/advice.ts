@@ -2,7 +2,7 @@
  * Puts a plan of recovery into words: what may be lost, and which commands come next. With `--json`, `repair`
  * and `restore` print these as `loss` and `next`.
  */
-import { listText } from '../../core/base/index.ts'
+import { listText, optionWords, shell } from '../../core/base/index.ts'
 import type { Answered, Other } from './others.ts'
 import {
   aheadOf,
@@ -30,11 +30,11 @@ export interface LiveElection {
 
 /** A situation, with the facts that only the texts need. */
 export interface Story extends Situation {
-  /** The home, as a word of a shell command. */
+  /** The home's path in commands. */
   readonly home: string
   /** The command that runs the home. */
   readonly start: string
-  /** The folder for new backups, and the backup from which to take files, as words of a shell command. */
+  /** The folder for new backups, and the backup from which to take files, or placeholders for them. */
   readonly backupFolder: string
   readonly fileBackup: string
   /** The time of the last block. */
@@ -63,11 +63,6 @@ export interface Advice {
 
 export const STOP_THE_OLD = 'Make sure that the old machine never runs again with these keys.'
 
-/** Quotes a path for a suggested command, if a shell would change it. */
-export function pathWord(path: string): string {
-  return /^[\w./:@+-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`
-}
-
 export function adviceFor(plan: Plan, story: Story): Advice {
   if (!plan.ok) return refusal(plan.obstacle, story)
   if (plan.next === 'catch-up') return catchUp(story)
@@ -76,7 +71,7 @@ export function adviceFor(plan: Plan, story: Story): Advice {
     return { lines: othersLines(story), ...wayOf('Then look again:', repairCommand(story, ahead)) }
   }
   if (plan.isLoss) {
-    const backUp = `psephos backup --home ${story.home} --into ${story.backupFolder}`
+    const backUp = shell`psephos backup --home ${story.home} --into ${story.backupFolder}`
     return { ...lossOf(story), ...wayOf('Start the node, and make a new backup:', story.start, backUp) }
   }
   const asks = story.isRestored || plan.steps.some(({ act }) => act === 'ask-others')
@@ -93,7 +88,7 @@ function wayOf(text: string, ...next: readonly string[]): Pick<Advice, 'next' | 
 }
 
 function repairCommand({ home }: Story, peer?: Pick<Other, 'address'>): string {
-  return `psephos repair --home ${home}${peer === undefined ? '' : ` --peer ${peer.address}`}`
+  return shell`psephos repair --home ${home} ${optionWords('--peer', peer?.address)}`
 }
 
 const timeText = (time: number): string =>
@@ -129,8 +124,8 @@ function catchUp(story: Story): Advice {
     ],
     ...(rival && { loss: forkLoss(story) }),
     ...wayOf(
-      `Fetch the blocks, stop the node when psephos status shows height ${peer.height}, and look again:`,
-      `psephos start --observe --home ${story.home} --peer ${peer.address}`,
+      shell`Fetch the blocks, stop the node when psephos status shows height ${peer.height}, and look again:`,
+      shell`psephos start --observe --home ${story.home} --peer ${peer.address}`,
       repairCommand(story, peer),
     ),
   }
@@ -186,7 +181,7 @@ function electionLines({ name, uuid, ballots, hasClosed }: LiveElection): readon
 }
 
 function restoreCommand({ backup }: Story): string {
-  return `psephos restore ${backup === undefined ? 'BACKUP' : pathWord(backup.place)} --home NEW`
+  return shell`psephos restore ${backup?.place ?? 'BACKUP'} --home NEW`
 }
 
 function lossRefusal(story: Story): Advice {
@@ -205,11 +200,11 @@ function lossRefusal(story: Story): Advice {
   )
   const giveUp = wayOf(
     'Only if none has, give up the later blocks:',
-    `${repairCommand(story)} --give-up-after ${height}`,
+    repairCommand(story) + shell` --give-up-after ${height}`,
   )
   const detail =
     `final blocks above ${height} may exist, and would be lost with their ballots. Ask a node that has ` +
-    `them with --peer ADDRESS. Only if there is none, consent with --give-up-after ${height}`
+    shell`them with --peer ADDRESS. Only if there is none, consent with --give-up-after ${height}`
   return {
     ...lossOf(story),
     next: [...better.next, ...ask.next],
@@ -236,7 +231,7 @@ function onlyCopy(story: Story): Advice {
 
 function fileDamaged({ faults, home, fileBackup }: Story): Advice {
   const lost = faults.filter(needsBackup)
-  const command = `psephos repair --home ${home} --backup ${fileBackup}`
+  const command = shell`psephos repair --home ${home} --backup ${fileBackup}`
   const isOptional = lost.every(({ kind }) => kind === 'missing-key')
   return {
     lines: isOptional ? ['If you have removed a key on purpose, the node starts without it.'] : [],

@@ -1,12 +1,13 @@
 /** Gathers what a plan of recovery depends on: the checked home, its notes, and other nodes' answers. */
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { shell } from '../../core/base/index.ts'
 import { closingOf, elections, type State, statusOf } from '../../core/ledger/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { hashIn, loadManifest } from '../backup/manifest.ts'
 import { BACKUP_MANIFEST, exists, homeKeyFiles } from '../home/home.ts'
 import { chosenBackupFolder, loadNote } from '../home/notes.ts'
-import { type LiveElection, pathWord, type Story } from './advice.ts'
+import type { LiveElection, Story } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
 import { askOthers } from './others.ts'
 import { type Choices, canOthersGoOn, type KnownBackup, planRepair } from './plan.ts'
@@ -34,11 +35,11 @@ export interface StoryOptions {
  */
 export async function storyOf(checked: CheckedHome, options: StoryOptions): Promise<Story> {
   const { directory, files, chain, findings, members } = checked
-  const home = pathWord(options.home)
+  const { home } = options
   const { good, keyless } = (await loadNote(directory, 'backup')) ?? {}
   const noted = (keyless?.height ?? 0) > (good?.height ?? 0) ? keyless : good
   const folder = good === undefined ? await chosenBackupFolder(directory) : dirname(good.place)
-  const passphrase = options.lacksPassphrase ? ' --passphrase-file FILE' : ''
+  const passphrase = options.lacksPassphrase ? ['--passphrase-file', 'FILE'] : []
   const ceremonies = await readdir(join(directory, 'trustee', 'ceremonies')).catch(() => [])
   const isNotedThere = noted !== undefined && (await exists(join(noted.place, BACKUP_MANIFEST)))
   const story: Story = {
@@ -48,9 +49,9 @@ export async function storyOf(checked: CheckedHome, options: StoryOptions): Prom
     hasRun: (noted?.height ?? 0) > 0 || ceremonies.length > 0,
     backup: options.backup ?? (isNotedThere ? noted : undefined),
     home,
-    start: `psephos ${await starterOf(checked)} --home ${home}${passphrase}`,
-    backupFolder: folder === undefined ? 'FOLDER' : pathWord(folder),
-    fileBackup: good && (await hasMissingKeys(good.place, checked)) ? pathWord(good.place) : 'BACKUP',
+    start: shell`psephos ${await starterOf(checked)} --home ${home} ${passphrase}`,
+    backupFolder: folder ?? 'FOLDER',
+    fileBackup: good && (await hasMissingKeys(good.place, checked)) ? good.place : 'BACKUP',
     time: chain.height > 0 ? chain.state?.head.time : undefined,
     elections: chain.state === undefined ? [] : liveElections(chain.state, options.now),
   }
@@ -78,10 +79,10 @@ async function hasMissingKeys(backup: string, { findings: { faults } }: CheckedH
   )
 }
 
-async function starterOf({ directory, files }: CheckedHome): Promise<string> {
-  if (await exists(join(directory, 'setup.json'))) return 'setup'
+async function starterOf({ directory, files }: CheckedHome): Promise<readonly string[]> {
+  if (await exists(join(directory, 'setup.json'))) return ['setup']
   const isTrustee = !files.hasValidatorKey && (await exists(homeKeyFiles(directory).trusteeSeed.path))
-  return isTrustee ? 'trustee run' : 'start'
+  return isTrustee ? ['trustee', 'run'] : ['start']
 }
 
 function liveElections(state: State, now: number): readonly LiveElection[] {

@@ -28,7 +28,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { assert, concat, reasonOf, toHex } from '../../core/base/index.ts'
+import { assert, concat, reasonOf, shell, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
 import {
@@ -229,7 +229,7 @@ export class DecryptionGate {
     const reason = isRestored ? 'restored' : 'successors'
     const named = successors.length > 0 && { successors }
     this.#wait(election, { ...of, hash, voters, name: draft.name, closedAt, reason, ...named })
-    const command = `psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
+    const command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
     this.#tell(draft.uuid, 'warn', TICKETS_TEXTS[reason], { voters, command })
     return false
   }
@@ -250,7 +250,7 @@ export class DecryptionGate {
     } as const
     if (await decryptions.isAllowed(of, hash)) return true
     this.#wait(record, { ...of, hash, voters: 0, name: draft.name, closedAt: '', reason: 'earlier-release' })
-    const command = `psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
+    const command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
     this.#tell(draft.uuid, 'warn', CEREMONY_TEXT, { command })
     return false
   }
@@ -303,7 +303,7 @@ export class DecryptionGate {
     this.#tell(election, 'warn', WAITING_TEXTS[reason], {
       voters,
       ...(voters < minVoters ? { minVoters } : {}),
-      command: `psephos trustee allow ${election} --home ${decryptions.home}`,
+      command: shell`psephos trustee allow ${election} --home ${decryptions.home}`,
     })
     return false
   }

@@ -64,7 +64,7 @@ describe('a home that setup has made', () => {
       const again = await psephos(['setup', '--home', home])
       assert.equal(again.exitCode, 0, again.stderr)
       assert.match(again.stderr, /expired on 2020-01-07/)
-      assert.ok(again.stdout.includes(`  psephos start --home "${home}"\n`))
+      assert.ok(again.stdout.includes(`  psephos start --home ${home}\n`))
       const [program, ...health] = await containerCommand('HEALTHCHECK', directory)
       assert.equal(program, 'psephos')
       assert.equal((await psephos(health)).exitCode, 1)

@@ -2,7 +2,7 @@
 
 import { madeText } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
-import { isoTime } from '../../../core/base/index.ts'
+import { isoTime, shell } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
 import { requireInTime, settledOutcomes, signChange } from '../../office/changes/plan.ts'
 import { electionName } from '../../office/changes/requests.ts'
@@ -26,7 +26,7 @@ export function runList(id: string, options: NetworkOptions, context: Context): 
   return withNetwork(options, context, async ({ client }) => {
     const records = await electionsOf(client, id)
     const genesis = await client.genesis()
-    context.say(records.map((record) => listText(record, genesis)).join('\n\n'))
+    context.say(records.map((record) => listText(record, genesis, context)).join('\n\n'))
     const changes = records.flatMap((record) =>
       madeChanges(record).map(({ request, time }) => ({
         ...outcomeJson(outcomeOf({ record, request }), genesis),
@@ -51,7 +51,7 @@ function halfSigned(record: ElectionRecord): readonly SignatureRequest[] {
   )
 }
 
-function listText(record: ElectionRecord, genesis: CertifiedGenesis): string {
+function listText(record: ElectionRecord, genesis: CertifiedGenesis, { given }: Context): string {
   const made = madeChanges(record).flatMap((one) => [
     oneLine(madeText(one, record.draft, ENGLISH_CHANGES)),
     ...outcomeLines(outcomeOf({ record, request: one.request }), genesis).map(indent),
@@ -62,10 +62,14 @@ function listText(record: ElectionRecord, genesis: CertifiedGenesis): string {
     ...outcomeLines(one, genesis).map(indent),
   ])
   const others = halfSigned(record).flatMap((one) => {
+    const { uuid } = record.draft
     const command =
-      one.kind === 'strikes' ? 'roll strike --retract' : `change retract ${record.draft.uuid} ${ROLL}`
+      one.kind === 'strikes'
+        ? shell`psephos roll strike ${uuid} FILE --register REGISTER --retract`
+        : shell`psephos change retract ${uuid} ${ROLL}`
+    const signer = shell`--key REGISTRAR.key ${given.network}`
     const advice = applies('requests', record)
-      ? [indent(`To take your signature back: psephos ${command}`)]
+      ? [indent(`To take your signature back: ${command} ${signer}`)]
       : []
     return ['', requestText(one, genesis), ...advice]
   })

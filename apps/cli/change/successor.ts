@@ -1,5 +1,5 @@
 /** Implements `psephos change successor`. */
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import { changePlan } from '../../office/changes/plan.ts'
 import { readFamily } from '../../office/changes/scope.ts'
 import { consequenceLines } from '../../office/changes/text.ts'
@@ -64,8 +64,6 @@ function chosen<T extends { readonly name: string; readonly publicKey: Uint8Arra
       typed === undefined || name === typed || (typed.length >= 8 && toHex(publicKey).startsWith(typed)),
   )
   if (found.length === 1) return found[0]!
-  const names = parties.map(
-    ({ name, publicKey }) => `"${oneLine(name)}" (key ${toHex(publicKey).slice(0, 16)})`,
-  )
+  const names = parties.map(({ name, publicKey }) => shell`"${name}" (key ${toHex(publicKey).slice(0, 16)})`)
   throw usageError(`give ${option} with the name or key of one of these: ${names.join(', ')}`)
 }

@@ -1,5 +1,6 @@
 /** Implements `psephos change replace`, `proxy`, `add`, `remove` and `voters`. */
 import type { Client } from '../../../client/index.ts'
+import { optionWords, shell } from '../../../core/base/index.ts'
 import { isRoster, isSeriesId, seriesIdIn } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { textOf, warn } from '../../office/message.ts'
@@ -73,7 +74,10 @@ const changing =
       say(own, context)
       const hasLetter =
         reported.made && own.every(({ spare, state }) => spare !== plan.spare || state === 'made')
-      if (!reported.made) context.say(`psephos change voters ${id} shows when the change is made.`)
+      if (!reported.made)
+        context.say(
+          shell`To see when the change is made: psephos change voters ${id} ${context.given.network}`,
+        )
       context.end({ ...reported, voter: labelOf(person), ...(hasLetter && { letter: plan.spare }) })
     })
 
@@ -149,8 +153,11 @@ function papersOf({ elections }: VoterRegister, { paper = [] }: Options): readon
   if (drafts.length === 1 && paper.length === 0) return [drafts[0]!.uuid]
   const chosen = drafts.filter(({ name }) => paper.includes(name))
   if (chosen.length > 0 && chosen.length === paper.length) return chosen.map(({ uuid }) => uuid)
-  const names = drafts.map(({ name }) => `"${oneLine(name)}"`).join(', ')
-  throw usageError(`name the voter's ballot papers with --paper; there are ${names}`)
+  const names = shell`${optionWords(
+    '--paper',
+    drafts.map(({ name }) => name),
+  )}`
+  throw usageError(`name the voter's ballot papers; for all of them, add ${names}`)
 }
 
 function say(entries: readonly VoterChangeRow[], context: Context): void {

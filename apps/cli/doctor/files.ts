@@ -2,12 +2,11 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { durationText, reasonOf } from '../../../core/base/index.ts'
+import { durationText, reasonOf, shell } from '../../../core/base/index.ts'
 import { type BackupManifest, loadManifest } from '../../../node/backup/manifest.ts'
 import { unpackBackup } from '../../../node/backup/restore.ts'
 import { NodeError } from '../../../node/error.ts'
 import { type PublicHome, peerIdPath } from '../../../node/home/home.ts'
-import { pathWord } from '../../../node/repair/advice.ts'
 import { checkFiles } from '../../../node/repair/check-files.ts'
 import { AcmeStore } from '../../../node/web/acme/store.ts'
 import { hostOf } from '../../../node/web/index.ts'
@@ -27,7 +26,7 @@ export async function checkHomeFiles(home: PublicHome): Promise<readonly Finding
 async function fileFindings({ directory }: PublicHome): Promise<readonly Finding[]> {
   const health = about('health')
   try {
-    const advice = `stop the node, and run psephos repair --home ${pathWord(directory)}`
+    const advice = shell`stop the node, and run psephos repair --home ${directory}`
     const { faults } = await checkFiles(directory)
     return faults.map(({ kind, what }) => health[kind === 'missing-key' ? 'warn' : 'fail'](what, advice))
   } catch (error) {
@@ -60,7 +59,7 @@ export async function checkBackup(
   context: Context,
 ): Promise<Finding> {
   if (directory === undefined && owner.noted !== undefined)
-    return BACKUP.notChecked('the last good one was not read again', `add --backup ${pathWord(owner.noted)}`)
+    return BACKUP.notChecked('the last good one was not read again', shell`add --backup ${owner.noted}`)
   if (directory === undefined)
     return BACKUP.notChecked('backups cannot be seen from outside', 'name the newest one with --backup')
   try {

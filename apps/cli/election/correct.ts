@@ -3,6 +3,7 @@ import { join, parse } from 'node:path'
 import { stringify } from 'yaml'
 import { withdrawnName } from '../../../client/changes/index.ts'
 import { type Client, readDescription } from '../../../client/index.ts'
+import { shell } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -44,7 +45,7 @@ export function runWithdraw(
     const names = records.map((record) => `Election ${electionName(record)}`)
     const lines = [...names, `A withdrawn draft never opens. It stays public, with the reason: ${reason}`]
     const approved = await requireAgreement(plan, lines, context)
-    const advice = await afterWithdrawal(session.client, id, records[0]!)
+    const advice = await afterWithdrawal(session.client, id, records[0]!, context)
     await signChange(approved, session)
     context.say('', ...names.map((name) => `${name} is withdrawn.`), ...advice)
     context.end({ ok: true, withdrawn: records.map(({ draft }) => draft.uuid) })
@@ -56,8 +57,10 @@ async function afterWithdrawal(
   client: Client,
   id: string,
   first: ElectionRecord,
+  { given }: Context,
 ): Promise<readonly string[]> {
   const { uuid } = first.draft
+  const copy = shell`psephos election copy ${uuid} --out FILE ${given.network}`
   const { corrects } = companionOf(first)
   const kind = membershipOf(first)?.series.kind
   if (isRoster(first))
@@ -74,7 +77,7 @@ async function afterWithdrawal(
     ]
   if (kind === 'papers')
     return [
-      `To correct only this ballot paper: psephos election copy ${uuid}`,
+      `To correct only this ballot paper: ${copy}`,
       'If you draft your corrected file instead, all its papers form a new series, which needs new letters.',
     ]
   if (corrects !== undefined)
@@ -83,7 +86,7 @@ async function afterWithdrawal(
       'Letters that were printed for the withdrawn copy do not lead to the next one.',
     ]
   if (id === uuid && first.ending?.electorates !== undefined)
-    return [`To hold only this electorate again, in its place in the poll: psephos election copy ${uuid}`]
+    return [`To hold only this electorate again, in its place in the poll: ${copy}`]
   if (await electoratesWith(client, uuid))
     return [
       'A poll is corrected as a whole. Once all its electorates have ended, draft your corrected file.',
@@ -91,7 +94,7 @@ async function afterWithdrawal(
     ]
   return [
     'Correct your draft file and draft it again. The new election needs new letters.',
-    `If letters are printed already, psephos election copy ${uuid} says whether they can stay valid.`,
+    `If letters are printed already, see whether they can stay valid: ${copy}`,
   ]
 }
 
@@ -101,7 +104,10 @@ export async function runCopy(
   context: Context,
 ): Promise<void> {
   const { out } = options
-  if (isSeriesId(id)) throw usageError(`name one ballot paper; psephos election show ${id} lists them`)
+  if (isSeriesId(id))
+    throw usageError(
+      shell`name one ballot paper; to list them, run psephos election show ${id} ${context.given.network}`,
+    )
   await requireFree(out)
   await withNetwork(options, context, async ({ client }) => {
     const poll = await pollOf(client, id)

@@ -3,6 +3,7 @@
  * to agree on the genesis file of a new network.
  */
 import { join } from 'node:path'
+import { shell } from '../../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { NodeError } from '../../../node/error.ts'
 import { type Card, decodeCard } from '../../../node/home/card.ts'
@@ -44,14 +45,14 @@ export async function runInit(options: InitOptions, context: Context): Promise<v
     JSON.stringify(card, null, 2),
     '',
     'These keys cannot be made again. Keep a copy of them, and keep the passphrase in another place:',
-    `  psephos backup --home ${home} --out DIR`,
+    shell`  psephos backup --home ${home} --out DIR`,
     'Before the first election, read how the trustee can destroy old keys: psephos trustee month-keys --help',
     '',
     'Send the card to the other founders; it holds no secret. ' +
       'Once all cards are there, one of you makes the genesis file:',
     '  psephos genesis create --name NETWORK --card FILE ... --administrator FILE ... --registrar FILE ...',
     'and each of you joins with it:',
-    `  psephos genesis join --home ${home} genesis.json`,
+    shell`  psephos genesis join --home ${home} genesis.json`,
     'If the network is already running, its validators decide whether you join: psephos governance --help',
   )
   context.end({ ok: true, home, card, cardFile, encrypted: protection !== undefined })
@@ -105,8 +106,8 @@ export async function runGenesisCreate(options: GenesisCreateOptions, context: C
     '',
     'Send it to the other founders. ' +
       'Each of them looks at it, compares the network id with the others by telephone, and joins:',
-    `  psephos genesis show ${options.out}`,
-    `  psephos genesis join --home DIR ${options.out}`,
+    shell`  psephos genesis show ${options.out}`,
+    shell`  psephos genesis join --home DIR ${options.out}`,
   )
   context.end({ ok: true, genesis: options.out, ...genesisJson(genesis, networkId) })
 }
@@ -168,7 +169,7 @@ export async function runGenesisJoin(
     '',
     `Compare this id with ${partners} by telephone. ` +
       'If theirs differs, they have another file. If it is the same:',
-    `  psephos start --home ${home}`,
+    shell`  psephos start --home ${home}`,
     ...(newcomer
       ? [
           `and send ${home}/card.json to one of them, who proposes it to the others:`,

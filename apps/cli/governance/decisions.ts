@@ -8,8 +8,10 @@ import {
   durationText,
   equalBytes,
   groupBy,
+  lastArgument,
   listText,
   quorum,
+  shell,
   toHex,
   unreachable,
 } from '../../../core/base/index.ts'
@@ -30,7 +32,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { nameOf } from '../../office/names.ts'
 import type { Connection } from '../../office/network.ts'
-import { indent, shellWord } from '../../office/text.ts'
+import { indent } from '../../office/text.ts'
 import { addressLines } from './addresses.ts'
 import { heightText, isSameChange } from './intent.ts'
 
@@ -207,7 +209,7 @@ export function amendmentOf(
 export function outcomeText(
   sent: SentMotion,
   state: GovernanceState,
-  approval = `psephos governance approve ${toHex(sent.id)} --home DIR`,
+  approval: string = shell`psephos governance approve ${toHex(sent.id)} --home DIR`,
   home = 'DIR',
 ): string {
   const { governance } = state.read
@@ -217,7 +219,7 @@ export function outcomeText(
     return (
       `Published: ${measureText(sent.measure, state)}.\n` +
       'If the node still runs with its old settings, restart it now. Then check it: ' +
-      `psephos doctor --home ${home}`
+      shell`psephos doctor --home ${home}`
     )
   const amendment = amendmentOf(sent, state.read)
   if (amendment !== undefined) {
@@ -226,7 +228,7 @@ export function outcomeText(
     return `Decided: ${what}, ${heightText(amendment.measure)}.${acceptance}`
   }
   const { upgrade } = governance
-  if (upgrade === undefined) return governanceText(state)
+  if (upgrade === undefined) return governanceText(state, home)
   return (
     `Decided: protocol version ${upgrade.version}, from height ${upgrade.from} on. ` +
     'Every node needs a release that knows it by then.'
@@ -250,7 +252,7 @@ function awaitsText({ name, until }: NonNullable<Decided['awaits']>, state: Gove
   )
 }
 
-export function governanceText(state: GovernanceState): string {
+export function governanceText(state: GovernanceState, home = 'DIR'): string {
   const { height, governance } = state.read
   const { version, upgrade, motions } = governance
   const knownTo = newestOf(RELEASE)
@@ -267,9 +269,9 @@ export function governanceText(state: GovernanceState): string {
     lines.join('\n'),
     ...(coming.length === 0 ? [] : ['Decided, and not in force yet:']),
     ...coming.map((one) => indent(comingText(one, state))),
-    ...convictedOf(state).map(convictedText),
+    ...convictedOf(state).map((one) => convictedText(one, home)),
     ...(motions.length === 0 ? ['Nothing waits for approvals.'] : ['Proposed, and waiting for approvals:']),
-    ...motions.map((one) => indent(motionText(one, state))),
+    ...motions.map((one) => indent(motionText(one, state, home))),
   ].join('\n\n')
 }
 
@@ -280,7 +282,7 @@ function comingText(amendment: Amendment, state: GovernanceState): string {
   return awaits === undefined ? what : `${what}\n${indent(awaitsText(awaits, state))}`
 }
 
-function convictedText(convicted: ReturnType<typeof convictedView>): string {
+function convictedText(convicted: ReturnType<typeof convictedView>, home: string): string {
   const { name, contradictedAt, evidence, convictedAt } = convicted
   return [
     `${name} contradicted itself at height ${contradictedAt}: ` +
@@ -288,7 +290,7 @@ function convictedText(convicted: ReturnType<typeof convictedView>): string {
     `transaction ${evidence} in block ${convictedAt}.`,
     'Somebody else may have its key. It can no longer propose or approve decisions, ' +
       'but it still votes on blocks until the others decide that it leaves:',
-    `  psephos governance propose leave ${shellWord(name)} --home DIR`,
+    shell`  psephos governance propose leave --home ${home} ${lastArgument(name)}`,
   ].join('\n')
 }
 
@@ -305,13 +307,13 @@ export function proposalLines({ measure }: OpenMotion, state: GovernanceState): 
   ]
 }
 
-function motionText(motion: OpenMotion, state: GovernanceState): string {
+function motionText(motion: OpenMotion, state: GovernanceState, home: string): string {
   const { id, until, approved, missing } = motionView(motion, state)
   const needed = quorum(state.read.keys.length) - approved.length
   return [
     ...proposalLines(motion, state),
     `  approved by ${listText(approved)}; ${needed} more needed of ${listText(missing)}`,
     `  up to height ${until}, ${inTime(until, state)}:`,
-    `  psephos governance approve ${id} --home DIR`,
+    shell`  psephos governance approve ${id} --home ${home}`,
   ].join('\n')
 }

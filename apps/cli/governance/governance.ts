@@ -13,7 +13,6 @@ import {
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
 import { type Home, openHome } from '../../../node/home/home.ts'
-import { pathWord } from '../../../node/repair/advice.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { LOOK_INTERVAL_MS } from '../../office/limits.ts'
 import type { Connection, NetworkOptions } from '../../office/network.ts'
@@ -47,7 +46,7 @@ export interface DecideOptions extends NetworkOptions {
 export async function runGovernanceList(options: NetworkOptions, context: Context): Promise<void> {
   await withNetwork(options, context, async (connection) => {
     const state = await readGovernanceState(connection)
-    context.say(governanceText(state))
+    context.say(governanceText(state, options.home))
     context.end({ ok: true, ...governanceJson(state) })
   })
 }
@@ -177,7 +176,7 @@ export async function decide(
       )
     if (isDecided || (motion !== undefined && hasApproved(read, motion, validator))) {
       const state = await readGovernanceState(connection)
-      context.say(outcomeText(sent, state, approval, network.home && pathWord(network.home)))
+      context.say(outcomeText(sent, state, approval, network.home))
       context.end({ ok: true, motion: toHex(id), decided: isDecided, ...governanceJson(state) })
       return
     }

@@ -14,6 +14,7 @@ import {
   type Refusal,
   type Result,
   refuse,
+  shell,
   toHex,
 } from '../../../core/base/index.ts'
 import {
@@ -36,7 +37,6 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/card.ts'
 import { isVacancy } from '../../office/founding/vacancy.ts'
-import { shellWord } from '../../office/text.ts'
 import { APPROVAL_NOTICES } from '../limits.ts'
 
 /** A measure without the height at which it takes effect. */
@@ -112,8 +112,8 @@ function seatFault(
   const namesake = holders.find((holder) => holder.name === name)
   if (namesake === undefined || namesake === before) return undefined
   return (
-    `there already is a ${office} "${name}" with another key; if this card is for their new key, ` +
-    `add --in-place-of ${shellWord(name)}; otherwise the new ${office} needs another name`
+    `there already is a ${office} "${name}" with another key, so a new ${office} needs another name. ` +
+    shell`If this card is for their new key, add --in-place-of ${name}`
   )
 }
 

@@ -3,7 +3,7 @@
  * as that validator's approval.
  */
 import type { CertifiedGovernance } from '../../../client/index.ts'
-import { ok, type Result, toHex } from '../../../core/base/index.ts'
+import { ok, type Result, shell, toHex } from '../../../core/base/index.ts'
 import {
   atStep,
   type Genesis,
@@ -133,6 +133,7 @@ function requireNew(measure: Measure, motions: readonly OpenMotion[]): void {
   throw new OfficeError(
     'motion-exists',
     `this is already proposed, ${heightText(same.measure)}; ` +
-      `approve it with psephos governance approve ${id}, or propose another height with --at`,
+      'propose another height with --at, or approve it with ' +
+      shell`psephos governance approve ${id} --home DIR`,
   )
 }

@@ -2,6 +2,8 @@
  * `psephos load prepare UUID`: makes the ballots of a load test beforehand, so that this work does not
  * distort the measurement.
  */
+
+import { shell } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { type ElectionRecord, encodeRecord } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
@@ -44,7 +46,8 @@ export async function runLoadPrepare(
   const seconds = (performance.now() - began) / 1000
   context.say(
     `${out}: ${total} ballots for election ${uuid}, made in ${seconds.toFixed(1)} s. Anybody who has ` +
-      `this file can cast them:\n\n  psephos load run ${uuid} --ballots ${out} --rate N --seconds S ...`,
+      'this file can cast them:\n',
+    shell`  psephos load run ${uuid} --ballots ${out} --rate N --seconds S ${context.given.network}`,
   )
   context.end({ ok: true, election: uuid, ballots: total, out, seconds: Math.round(1000 * seconds) / 1000 })
 }

@@ -1,4 +1,6 @@
 /** `psephos load crowd UUID`: lets separate voters cast the ballots, and reports what they met. */
+
+import { shell } from '../../../core/base/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
 import { encodeVoterRequest, webAddress } from '../../../network/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -38,7 +40,7 @@ export async function runLoadCrowd(uuid: string, load: LoadCrowdOptions, context
   const outcome = await runCrowd(crowd, signal, (due, done) =>
     context.progress(`load: ${due} voters have come, ${done} are done`),
   )
-  const next = `use --skip ${load.skip + outcome.voters} for the next run`
+  const next = shell`use --skip ${load.skip + outcome.voters} for the next run`
   if (signal.aborted)
     throw new OfficeError('interrupted', `stopped on request; accepted ballots still become final; ${next}`)
   const { voters, receipts, failed, receiptsPerSecond, fromDue, requestsPerVoter } = outcome

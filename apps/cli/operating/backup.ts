@@ -3,7 +3,7 @@
  * creates a home directory from that copy.
  */
 import { join, resolve } from 'node:path'
-import { megabytes } from '../../../core/base/index.ts'
+import { megabytes, shell } from '../../../core/base/index.ts'
 import { type Backup, backupHome } from '../../../node/backup/backup.ts'
 import { namedFiles } from '../../../node/backup/inventory.ts'
 import { restoreHome } from '../../../node/backup/restore.ts'
@@ -12,7 +12,7 @@ import { systemClock } from '../../../node/clock.ts'
 import { exists } from '../../../node/home/home.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import type { AskPassphrase } from '../../../node/keys/keys.ts'
-import { pathWord, STOP_THE_OLD } from '../../../node/repair/advice.ts'
+import { STOP_THE_OLD } from '../../../node/repair/advice.ts'
 import { usageError } from '../../office/error.ts'
 import { slowProgress } from '../../office/reporter.ts'
 import { count } from '../../office/text.ts'
@@ -61,7 +61,7 @@ export async function runBackup(options: BackupOptions, context: Context): Promi
   context.say(
     `${out} has the home of ${about.name} ${what}: ${files.length} files, ${megabytes(bytes)}.`,
     missingKeys.length > 0
-      ? `The copy lacks a key. psephos repair --home ${pathWord(home)} shows how to get it back.`
+      ? shell`The copy lacks a key. To see how to get it back: psephos repair --home ${home}`
       : `The copy was read back whole: files, ${isLocked ? '' : 'keys, '}and every block with its signatures.`,
     ...(isLocked ? [LOCKED_KEYS] : []),
     ...(deleted.length > 0 ? [`Deleted ${count(deleted.length, 'older backup')}.`] : []),
@@ -112,7 +112,7 @@ async function missingFiles(home: string, settings: NodeSettings): Promise<reado
     const path = resolve(home, file)
     const advice =
       file === settings.httpTokenFile
-        ? `make a new token with (umask 077; openssl rand -hex 16 > ${pathWord(path)})`
+        ? shell`make a new token with (umask 077; openssl rand -hex 16 > ${path})`
         : 'copy it there'
     if (!(await exists(path))) warnings.push(`node.yaml names ${path}, which is missing here: ${advice}`)
   }

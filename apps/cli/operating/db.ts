@@ -1,9 +1,8 @@
 /** `psephos db check`, `db stat` and `db compact` work on a node's database while the daemon is stopped. */
-import { megabytes } from '../../../core/base/index.ts'
+import { megabytes, shell } from '../../../core/base/index.ts'
 import { compactDatabase, type DatabaseFigures, databaseFigures } from '../../../node/backup/upkeep.ts'
 import { dataPaths, readHome } from '../../../node/home/home.ts'
 import { throwNodeError } from '../../../node/lifetime.ts'
-import { pathWord } from '../../../node/repair/advice.ts'
 import { type CheckedHome, checkHome } from '../../../node/repair/check-home.ts'
 import { areSound, finalHeight, isNewHome } from '../../../node/repair/plan.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -28,7 +27,7 @@ export async function runDbCheck({ home }: DbOptions, context: Context): Promise
     const rest = count > faults.length ? [`and ${count - faults.length} more`] : []
     if (count > 1) context.say([...faults, ...rest].join('\n'))
     const what = count === 1 ? `: ${faults[0]}` : ` in ${count} places`
-    const advice = `psephos repair --home ${pathWord(home)} shows what to do`
+    const advice = shell`to see what to do, run psephos repair --home ${home}`
     const detail = `the ${others.length > 0 ? 'home' : 'database'} is damaged${what}; ${advice}`
     context.end({ ok: false, height, count, faults, error: { code: 'storage-damaged', detail } })
     throw new OfficeError('storage-damaged', detail)

@@ -4,6 +4,7 @@
  */
 import { stat } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
+import { shell } from '../../../core/base/index.ts'
 import { OfficeError } from '../../office/error.ts'
 
 /** Fails with `wrong-user` if the command runs as root and the home directory belongs to another user. */
@@ -12,7 +13,7 @@ export async function requireOwner(home: string): Promise<void> {
   throw new OfficeError(
     'wrong-user',
     `${home} belongs to another user, whose node could not read files that root writes there; ` +
-      `run this command as that user: put runuser -u "$(stat -c %U ${home})" -- before it`,
+      shell`run this command as that user: begin it with runuser -u "$(stat -c %U ${home})" --`,
   )
 }
 
@@ -25,7 +26,7 @@ export async function ownerAdvice(home: string): Promise<string | undefined> {
   return (await ownerOtherThanRoot(parent)) === undefined
     ? undefined
     : `${home} belongs to root, but ${parent} to another user; ` +
-        `if that user runs the node, run chown -R --reference=${parent} ${home}`
+        shell`if that user runs the node, run chown -R --reference=${parent} ${home}`
 }
 
 async function ownerOtherThanRoot(path: string): Promise<number | undefined> {

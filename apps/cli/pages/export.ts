@@ -1,5 +1,6 @@
 /** `psephos pages export DIR`: writes the web pages to a directory, so that any web server can serve them. */
 import { resolve } from 'node:path'
+import { shell } from '../../../core/base/index.ts'
 import { type ExportOptions, exportPages, planExport } from '../../office/pages/export.ts'
 import { count } from '../../office/text.ts'
 import type { Context } from '../context.ts'
@@ -35,7 +36,7 @@ export async function runPagesExport(
       'For nginx, add this to the block of the pages:',
     `  include ${path}/nginx.conf;`,
     'Then check what arrives:',
-    `  psephos pages check ${options.address ?? 'https://...'}`,
+    shell`  psephos pages check ${options.address ?? 'ADDRESS'}`,
   )
   end()
 }

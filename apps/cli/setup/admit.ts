@@ -3,7 +3,7 @@
  * `psephos governance`.
  */
 import { quorum } from '../../../consensus/index.ts'
-import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
+import { durationText, equalBytes, optionWords, shell, toHex } from '../../../core/base/index.ts'
 import {
   applies,
   type Genesis,
@@ -23,7 +23,6 @@ import { decodeReply, fingerprintOfCards } from '../../office/founding/reply.ts'
 import { vacancy } from '../../office/founding/vacancy.ts'
 import { REPLY_BYTES_MAX } from '../../office/limits.ts'
 import { versionIn } from '../../office/risks.ts'
-import { shellWord } from '../../office/text.ts'
 import type { Answers, Context } from '../context.ts'
 import { addressLines, requireUsableAddresses } from '../governance/addresses.ts'
 import { type GovernanceState, outcomeText, readGovernanceState } from '../governance/decisions.ts'
@@ -45,7 +44,7 @@ export async function runAdmit(
   given: AdmitOptions,
   context: Context,
 ): Promise<void> {
-  const approval = `psephos admit FILE --within ${given.within} --home DIR    (send them the file)`
+  const approval = shell`psephos admit FILE --within ${given.within} --home DIR\nSend them the file.`
   const options = { ...given, approval }
   const cards = await checkedCards(files, options, context)
   await withValidator(options, context, async (connection, validator, state) => {
@@ -158,18 +157,9 @@ function openMotion(
 /** Returns this command with the fingerprint that was compared, so that no second call is needed. */
 function commandLine(files: readonly string[], cards: readonly Card[], options: AdmitOptions): string {
   const { inPlaceOf, within, home } = options
-  const replaced = inPlaceOf === undefined ? [] : ['--in-place-of', inPlaceOf]
-  const words = [
-    ...files,
-    '--check',
-    fingerprintOfCards(cards),
-    ...replaced,
-    '--within',
-    `${within}`,
-    '--home',
-    home,
-  ]
-  return `psephos admit ${words.map(shellWord).join(' ')}`
+  const command = files.reduce((line, file) => line + shell` ${file}`, 'psephos admit')
+  const checks = ['--check', fingerprintOfCards(cards), ...optionWords('--in-place-of', inPlaceOf)]
+  return command + shell` ${checks} --within ${within} --home ${home}`
 }
 
 /** Says when an admission applies. `time` is the time until its height. */

@@ -1,8 +1,7 @@
 /** Asks where the daily backup goes, and arranges it. `psephos backup` does the work. */
 import { mkdir, realpath } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path'
-import { reasonOf } from '../../../core/base/index.ts'
-import { shellWord } from '../../office/text.ts'
+import { reasonOf, shell } from '../../../core/base/index.ts'
 import type { Context } from '../context.ts'
 import { BACKUP_FOLDER_BYTES_MAX, KEPT_BACKUPS } from '../limits.ts'
 import type { Choices, Service, SetupOptions } from './options.ts'
@@ -100,7 +99,7 @@ export async function arrangeBackup(plan: BackupPlan, context: Context): Promise
 function offerLines(home: string): readonly string[] {
   return [
     'The keys cannot be made again, and setup has arranged no backup. For one every night, on another disk:',
-    `  psephos setup --home ${shellWord(home)} --backup FOLDER`,
+    shell`  psephos setup --home ${home} --backup FOLDER`,
   ]
 }
 
@@ -111,14 +110,13 @@ function dailyLines(
 ): readonly string[] {
   if (choices.service === 'systemd')
     return [`The timer of systemd backs the home up into ${folder} every night.`]
-  const words =
-    `backup --home ${shellWord(home)} --into ${shellWord(folder)} --keep ${KEPT_BACKUPS} ` +
-    `--passphrase-file ${shellWord(passphrasePath(home, choices.service))}`
+  const passphrase = passphrasePath(home, choices.service)
+  const words = ['--home', home, '--into', folder, '--keep', KEPT_BACKUPS, '--passphrase-file', passphrase]
   // Cron has a short PATH, and reads % as the end of the command.
-  const line = `${self.map(shellWord).join(' ')} ${words}`.replaceAll('%', '\\%')
+  const line = shell`${self} backup ${words}`.replaceAll('%', '\\%')
   return [
     'The keys cannot be made again. Make the first backup now:',
-    `  psephos ${words}`,
+    shell`  psephos backup ${words}`,
     'For one every night, add this line with crontab -e:',
     `  0 3 * * * ${line}`,
   ]

@@ -1,6 +1,6 @@
 /** Implements `psephos invite`. */
 import { floorOf, type Trust } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { genesisPath, readSettings } from '../../../node/home/home.ts'
 import { presentId } from '../../office/checkpoint.ts'
@@ -9,7 +9,7 @@ import { encodeInvitation } from '../../office/founding/invitation.ts'
 import { GENESIS_BYTES_MAX, INVITATION_PEERS_MAX } from '../../office/limits.ts'
 import { localTime } from '../../office/local-time.ts'
 import { genesisPeers } from '../../office/network.ts'
-import { idText, indent, shellWord } from '../../office/text.ts'
+import { idText, indent } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 
@@ -46,6 +46,6 @@ export function invitationLines(home: string, path: string, trust: Trust): reado
     indent(indent(idText(presentId(trust)))),
     '',
     '3. They make their own keys, which you never see, and send you a file. Admit them with it:',
-    `     psephos admit FILE --home ${shellWord(home)}`,
+    shell`     psephos admit FILE --home ${home}`,
   ]
 }

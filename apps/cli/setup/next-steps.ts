@@ -1,13 +1,12 @@
 /** The texts with which `psephos setup` ends. Each says what the operator does next. */
 import type { CertifiedGovernance, Trust } from '../../../client/index.ts'
 import { maxFaulty } from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import { type Genesis, NOTICE_BLOCKS, noticeBlocks } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/card.ts'
 import { cardPath, genesisPath } from '../../../node/home/home.ts'
 import { fingerprintOfCards } from '../../office/founding/reply.ts'
 import { hasVacancy } from '../../office/founding/vacancy.ts'
-import { shellWord } from '../../office/text.ts'
 import { heightText } from '../governance/intent.ts'
 import { logPath, pidPath } from './background.ts'
 import { invitationLines } from './invite.ts'
@@ -29,7 +28,7 @@ export const COMPARING: readonly string[] = [
   'Check the administrators and registrars above, too: the id does not show who made their cards.',
 ]
 
-const command = (name: string, { home }: Plan): string => `  psephos ${name} --home ${shellWord(home)}`
+const command = (name: string, { home }: Plan): string => shell`  psephos ${name} --home ${home}`
 
 export const MONTH_KEYS: string =
   'Before the first election, read how the trustee can destroy old keys: psephos trustee month-keys --help'
@@ -37,7 +36,7 @@ export const MONTH_KEYS: string =
 export function runningLines(plan: Plan): readonly string[] {
   const { home, choices, settings } = plan
   const service = {
-    systemd: [`The node runs. Its log: journalctl -u ${unitOf(home)}`],
+    systemd: [shell`The node runs. Its log: journalctl -u ${unitOf(home)}`],
     background: [
       `The node runs, and logs to ${logPath(home)}. After a reboot, start it with:`,
       command('setup', plan),
@@ -77,7 +76,7 @@ export function startStep(plan: Plan): Step {
 }
 
 export function restartStep(plan: Plan): Step {
-  const stop = plan.choices.service === 'background' ? [`  kill $(cat ${shellWord(pidPath(plan.home))})`] : []
+  const stop = plan.choices.service === 'background' ? [shell`  kill $(cat ${pidPath(plan.home)})`] : []
   const lines = [
     'Next: the node still has its old settings. Stop it, and go on:',
     ...stop,
@@ -144,12 +143,12 @@ function standingLines(plan: Plan, members: Genesis | undefined): readonly strin
 }
 
 function liveCopyLines(plan: Plan): readonly string[] {
-  const listen = '/ip4/0.0.0.0/tcp/7000 /ip6/::/tcp/7000'
+  const listen = ['/ip4/0.0.0.0/tcp/7000', '/ip6/::/tcp/7000']
   return [
     '',
     'Only this machine has the chain. If its disk fails, all ballots since the last backup are lost.',
     `Keep a live copy: take ${genesisPath(plan.home)} to a second machine, and leave this running there:`,
-    `  psephos start --observe --home copy --genesis genesis.json --listen ${listen}`,
+    shell`  psephos start --observe --home copy --genesis genesis.json --listen ${listen}`,
     "Then give this node that machine's name, and the peer id that the copy prints:",
     `${command('setup', plan)} --live-copy /dns/NAME/tcp/7000/p2p/PEER`,
   ]

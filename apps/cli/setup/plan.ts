@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import type { Trust } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import { DEFAULT_PARAMETERS, networkIdOf, noticeBlocks, parametersFault } from '../../../core/ledger/index.ts'
 import { usableAddresses } from '../../../network/multiaddrs.ts'
 import {
@@ -139,7 +139,7 @@ async function askWay(
     alone: ['invitation', 'card', 'id'],
   }
   const wrong = unused[way].find((name) => options[name] !== undefined)
-  if (wrong !== undefined) throw usageError(`--${wrong} does not belong to psephos setup ${way}`)
+  if (wrong !== undefined) throw usageError(`--${wrong} does not belong to ${shell`psephos setup ${way}`}`)
   if (way === 'join') return { way }
   const notice = options.notice ?? kept?.notice
   const fault = notice && parametersFault({ ...DEFAULT_PARAMETERS, noticeBlocks: notice })

@@ -1,6 +1,7 @@
 /** Makes a node's settings and public addresses from the operator's answers. */
 import { isIP } from 'node:net'
 import { resolve } from 'node:path'
+import { shell } from '../../../core/base/index.ts'
 import { isPartyName } from '../../../node/home/card.ts'
 import { MAX_NAME_LENGTH } from '../../../node/home/limits.ts'
 import { checkSettings, type NodeSettings, settingsFile } from '../../../node/home/settings.ts'
@@ -90,7 +91,8 @@ function requireSameCard({ name, port, domain, tls }: SetupOptions, before: Node
     throw new OfficeError(
       'home-exists',
       `this is the home of "${before.name}", and ${changed} would change its card; ` +
-        `leave the option out, or see psephos governance ${changed === '--name' ? '' : 'propose address '}--help`,
+        'leave the option out, or see ' +
+        shell`psephos governance ${changed === '--name' ? [] : ['propose', 'address']} --help`,
     )
 }
 

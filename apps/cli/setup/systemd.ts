@@ -5,7 +5,7 @@ import { mkdir, readFile, realpath, stat } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import * as z from 'zod'
-import { jsonOf, reasonOf } from '../../../core/base/index.ts'
+import { jsonOf, reasonOf, shell } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import type { Context } from '../context.ts'
@@ -197,7 +197,7 @@ export async function startBackups(
   } catch {
     context.warn(
       `the first backup failed. Check that the user ${USER} can write to ${folder}, and see ` +
-        `journalctl -u ${unit}. Then try again: systemctl start ${unit}`,
+        shell`the log: journalctl -u ${unit}\nThen try again: systemctl start ${unit}`,
     )
     return false
   }
@@ -220,7 +220,7 @@ export async function startService(home: string, self: readonly string[], restar
 /** Fails if the service has stopped. */
 export async function requireActive(home: string): Promise<void> {
   await run('systemctl', 'is-active', unitOf(home)).catch(() => {
-    const advice = `journalctl -u ${unitOf(home)} says why. Correct that, and run psephos setup again`
+    const advice = shell`correct that, and run psephos setup again. The cause: journalctl -u ${unitOf(home)}`
     throw new OfficeError('start-failed', `the node has stopped; ${advice}`)
   })
 }

@@ -1,4 +1,6 @@
 /** The texts of `psephos trustee forget`. */
+
+import { shell } from '../../../core/base/index.ts'
 import type { ForgettingRecord } from '../../../node/home/trustee-forgotten.ts'
 import { monthText } from '../../../node/keys/trustee-months.ts'
 import { oneLine } from '../../office/text.ts'
@@ -56,10 +58,10 @@ export function latestLines(
   { home }: { readonly home: string },
 ): readonly string[] {
   if (latest === from) return ['No month can be forgotten yet.']
-  const more = givenUp.map((uuid) => ` --give-up ${uuid}`).join('')
+  const more = givenUp.flatMap((uuid) => ['--give-up', uuid])
   return [
     `The latest month that works is ${monthText(latest)}. Stop the node or trustee, then run:`,
-    `  psephos trustee forget --home ${home} --before ${monthText(latest)} --out FILE${more}`,
+    shell`  psephos trustee forget --home ${home} --before ${monthText(latest)} --out FILE ${more}`,
   ]
 }
 

@@ -1,5 +1,5 @@
 /** `psephos trustee month-keys` prepares a trustee to destroy old keys, and `forget` destroys them. */
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import { applies, OLDEST_VERSION } from '../../../core/ledger/index.ts'
 import { systemClock } from '../../../node/clock.ts'
 import { dataPaths, exists, type Home, openHome } from '../../../node/home/home.ts'
@@ -50,7 +50,7 @@ export async function runMonthKeys(
       `${out} is its backup for all future elections. Keep it and its passphrase in different places.`,
       'Backups without month keys do not serve these elections, so make a new one with psephos backup, too.',
       'Start the node or trustee again. After an election, this shows what the trustee can forget:',
-      `  psephos trustee forget --home ${directory}`,
+      shell`  psephos trustee forget --home ${directory}`,
     )
     const [network, firstMonth] = [toHex(home.networkId), monthText(months.month)]
     context.end({ ok: true, backup: out, network, card, firstMonth })
@@ -142,7 +142,7 @@ function requireMonths(home: Home): MonthKey {
     'no-month-keys',
     'this trustee makes its shares from its seed, which it cannot forget. If it had month keys before, ' +
       'restore its newest backup, because new month keys do not replace them. Otherwise, run ' +
-      `psephos trustee month-keys --home ${home.directory} --out FILE`,
+      shell`psephos trustee month-keys --home ${home.directory} --out FILE`,
   )
 }
 

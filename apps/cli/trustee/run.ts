@@ -3,7 +3,7 @@
  * permission to decrypt.
  */
 
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import { readAnyHome } from '../../../node/home/home.ts'
 import { createReload } from '../../../node/home/reload.ts'
 import { openDecryptions, type WaitingDecryption } from '../../../node/home/trustee-decryptions.ts'
@@ -58,7 +58,7 @@ export async function runAllow(
     throw new OfficeError(
       'not-waiting',
       `election ${election} does not wait for permission to decrypt with ${home}; ` +
-        `psephos trustee allow --home ${home} lists the elections that do`,
+        shell`to list the elections that do, run psephos trustee allow --home ${home}`,
     )
   const allowed = await context.agrees(waiting.map(waitingText).join('\n\n'))
   if (allowed) for (const one of waiting) await decryptions.allow(one, one.hash)

@@ -1,5 +1,5 @@
 /** `psephos trustee init`, `backup` and `restore`: create, back up and restore a trustee's keys. */
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import type { TrusteeCard } from '../../../node/home/card.ts'
 import { openHome } from '../../../node/home/home.ts'
 import type { Protection } from '../../../node/keys/keystore.ts'
@@ -53,11 +53,11 @@ export async function runInit(options: InitOptions, context: Context): Promise<v
     ...cardLines(card),
     '',
     'Make a backup before the first election, because a lost seed cannot be made again:',
-    `  psephos trustee backup --home ${directory} --out FILE`,
+    shell`  psephos trustee backup --home ${directory} --out FILE`,
     'If the trustee is to destroy its shares after elections, make that backup with this command instead:',
-    `  psephos trustee month-keys --home ${directory} --out FILE`,
+    shell`  psephos trustee month-keys --home ${directory} --out FILE`,
     'Then run the trustee. It works for all elections that name it:',
-    `  psephos trustee run --home ${directory}`,
+    shell`  psephos trustee run --home ${directory}`,
   )
   context.end({ ok: true, home: directory, network, card, encrypted: protection !== undefined })
 }
@@ -97,7 +97,7 @@ export async function runBackup(options: BackupOptions, context: Context): Promi
           'that it made before it had month keys.',
     'Keep its passphrase in another place: anybody who has both has the keys of the trustee.',
     'To bring it to another machine, once this one has stopped for good:',
-    `  psephos trustee restore ${out} --home DIR --genesis FILE --old-is-stopped`,
+    shell`  psephos trustee restore ${out} --home DIR --genesis FILE --old-is-stopped`,
   )
   context.end({ ok: true, backup: out, network, card, firstMonth })
 }

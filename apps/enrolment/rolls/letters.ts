@@ -4,7 +4,7 @@
  * other registrars need only the resulting register and roll, which contain no voting codes.
  */
 import { join } from 'node:path'
-import { listText, toHex } from '../../../core/base/index.ts'
+import { listText, shell, toHex } from '../../../core/base/index.ts'
 import { isUuid, type RollEntry, rollEntries } from '../../../core/election/index.ts'
 import { type Exchange, isReserveOf } from '../../../core/election/internal.ts'
 import { exists } from '../../../node/home/home.ts'
@@ -189,7 +189,7 @@ function requireRoom(
       throw new OfficeError(
         'letters-invalid',
         `exchange ${uuid} has room for ${room} letters, but there are ${count}; ` +
-          `make the letters again with --skip ${uuid}`,
+          shell`make the letters again with --skip ${uuid}`,
       )
   }
 }

@@ -1,4 +1,6 @@
 /** Decides which projects of a budget file are funded, by votes or by Equal Shares. */
+
+import { shell } from '../../../core/base/index.ts'
 import {
   ballotsPreferring,
   countEqualShares,
@@ -141,6 +143,6 @@ function projectsOf({ ids }: Budget, named: readonly string[], option: string): 
 function orderOf(budget: Budget, named: readonly string[], withdrawn: readonly number[]): readonly number[] {
   const order = [...new Set([...projectsOf(budget, named, '--tie-order'), ...withdrawn])]
   const missing = budget.ids.filter((_, project) => !order.includes(project))
-  if (missing.length > 0) throw usageError(`--tie-order: name every project, also ${missing.join(', ')}`)
+  if (missing.length > 0) throw usageError(shell`--tie-order: name every project, also ${missing.join(', ')}`)
   return order
 }

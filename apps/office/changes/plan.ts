@@ -3,7 +3,7 @@
  * a draft. The plans of `apps/office/ending/` are signed here, too.
  */
 
-import { groupBy, toHex } from '../../../core/base/index.ts'
+import { groupBy, shell, toHex } from '../../../core/base/index.ts'
 import {
   awaitsCount,
   type ElectionRecord,
@@ -187,13 +187,15 @@ export function planCosigning(records: Records, id: string, signer: Signer): Cha
   const { change } = found[0]!.request
   if (isVoterChange(change))
     throw usageError(
-      `this request is about a voter. Sign it with psephos change ${change.kind}, which finds the person in your own register`,
+      'this request is about a voter, who must be found in your own register. ' +
+        shell`Sign it with psephos change ${change.kind}`,
     )
   const member = membershipOf(found[0]!.record)
   if (change.kind === 'open' && member?.series.kind === 'meeting')
     throw usageError(
-      `this request opens a motion. Sign it with psephos meeting open ${member.id} ${member.number}, ` +
-        'which checks that its codes are still valid',
+      'this request opens a motion, whose codes must still be valid. Sign it with ' +
+        shell`psephos meeting open ${member.id} ${member.number} --motions FILE ` +
+        '--key REGISTRAR.key --home DIR',
     )
   const own = signable(found, signer)
   // Before protocol version 5, the first signer may have asked in only some electorates of a poll.

@@ -1,5 +1,5 @@
 /** Writes the options that settle a refusal, so that the user can paste them into a POSIX shell. */
-import { shellWord } from '../text.ts'
+import { shell } from '../../../core/base/index.ts'
 
 /** Returns an option with a list of names, in the form that the command divides into these names again. */
 export function optionText(flag: string, names: readonly string[]): string {
@@ -11,7 +11,7 @@ export function optionText(flag: string, names: readonly string[]): string {
       .replaceAll(';', '；'),
   )
   const list = plain.some((name) => name.includes(',')) ? `${plain.join('; ')};` : plain.join(', ')
-  return `${flag} ${shellWord(list)}`
+  return shell`${flag} "${list}"`
 }
 
 /** Returns an option that names columns. */

@@ -96,8 +96,8 @@ export function whyUncorrectable(record: ElectionRecord): string | undefined {
     return 'belongs to a meeting; word a new motion instead'
   if (hasFinalTally(record) && !canBeCopied(record))
     return 'has reached its count; draft a new election instead'
-  const command = record.roll === undefined ? 'election withdraw' : 'change cancel'
-  if (!isVoid(record)) return `is not cancelled; first give psephos ${command}`
+  const command = record.roll === undefined ? 'psephos election withdraw' : 'psephos change cancel'
+  if (!isVoid(record)) return `is not cancelled; first give ${command}`
   const successor = record.course?.successor
   return successor && `is corrected already by election ${successor}`
 }

@@ -114,7 +114,7 @@ function declarationOf(record: ElectionRecord, lots: readonly Lot[]): Declaratio
 }
 
 function tieOpen({ records, ties: [tie] }: Contest): OfficeError {
-  const lot = shell`${optionWords('--lot', tie!.names)}`
+  const lot = shell`"${optionWords('--lot', tie!.names)}"`
   return new OfficeError(
     'tie-open',
     `${electionName(records[0]!)}: question ${tie!.question + 1} has a tie. Draw a lot, and give the names in ` +

@@ -22,7 +22,7 @@ export function lotsFrom(family: Family, names: readonly string[], lots: DrawnLo
   const open = contests.flatMap(({ ties }) => ties.map((tie) => lotOption(tie.names)))
   throw new OfficeError(
     'lot-unfit',
-    `${lotOption(names)} fits no tie. ` +
+    'the names of --lot fit no tie. ' +
       (open.length === 0
         ? 'No tie is open; leave these names out'
         : `Give all names of a tie: ${open.join(' or ')}`),
@@ -48,9 +48,12 @@ export function requireDeclaredLot({ all, isPoll }: Family, names: readonly stri
   )
   if (drawn.map(nameKey).join('\n') === names.map(nameKey).join('\n')) return
   const how = drawn.length === 0 ? 'without a lot' : `with ${lotOption(drawn)}`
-  throw new OfficeError('lot-unfit', `the result is declared already, ${how}, and can never change`)
+  throw new OfficeError(
+    'lot-unfit',
+    `the result is declared already, and can never change. It is declared ${how}`,
+  )
 }
 
 function lotOption(names: readonly string[]): string {
-  return shell`${optionWords('--lot', names)}`
+  return shell`"${optionWords('--lot', names)}"`
 }

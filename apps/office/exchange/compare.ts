@@ -1,7 +1,7 @@
 /** Checks a roll against the exchanges of its election before a registrar signs the roll. */
 
 import type { Client } from '../../../client/index.ts'
-import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
+import { durationText, equalBytes, shell, toHex } from '../../../core/base/index.ts'
 import { type HashedRoll, rollEntries } from '../../../core/election/index.ts'
 import { exchangeIn, groupOf, isReserveOf } from '../../../core/election/internal.ts'
 import { type ElectionRecord, exchangeFault, isVoid } from '../../../core/ledger/index.ts'
@@ -48,7 +48,7 @@ export async function requireExchanged(
     'roll-differs',
     `${roll.file} is not the roll that follows from the exchanges of election ${uuid}: ` +
       `${added} of its voters did not come out of them, and ${missing} are missing. ` +
-      `Write the right one with psephos roll exchange ${uuid} --out DIR`,
+      shell`Write the right one with psephos roll exchange ${uuid} --out FOLDER --home DIR`,
   )
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { readFile } from 'node:fs/promises'
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { type Genesis, networkIdOf } from '../../../core/ledger/index.ts'
 import { peerNameOf } from '../../../network/index.ts'
@@ -119,7 +119,8 @@ export async function loadOwnCard(directory: string): Promise<ValidatorCard> {
   if (!(await exists(path)))
     throw new NodeError(
       'home-missing',
-      `there is no ${path}: psephos init --home ${directory} makes an institution's home and card`,
+      `there is no ${path}. To make an institution's home and card: ` +
+        shell`psephos init --home ${directory} --name NAME`,
     )
   const card = decodeCard(new Uint8Array(await readFile(path)))
   if (!card.ok) throw new NodeError(card.error.code, `${path}: ${card.error.detail}`)

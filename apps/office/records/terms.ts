@@ -5,7 +5,7 @@
 
 import { historyLines } from '../../../client/changes/index.ts'
 import { type Client, readDescription } from '../../../client/index.ts'
-import { present } from '../../../core/base/index.ts'
+import { present, shell } from '../../../core/base/index.ts'
 import type { Booklet } from '../../../core/election/files/index.ts'
 import { filesOf, type Translations } from '../../../core/election/rules/index.ts'
 import {
@@ -57,7 +57,7 @@ export function termsLines(
         "Read them on the observers' page. Do not sign while that page lacks them.",
     filesOf(companionOf(record).appearance).length > 0 &&
       'It has FILES, whose pictures and documents are not shown here and can mislead voters. ' +
-        `Look at them: psephos election files ${uuid} --out DIRECTORY`,
+        shell`Look at them: psephos election files ${uuid} --out DIRECTORY --home DIR`,
     lacksCompanion(record) &&
       'It names RULES THAT THE NETWORK DOES NOT HAVE, so its result will name no winner.',
     ...historyLines(record, ENGLISH_CHANGES).map((line) => `CHANGED since the draft, on ${oneLine(line)}`),

@@ -5,6 +5,7 @@
  */
 
 import { COUNT_TEXTS, mistakesOf } from '../../../client/counting/index.ts'
+import { optionWords, shell } from '../../../core/base/index.ts'
 import type { Method, Mistakes } from '../../../core/election/counting/index.ts'
 import type { Rankings } from '../counting/rankings.ts'
 import { type Html, html, listed, pageHead, userText } from '../html.ts'
@@ -61,8 +62,8 @@ those of the result in the public record.</p>
 <code>psephos verify</code> adds the registrars’ count.</p>
 <p>Compare your count with the one that any computer makes from the public record:</p>
 <pre><code>psephos audit election.bel
-psephos count election.bel${number === undefined ? undefined : ` --question ${number}`}</code></pre>
-<p>The record is the file with the SHA-256 <code>${record}</code>. Anybody gets it from any node: <code>psephos export ${uuid} --out election.bel</code></p>
+${shell`psephos count election.bel ${optionWords('--question', number)}`}</code></pre>
+<p>The record is the file with the SHA-256 <code>${record}</code>. Anybody gets it from any node: <code>${shell`psephos export ${uuid} --out election.bel --genesis genesis.json --peer ADDRESS`}</code></p>
 </header>
 `
 }

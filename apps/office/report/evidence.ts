@@ -5,7 +5,7 @@
 
 import { type ElectionRecords, hasPaperBallots, recordFigures } from '../../../client/index.ts'
 import { decodeCertificate } from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import { type Html, html, listed, userText } from '../html.ts'
 import { clockTime } from '../local-time.ts'
 import { officeText } from './course.ts'
@@ -58,17 +58,17 @@ function stepsOfFile(t: Texts): Html {
 
 function stepsOfNetwork({ board }: ReportContent, { read }: ElectionRecords, t: Texts): Html {
   const { draft, result } = read.record
-  const network = '--genesis genesis.json --peer ADDRESS'
-  const recount = html`<li>${t.fetch} ${command(`psephos export ${draft.uuid} --out election.bel ${network}`)}</li>
+  const network = ['--genesis', 'genesis.json', '--peer', 'ADDRESS']
+  const recount = html`<li>${t.fetch} ${command(shell`psephos export ${draft.uuid} --out election.bel ${network}`)}</li>
     <li>${t.mustPrint({ isFinal: result !== undefined })} ${command('sha256sum election.bel')}</li>
     <li>${t.repeat} ${command('psephos audit election.bel')}</li>`
-  const verify = command(`psephos verify ${draft.uuid} ${network}`)
+  const verify = command(shell`psephos verify ${draft.uuid} ${network}`)
   const paper = hasPaperBallots(recordFigures(read.record))
     ? html`<li>${t.withPaper} ${verify}</li>`
     : undefined
   return html`<li>${t.genesis} ${command('sha256sum genesis.json')}</li>
     ${board && recount}${board && paper}
-    <li>${t.course} ${command(`psephos records ${draft.uuid} --json ${network}`)}</li>`
+    <li>${t.course} ${command(shell`psephos records ${draft.uuid} --json ${network}`)}</li>`
 }
 
 function keys({ acts }: ElectionRecords, words: Words): Html {

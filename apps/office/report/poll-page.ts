@@ -4,7 +4,7 @@
  */
 
 import { addFigures, custodyOf, type Figures, gapInSum } from '../../../client/index.ts'
-import { assert } from '../../../core/base/index.ts'
+import { assert, shell } from '../../../core/base/index.ts'
 import { type Html, html, userText } from '../html.ts'
 import { changesHtml } from './changes.ts'
 import { outcomeText, problemHtml } from './checks.ts'
@@ -73,8 +73,8 @@ ${description}${partSection(content, own, words)}</section>`
       ...electorates,
       html`<section><h2>${texts.evidence.how}</h2>
 <p>${t.story}</p>
-<pre><code>psephos election result ${id} --genesis genesis.json --peer ADDRESS
-psephos export ${id} --out archives --genesis genesis.json --peer ADDRESS
+<pre><code>${shell`psephos election result ${id} --genesis genesis.json --peer ADDRESS`}
+${shell`psephos export ${id} --out archives --genesis genesis.json --peer ADDRESS`}
 psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDRESS</code></pre></section>`,
     ],
     words,

@@ -1,4 +1,6 @@
 /** Renders the one report of several ballot papers, or of a meeting's motions, with a section for each. */
+
+import { shell } from '../../../core/base/index.ts'
 import { isRoster } from '../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../html.ts'
 import type { WholeSeries } from '../records/series.ts'
@@ -49,8 +51,8 @@ export function seriesPage(
       called && html`<section><h2>${texts.calls.title}</h2>${called}</section>`,
       html`<section><h2>${texts.evidence.how}</h2>
 <p>${t.story}</p>
-<pre><code>psephos verify ${id} --genesis genesis.json --peer ADDRESS
-psephos export ${id} --out archives --genesis genesis.json --peer ADDRESS
+<pre><code>${shell`psephos verify ${id} --genesis genesis.json --peer ADDRESS`}
+${shell`psephos export ${id} --out archives --genesis genesis.json --peer ADDRESS`}
 psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDRESS</code></pre></section>`,
     ],
     words,

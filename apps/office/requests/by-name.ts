@@ -5,6 +5,7 @@
 
 import { withdrawnName } from '../../../client/changes/index.ts'
 import type { Client } from '../../../client/index.ts'
+import { lastArgument, shell } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -23,7 +24,6 @@ import { usageError } from '../error.ts'
 import { machineTimeZone } from '../local-time.ts'
 import type { Session } from '../offices.ts'
 import { readTime } from '../reading/times.ts'
-import { oneLine } from '../text.ts'
 import { nameKey } from '../voters/names.ts'
 import { type CosigningPlan, planSignature } from './cosign.ts'
 
@@ -149,7 +149,10 @@ function candidateIn(
     return isAsked && [one.name, withdrawnName(change, record.draft)].map(nameKey).includes(nameKey(name))
   })
   if (found.length === 0)
-    throw usageError(`no candidate or list is called "${name}"; psephos election show ${id} has the names`)
+    throw usageError(
+      `no candidate or list is called "${name}"; for the names, run ` +
+        shell`psephos election show ${id} --home DIR`,
+    )
   if (found.length === 1) return found[0]!
   // A list has no longer name, so only the question tells it from a candidate who has its name.
   const lists = found.filter(({ wishes }) => wishes[0]!.change.candidate === undefined)
@@ -157,9 +160,9 @@ function candidateIn(
   if (question !== undefined && lists.length === 1 && papers.size === 1) return lists[0]!
   const places = found
     .flatMap(({ wishes }) => wishes)
-    .map(
-      ({ record: { draft }, change }) =>
-        `${isSeriesId(id) ? draft.uuid : id} "${oneLine(withdrawnName(change, draft))}" --question ${change.question + 1}`,
-    )
-  throw usageError(`several have this name; give one of these: ${[...new Set(places)].join('; ')}`)
+    .map(({ record: { draft }, change }) => {
+      const called = lastArgument(withdrawnName(change, draft))
+      return shell`${isSeriesId(id) ? draft.uuid : id} --question ${change.question + 1} "${called}"`
+    })
+  throw usageError(`several have this name; give one of these: ${[...new Set(places)].join(' or ')}`)
 }

@@ -1,5 +1,6 @@
 /** Pairs each ballot paper with its register. */
 import type { CertifiedElection, Client } from '../../../client/index.ts'
+import { shell } from '../../../core/base/index.ts'
 import { isVoid } from '../../../core/ledger/index.ts'
 import { usageError } from '../error.ts'
 import type { Registers } from '../spares/added.ts'
@@ -25,7 +26,7 @@ export async function withPapersRegisters<T>(
   use: (registers: PapersRegisters, registered: (read: CertifiedElection) => RegisteredPaper) => Promise<T>,
 ): Promise<T> {
   if (packed === undefined)
-    throw usageError(`${id} has several ballot papers; add --register ${REGISTERS_FILE}`)
+    throw usageError(`${id} has several ballot papers; add ${shell`--register ${REGISTERS_FILE}`}`)
   const certified = await fetchPapers(client, id)
   const ofCopies = new Map<string | undefined, string>()
   for (const file of loose) ofCopies.set((await readRegisterFile('', file)).proven()?.uuid, file)

@@ -7,6 +7,7 @@
  * an election that has ended stays so.
  */
 import type { ElectionWithCeremony } from '../../../client/index.ts'
+import { shell } from '../../../core/base/index.ts'
 import { fewestToBlock } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
@@ -195,5 +196,5 @@ function keyNeeded(uuid: string, why: string): Obstacle {
 }
 
 function giveUp(uuid: string): string {
-  return `If it will never be held, add --give-up ${uuid}`
+  return shell`If it will never be held, add --give-up ${uuid}`
 }

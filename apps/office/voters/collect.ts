@@ -6,7 +6,7 @@
  * A single run reports every refused entry, with its file, its line and how to fix it. A voter without an
  * entry is also reported, unless the `missing` option says how to treat such voters.
  */
-import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { equalBytes, shell, toHex } from '../../../core/base/index.ts'
 import type { Enrolment, RollEntry } from '../../../core/election/index.ts'
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
@@ -217,7 +217,8 @@ function faultOf(
   if (!isProven(uuid, enrolment))
     return (
       'its proof is not valid: the entry was altered, copied from another voter, or made for another ' +
-      `election. Remove it. If "${name}" has no other entry, ask them to enrol again with --election ${uuid}`
+      `election. Remove it. If "${name}" has no other entry, ` +
+      shell`ask them to enrol again with --election ${uuid}`
     )
   if (earlier !== undefined)
     return equalBytes(earlier.enrolment.credential, credential)

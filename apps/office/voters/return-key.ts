@@ -4,7 +4,7 @@
  * the *return key*. Without this key, the election is abandoned at its opening.
  */
 import type { CertifiedElection, Client } from '../../../client/index.ts'
-import { equalBytes } from '../../../core/base/index.ts'
+import { equalBytes, shell } from '../../../core/base/index.ts'
 import {
   type ElectionRecord,
   isDraft,
@@ -186,6 +186,6 @@ export async function requireKeysSent(client: Client, directory: string): Promis
   throw new OfficeError(
     'return-key-unsent',
     `nothing was deleted, because election ${waiting} cannot open without its return key. ` +
-      `Send it first: psephos roll return-key ${directory} --key REGISTRAR.key ...`,
+      shell`Send it first: psephos roll return-key ${directory} --key REGISTRAR.key --home DIR`,
   )
 }

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { ok, present, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { ok, present, type Refusal, type Result, refuse, shell } from '../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import type { Address } from '../letters/address-roles.ts'
 import { problemLine } from '../problem.ts'
@@ -200,7 +200,8 @@ function refuseLines(fault: LineFault, detail: string): { readonly ok: false; re
 }
 
 function skipAdvice(lines: readonly number[]): string {
-  return `. If ${lines.length === 1 ? 'the line is no voter' : 'these are no voters'}, add --skip-rows ${lines.join()}`
+  const which = lines.length === 1 ? 'the line is no voter' : 'these are no voters'
+  return `. If ${which}, add ${shell`--skip-rows ${lines.join()}`}`
 }
 
 function weightsOf({ rows, columns, mapping }: Layout): Result<Weights, VoterRefusal> {
@@ -242,7 +243,7 @@ function strayNumber(
       { kind: 'cell-unclear', lines: [row.number], name: nameIn(row.cells, columns) },
       `line ${row.number}: nothing says what the number "${row.cells[column]}" in column ${column + 1} is; ` +
         (columns.weight === undefined
-          ? `add --weight-column ${columnLetter(column)} or --weight-column none`
+          ? shell`add --weight-column ${columnLetter(column)} or --weight-column none`
           : 'write a heading above it, or put a number with a decimal comma in quotation marks'),
     )
   }
@@ -326,7 +327,8 @@ function twice(voters: readonly Voter[], layout: Layout): ReturnType<typeof refu
       const lines = [earlier, i].map((place) => layout.rows[place]!.number)
       return refuseLines(
         { kind: 'twice', lines, name: voter.name },
-        `${spelling} on lines ${lines.join(' and ')}; if they are one person, add --skip-rows ${lines[1]}. ` +
+        `${spelling} on lines ${lines.join(' and ')}; ` +
+          shell`if they are one person, add --skip-rows ${lines[1]!}. ` +
           `Otherwise ${namesakeAdvice(layout)}`,
       )
     }
@@ -345,5 +347,5 @@ function namesakeAdvice(layout: Layout): string {
   )
   return column === -1
     ? 'give both lines different numbers or e-mail addresses'
-    : `name a column that tells them apart, such as --id-column ${optionValue(column, layout.headings)}`
+    : shell`name a column that tells them apart, such as --id-column ${optionValue(column, layout.headings)}`
 }

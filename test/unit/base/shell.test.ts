@@ -50,6 +50,10 @@ describe('a printed command', () => {
     )
   })
 
+  it('chooses safe quotes for values that the template has in quotes', () => {
+    assert.equal(shell`add "${['--lot', 'Ada', '$5']}".`, `add --lot "Ada" '$5'.`)
+  })
+
   it('lets no value pass for an option', () => {
     const lot = optionWords('--lot', ['Ada', '--yes'])
     const line = shell`run ${'-file'} --out ${'--json'} ${lot} ${lastArgument('-Bo')}`

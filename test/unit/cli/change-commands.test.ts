@@ -157,7 +157,7 @@ describe('psephos change', () => {
         ['Oak', 'Di'],
       ]
       const uuid = anOpenOne(chain, { questions: [{ type: 'Lists', question: 'Who?', answers }] })
-      await says(change(1, 'withdraw', uuid, 'Bo', ...WHY), /"Bo" --question 1.*"Bo \(Bo\)"/, 2)
+      await says(change(1, 'withdraw', uuid, 'Bo', ...WHY), /--question 1 "Bo" or .*"Bo \(Bo\)"/, 2)
       for (const named of [['Ada'], ['Bo', '--question', '1']])
         for (const registrar of [1, 2] as const) await change(registrar, 'withdraw', uuid, ...named, ...WHY)
       assert.deepEqual(
@@ -302,7 +302,10 @@ describe('correcting an election', () => {
       const draft = async (file: string): Promise<string> =>
         JSON.parse(await says(administer('draft', file, '--json'), /only one ballot/)).election
       const uuid = await draft(write('a.json', JSON.stringify({ ...FILE, ...more, questions })))
-      await says(administer('withdraw', uuid, ...WHY), /is withdrawn.*election copy \w+ says whether/s)
+      await says(
+        administer('withdraw', uuid, ...WHY),
+        /is withdrawn.*stay valid: psephos election copy \w+ --out/s,
+      )
       await says(run('election', 'show', uuid), /The administrator withdrew/)
       await run('election', 'copy', uuid, '--out', path('b.yaml'))
       const [original, copy] = [recordOf(chain, uuid), recordOf(chain, await draft(path('b.yaml')))]

@@ -94,7 +94,7 @@ describe('psephos db', () => {
         await database.close()
         const run = await runCommand(['db', 'check', '--home', home])
         assert.equal(run.exitCode, 1)
-        assert.match(run.stderr, /^error: storage-damaged: .*psephos repair --home \S+ /)
+        assert.match(run.stderr, /^error: storage-damaged: .*psephos repair --home \S+$/m)
         assert.match(run.stderr, why)
         const repair = await runCommand(['repair', '--home', home, '--thorough', '--yes'])
         assert.equal(repair.exitCode, 0, repair.stderr)
@@ -121,7 +121,7 @@ describe('psephos db', () => {
         'the certificate of height 3 is missing',
         'the block of height 5 is missing',
       ])
-      assert.match(run.stderr, /^error: storage-damaged: .* in 3 places; psephos repair --home \S+ /)
+      assert.match(run.stderr, /^error: storage-damaged: .* in 3 places; .*psephos repair --home \S+$/m)
       const report = JSON.parse(
         (await runCommand(['db', 'check', '--home', home, '--json'])).stdout,
       ) as Report

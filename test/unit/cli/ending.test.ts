@@ -131,7 +131,7 @@ describe('psephos election declare', () => {
     inTown(async ({ chain, as, run }) => {
       const uuid = aTie(chain)
       const declare = ['election', 'declare', uuid]
-      await says(as(1, ...declare), /tie-open.*--lot Ada Ben.*--leave-tie/, 1)
+      await says(as(1, ...declare), /tie-open.*--lot "Ada" "Ben".*--leave-tie/, 1)
       await says(as(1, ...declare, '--lot', 'Cy', 'Ada'), /lot-unfit/, 1)
       const id = idIn(
         await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /lot decides for .?Ben.*NOT MADE/s),
@@ -142,7 +142,7 @@ describe('psephos election declare', () => {
         /lot decides for .?Ben.*It is final|It is final.*lot decides for .?Ben/s,
       )
       await says(as(3, ...declare, '--lot', 'Ben', 'Ada'), /The result is declared/)
-      await says(as(3, ...declare, '--lot', 'Ada', 'Ben'), /declared already, with --lot Ben Ada/, 1)
+      await says(as(3, ...declare, '--lot', 'Ada', 'Ben'), /declared already.* with --lot "Ben" "Ada"/, 1)
     }))
 
   it('adds up only equal lots, signs no false one, and leaves a tie open on request', () =>

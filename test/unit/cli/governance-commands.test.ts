@@ -250,7 +250,7 @@ describe('psephos governance', () => {
       const again = await run('validator 2', 'propose', 'join', card)
       assert.match(
         again.stderr,
-        /^error: motion-exists: this is already proposed, from height 252 on; approve it with psephos governance approve/,
+        /^error: motion-exists: this is already proposed, from height 252 on; .* psephos governance approve/,
       )
       const list = await run(undefined, 'list')
       assert.ok(list.stdout.includes(`key of Theatre as validator: ${toHex(keyOf('Theatre'))}\n`))
@@ -285,7 +285,7 @@ describe('psephos governance', () => {
       const list = await run(undefined, 'list')
       assert.match(list.stdout, /validator 4 contradicted itself at height 7:/)
       assert.ok(list.stdout.includes(`transaction ${id} in block 2.`))
-      assert.match(list.stdout, /psephos governance propose leave "validator 4" --home DIR/)
+      assert.match(list.stdout, /psephos governance propose leave --home \S+ "validator 4"/)
       const proposed = await run('validator 1', 'propose', 'leave', 'validator 4')
       const reason = `(the old key contradicted itself at height 7: evidence ${id})`
       assert.ok(

@@ -42,9 +42,9 @@ describe('psephos setup', () => {
       const { stdout, stderr } = await runCommand(words, '', person)
       assert.match(stderr, /without https.*give a whole path/s)
       assert.match(stdout, /could read every ballot.*forge receipts.*psephos backup.*psephos start/s)
-      const daily = `backup --home "${home}" --into "${nights}" --keep 7 --passphrase-file "${home}.passphrase"`
+      const daily = `backup --home ${home} --into "${nights}" --keep 7 --passphrase-file ${home}.passphrase`
       assert.ok(stdout.includes(`  psephos ${daily}\n`))
-      assert.ok(stdout.includes(`  0 3 * * * "psephos" ${daily.replace('%', '\\%')}\n`))
+      assert.ok(stdout.includes(`  0 3 * * * psephos ${daily.replace('%', '\\%')}\n`))
       assert.ok((await stat(nights)).isDirectory())
       const again = await runCommand(['setup', '--home', home], '', aPerson())
       assert.deepEqual([again.exitCode, again.stdout.includes('backup')], [0, false])

@@ -213,7 +213,7 @@ describe('psephos trustee allow', () => {
       const args = ['trustee', 'allow', 'other', '--home', stage.at('notary'), '--yes']
       assert.match(
         (await refused('not-waiting', args)).stderr,
-        /trustee allow --home .* lists the elections that do/,
+        /the elections that do, run psephos trustee allow --home /,
       )
     }))
 })

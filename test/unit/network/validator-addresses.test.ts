@@ -6,7 +6,6 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { requireUsableAddresses } from '../../../apps/cli/governance/addresses.ts'
-import { shellWord } from '../../../apps/office/text.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import {
   createLibp2pTransport,
@@ -149,12 +148,5 @@ describe('hostile addresses of a validator', () => {
   it('fail only their own dial if the peer id is malformed', async () => {
     const host = await aHost()
     await assert.rejects(host.dial(await aPort('closing', CHEAT.slice(0, -1))), { code: 'malformed' })
-  })
-})
-
-describe('a hostile name of a validator', () => {
-  it('is plain text for the shell in the commands that psephos suggests', () => {
-    assert.equal(shellWord('City of Athens'), '"City of Athens"')
-    assert.equal(shellWord("$(id) d'Or"), "'$(id) d'\\''Or'")
   })
 })

@@ -46,7 +46,7 @@ describe('a daemon', () => {
     for (const code of ['damaged', 'missing'] as const) {
       const error = nodeError(new StorageError(code, 'the journal'), '/srv/town')
       assert.equal(error.code, `storage-${code}`)
-      assert.match(error.message, /^the journal; psephos repair --home \/srv\/town /)
+      assert.match(error.message, /^the journal; .*psephos repair --home \/srv\/town$/)
     }
     assert.equal(nodeError(new StorageError('failed', 'disk full'), '/srv/town').message, 'disk full')
   })

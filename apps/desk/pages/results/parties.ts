@@ -1,4 +1,6 @@
 /** Lists what each party keeps and destroys after an election. The desk cannot see who has done it. */
+
+import { shell } from '../../../../core/base/index.ts'
 import { monthOf, monthText } from '../../../../node/keys/trustee-months.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -17,7 +19,7 @@ export function partiesHtml({ texts }: PageRequest, election: DeskElection): Htm
   })
   const closing = Math.max(...recordsOf(election).map(({ draft }) => draft.closesAt))
   const month = monthText(monthOf(closing) + 1)
-  const command = `psephos trustee forget --home DIR --before ${month} --out FILE`
+  const command = shell`psephos trustee forget --home DIR --before ${month} --out FILE`
   return stack([
     heading(t.title),
     table({ caption: t.title, columns: [t.who, t.keeps, t.destroys], rows }),

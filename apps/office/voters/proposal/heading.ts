@@ -1,4 +1,6 @@
 /** Proposes the row with the headings. */
+
+import { shell } from '../../../../core/base/index.ts'
 import { headingKey, isHeading, kindOf } from '../../reading/headings.ts'
 import { columnLetter, type Row } from '../../reading/table.ts'
 import { type MappingDoubt, rowMessage } from './doubt.ts'
@@ -99,7 +101,7 @@ function leftOutDoubt(row: Row, heading: Row): MappingDoubt {
     code: 'heading-guessed',
     message: rowMessage('maybeVoter', row),
     option: 'headingRow',
-    advice: `confirm the heading with --heading-row ${heading.number}, or give another line or none`,
+    advice: shell`confirm the heading with --heading-row ${heading.number}, or give another line or none`,
   }
 }
 
@@ -108,6 +110,6 @@ function countedDoubt(row: Row): MappingDoubt {
     code: 'heading-possible',
     message: rowMessage('maybeHeading', row),
     option: 'headingRow',
-    advice: `add --heading-row ${row.number} if it is one, or else --heading-row none`,
+    advice: shell`add --heading-row ${row.number} if it is one, or else --heading-row none`,
   }
 }

@@ -1,4 +1,6 @@
 /** Proposes the rows below the heading that are no voters: sums, repeated headings and footers. */
+
+import { shell } from '../../../../core/base/index.ts'
 import type { Row } from '../../reading/table.ts'
 import { type Columns, nameIn } from '../columns.ts'
 import { isWeight } from '../weights.ts'
@@ -139,6 +141,6 @@ function doubt(key: keyof typeof CODES, row: Row): MappingDoubt {
     message: rowMessage(key, row),
     option: 'skipRows',
     lines: [row.number],
-    advice: `add --keep-rows ${row.number} if it is a voter, or else --skip-rows ${row.number}`,
+    advice: shell`add --keep-rows ${row.number} if it is a voter, or else --skip-rows ${row.number}`,
   }
 }

@@ -72,7 +72,7 @@ describe('a proposal that somebody joins', () => {
     assertRefused(
       joiningOf(namesake, undefined, GENESIS),
       'measure-invalid',
-      /add --in-place-of "validator 2"; otherwise the new validator needs another name/,
+      /a new validator needs another name.* add --in-place-of "validator 2"$/,
     )
     assertRefused(joiningOf(namesake, 'validator 1', GENESIS), 'measure-invalid', /another name/)
     const known = anOffice('registrar', 'registrar 1')

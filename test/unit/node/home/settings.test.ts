@@ -110,7 +110,7 @@ describe('node settings', () => {
       ],
     )
     assert.deepEqual(checkSettings('listen: []').faults, [{ setting: 'name', reason: 'is missing' }])
-    assert.throws(() => read(file), /^NodeError: node\.yaml:1: name: .* \(and 5 more: psephos config check/)
+    assert.throws(() => read(file), /^NodeError: node\.yaml:1: name: .* and 5 more: psephos config check/)
   })
 
   it('are refused where a port is used twice', () => {

@@ -1,0 +1,28 @@
+import assert from 'node:assert/strict'
+import { completed, givenIn, publishCommand } from '../../../apps/cli/advice.ts'
+
+describe('advice', () => {
+  it('repeats the key and the network that the user gave', () => {
+    const given = givenIn({ genesis: 'g', checkpoint: 'c', peer: ['a', 'b'], key: '~k', passphraseFile: 'p' })
+    assert.equal(
+      publishCommand('E', 'May vote', given),
+      'psephos roll publish E "May vote" --key "~k" --passphrase-file p --genesis g --checkpoint c --peer a b',
+    )
+  })
+
+  it('has placeholders for missing options, and for standard input', () => {
+    assert.equal(
+      publishCommand('E', 'roll', givenIn({ passphraseFile: '-' })),
+      'psephos roll publish E roll --key REGISTRAR.key --passphrase-file FILE --home DIR',
+    )
+  })
+
+  it('gives an offline command the genesis file of the home, and no peers', () => {
+    assert.deepEqual(givenIn({ home: 'town', peer: ['a'] }).genesis, ['--genesis', 'town/genesis.json'])
+  })
+
+  it("completes the office's commands, but changes no quoted name", () => {
+    const text = completed('--lot "--home DIR" --home DIR', givenIn({ home: '$&' }))
+    assert.equal(text, `--lot "--home DIR" --home '$&'`)
+  })
+})

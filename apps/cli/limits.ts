@@ -24,6 +24,10 @@ export const SECRET_BYTES_MAX = 4096
 /** Maximum number of validators in a test network on one machine. Each validator is a process. */
 export const TESTNET_VALIDATORS_MAX = 100
 export const TESTNET_REGISTRARS_MAX = 32
+/** The options of a new test network that the user leaves out. */
+export const TESTNET_DEFAULTS = { validators: 4, registrars: 1, name: 'psephos testnet' } as const
+/** How long `psephos vote` waits at a terminal for an election to open. */
+export const OPENING_WAIT_MS = 60_000
 /**
  * The newest protocol version. The value is duplicated from the ledger, so that `--help` does not have to
  * load the ledger's code.

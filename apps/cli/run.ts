@@ -30,6 +30,7 @@ const DAEMONS: ReadonlySet<string> = new Set([
 const OF_NODES: readonly string[] = [
   ...DAEMONS,
   'psephos demo',
+  'psephos testnet --start',
   'psephos setup',
   'psephos backup',
   'psephos restore',
@@ -62,7 +63,10 @@ export async function runCommandLine(args: readonly string[], around: Process): 
   for (const command of withInner(program)) command.exitOverride().configureOutput(quiet)
   let isDaemon = false
   program.hook('preAction', (_program, command) => {
-    requirePlatform(fullName(command), process.platform)
+    requirePlatform(
+      `${fullName(command)}${command.opts().start === true ? ' --start' : ''}`,
+      process.platform,
+    )
     isDaemon = DAEMONS.has(fullName(command))
   })
   let crash: unknown

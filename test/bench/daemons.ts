@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { cp, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { type DaemonToStart, startDaemons } from '../../apps/cli/demo/daemons.ts'
+import { type DaemonToStart, startDaemons } from '../../apps/cli/daemons.ts'
 import { steadyClock } from '../../apps/cli/load/load.ts'
 import { reachTakers } from '../../apps/cli/load/offer.ts'
 import { type Load, type LoadOutcome, runLoad } from '../../apps/cli/load/run.ts'

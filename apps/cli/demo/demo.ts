@@ -13,7 +13,7 @@ import {
   verifyReceipt,
 } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import type { QuestionOutcome } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import type { AnyResult } from '../../../core/election/internal.ts'
@@ -29,8 +29,8 @@ import { withClient } from '../../office/network.ts'
 import { readStructured } from '../../office/reading/structured.ts'
 import { resultText } from '../../office/records/result-text.ts'
 import type { Context } from '../context.ts'
+import { startDaemons } from '../daemons.ts'
 import { createTestnet } from '../founding/testnet.ts'
-import { startDaemons } from './daemons.ts'
 import { holdOpenElection } from './open.ts'
 import { holdInTime, prepareElection } from './prepare.ts'
 import {
@@ -90,10 +90,9 @@ async function runNetwork(
   const founding = { validators, registrars: 1, pages: open, name: 'psephos demo' }
   const testnet = await createTestnet(join(directory, 'network'), founding)
   const signal = context.signal()
-  const daemons = await startDaemons(testnet, context.self, (node, how) => {
-    // Do not warn after Ctrl+C, which the terminal also sends to the daemons.
-    if (!signal.aborted) context.warn(`${node} ended (${how})`)
-  })
+  const daemons = await startDaemons({ nodes: testnet.nodes, signal }, context.self, (node, how) =>
+    context.warn(`${node} ended (${how})`),
+  )
   let outcome: DemoOutcome
   try {
     context.progress(`daemons: processes ${daemons.pids.join(', ')} started, logs in ${directory}`)
@@ -203,13 +202,25 @@ function suggest({ uuid, stage }: DemoOutcome, context: Context): void {
   context.say(
     '',
     'What to try next:',
-    '  psephos demo --open     (vote in your browser, and watch the count)',
-    `  psephos audit ${here(join(directory, ARCHIVE_NAME))}`,
-    `  psephos receipt verify ${here(join(directory, RECEIPT_NAME))} --genesis ${here(testnet.genesisPath)}`,
-    `  psephos start --home ${home}     (and the other nodes, each in a terminal)`,
-    `  psephos election result ${uuid} --home ${home}`,
-    '  psephos testnet ./town     (a network for an election of your own)',
+    '',
+    "Recount the archive, and check a voter's receipt:",
+    shell`  psephos audit ${here(join(directory, ARCHIVE_NAME))}`,
+    shell`  psephos receipt verify ${here(join(directory, RECEIPT_NAME))} --genesis ${here(testnet.genesisPath)}`,
+    'Vote in your browser, and watch the count:',
+    '  psephos demo --open',
+    'Run this network again, also for an election of your own:',
+    shell`  psephos testnet ${here(testnet.directory)} --start`,
+    'While it runs, ask it for the result:',
+    shell`  psephos election result ${uuid} --home ${home}`,
+    ...pathAdvice(),
   )
+}
+
+/** After `npm run demo` in a checkout, says how to get the command `psephos`. */
+function pathAdvice(): readonly string[] {
+  const { npm_package_name: name, npm_lifecycle_event: script } = process.env
+  if (name !== 'psephos' || script !== 'demo') return []
+  return ['If psephos is not installed, first type:', shell`  export PATH=${resolve('bin')}:"$PATH"`]
 }
 
 function here(path: string): string {

@@ -4,36 +4,66 @@
  */
 import { Option } from 'commander'
 import type { Command } from '../command.ts'
-import { PROTOCOL_VERSION_MAX, TESTNET_REGISTRARS_MAX, TESTNET_VALIDATORS_MAX } from '../limits.ts'
+import {
+  PROTOCOL_VERSION_MAX,
+  TESTNET_DEFAULTS,
+  TESTNET_REGISTRARS_MAX,
+  TESTNET_VALIDATORS_MAX,
+} from '../limits.ts'
 
 export function defineTestnet(program: Command): void {
+  // No option has a preset, because only given options can contradict an existing network.
+  const { validators, registrars, name } = TESTNET_DEFAULTS
   program
     .command('testnet')
-    .summary('a network to keep: homes, keys and genesis file')
-    .description('create a network here: genesis file, homes, keys of administrator and registrars')
-    .argument('<dir>', 'a directory without a network')
-    .number('--validators <n>', 'number of nodes', { min: 1, max: TESTNET_VALIDATORS_MAX, preset: 4 })
-    .number('--registrars <n>', 'number of registrars', { min: 1, max: TESTNET_REGISTRARS_MAX, preset: 1 })
+    .summary('create and run a network on this machine')
+    .description('create a network on this machine, with a sample election; with --start, also run it')
+    .argument('<dir>', "the network's directory")
+    .option('--start', 'run all nodes until Ctrl+C; if the directory has a test network, reopen it')
+    .number('--validators <n>', `number of nodes (default: ${validators})`, {
+      min: 1,
+      max: TESTNET_VALIDATORS_MAX,
+    })
+    .number('--registrars <n>', `number of registrars (default: ${registrars})`, {
+      min: 1,
+      max: TESTNET_REGISTRARS_MAX,
+    })
     .number(
       '--base-port <port>',
       'TCP port of the first node; the others follow, then those for HTTP (default: free ones)',
       { min: 1024, max: 65_535 },
     )
     .option('--websockets', 'also listen on WebSockets, which browsers need; takes one more port per node')
-    .option('--pages', 'serve the web pages; takes one more port per node (default without --base-port)')
+    .option(
+      '--pages',
+      'serve the web pages; takes one more port per node (default with --start, or without --base-port)',
+    )
     .option('--no-pages', 'serve no web pages')
-    .option('--name <name>', "the network's name", 'psephos testnet')
-    .number('--protocol <version>', 'protocol version, which every node must know', {
-      min: 1,
-      max: PROTOCOL_VERSION_MAX,
-      preset: PROTOCOL_VERSION_MAX,
-    })
+    .option('--name <name>', `the network's name (default: "${name}")`)
+    .number(
+      '--protocol <version>',
+      `protocol version, which every node must know (default: ${PROTOCOL_VERSION_MAX})`,
+      {
+        min: 1,
+        max: PROTOCOL_VERSION_MAX,
+      },
+    )
     .passphrase('for all keys')
     .explain(`
+DIR gets the genesis file, a home for each node, the keys of an administrator and of the registrars, and the
+samples election.json and voters.csv. Existing files are kept.
+
+With --start, the command prints where pages, metrics and logs are (with --json as one object) once all nodes
+are ready. If a node ends, the others keep running.
+
 Without --passphrase-file, all keys in DIR are unencrypted: for tests on this machine only.
 To try an election without any setup, run psephos desk --open and choose "Try it on this computer".`)
-    .examples('psephos testnet ./town --validators 4', 'psephos start --home ./town/node-1')
-    .runs(async () => (await import('./testnet.ts')).runTestnet)
+    .examples(
+      'psephos testnet ./town --start',
+      'psephos testnet ./town --validators 4',
+      'psephos start --home ./town/node-1',
+    )
+    .runs(async () => (await import('./testnet-command.ts')).runTestnet)
 }
 
 export function defineFounding(program: Command): void {

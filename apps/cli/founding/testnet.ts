@@ -1,9 +1,9 @@
 /**
- * Implements `psephos testnet DIR`, which creates a network on this machine: a genesis file, a home for each
- * node, and keys for an administrator and for registrars.
+ * Creates and opens a test network on this machine: a genesis file, a home for each node, and keys for an
+ * administrator and for registrars.
  */
 import { basename, join, resolve } from 'node:path'
-import { toHex } from '../../../core/base/index.ts'
+import { equalBytes } from '../../../core/base/index.ts'
 import {
   DEFAULT_PARAMETERS,
   type Genesis,
@@ -12,22 +12,20 @@ import {
   networkIdOf,
 } from '../../../core/ledger/index.ts'
 import type { Card, OfficeCard } from '../../../node/home/card.ts'
+import { exists, readHome } from '../../../node/home/home.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import type { Protection } from '../../../node/keys/keystore.ts'
 import type { LogLevel } from '../../../node/log.ts'
 import type { PagesSettings } from '../../../node/web/index.ts'
-import { orFail, usageError } from '../../office/error.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { makePrivateDirectory, requireFree, writeNewFile } from '../../office/files.ts'
 import { createFounderHome, joinNetwork } from '../../office/founding/founder-home.ts'
 import { foundNetwork } from '../../office/founding/founding.ts'
 import { createOfficeKey } from '../../office/keys.ts'
-import { table } from '../../office/text.ts'
-import type { Answers, Context } from '../context.ts'
 import { TESTNET_NOTICE_BLOCKS } from '../limits.ts'
-import { newPassphrase } from '../passphrase.ts'
 import { freePorts } from '../ports.ts'
 
-export interface TestnetOptions extends Pick<Answers, 'passphraseFile'> {
+export interface TestnetOptions {
   readonly validators: number
   readonly registrars: number
   readonly basePort?: number
@@ -57,73 +55,45 @@ export interface TestnetNode {
   readonly name: string
   readonly home: string
   readonly address: string
-  /** The address of the node's HTTP endpoints for health, status and metrics. */
+  /** The address of the node's HTTP endpoints for health, status and metrics; empty if they are off. */
   readonly http: string
   readonly websocket?: string
   /** The address of the node's web pages. */
   readonly pages?: string
 }
 
-export async function runTestnet(
-  directory: string,
-  options: TestnetOptions,
-  context: Context,
-): Promise<void> {
-  const { passphraseFile, pages = options.basePort === undefined } = options
-  const protection =
-    passphraseFile === undefined ? undefined : await newPassphrase(passphraseFile, 'the keys', context)
-  const testnet = await createTestnet(directory, { ...options, pages }, 'info', protection)
-  const { nodes, genesisPath, administratorKey, registrarKeys } = testnet
-  const shownFile = passphraseFile === '-' ? 'FILE' : passphraseFile
-  const passphrase = protection === undefined ? '' : ` --passphrase-file ${shownFile}`
-  context.say(
-    `A network of ${nodes.length} validators is in ` +
-      `${testnet.directory} (network id ${toHex(testnet.networkId)}).`,
-    '',
-    table([
-      ['node', 'address'],
-      ...nodes.flatMap(({ home, address, http, websocket, pages: site }) => [
-        [home, address],
-        ['', `${http}/status`],
-        ...(websocket === undefined ? [] : [['', websocket]]),
-        ...(site === undefined ? [] : [['', `${site} (voters' page)`]]),
-      ]),
-    ]),
-    '',
-    'Start each node in a terminal (or service) of its own:',
-    ...nodes.map(({ home }) => `  psephos start --home ${home}${passphrase}`),
-    'Then draft an election:',
-    `  psephos election draft election.json --key ${administratorKey} ` +
-      `--home ${nodes[0]?.home ?? ''}${passphrase}`,
-    ...deskAdvice(testnet),
-    '',
-    protection === undefined
-      ? 'All its keys are unencrypted: ' +
-          'use it only for tests on this machine (--passphrase-file FILE encrypts them).'
-      : 'All its keys are encrypted with the passphrase.',
-  )
-  context.end({
-    ok: true,
-    network: toHex(testnet.networkId),
-    directory: testnet.directory,
-    genesis: genesisPath,
-    administrator: administratorKey,
-    registrars: registrarKeys,
+/** Reads a network that {@link createTestnet} has made, with the present settings of its nodes. */
+export async function loadTestnet(path: string): Promise<Testnet> {
+  const directory = resolve(path)
+  const refusal = (why: string): OfficeError =>
+    new OfficeError(
+      'not-a-testnet',
+      `${path} is not a complete test network, because ${why}; choose a new directory`,
+    )
+  const homeOf = async (name: string): ReturnType<typeof readHome> => {
+    const file = join(name, 'genesis.json')
+    if (!(await exists(join(directory, file)))) throw refusal(`${file} is missing`)
+    return readHome(join(directory, name))
+  }
+  const { genesis, networkId } = await homeOf('node-1')
+  const nodes: TestnetNode[] = []
+  for (let i = 1; i <= genesis.validators.length; i++) {
+    const name = `node-${i}`
+    const home = await homeOf(name)
+    const validator = genesis.validators.find((one) => one.name === name)
+    if (validator === undefined || !equalBytes(home.networkId, networkId))
+      throw refusal(`${name} belongs to another network`)
+    nodes.push(nodeOf(home.directory, home.settings, validator.addresses))
+  }
+  return {
+    directory,
+    genesis,
+    networkId,
+    genesisPath: join(directory, 'genesis.json'),
+    administratorKey: join(directory, 'administrator.key'),
+    registrarKeys: genesis.registrars.map((_, i) => join(directory, `registrar-${i + 1}.key`)),
     nodes,
-    encrypted: protection !== undefined,
-  })
-}
-
-/** Says how to open a desk on the network, and what to enter there. */
-function deskAdvice({ directory, nodes, networkId, ...files }: Testnet): readonly string[] {
-  const page = nodes[0]?.pages
-  return [
-    'Or open a desk, connect it without an invitation, and import the two keys:',
-    `  psephos desk --open ${join(directory, 'desk')}`,
-    page === undefined ? `  genesis file: ${files.genesisPath}` : `  voting page: ${page}`,
-    `  network id: ${toHex(networkId)}`,
-    `  keys: ${files.administratorKey}, ${files.registrarKeys[0]}`,
-  ]
+  }
 }
 
 /**
@@ -196,12 +166,21 @@ async function createNode(
   ]
   const settings = { name, listen, peers: [], verifierThreads: 1, httpListen, ...more }
   const card = await createFounderHome(home, { settings, addresses: listen, now: Date.now() }, protection)
-  const [address = '', websocket] = card.addresses
-  const http = `http://${httpListen}`
-  const pages = more.pages && siteAt(more.pages.listen)
+  return { node: nodeOf(home, settings, card.addresses), card }
+}
+
+function nodeOf(
+  home: string,
+  { httpListen, pages }: NodeSettings,
+  [address = '', websocket]: readonly string[],
+): TestnetNode {
   return {
-    node: { name, home, address, http, ...(websocket && { websocket }), ...(pages && { pages }) },
-    card,
+    name: basename(home),
+    home,
+    address,
+    http: httpListen === undefined ? '' : `http://${httpListen}`,
+    ...(websocket && { websocket }),
+    ...(pages && { pages: siteAt(pages.listen) }),
   }
 }
 
@@ -222,7 +201,12 @@ function pagesSettings(sites: readonly string[], place: number): PagesSettings {
  * Picks one port per node for each service, in this order: TCP, WebSockets (if requested), HTTP, and web
  * pages (if requested).
  */
-async function portsFor({ validators, basePort, websockets, pages }: TestnetOptions): Promise<number[]> {
+export async function portsFor({
+  validators,
+  basePort,
+  websockets,
+  pages,
+}: TestnetOptions): Promise<number[]> {
   const count = (2 + Number(websockets === true) + Number(pages === true)) * validators
   if (basePort === undefined) return [...(await freePorts(count))]
   if (basePort + count - 1 > 65_535) throw usageError(`${count} ports from ${basePort} on go beyond 65535`)

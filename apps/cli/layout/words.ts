@@ -18,7 +18,7 @@ const IN_CLAUSE = /(?<![^ ./]\.|[,;:)])/.source
 /** The values between two options. They belong to the command even if they look like the end of a clause. */
 const BETWEEN_OPTIONS = `(?<= --[a-z-]+)(?: (?!--|${PROGRAM})${ARGUMENT})+ --(?:key|home|genesis|peer)(?= )`
 
-const COMMAND_LINE = new RegExp(`^(?: +\\$| +${PROGRAM})(?: ${ARGUMENT})+`)
+const COMMAND_LINE = new RegExp(`^(?: +\\$| +(?:cd|export)(?= )| +${PROGRAM})(?: ${ARGUMENT})+`)
 const WORD = new RegExp(
   [
     `\\(?(["\`])${PROGRAM}.*?\\1[^ ]*`,

@@ -9,9 +9,9 @@ import { type Home, openHome } from '../../../node/home/home.ts'
 import { inForce } from '../../../node/home/settings.ts'
 import type { AskPassphrase } from '../../../node/keys/keys.ts'
 import { createLogger, type LogLevel, logStream, type RootLogger } from '../../../node/log.ts'
-import { usageError } from '../../office/error.ts'
 import type { Answers, Context } from '../context.ts'
 import { collectWithoutHelpers } from '../memory.ts'
+import { presentPassphrase } from '../passphrase.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
 import { requireOwner } from './owner.ts'
@@ -20,7 +20,10 @@ export interface DaemonOptions extends Answers {
   readonly home: string
   readonly peer?: readonly string[]
   readonly logLevel?: LogLevel
-  /** Whether to stop when standard input ends, so that a daemon ends with its parent process. */
+  /**
+   * Whether to stop when standard input ends, so that a daemon ends with its parent process. A passphrase from
+   * standard input is then only the first line.
+   */
   readonly stopWithStdin?: boolean
 }
 
@@ -60,27 +63,37 @@ export async function prepareDaemon(
   context: Context,
   open: (ask: AskPassphrase) => Promise<Home> = (ask) => openHome(options.home, ask),
 ): Promise<PreparedDaemon> {
-  if (options.stopWithStdin === true && options.passphraseFile === '-')
-    throw usageError(
-      'give the passphrase in a file: ' +
-        'after a passphrase from standard input, --stop-with-stdin would stop the node at once',
-    )
   await requireOwner(options.home)
-  const home = await withHomePassphrase(options, context, open)
+  const input = options.stopWithStdin === true ? context.stdin[Symbol.asyncIterator]() : undefined
+  const home = await (input && options.passphraseFile === '-'
+    ? open(() =>
+        presentPassphrase('-', `the keys in ${options.home}`, { ...context, stdin: firstLine(input) }),
+      )
+    : withHomePassphrase(options, context, open))
   const { settings } = home
   const logger = createLogger(
     options.logLevel ?? settings.logLevel,
     context.log ?? (await logStream(inForce(settings).logFormat)),
   )
   const stop = new AbortController()
-  if (options.stopWithStdin === true) void atEnd(context.stdin).then(() => stop.abort())
+  if (input) void atEnd(input).then(() => stop.abort())
   const signal = AbortSignal.any([context.signal(), stop.signal])
   return { home, logger, signal, releaseName: context.version }
 }
 
-async function atEnd(stdin: AsyncIterable<unknown>): Promise<void> {
+/** Yields the bytes up to the first line feed, and leaves the input open. */
+async function* firstLine(input: AsyncIterator<Uint8Array | string>): AsyncIterable<Uint8Array> {
+  for (let next = await input.next(); !next.done; next = await input.next()) {
+    const chunk = Buffer.from(next.value)
+    const end = chunk.indexOf('\n')
+    yield end < 0 ? chunk : chunk.subarray(0, end + 1)
+    if (end >= 0) return
+  }
+}
+
+async function atEnd(input: AsyncIterator<unknown>): Promise<void> {
   try {
-    for await (const _ of stdin);
+    while (!(await input.next()).done);
   } catch {
     // Treat a broken pipe as the end of the input.
   }

@@ -52,6 +52,7 @@ import { requireOneStdin } from '../passphrase.ts'
 import { askAnswers, type Layout } from './ask.ts'
 import { ballotFiles } from './ballot-files.ts'
 import { finishEarlier, type KeptOpenings, keptOpenings, tellDigits } from './digits.ts'
+import { awaitOpening } from './opening.ts'
 import { optionToReplace, type ReplacesOption, replacesIn } from './replaces.ts'
 import { voteInSeries } from './series.ts'
 
@@ -175,6 +176,7 @@ async function castOrChallenge(
   context: Context,
 ): Promise<VoteFields> {
   const { uuid, given } = vote
+  if (given === undefined) await awaitOpening(client, uuid, context).catch(unsent)
   // Tell the voter who can decrypt the ballots, and what has changed. With `--answers`, these lookups run in
   // parallel with the encryption, which saves a round trip.
   const telling = Promise.all([tellChanges(client, uuid, context), tellCustody(client, uuid, context)])

@@ -1,6 +1,6 @@
 /** Follows a count from the closing to the result, and can kill a trustee's daemon during its shuffle. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { startDaemons } from '../../../apps/cli/demo/daemons.ts'
+import { startDaemons } from '../../../apps/cli/daemons.ts'
 import { type ElectionRecord, placeOfOwner } from '../../../core/ledger/index.ts'
 import { type Daemons, PSEPHOS } from '../../bench/daemons.ts'
 import { say } from '../steps.ts'

@@ -118,8 +118,6 @@ describe('commands that open keys', () => {
     assert.match(run.stderr, /^error: usage: only one secret can come from standard input/)
     const vote = ['vote', 'UUID', '--credential', '-', '--answers', '[[1]]', '--passphrase-file', '-']
     assert.equal((await runCommand(vote)).exitCode, 2)
-    const start = ['start', '--home', 'x', '--passphrase-file', '-', '--stop-with-stdin']
-    assert.equal((await runCommand(start)).exitCode, 2)
   })
 })
 

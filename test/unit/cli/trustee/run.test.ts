@@ -151,9 +151,8 @@ describe('psephos trustee run', () => {
       }
     }))
 
-  it('refuses a passphrase on the standard input whose end stops it, and a wrong poll', () =>
+  it('refuses a wrong poll', () =>
     withHome(1, async ({ home }) => {
-      assertRefused(await run(home, '--passphrase-file', '-'), /^error: usage: .*--stop-with-stdin/, 2)
       for (const poll of ['0', '3601', '1.5'])
         assertRefused(await run(home, '--poll', poll), /whole number from 1 to 3600/, 2)
     }))

@@ -1,0 +1,207 @@
+/** Implements `psephos testnet DIR`, which creates a network on this machine, and with `--start` runs it. */
+import { join, relative, resolve } from 'node:path'
+import { shell, toHex } from '../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { exists, genesisPath, homeKeyFiles, once, settingsPath } from '../../../node/home/home.ts'
+import { loadKey } from '../../../node/keys/keys.ts'
+import { isFailure, OfficeError, usageError } from '../../office/error.ts'
+import { withClient } from '../../office/network.ts'
+import { count, table } from '../../office/text.ts'
+import type { Answers, Context } from '../context.ts'
+import { logOf, startDaemons } from '../daemons.ts'
+import { TESTNET_DEFAULTS } from '../limits.ts'
+import { newPassphrase } from '../passphrase.ts'
+import { isFree } from '../ports.ts'
+import { createTestnet, loadTestnet, portsFor, type Testnet, type TestnetOptions } from './testnet.ts'
+import { SAMPLE_ID, sampleAdvice, writeSample } from './testnet-sample.ts'
+
+/** Has only the options that the user gave, because an existing network must match those. */
+interface CommandOptions extends Partial<TestnetOptions>, Pick<Answers, 'passphraseFile'> {
+  readonly start?: boolean
+}
+
+interface Opened extends Testnet {
+  /** Undefined if the keys are unencrypted. */
+  readonly passphrase: string | undefined
+  readonly isNew: boolean
+}
+
+export async function runTestnet(
+  directory: string,
+  options: CommandOptions,
+  context: Context,
+): Promise<void> {
+  const { start = false, passphraseFile = '-' } = options
+  const isThere = await exists(genesisPath(directory))
+  const testnet = await (start && isThere ? reopen : create)(directory, options, context)
+  await writeSample(testnet)
+  const unlock = passphraseFile === '-' ? [] : ['--passphrase-file', resolve(passphraseFile)]
+  await (start ? runNodes : describe)(testnet, unlock, context)
+}
+
+async function create(directory: string, options: CommandOptions, context: Context): Promise<Opened> {
+  const { passphraseFile, basePort, start = false, pages = start || basePort === undefined } = options
+  const wanted = { ...TESTNET_DEFAULTS, ...options, pages }
+  if (await exists(settingsPath(directory)))
+    throw new OfficeError('file-exists', `${directory} is the home of a node; choose another directory`)
+  // Check before the ports are written into the genesis file.
+  for (const port of start && basePort !== undefined ? await portsFor(wanted) : [])
+    if (!(await isFree(port)))
+      throw new OfficeError(
+        'address-in-use',
+        `port ${port} is in use; leave out --base-port to get free ports`,
+      )
+  const protection =
+    passphraseFile === undefined ? undefined : await newPassphrase(passphraseFile, 'the keys', context)
+  // Catch Ctrl+C from here on, so that it leaves no half-made network.
+  context.signal()
+  const testnet = await createTestnet(directory, wanted, 'info', protection)
+  return { ...testnet, passphrase: protection?.passphrase, isNew: true }
+}
+
+async function reopen(directory: string, options: CommandOptions, context: Context): Promise<Opened> {
+  const testnet = await loadTestnet(directory)
+  const { genesis, nodes } = testnet
+  const first = nodes[0]!
+  const contradiction = (fact: string, flag: string): OfficeError =>
+    usageError(`the network in ${directory} ${fact}; leave out ${flag}, or choose a new directory`)
+  for (const [flag, given, actual] of [
+    ['--validators', options.validators, nodes.length],
+    ['--registrars', options.registrars, genesis.registrars.length],
+    ['--name', options.name, genesis.network],
+    ['--protocol', options.protocol, genesis.protocolVersion ?? 1],
+    ['--base-port', options.basePort, Number(first.address.split('/')[4])],
+  ] as const)
+    if (given !== undefined && given !== actual) throw contradiction(`has ${shell`${[flag, actual]}`}`, flag)
+  if (options.websockets && !first.websocket) throw contradiction('has no WebSockets', '--websockets')
+  if (options.pages === true && !first.pages) throw contradiction('serves no pages', '--pages')
+  if (options.pages === false && first.pages) throw contradiction('serves pages', '--no-pages')
+  let passphrase: string | undefined
+  const ask = once(async () => {
+    passphrase = await context.passphrase(`the keys in ${directory}`)()
+    return passphrase
+  })
+  for (const { path, purpose } of nodes.map(({ home }) => homeKeyFiles(home).network))
+    if (passphrase === undefined) await loadKey(path, purpose, ask)
+  if (passphrase === undefined && options.passphraseFile !== undefined)
+    throw contradiction('has unencrypted keys', '--passphrase-file')
+  return { ...testnet, passphrase, isNew: false }
+}
+
+/** Runs all nodes until the user stops them, or until the last one has ended. */
+async function runNodes(testnet: Opened, unlock: readonly string[], context: Context): Promise<void> {
+  const { directory, nodes, passphrase, isNew } = testnet
+  const signal = context.signal()
+  context.progress(`starting the ${isNew ? 'new' : 'existing'} network in ${directory}`)
+  const daemons = await startDaemons({ nodes, passphrase, signal }, context.self, (name, how) => {
+    const node = nodes.find((one) => one.name === name)!
+    context.warn(`${name} has ended (${how}); see ${shortPath(logOf(node))}`)
+    context.progress('To start it again, type in another terminal:')
+    context.progress(shell`  psephos start --home ${node.home} ${unlock}`)
+  })
+  try {
+    const running = nodes.map((node, i) => ({
+      ...node,
+      metrics: node.http === '' ? undefined : `${node.http}/metrics`,
+      log: logOf(node),
+      pid: daemons.pids[i]!,
+    }))
+    const record = isNew || context.isJson ? undefined : await sampleRecord(testnet, context)
+    context.say(
+      '',
+      table([
+        ['node', 'pages', 'metrics', 'process'],
+        ...running.map(({ name, pages = 'off', metrics = 'off', pid }) => [name, pages, metrics, `${pid}`]),
+      ]),
+      '',
+      `Logs: ${shortPath(logOf({ name: '', home: join(directory, 'node-*') }))}`,
+      ...(passphrase === undefined ? ['The keys are unencrypted, so use this network only for tests.'] : []),
+      '',
+      ...(await sampleAdvice(testnet, unlock, record)),
+      '',
+      `The network of ${count(nodes.length, 'validator')} is running. Ctrl+C stops it.`,
+    )
+    context.end({ ...fieldsOf(testnet), ready: true, created: isNew, nodes: running })
+    await daemons.done
+    if (!signal.aborted)
+      throw new OfficeError('daemon-failed', 'all nodes that this command started have ended')
+  } finally {
+    await daemons.stop()
+  }
+  context.say('', 'The network has stopped. To run it again:', startAdvice(testnet, unlock))
+}
+
+/** Reads the sample election. Returns undefined if it is not drafted, or if the nodes do not answer. */
+async function sampleRecord(
+  { genesis, networkId, nodes }: Testnet,
+  { signal }: Context,
+): Promise<ElectionRecord | undefined> {
+  const peers = nodes.map(({ address }) => address)
+  // Hide the warning of an old head, which is normal after a pause.
+  const reporter = { signal, warn: () => {} }
+  try {
+    return (
+      await withClient({ genesis, networkId }, peers, reporter, ({ client }) => client.election(SAMPLE_ID))
+    ).record
+  } catch (error) {
+    if (isFailure(error) && !signal().aborted) return undefined
+    throw error
+  }
+}
+
+async function describe(testnet: Opened, unlock: readonly string[], context: Context): Promise<void> {
+  const { directory, nodes, networkId, passphrase } = testnet
+  const page = nodes[0]?.pages
+  context.say(
+    `A network of ${count(nodes.length, 'validator')} is in ${directory} (network id ${toHex(networkId)}).`,
+    '',
+    table([
+      ['node', 'address'],
+      ...nodes.flatMap(({ name, address, http, websocket, pages }) => [
+        [name, address],
+        ['', `${http}/status`],
+        ...(websocket === undefined ? [] : [['', websocket]]),
+        ...(pages === undefined ? [] : [['', `${pages} (voters' page)`]]),
+      ]),
+    ]),
+    '',
+    'Start all nodes:',
+    startAdvice(testnet, unlock),
+    'Or start each node in a terminal (or service) of its own:',
+    ...nodes.map(({ home }) => shell`  psephos start --home ${home} ${unlock}`),
+    ...(await sampleAdvice(testnet, unlock)),
+    'Or open a desk, connect it without an invitation, and import the two keys:',
+    shell`  psephos desk --open ${join(directory, 'desk')}`,
+    page === undefined ? `  genesis file: ${testnet.genesisPath}` : `  voting page: ${page}`,
+    `  network id: ${toHex(networkId)}`,
+    `  keys: ${testnet.administratorKey}, ${testnet.registrarKeys[0]}`,
+    '',
+    passphrase === undefined
+      ? 'All its keys are unencrypted: ' +
+          'use it only for tests on this machine (--passphrase-file FILE encrypts them).'
+      : 'All its keys are encrypted with the passphrase.',
+  )
+  context.end(fieldsOf(testnet))
+}
+
+function startAdvice({ directory }: Testnet, unlock: readonly string[]): string {
+  return shell`  psephos testnet ${directory} --start ${unlock}`
+}
+
+function shortPath(path: string): string {
+  const short = relative('.', path)
+  return short.startsWith('..') ? path : short
+}
+
+function fieldsOf(testnet: Opened): object {
+  return {
+    ok: true,
+    network: toHex(testnet.networkId),
+    directory: testnet.directory,
+    genesis: testnet.genesisPath,
+    administrator: testnet.administratorKey,
+    registrars: testnet.registrarKeys,
+    nodes: testnet.nodes,
+    encrypted: testnet.passphrase !== undefined,
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * Writes the sample election of a test network, and says how to hold it.
+ *
+ * An election is abandoned if its roll is missing at the opening. So the sample has a fixed id: the user can
+ * make the roll first, and then publish draft and roll with one command line, at any speed of typing.
+ */
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { shell } from '../../../core/base/index.ts'
+import { applies, type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { writeNewFile } from '../../office/files.ts'
+import type { Testnet } from './testnet.ts'
+
+export const SAMPLE_ID = 'MyFirstTownVote'
+/** An early closing needs three ballots. */
+const VOTERS = 'name\nAda\nBen\nCy\n'
+
+function sampleDraft({ genesis, nodes }: Testnet): string {
+  // The key ceremony takes longer with more trustees, who all share this machine.
+  const opensInS = Math.max(30, Math.ceil(nodes.length ** 2 / 2))
+  const draft = {
+    uuid: SAMPLE_ID,
+    name: 'The town pool',
+    questions: [{ question: 'Shall the pool be rebuilt?', answers: ['Yes', 'No'], min: 1, max: 1 }],
+    registrars: ['registrar-1'],
+    opensAt: `+${opensInS}s`,
+    ...(applies('limits', genesis.protocolVersion ?? 1)
+      ? { closesAt: '+30d', earliestClosing: `+${opensInS + 1}s`, leastVoters: 3 }
+      : { closesAt: `+${opensInS + 3600}s` }),
+  }
+  return `${JSON.stringify(draft, undefined, 2)}\n`
+}
+
+/** Writes `election.json` and `voters.csv` into the network's directory, unless they exist. */
+export async function writeSample(testnet: Testnet): Promise<void> {
+  for (const [name, text] of Object.entries({
+    'election.json': sampleDraft(testnet),
+    'voters.csv': VOTERS,
+  })) {
+    const path = join(testnet.directory, name)
+    if (!(await exists(path))) await writeNewFile(path, text, 0o644)
+  }
+}
+
+/**
+ * Returns the commands that are left to do. `record` is the sample election if it is drafted, and `unlock` has
+ * the options that open encrypted keys.
+ */
+export async function sampleAdvice(
+  { directory }: Testnet,
+  unlock: readonly string[],
+  record?: ElectionRecord,
+): Promise<readonly string[]> {
+  const read = (name: string): Promise<string> => readFile(join(directory, name), 'utf8').catch(() => '')
+  const steps = (goal: string, ...commands: readonly string[]): readonly string[] => [
+    `To ${goal}, type in another terminal:`,
+    ...[shell`cd ${directory}`, ...commands].map((command) => `  ${command}`),
+  ]
+  const draft = shell`psephos election draft election.json --key administrator.key --home node-1 ${unlock}`
+  if (!(await read('election.json')).includes(`"${SAMPLE_ID}"`)) return steps('draft your election', draft)
+  const voter = (await read('voters.csv')) === VOTERS ? '1-Ada' : 'VOTER'
+  const vote = shell`psephos vote ${SAMPLE_ID} --credential letters/voters/${voter}.txt --home node-1`
+  if (record && (isUpcoming(record) || takesBallots(record)))
+    return steps('vote in the sample election', vote)
+  if (record)
+    return [
+      ...steps('see how the sample election ended', shell`psephos election show ${SAMPLE_ID} --home node-1`),
+      'To hold it again, start a network in a new directory.',
+    ]
+  const generate = shell`psephos credentials generate --voters voters.csv --election ${SAMPLE_ID} --out letters`
+  return steps(
+    'hold the sample election',
+    ...((await exists(join(directory, 'letters/roll.json'))) ? [] : [generate]),
+    `${draft} --yes && \\`,
+    shell`  psephos roll publish ${SAMPLE_ID} letters/roll.json --key registrar-1.key --home node-1 ${unlock} --yes`,
+    vote,
+  )
+}

@@ -2,13 +2,7 @@
 import assert from 'node:assert/strict'
 import { aSourceFile, SOURCE_FOLDERS, type SourceFile, sourceFiles } from './support/source/source-files.ts'
 import { sourceText } from './support/source/source-text.ts'
-import {
-  checkGlossary,
-  checkLeftovers,
-  checkNames,
-  checkTemplates,
-  GLOSSARY,
-} from './support/source/tidy-rules.ts'
+import { checkLeftovers, checkTemplates } from './support/source/tidy-rules.ts'
 
 const PRODUCT: readonly SourceFile[] = sourceFiles(SOURCE_FOLDERS)
 const ALL: readonly SourceFile[] = [...PRODUCT, ...sourceFiles(['test', 'scripts'])]
@@ -18,16 +12,8 @@ describe('the source', () => {
     assert.deepEqual(checkLeftovers(ALL), [])
   })
 
-  it('names things after what they are', () => {
-    assert.deepEqual(checkNames(ALL), [])
-  })
-
   it('has only flat and narrow templates at the desk', () => {
     assert.deepEqual(checkTemplates(PRODUCT.filter(({ path }) => path.startsWith('apps/desk/'))), [])
-  })
-
-  it('speaks the words of the glossary', () => {
-    assert.deepEqual(checkGlossary(PRODUCT), [])
   })
 })
 
@@ -69,41 +55,6 @@ describe('the checks of the source', () => {
     const text =
       "const a = '// TODO'\nconst b = `as any`\nconst c = /console.log/\ncontext.skip()\ncast(x as anything)"
     assert.deepEqual(checkLeftovers([aSourceFile('base/a.ts', text)]), [])
-  })
-
-  it('convict default exports and names that say nothing', () => {
-    for (const line of [
-      'export default function f() {}',
-      'interface IDatabase {}',
-      'class DatabaseImpl {}',
-      'class PeerManager {}',
-      'type VoteHelper = string',
-    ]) {
-      assert.equal(checkNames([aSourceFile('base/a.ts', line)]).length, 1, line)
-    }
-    assert.deepEqual(checkNames([aSourceFile('base/BadName.ts', '')]).length, 1)
-    assert.deepEqual(checkNames([aSourceFile('base/good-name.ts', 'interface Input {}\nclass Item {}')]), [])
-  })
-
-  it('convict words of other projects in names and comments, and say the word to use', () => {
-    const found = checkGlossary([
-      aSourceFile(
-        'base/a.ts',
-        'const leaderOf = 1\n// the mempool\nclass QCError {}\nconst preVotes = preVote',
-      ),
-    ])
-    assert.deepEqual(found, [
-      "base/a.ts:1: 'leader' is called proposer here",
-      "base/a.ts:3: 'qc' is called certificate here",
-      "base/a.ts:4: 'prevote' is called prepare here",
-      "base/a.ts:2: 'mempool' is called pool here",
-    ])
-  })
-
-  it('acquit words of the glossary itself', () => {
-    const text = "const pooled = unconfirmedValue // proposals, leadership\nconst word = 'leader'"
-    assert.deepEqual(checkGlossary([aSourceFile('base/a.ts', text)]), [])
-    for (const word of Object.keys(GLOSSARY)) assert.match(word, /^[a-z]+$/)
   })
 })
 

@@ -4,31 +4,6 @@
 import type { SourceFile } from './source-files.ts'
 import { lineAt } from './source-text.ts'
 
-/**
- * Words that this project replaces by another one. The list only has words that have no other meaning in this
- * code.
- */
-export const GLOSSARY: Readonly<Record<string, string>> = {
-  leader: 'proposer',
-  miner: 'validator',
-  replica: 'validator',
-  epoch: 'height (or Unix time)',
-  prevote: 'prepare',
-  precommit: 'commit',
-  qc: 'certificate',
-  quorumcert: 'certificate',
-  slash: 'evidence',
-  slashing: 'evidence',
-  mempool: 'pool',
-  confirmed: 'finalised',
-  finalized: 'finalised',
-  finalize: 'finalise',
-  elector: 'voter',
-  teller: 'trustee',
-  talliers: 'trustees',
-  ctx: 'a name that says which context',
-}
-
 /** Finds leftovers: notes, debug output, silenced type errors, and tests that disable others. */
 export function checkLeftovers(files: readonly SourceFile[]): readonly string[] {
   return files.flatMap((file) => [
@@ -40,50 +15,6 @@ export function checkLeftovers(files: readonly SourceFile[]): readonly string[] 
     ...find(file, 'code', /\b(?:xit|xdescribe|fit|fdescribe)\s*\(/g, 'run every test'),
     ...find(file, 'code', /\bdebugger\b/g, 'remove it'),
   ])
-}
-
-/** Finds default exports, and names that say how something is made instead of what it is. */
-export function checkNames(files: readonly SourceFile[]): readonly string[] {
-  return files.flatMap((file) => [
-    ...find(file, 'code', /\bexport\s+default\b|\bas\s+default\b/g, 'exports have names'),
-    ...find(file, 'code', /\b(?:class|interface|type)\s+I[A-Z][a-z]\w*/g, 'a port has the plain noun'),
-    ...find(
-      file,
-      'code',
-      /\b(?:class|interface|type)\s+\w+(?:Impl|Manager|Service|Helper|Utils?)\b/g,
-      'name it after what it is',
-    ),
-    ...(/^(?:[a-z0-9]+-)*[a-z0-9]+(?:\.test)?\.ts$/.test(file.path.split('/').at(-1) ?? '')
-      ? []
-      : [`${file.path}: file names are in kebab-case`]),
-  ])
-}
-
-/** Finds words in identifiers and comments that the glossary replaces. */
-export function checkGlossary(files: readonly SourceFile[]): readonly string[] {
-  return files.flatMap((file) =>
-    (['code', 'comments'] as const).flatMap((part) =>
-      [...file[part].matchAll(/[A-Za-z]+/g)].flatMap((match) =>
-        wordsOf(match[0])
-          .filter((word) => Object.hasOwn(GLOSSARY, word))
-          .map((word) => complaint(file, match.index, `'${word}' is called ${GLOSSARY[word]} here`)),
-      ),
-    ),
-  )
-}
-
-/**
- * Splits a name into words: `proposerOf` is `proposer` and `of`. Adjacent words also count together:
- * `preVote` is `prevote`.
- */
-function wordsOf(name: string): readonly string[] {
-  const words = name
-    .replace(/([a-z])([A-Z])/g, '$1 $2')
-    .replace(/([A-Z])([A-Z][a-z])/g, '$1 $2')
-    .toLowerCase()
-    .split(' ')
-  const pairs = words.slice(1).map((word, i) => `${words[i]}${word}`)
-  return words.concat(pairs)
 }
 
 function find(

@@ -5,7 +5,9 @@
  * A file built on Debian 12 needs glibc 2.34.
  */
 import { execFile } from 'node:child_process'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { createHash } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import { copyFile, mkdir, mkdtemp, readdir, readFile, rename, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -13,6 +15,7 @@ import { WIDE_KERNEL_FILE } from '../../core/crypto/kernel/wide-kernel.ts'
 import { ROOT } from './settings.ts'
 
 const execute = promisify(execFile)
+const HEADERS = join(ROOT, 'node_modules/node-api-headers')
 const SOURCES = join(ROOT, 'core/crypto/kernel/wide')
 /** The compiler's options for each build. The portable build is for tests: it is slow, but runs everywhere. */
 const BUILDS = {
@@ -34,18 +37,14 @@ const OPTIONS = [
   '-Wall',
   '-Wextra',
   '-Wno-psabi',
-  `-I${join(ROOT, 'node_modules/node-api-headers/include')}`,
+  `-I${join(HEADERS, 'include')}`,
 ]
 
 /**
  * Compiles the addon to `file`. It chooses the fastest build for the processor that loads it, unless a test
  * names the `only` build. `more` holds extra compiler options.
  */
-export async function compileWideKernel(
-  file: string,
-  only?: WideBuild,
-  more: readonly string[] = [],
-): Promise<void> {
+async function compile(file: string, only?: WideBuild, more: readonly string[] = []): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), 'psephos-wide-'))
   try {
     const cc = (...words: readonly string[]) =>
@@ -61,14 +60,30 @@ export async function compileWideKernel(
   }
 }
 
+/** Returns the path of a compiled kernel in `.cache`. Compiles it if the sources or the compiler have changed. */
+export async function compileWideKernel(only?: WideBuild, more: readonly string[] = []): Promise<string> {
+  const { stdout: compiler } = await execute('cc', ['--version'])
+  const hash = createHash('sha256').update(JSON.stringify([compiler, only, more]))
+  const sources = (await readdir(SOURCES)).sort().map((name) => join(SOURCES, name))
+  for (const path of [...sources, join(HEADERS, 'package.json'), import.meta.filename])
+    hash.update(await readFile(path))
+  const file = join(ROOT, '.cache', `wide-kernel-${hash.digest('hex')}.node`)
+  if (existsSync(file)) return file
+  await mkdir(join(ROOT, '.cache'), { recursive: true })
+  await compile(`${file}.${process.pid}`, only, more)
+  await rename(`${file}.${process.pid}`, file)
+  return file
+}
+
 /** Builds the wide kernel into `directory` on Linux for x64. If that fails, prints a warning and goes on. */
 export async function buildWideKernel(directory: string): Promise<void> {
   if (process.platform !== 'linux' || process.arch !== 'x64') return
-  await compileWideKernel(join(directory, WIDE_KERNEL_FILE)).catch(({ message }: Error) => {
+  const file = await compileWideKernel().catch(({ message }: Error) => {
     const reason = /error: .*/.exec(message)?.[0] ?? 'there is no C compiler'
     console.error(
       `The wide kernel was not built (${reason}). psephos works without it, but verifies ballots ` +
         'more slowly. To get it, install GCC 12 or newer and build again.',
     )
   })
+  if (file) await copyFile(file, join(directory, WIDE_KERNEL_FILE))
 }

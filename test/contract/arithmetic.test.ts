@@ -12,11 +12,11 @@ import {
 import { COMMITMENTS_AT_ONCE, MAX_KEY_TABLES, POINTS_AT_ONCE } from '../../core/crypto/kernel/limits.ts'
 import { createPlainArithmetic } from '../../core/crypto/plain-arithmetic.ts'
 import { isSound } from '../../core/crypto/self-test.ts'
-import { everyKernel, titleOf } from '../support/election/kernels.ts'
+import { everyKernel } from '../support/election/kernels.ts'
 import { arithmeticSuite, times } from './arithmetic-suite.ts'
 
 const named = await everyKernel()
-for (const [name, kernel] of named) arithmeticSuite(`of the ${titleOf(name)}`, () => kernel)
+for (const [name, kernel] of named) arithmeticSuite(`of the ${name} kernel`, () => kernel)
 // It takes ten times as long as a kernel, and adds up noble's points.
 arithmeticSuite('in BigInt', createPlainArithmetic, 0.2)
 

@@ -8,12 +8,12 @@ import { startBulkSecrets } from '../../core/crypto/kernel/start.ts'
 import { createPlainArithmetic } from '../../core/crypto/plain-arithmetic.ts'
 import { wordAt } from '../../core/election/mixnet/stored.ts'
 import { multiplesOfG } from '../support/election/flat-rows.ts'
-import { everyKernel, titleOf } from '../support/election/kernels.ts'
+import { everyKernel } from '../support/election/kernels.ts'
 import { bulkSuite, checkSums, someScalars, timesG } from './bulk-suite.ts'
 
 bulkSuite('plain', () => plainBulk(createPlainArithmetic()), 4)
 for (const [name, kernel] of await everyKernel())
-  bulkSuite(titleOf(name), () => kernel.bulk!, name === 'portable wide' ? 40 : undefined)
+  bulkSuite(`${name} kernel`, () => kernel.bulk!, name === 'portable wide' ? 40 : undefined)
 
 describe('bulk operations', () => {
   it('take MAX_BULK_PAIRS pairs, and no point more', () => {

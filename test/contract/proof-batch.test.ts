@@ -3,7 +3,7 @@ import { AssertionFailure } from '../../core/base/index.ts'
 import { type BatchPlan, GENERATOR } from '../../core/crypto/index.ts'
 import { batchProgram } from '../../core/crypto/kernel/batch-program.ts'
 import { withPlainBatch } from '../../core/crypto/plain-batch.ts'
-import { everyKernel, titleOf } from '../support/election/kernels.ts'
+import { everyKernel } from '../support/election/kernels.ts'
 import { proofBatchSuite } from './proof-batch-suite.ts'
 
 const PLAN: BatchPlan = {
@@ -18,7 +18,7 @@ const PLAN: BatchPlan = {
 
 proofBatchSuite('in BigInt', withPlainBatch, 8)
 for (const [kind, arithmetic] of await everyKernel()) {
-  proofBatchSuite(`in the ${titleOf(kind)}`, arithmetic.withBatch)
+  proofBatchSuite(`in the ${kind} kernel`, arithmetic.withBatch)
 
   describe(`a batch of the ${kind} kernel`, () => {
     const unasked = (): never => assert.fail('no weight is needed')

@@ -18,7 +18,7 @@ import { COMBINATIONS, RIGHT_COMBINATIONS, SCALARS } from '../../core/crypto/ker
 import { isSound } from '../../core/crypto/self-test.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { seeded } from '../support/election/builders.ts'
-import { titleOf, wideKernels } from '../support/election/kernels.ts'
+import { wideKernels } from '../support/election/kernels.ts'
 import { times } from './arithmetic-suite.ts'
 
 const POINT = 320
@@ -94,7 +94,7 @@ const FITTING: readonly (readonly [keyof WideFunctions, readonly number[], reado
 ]
 
 for (const [name, kernel] of await wideKernels())
-  describe(`the ${titleOf(name)}`, () => {
+  describe(`the ${name} kernel`, () => {
     const wide = kernel.functions
     const [own, fused] = [createKernel(kernel)!, createKernel('fused')!]
 

@@ -1,15 +1,11 @@
 /** Loads every build of the kernel that runs on this machine. */
 import { strict as assert } from 'node:assert'
 import { spawnSync } from 'node:child_process'
-import { createHash } from 'node:crypto'
-import { existsSync, readFileSync } from 'node:fs'
-import { mkdir, readdir, readFile, rename } from 'node:fs/promises'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
 import type { Arithmetic } from '../../../core/crypto/index.ts'
 import { createKernel } from '../../../core/crypto/kernel/fastest.ts'
 import { KERNEL_KINDS } from '../../../core/crypto/kernel/kinds.ts'
 import { loadWideKernel, type WideKernel } from '../../../core/crypto/kernel/wide-kernel.ts'
-import { ROOT } from '../../../scripts/build/settings.ts'
 import { compileWideKernel, type WideBuild } from '../../../scripts/build/wide-kernel.ts'
 import { has, type Need, reportSkipped } from '../programs/needs.ts'
 
@@ -35,20 +31,8 @@ export function hasInstructions(...names: readonly string[]): boolean {
 const STRICT = ['-Werror']
 const CHECKED = [...STRICT, '-fsanitize=undefined', '-fsanitize-undefined-trap-on-error']
 
-/** Compiles the wide kernel, or takes it from `.cache` if its sources have not changed. */
 async function aWideKernel(build: WideBuild): Promise<WideKernel> {
-  const sources = join(ROOT, 'core/crypto/kernel/wide')
-  const paths = (await readdir(sources)).sort().map((name) => join(sources, name))
-  const hash = createHash('sha256').update(build)
-  for (const path of [...paths, join(ROOT, 'scripts/build/wide-kernel.ts'), import.meta.filename])
-    hash.update(await readFile(path))
-  const file = join(ROOT, '.cache', `wide-kernel-${hash.digest('hex').slice(0, 16)}.node`)
-  if (!existsSync(file)) {
-    await mkdir(join(ROOT, '.cache'), { recursive: true })
-    await compileWideKernel(`${file}.${process.pid}`, build, build === 'PORTABLE' ? CHECKED : STRICT)
-    await rename(`${file}.${process.pid}`, file)
-  }
-  const wide = loadWideKernel(file)
+  const wide = loadWideKernel(await compileWideKernel(build, build === 'PORTABLE' ? CHECKED : STRICT))
   assert.ok(wide !== undefined, 'the wide kernel runs here')
   return wide
 }
@@ -81,9 +65,4 @@ export async function everyKernel(): Promise<ReadonlyMap<string, Arithmetic>> {
       return [name, kernel]
     }),
   )
-}
-
-/** Returns a build's name for a test title. Only the long tests repeat suites for the slower builds. */
-export function titleOf(name: string): string {
-  return name === KERNEL_KINDS[0] || name.startsWith('AVX') ? `${name} kernel` : `${name} kernel @long`
 }

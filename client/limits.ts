@@ -275,10 +275,12 @@ export const QUIET_BLOCKS_MAX = 40_000
 
 // ---- light client -------------------------------------------------------------------------------------------------------
 /**
- * How far a header's timestamp may be ahead of this device's clock. Validators allow only 2 s, but the clocks
- * of voters' devices are often wrong by minutes.
+ * How far a header's timestamp may be ahead of this device's clock, if a trusting period is set. Validators
+ * allow only 2 s, but the clocks of other devices are often wrong by minutes.
  */
 export const MAX_DRIFT_MS = 600_000
+/** Maximum step of the device's clock that does not count as sleep. Browsers round both clocks by less. */
+export const CLOCK_STEP_MS = 1000
 /**
  * Maximum number of requests to one peer for verifying one head: enough for years of validator changes, and
  * for some steps of bisection.
@@ -335,11 +337,6 @@ export const CHECKPOINT_CHANGES_MAX: number = STORED_ENDS_MAX
 export const CHECKPOINT_BYTES_MAX: number = 16 * 1024 * 1024
 /** Maximum number of times that a read is repeated because all peers are behind a change of validators. */
 export const BEHIND_REPEATS_MAX = 8
-/**
- * Minimum number of validators at the checkpoint or genesis for trusting one node. Of fewer, one key is more
- * than a third.
- */
-export const SAFE_VALIDATORS = 3
 /** How long a peer's head serves to detect a fork. After this time, a look-up asks two peers again. */
 export const WITNESS_MS = 3_600_000
 /** Maximum number of pieces of decrypted votes that a client keeps: 16 MB. */

@@ -12,8 +12,6 @@ export interface ClientOptions {
   readonly trust: Trust
   /** Web addresses or multiaddrs of peers. The client asks them in this order. */
   readonly peers: readonly string[]
-  /** The name of the peer that has served the client's code. See `LightClient.reliesOn`. */
-  readonly ownNode?: string | undefined
   /**
    * Whether each request starts with a different peer. Otherwise the client could ask the same two peers for
    * months, and those two could withhold data.
@@ -42,19 +40,19 @@ export interface ClientDependencies {
   readonly transport: Transport
   /** Default: the system's random number generator. */
   readonly random?: Random | undefined
-  /** Monotonic time in milliseconds, used only for deadlines. Default: `performance.now`. */
+  /** Monotonic time in milliseconds, for deadlines and the age of heads. Default: `performance.now`. */
   readonly now?: (() => number) | undefined
   readonly sleep?: ((ms: number) => Promise<void>) | undefined
   /** Sets the timers that end the wait for a slow peer. Default: `setTimeout`. */
   readonly setTimer?: SetTimer | undefined
   /**
-   * Returns the current time in milliseconds since 1970. Used to refuse block headers from the future. If
-   * this function is missing, the headers' timestamps are not checked against a clock.
+   * Returns the current time in milliseconds since 1970. With a trusting period, the client refuses block
+   * headers that are ahead of this clock. Without one, `sync` only warns of them.
    */
   readonly wallClock?: (() => number) | undefined
   /**
    * The current time in milliseconds since 1970. Used only if `wallClock` is missing, and only to tell
-   * whether an answer is recent. `connect` passes `Date.now` by default.
+   * that an answer is old. `connect` passes `Date.now` by default.
    */
   readonly timeOfDay?: (() => number) | undefined
   /** Stores trusted block headers. Default: a store in memory that starts from the genesis. */

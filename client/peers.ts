@@ -101,6 +101,8 @@ interface KnownPeer {
   isSilent?: boolean
   /** When the peer last kept the client waiting without answering. */
   lateAt?: number
+  /** Whether the last request that ended has failed after a long wait. */
+  hasTimedOut?: boolean
   /** Set if the client has found the address itself. */
   readonly isLearned?: true
 }
@@ -290,6 +292,7 @@ export function createPeers(
       isSerial: 'read' in question,
       missing: () => (found().unknownVersion === undefined ? wanted() - found().answers.length : 0),
       isSettled,
+      isAwaited: (entry) => question.awaitsLate === true && !entry.hasTimedOut,
       graceMs: (entry) => (wasLate(entry) ? SHORT_GRACE_MS : GRACE_MS) + 2 * (firstMs ?? 0),
       learn: async () => waiting.push(...(await learn())) > 0,
       run: async (entry, stop, onArrival) => {
@@ -301,7 +304,8 @@ export function createPeers(
         if (stop.aborted) return
         outcomes.set(entry, outcome)
         entry.isSilent = outcome.kind === 'silent'
-        if (entry.isSilent && now() - since > GRACE_MS) entry.lateAt = now()
+        entry.hasTimedOut = entry.isSilent && now() - since > GRACE_MS
+        if (entry.hasTimedOut) entry.lateAt = now()
         if (outcome.kind !== 'answer' || firstMs !== undefined) return
         if (!isSettled() && found().answers.length < wanted()) return
         firstMs = now() - since

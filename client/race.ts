@@ -6,6 +6,7 @@
  * - Before the question is settled, the client keeps waiting for a late peer and asks another peer in
  *   parallel. So a question never fails just because a peer is late.
  * - After the question is settled, the client stops waiting for a late peer and asks another peer instead.
+ *   If none is left, the question ends, unless the caller insists on a late peer's answer.
  */
 import { GRACE_MS, LINGER_MS, READ_PEERS } from './limits.ts'
 
@@ -24,6 +25,8 @@ export interface Race<P> {
   missing(): number
   /** Whether the caller could manage with the answers so far, even if some are still missing. */
   isSettled(): boolean
+  /** Whether a settled question still waits for this late peer if no other peer is left. */
+  isAwaited(peer: P): boolean
   /** How long to wait for this peer once the question is settled. */
   graceMs(peer: P): number
   /** Adds newly found peers to `waiting`. Returns false if it found none. */
@@ -99,7 +102,10 @@ export async function race<P>(rules: Race<P>): Promise<readonly P[]> {
     const least = late > 0 && !isSettled && !rules.isSerial ? READ_PEERS : 0
     if (waiting.length > 0 && awaited < Math.max(rules.missing(), least)) start(waiting.shift()!)
     else if (awaited > 0) await new Promise<void>((resolve) => (wake = resolve))
-    else if (!(await rules.learn())) break
+    else if (!(await rules.learn())) {
+      if (rules.missing() <= 0 || ![...running].some(({ peer }) => rules.isAwaited(peer))) break
+      await new Promise<void>((resolve) => (wake = resolve))
+    }
   }
   isOver = true
   for (const runner of running) {

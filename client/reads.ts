@@ -8,12 +8,14 @@
  *
  * Remaining risks (docs/security/risks.md):
  * - The client stops waiting for a slow node only if another node shows a *fresh* block, by default at most 4
- *   seconds old. So a quick node can hide those seconds, and more if the client's clock is behind.
+ *   seconds old. So a quick node can hide those seconds. The age counts from the heads of two nodes
+ *   (`light/network-clock.ts`). If the network was idle when they answered and the device's clock is slow, too,
+ *   a node can hide as much time as that idle head was old.
+ * - If all other nodes fail, the client uses one node's answer, however old it is.
  * - If two nodes agree on an old block, the client believes them. `light sync` shows the block's age.
  * - An idle network has no fresh block. If the client then knows only two nodes, either can delay every read.
  * - One node's fresh answer suffices to learn that a voter may vote, if the client has compared that node's
- *   chain with another node's block from the last hour. The voters' page can skip this comparison for the
- *   node that served it, because that node could serve false code anyway.
+ *   chain with another node's block from the last hour.
  */
 import {
   concatAll,
@@ -174,10 +176,7 @@ export async function askCertified<T extends Proved<unknown>>(
   enough: number,
 ): Promise<Answers<T>> {
   for (let repeats = 0; ; repeats++) {
-    const found = await peers.ask(
-      { ...question, settles: light.settlesIfFresh<T>(({ head }) => head) },
-      enough,
-    )
+    const found = await peers.ask({ ...question, ...light.waitRules<T>(({ head }) => head) }, enough)
     const isBehind = found.answers.length === 0 && found.silent.some((fault) => fault.isBehind)
     if (!isBehind || repeats >= BEHIND_REPEATS_MAX || light.fork() !== undefined) return found
     await sleep(POLL_INTERVAL_MS)

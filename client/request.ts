@@ -16,6 +16,11 @@ interface AnyQuestion<T> {
    * enough.
    */
   readonly settles?: ((values: readonly T[]) => boolean) | undefined
+  /**
+   * Whether the client waits for late peers despite `settles`, if no other peer is left to ask. It does not
+   * wait for a peer whose last request has timed out.
+   */
+  readonly awaitsLate?: boolean | undefined
   /** If set, the client asks one peer first, and asks more only if this is false for that peer's answer. */
   readonly suffices?: ((value: T, peer: PeerName) => boolean) | undefined
   /** Peers to ask after all others, only if they are still needed. */
@@ -23,6 +28,12 @@ interface AnyQuestion<T> {
   /** Peers not to ask. */
   readonly except?: ReadonlySet<PeerName> | undefined
   readonly signal?: AbortSignal | undefined
+}
+
+/** The fields of a question that say how long to wait for late peers. */
+export interface WaitRules<T> {
+  readonly settles: (values: readonly T[]) => boolean
+  readonly awaitsLate: boolean
 }
 
 /**

@@ -24,10 +24,7 @@ export interface OpenOptions {
    * can dial a multiaddr only if it uses WebSockets.
    */
   readonly peers?: readonly string[]
-  /**
-   * The first of `peers`, if that node has served the running code, and so is trusted anyway. Its recent
-   * answer that a voter can vote is then not compared with another peer's. It is verified as usual.
-   */
+  /** Has no effect. The node that has served the running code is compared with a second peer like any other. */
   readonly ownNode?: string
   /**
    * Where the client stores the block headers that it trusts, and ballots that are not final yet. This is the
@@ -38,7 +35,7 @@ export interface OpenOptions {
   readonly store?: string
   /**
    * How long, in milliseconds, a trusted block header stays usable for verifying newer ones. Default: no
-   * limit, because trust begins with the genesis file.
+   * limit, because trust begins with the genesis file. Only this option needs a right clock on the device.
    */
   readonly trustingPeriodMs?: number
   /**

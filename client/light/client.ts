@@ -15,9 +15,10 @@
 import { equalBytes, ok, type Refusal, type Result } from '../../core/base/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
-import { HEADS_REMEMBERED, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
+import { HEADS_REMEMBERED, MAX_DRIFT_MS, READ_PEERS, WITNESS_MS } from '../limits.ts'
 import type { ClientDependencies, ClientOptions } from '../options.ts'
 import { createPeers, type Peers, type Question } from '../peers.ts'
+import type { WaitRules } from '../request.ts'
 import {
   type Checkpoint,
   certifiedHead,
@@ -32,6 +33,7 @@ import { isOutdated, refuseOutdated, trustedStart } from './checkpoint.ts'
 import { lightBlocksOf, lightQuestion } from './climb.ts'
 import { findWay } from './find-way.ts'
 import { Lineage } from './lineage.ts'
+import { NetworkClock } from './network-clock.ts'
 import { type Fork, forkError, type LightStore, memoryLightStore } from './store.ts'
 import { type Followed, followChain } from './sync.ts'
 import { isExpired } from './verify.ts'
@@ -52,9 +54,11 @@ export class LightClient {
   readonly #freshMs: number
   /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
   readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
-  /** The highest head of an answer, and the most that such a head's time was ahead of the monotonic clock. */
+  readonly #deviceTime: () => number
+  readonly #clock: NetworkClock
+  /** The highest head of an answer. */
   #highest = 0
-  #timeAhead = Number.NEGATIVE_INFINITY
+  #hasWarnedOfClock = false
 
   /**
    * Pass `peers` to share a `Peers` object with other code. By default, a new one is created from the
@@ -75,6 +79,8 @@ export class LightClient {
     this.#peers = peers
     this.#start = trustedStart(trust)
     this.#lineage = new Lineage(options, this.#store, peers, dependencies.wallClock)
+    this.#deviceTime = dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0)
+    this.#clock = new NetworkClock(dependencies.now ?? (() => performance.now()), this.#deviceTime)
     this.#freshMs = trust.genesis.parameters.heartbeatMs + trust.genesis.parameters.roundTimeoutMs
     this.#witnesses = createWitnesses(this.#store, peers, this.#lineage, () => this.#freshFrom())
   }
@@ -101,59 +107,46 @@ export class LightClient {
   }
 
   /**
-   * Returns a predicate that tells a read when to stop waiting for more answers. It is true as soon as one
-   * answer comes from a recent block (see `#freshFrom`). An answer from an older block is still valid, but
-   * the client keeps waiting for other peers. So a wrong clock or a stalled chain only delays a read and does
-   * not make it fail.
+   * Returns the rules that tell a read when to stop waiting for late peers: as soon as one answer comes from a
+   * fresh block, if two peers have confirmed the network's time. Any other answer is still valid, but the
+   * client keeps waiting for a second one. So a wrong clock or a stalled chain only delays a read.
    */
-  settlesIfFresh<T>(headOf: (answer: T) => Pick<SignedHead, 'header'>): (answers: readonly T[]) => boolean {
+  waitRules<T>(headOf: (answer: T) => Pick<SignedHead, 'header'>): WaitRules<T> {
     const from = this.#freshFrom()
-    return (answers) => answers.some((answer) => headOf(answer).header.time >= from)
+    return {
+      settles: (answers) => answers.some((answer) => headOf(answer).header.time >= from),
+      awaitsLate: !this.#clock.isConfirmed(),
+    }
   }
 
-  /**
-   * Returns the earliest timestamp that a head can have and still count as fresh: the current time minus one
-   * heartbeat interval and one round timeout. The current time is taken from the clock or from the newest
-   * known head, whichever is later.
-   */
+  /** Returns the earliest timestamp of a fresh head. */
   #freshFrom(): number {
-    const { wallClock, timeOfDay } = this.#dependencies
-    const now = Math.max((wallClock ?? timeOfDay)?.() ?? 0, this.head().time, this.#witnesses.latest())
-    return now - this.#freshMs
+    return this.#latestTime() - this.#freshMs
   }
 
-  /** Estimates the network's time: by the clock, or by a verified head and the time since, if that is later. */
+  /** Returns the latest time that any source shows. So the device's clock can only make a head look older. */
+  #latestTime(): number {
+    return Math.max(this.#deviceTime(), this.time(), this.head().time, this.#witnesses.latest())
+  }
+
+  /** Estimates the network's time from verified heads. Use it to schedule requests, and never to refuse. */
   time(): number {
-    const { wallClock, timeOfDay } = this.#dependencies
-    return Math.max((wallClock ?? timeOfDay)?.() ?? 0, this.#now() + this.#timeAhead)
+    return this.#clock.now()
   }
 
   /**
    * Returns a predicate that tells whether a verified head of one peer needs no second answer. Such a head is
    * fresh, and is not below a head that the client has seen before this call. It was also compared with a
-   * recent head of another peer, or {@link isOwnHead} holds. Returns undefined if no peer's head can be enough.
+   * recent head of another peer. Returns undefined if no peer's head can be enough.
    */
   reliesOn(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
-    const [time, height] = [this.time(), Math.max(this.#highest, this.head().height)]
+    const [time, height] = [this.#latestTime(), Math.max(this.#highest, this.head().height)]
     const witnesses = (): readonly PeerName[] => this.#witnesses.since(time - WITNESS_MS)
-    const hasTwo = witnesses().length >= READ_PEERS
-    if (!hasTwo && !this.hasOwnNode) return undefined
-    return (head, peer) =>
-      head.header.time >= time - this.#freshMs &&
-      head.header.height >= height &&
-      (this.isOwnHead(head, peer) || (hasTwo && witnesses().some((other) => other !== peer)))
-  }
-
-  /** Whether a node has served the client's code, and no validator's key alone can sign a second chain. */
-  get hasOwnNode(): boolean {
-    return this.#options.ownNode !== undefined && this.#start.validators.length >= SAFE_VALIDATORS
-  }
-
-  /** Whether a head comes from that node, and the device's clock agrees with its time. */
-  isOwnHead({ header }: SignedHead, peer: PeerName): boolean {
-    const { wallClock, timeOfDay } = this.#dependencies
-    const isOnTime = Math.abs(header.time - ((wallClock ?? timeOfDay)?.() ?? 0)) <= this.#freshMs
-    return this.hasOwnNode && peer === this.#options.ownNode && isOnTime
+    if (!this.#clock.isConfirmed() || witnesses().length < READ_PEERS) return undefined
+    return ({ header }, peer) =>
+      header.time >= time - this.#freshMs &&
+      header.height >= height &&
+      witnesses().some((other) => other !== peer)
   }
 
   /**
@@ -163,10 +156,6 @@ export class LightClient {
   preferFurthest(): void {
     const furthest = this.#witnesses.furthest()
     if (furthest !== undefined) this.#peers.prefer(furthest)
-  }
-
-  #now(): number {
-    return this.#dependencies.now?.() ?? performance.now()
   }
 
   /** The proof of a fork, if one was found. */
@@ -189,10 +178,25 @@ export class LightClient {
       peers: this.#peers,
       lineage: this.#lineage,
       witnesses: this.#witnesses,
-      hasFresh: this.settlesIfFresh<LightBlock>((head) => head),
+      waitRules: this.waitRules<LightBlock>((head) => head),
       onWarning: this.#dependencies.onWarning,
     }
-    return followChain(parts, signal)
+    const followed = await followChain(parts, signal)
+    if (!followed.ok) return followed
+    for (const { time, peer } of followed.value.peers) this.#clock.record(time, peer)
+    this.#warnOfClock(followed.value.head)
+    return followed
+  }
+
+  #warnOfClock({ time }: LightHead): void {
+    const { wallClock, onWarning } = this.#dependencies
+    const aheadMs = time - (wallClock?.() ?? time)
+    if (aheadMs <= MAX_DRIFT_MS || this.#hasWarnedOfClock) return
+    this.#hasWarnedOfClock = true
+    onWarning?.(
+      `the newest block is ${Math.round(aheadMs / 60_000)} minutes ahead of this machine's clock; ` +
+        "if this clock is right, tell the network's operators",
+    )
   }
 
   /**
@@ -207,10 +211,12 @@ export class LightClient {
     if (!signed.ok) return signed
     if (signed.value.header.height < this.#start.height) return refuseOutdated(signed.value)
     const verified = await this.#verify(signed.value, head, peer, isCompared)
+    if (!verified.ok) return verified
     // A stored change may be false, unlike one in the checkpoint. So the head is compared first, which finds
     // the fork or takes the false change back.
-    const isOld = verified.ok && isOutdated(signed.value, this.#store.blocks())
-    return isOld ? refuseOutdated(signed.value) : verified
+    if (isOutdated(signed.value, this.#store.blocks())) return refuseOutdated(signed.value)
+    this.#clock.record(signed.value.header.time, peer)
+    return verified
   }
 
   /** Like {@link verify}, for a block whose height the caller has chosen. That block may be old. */
@@ -260,7 +266,7 @@ export class LightClient {
       if (this.#verified.size >= HEADS_REMEMBERED) this.#verified.delete(this.#verified.keys().next().value!)
       this.#verified.set(signed.id, { whole: whole.value, certificate })
     }
-    const { height, time } = signed.header
+    const { height } = signed.header
     if (height < this.#start.height) {
       await this.#witnesses.requireUndisputed(whole.value, peer)
       return ok(signed)
@@ -269,7 +275,6 @@ export class LightClient {
     const held = await this.#witnesses.hold(whole.value, peer, isCompared)
     if (!held.ok) return held
     this.#highest = Math.max(this.#highest, height)
-    this.#timeAhead = Math.max(this.#timeAhead, time - this.#now())
     return ok(signed)
   }
 

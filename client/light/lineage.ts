@@ -48,9 +48,14 @@ export class Lineage {
     return now === undefined ? undefined : { now, trustingPeriodMs: this.#options.trustingPeriodMs }
   }
 
+  /** Only a trusting period needs a right clock. Without one, the device's clock refuses no header (L3). */
+  #enforcedTiming(): Timing | undefined {
+    return this.#options.trustingPeriodMs === undefined ? undefined : this.timing()
+  }
+
   /** Leaves out the trusting period, because the trusted block below a head may be old. */
   #pastTiming(): Timing | undefined {
-    const timing = this.timing()
+    const timing = this.#enforcedTiming()
     return timing && { now: timing.now }
   }
 
@@ -89,7 +94,7 @@ export class Lineage {
     peer: PeerName,
     signal?: AbortSignal,
   ): Promise<Result<Path, Refusal>> {
-    return climb(trusted, answer, this.asks(peer, signal), this.timing(), this.#overlap)
+    return climb(trusted, answer, this.asks(peer, signal), this.#enforcedTiming(), this.#overlap)
   }
 
   /** Verifies the path to `target` from a trusted block below it. */

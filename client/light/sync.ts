@@ -5,6 +5,7 @@ import type { ReadAt } from '../api.ts'
 import type { ClientError } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, STALE_AFTER_MS } from '../limits.ts'
 import { type Answer, type Answers, type Peers, type Question, unanswered } from '../peers.ts'
+import type { WaitRules } from '../request.ts'
 import type { Trust } from '../types.ts'
 import type { LightBlock, LightHead } from './block.ts'
 import { refuseOutdated, trustedStart } from './checkpoint.ts'
@@ -33,8 +34,7 @@ interface Parts {
   readonly peers: Peers
   readonly lineage: Lineage
   readonly witnesses: Witnesses
-  /** Whether one of these heads is so recent that slow peers need not be awaited. */
-  readonly hasFresh: (heads: readonly LightBlock[]) => boolean
+  readonly waitRules: WaitRules<LightBlock>
   readonly onWarning: ((warning: string) => void) | undefined
 }
 
@@ -58,8 +58,9 @@ export async function followChain(
   const request = { from: trusted.height, to: 0 }
   const question: Question<Shown> = {
     ...lightQuestion(request, signal),
+    awaitsLate: parts.waitRules.awaitsLate,
     settles: (all) =>
-      parts.hasFresh(all.flatMap(({ target }) => (lineage.leadsToHead(target) ? target : []))),
+      parts.waitRules.settles(all.flatMap(({ target }) => (lineage.leadsToHead(target) ? target : []))),
     check: async (chunks, peer) => {
       lineage.count(chunks)
       const answer = lightBlocksOf(chunks, request)

@@ -12,8 +12,8 @@
  *   L1  The header belongs to this network. Its validators are distinct and match the Merkle root in the
  *       header. [LCV-INV-TP, ValidatorsHash]
  *   L2  The trusted header is not older than the trusting period, if one is set. [LCV-INV-TP.1]
- *   L3  The header has a greater height and a later time than the trusted one. If a clock is given, the
- *       header is at most MAX_DRIFT_MS ahead of the clock.
+ *   L3  The header has a greater height and a later time than the trusted one. If the client has a trusting
+ *       period, the header is at most MAX_DRIFT_MS ahead of the clock, so that it cannot prolong that period.
  *   L4  If the header is adjacent (one height above), it names the trusted block as its parent, and its
  *       validators are the trusted set.
  *   L5  If the header skips heights, more than a third of the trusted set signed it. Signers are counted
@@ -31,7 +31,7 @@
  *   quorum is one less than Tendermint's "more than two thirds", and is just as safe.
  * - L4 also checks the link to the parent, which costs nothing.
  * - The trusting period is optional. Instead, a checkpoint (`checkpoint.ts`) ends the power of former
- *   validators' keys.
+ *   validators' keys. Without a trusting period, no rule reads the clock, because voters' clocks are often wrong.
  */
 
 import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'

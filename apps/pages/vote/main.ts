@@ -1,6 +1,5 @@
 /** The entry point of the voters' page. It draws the first screen at once, while the client loads. */
 
-import { OWN_HOST } from '../../../client/site.ts'
 import type { Fetch } from '../../../network/questions.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { askEarly } from '../parts/early.ts'
@@ -79,9 +78,8 @@ function outlasting(send: Fetch): Fetch {
 const open = async (): Promise<VotersClient> => {
   const settings = site ?? (await loadSite())
   const options = clientOptions(settings)
-  const own = settings.hosts[0] === OWN_HOST && { ownNode: new URL(OWN_HOST, document.baseURI).href }
   const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loaded(), asking, options])
-  const voter = await openVoter({ ...(await options), ...own, onBusy, fetch: outlasting(send ?? fetch) })
+  const voter = await openVoter({ ...(await options), onBusy, fetch: outlasting(send ?? fetch) })
   // The client accepts only answers that are certified under this genesis file.
   visit.isPractice = isPractice(genesis)
   if (visit.isPractice) visit.frame.markPractice()

@@ -27,6 +27,8 @@ export interface Asked {
 export interface SlowPeer extends Lies {
   /** Returns how many blocks the peer is behind. */
   readonly lag?: () => number
+  /** Returns how much longer than a round trip the peer takes. */
+  readonly delayMs?: () => number
   /** Returns how the peer fails at a request, if it does. */
   readonly fails?: (protocol: string) => 'busy' | 'silent' | 'unreachable' | 'refused' | undefined
 }
@@ -141,7 +143,7 @@ function slowed(
     request: async function* (peer, protocol, request, signal) {
       const question = { protocol, peer, from: clock.monotonic(), to: Number.POSITIVE_INFINITY }
       asked.push(question)
-      await sleepOn(clock, roundTripMs / 2)
+      await sleepOn(clock, roundTripMs / 2 + (peers.get(peer)?.delayMs?.() ?? 0))
       const failure = peers.get(peer)?.fails?.(protocol)
       if (failure === 'silent') await new Promise(() => undefined)
       const chunks: Uint8Array[] = []

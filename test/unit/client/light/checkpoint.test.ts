@@ -5,8 +5,10 @@ import { type Checkpoint, certifiedHead } from '../../../../client/light/block.t
 import { compareCheckpoints, NO_CHANGES } from '../../../../client/light/checkpoint.ts'
 import { checkpointFile, parseCheckpoint } from '../../../../client/light/checkpoint-file.ts'
 import { LightClient } from '../../../../client/light/client.ts'
-import { openLightStore } from '../../../../client/light/store.ts'
+import { Lineage } from '../../../../client/light/lineage.ts'
+import { memoryLightStore, openLightStore } from '../../../../client/light/store.ts'
 import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX } from '../../../../client/limits.ts'
+import { createPeers } from '../../../../client/peers.ts'
 import type { Trust } from '../../../../client/types.ts'
 import { knownValidators, validatorAddresses } from '../../../../client/validator-addresses.ts'
 import { concat, unwrap } from '../../../../core/base/index.ts'
@@ -161,13 +163,12 @@ describe('a light client', () => {
     assert.deepEqual([state.ok || state.error.code, past.ok], ['behind', true])
   })
 
-  it("relies on a page's own node once the checkpoint has three validators", () => {
-    const sets = [1, 2, 3].map((count) => ({ from: 10 * count - 9, names: validatorNames(count) }))
-    const grown = aLightChain({ length: 30, sets })
-    const relies = (heights: readonly number[]): boolean => {
-      const trust = { ...grown.trust, checkpoint: checkpointOf(grown, heights) }
-      return new LightClient({ trust, peers: [], ownNode: 'own' }, aLightTransport({})).hasOwnNode
-    }
-    assert.deepEqual([[], [10], [10, 20]].map(relies), [false, false, true])
+  it("refuses a peer's old block that former validators have signed in place of a change", async () => {
+    const { transport } = aLightTransport({})
+    const peers = createPeers([], transport, undefined)
+    const lineage = new Lineage({ trust: pinned, peers: [] }, memoryLightStore(pinned), peers)
+    assert.ok((await lineage.climbTo(chain.light(10), 'peer')).ok)
+    const forged = await lineage.climbTo(forkOf(chain, 5).light(10), 'peer')
+    assert.match(forged.ok ? 'ok' : forged.error.detail, /height 10 contradicts the checkpoint/)
   })
 })

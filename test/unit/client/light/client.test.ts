@@ -350,15 +350,24 @@ describe('the time', () => {
   })
 
   it('asks for no way to a head from the future, also if blocks are stored', async () => {
-    const setup = aLight({ a: honest(chain) }, { now: now - 3_600_000 })
+    const setup = aLight({ a: honest(chain) }, { now: now - 3_600_000, trustingPeriodMs })
     await setup.store.add([chain.light(120)])
     const verified = await setup.light.verify(sentHeader(chain.light(200)), 'a')
     assert.match(verified.ok ? 'ok' : verified.error.detail, /clock here says/)
     assert.deepEqual(setup.asked, [])
   })
 
-  it('refuses a head from the future', async () => {
-    const { code, detail } = await failure(aLight({ a: honest(chain) }, { now: now - 3_600_000 }))
+  it('follows a head from the future without a trusting period, and warns once', async () => {
+    const setup = aLight({ a: honest(chain) }, { now: chain.header(200).time - 3_600_000 })
+    for (let i = 0; i < 2; i++) assert.equal((await followed(setup)).head.height, 200)
+    assert.equal(setup.warnings.length, 1)
+    assert.match(setup.warnings[0]!, /60 minutes ahead of this machine's clock/)
+  })
+
+  it('refuses a head from the future with a trusting period', async () => {
+    const { code, detail } = await failure(
+      aLight({ a: honest(chain) }, { now: now - 3_600_000, trustingPeriodMs }),
+    )
     assert.equal(code, 'untrusted-answer')
     assert.match(detail, /clock here says/)
   })

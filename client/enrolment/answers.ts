@@ -71,7 +71,7 @@ export function parsePerson(json: unknown): SignedPerson | undefined {
  * newer than this release supports.
  */
 export function parseNotice(json: unknown): DeskNotice | undefined {
-  const fields = fieldsIn<Omit<DeskNotice, 'key' | 'desks' | 'contact'>>(json, {
+  const fields = fieldsIn<Omit<DeskNotice, 'key' | 'desks' | 'contact' | 'time'>>(json, {
     version: 'number',
     network: 'string',
     election: 'string',
@@ -85,5 +85,10 @@ export function parseNotice(json: unknown): DeskNotice | undefined {
   const { desks, contact } = json as Fields
   if (!Array.isArray(desks) || !desks.every((one) => typeof one === 'string')) return undefined
   const texts = withShortTexts({ ...fields, ...(typeof contact === 'string' && { contact }) })
-  return { ...texts, desks: desks.map(shortLine), key }
+  return {
+    ...texts,
+    ...fieldsIn<{ time: number }>(json, { time: 'number' }),
+    desks: desks.map(shortLine),
+    key,
+  }
 }

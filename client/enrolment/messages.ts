@@ -16,6 +16,8 @@ export interface DeskNotice {
   readonly election: string
   readonly opensAt: number
   readonly closesAt: number
+  /** The server's time when it answered. Compare the two times above with it. Older servers do not send it. */
+  readonly time?: number
   /** The addresses of all the election's enrolment servers. A device sends its entry to every one of them. */
   readonly desks: readonly string[]
   /** The name of the registrar that runs this enrolment server, as written in the genesis file. */

@@ -34,7 +34,7 @@ export async function aContext(
 }
 
 /** Runs in a page. Our pages read the time only with `Date.now`. */
-function shiftNow(stepMs: number): void {
+export function shiftNow(stepMs: number): void {
   const { now } = Date
   Date.now = () => now() + stepMs
 }

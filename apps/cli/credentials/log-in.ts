@@ -153,8 +153,7 @@ async function chooseServer(
   throw failure
 }
 
-function requireOpen({ opensAt, closesAt, contact }: DeskNotice): void {
-  const now = Date.now()
+function requireOpen({ opensAt, closesAt, contact, time: now = Date.now() }: DeskNotice): void {
   if (now < opensAt)
     throw new OfficeError('not-enrolling', `enrolment begins on ${localTime(opensAt)}; come back then`)
   if (now > closesAt) {

@@ -119,8 +119,8 @@ export class EnrolmentServer {
   }
 
   get notice(): DeskNotice {
-    const { notice, key } = this.#parts
-    return { ...notice, key: publicPart(key) }
+    const { notice, key, now } = this.#parts
+    return { ...notice, time: now(), key: publicPart(key) }
   }
 
   /** Returns the address at which a person logs in. {@link returnAddress} must have accepted `returnTo`. */

@@ -35,6 +35,7 @@ const loadRules = laterPart(() => import('./rules.ts'))
 export async function readElection(visit: Visit, voter: VotersClient, uuid: string): Promise<Election> {
   const named = await voter.election(uuid)
   const election = named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
+  visit.clockAheadMs = Date.now() - election.time
   const { questions } = election
   const seatsOf = (question: Question): number => voter.methodOf(question)?.settings.seats ?? 1
   if (election.rules !== undefined || questions.some((question) => seatsOf(question) > 1))

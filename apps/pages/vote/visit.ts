@@ -211,6 +211,8 @@ export interface Visit {
   /** Whether the network has answered, so that `election` or `elections` is set. */
   isBegun: boolean
   isPractice?: boolean
+  /** How far the device's clock was ahead of the block at which the election was read. */
+  clockAheadMs?: number
   election?: Election | undefined
   /** The handlers for rankings, grades, points and lists. Loaded only if the election has such a question. */
   kinds?: Kinds
@@ -288,4 +290,9 @@ export function askForOtherCode(visit: Visit): void {
   visit.memory = emptyMemory()
   visit.owner = undefined
   visit.go({ name: 'code' })
+}
+
+/** Estimates the network's time, also if the device's clock is wrong. */
+export function networkTime({ clockAheadMs = 0 }: Visit): number {
+  return Date.now() - clockAheadMs
 }

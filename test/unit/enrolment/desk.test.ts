@@ -8,6 +8,7 @@ import {
   type DeskRefusal,
   type Entry,
   type EntryReceipt,
+  readDesk,
   receiptProblem,
 } from '../../../client/index.ts'
 import { createCredential } from '../../../core/election/index.ts'
@@ -80,6 +81,7 @@ describe('an enrolment desk', () => {
     const notice = (await (await fetch(`${desk.address}enrolment.json`)).json()) as DeskNotice
     assert.equal(notice.provider, 'The town account')
     assert.deepEqual(notice.desks, [desk.address])
+    assert.ok((await readDesk(desk.address, notice.network)).time! >= (json as EntryReceipt).time)
     const facts = {
       network: notice.network,
       election: DESK_ELECTION,

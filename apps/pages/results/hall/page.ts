@@ -46,9 +46,10 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
   let meeting = await followMeeting(client, id)
   const offices = await client.genesis()
   if (!isShown()) return
+  // Count from the arrival of a block and not from its timestamp, because the device's clock may be wrong.
+  let newest = { height: meeting.roster.height, seenAt: Date.now() }
   const isStale = (): boolean =>
-    isRunning(meeting) &&
-    Date.now() - meeting.roster.time > trust.genesis.parameters.heartbeatMs + STALE_AFTER_MS
+    isRunning(meeting) && Date.now() - newest.seenAt > trust.genesis.parameters.heartbeatMs + STALE_AFTER_MS
   const letterhead = letterheadIn(client, meeting.roster.record)
   const draw = (): Screen => {
     if (meeting.roster.record.roll !== undefined) frame.setLetterhead(letterhead)
@@ -87,6 +88,7 @@ export async function showHall({ words, frame, network, id, isShown }: Hall): Pr
       watch.release()
       return meeting
     })
+    if (meeting.roster.height > newest.height) newest = { height: meeting.roster.height, seenAt: Date.now() }
     update()
   }
   watch.release()

@@ -85,9 +85,9 @@ export function chooseDesk(
   const untried = open.filter(({ address }) => !tried.includes(address))
   const [oldest] = open.sort((a, b) => tried.indexOf(a.address) - tried.indexOf(b.address))
   const [soonest] = answering
-    .filter(({ notice }) => Date.now() < notice.opensAt)
+    .filter(({ notice }) => opensLater(notice))
     .sort((a, b) => a.notice.opensAt - b.notice.opensAt)
-  const over = answering.filter(({ notice }) => Date.now() >= notice.opensAt)
+  const over = answering.filter(({ notice }) => !opensLater(notice))
   // If most desks have closed, ignore a desk that announces a later opening.
   const waiting = 2 * over.length > answering.length ? over[0] : soonest
   const next = untried[lot % untried.length] ?? oldest ?? waiting ?? answering[0]
@@ -103,15 +103,14 @@ function triedWith(key: Key | undefined, latest: readonly string[] = []): readon
   return all.filter((desk, place) => all.lastIndexOf(desk) === place)
 }
 
-/** Whether voters can log in now, according to the device's clock. */
-export function isOpen({
-  opensAt,
-  closesAt,
-}: {
-  readonly opensAt: number
-  readonly closesAt: number
-}): boolean {
-  return opensAt <= Date.now() && Date.now() < closesAt
+/** Whether voters can log in, by the desk's own clock. The device's clock counts only for an older desk. */
+export function isOpen({ opensAt, closesAt, time = Date.now() }: DeskNotice): boolean {
+  return opensAt <= time && time < closesAt
+}
+
+/** Whether enrolment has not begun, by the same clock as in {@link isOpen}. */
+export function opensLater({ opensAt, time = Date.now() }: DeskNotice): boolean {
+  return time < opensAt
 }
 
 /** Stores a new key and sends the voter to the identity provider. Returns false if storing fails. */

@@ -1,7 +1,7 @@
 /** Warns a voter shortly before voting closes. */
 
 import { notice } from '../../parts/notices.ts'
-import { electionOf, type Visit } from '../visit.ts'
+import { electionOf, networkTime, type Visit } from '../visit.ts'
 
 /**
  * How long before the close of voting the page starts to show the warning. This leaves enough time to finish
@@ -9,10 +9,10 @@ import { electionOf, type Visit } from '../visit.ts'
  */
 const SOON_MS = 30 * 60_000
 
-/** Returns the warning if voting closes soon according to the device's clock. */
+/** Returns the warning if voting closes soon. */
 export function endsSoon(visit: Visit): HTMLElement | undefined {
   const { closesAt, series } = electionOf(visit)
   // The chair closes a motion by hand, so its planned closing would mislead.
-  if (series?.kind === 'meeting' || closesAt - Date.now() > SOON_MS) return undefined
+  if (series?.kind === 'meeting' || closesAt - networkTime(visit) > SOON_MS) return undefined
   return notice('know', visit.texts().endsSoon({ time: visit.time(closesAt) }))
 }

@@ -53,6 +53,13 @@ describe("the choice of a desk: the voters' page, when one desk cheats", () => {
       assert.equal(chooseDesk([aDesk(A, first), aDesk(B, inDays(1)), aDesk(C, inDays(2))])?.address, B)
   })
 
+  it("goes by a desk's own clock, if the device's clock is a day fast or slow", () => {
+    for (const time of [Date.now() - 86_400_000, Date.now() + 86_400_000]) {
+      const open = aDesk(B, { time, opensAt: time, closesAt: time + 1 })
+      assert.equal(chooseDesk([aDesk(A, { time, closesAt: time }), open])?.address, B)
+    }
+  })
+
   it('gives each open desk the same share of first log-ins', () => {
     const firstOf = (desks: Parameters<typeof chooseDesk>[0]): unknown =>
       [0, 1, 2, 3, 4, 5].map((lot) => chooseDesk(desks, [], lot)?.address)

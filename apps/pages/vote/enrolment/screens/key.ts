@@ -10,7 +10,7 @@ import type { Screen } from '../../../parts/frame.ts'
 import { notice } from '../../../parts/notices.ts'
 import { rulesAndSecurity } from '../../screens/custody.ts'
 import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
-import { emptyMemory } from '../../visit.ts'
+import { emptyMemory, networkTime } from '../../visit.ts'
 import { linkOf, saveKey } from '../key-file.ts'
 import type { Key } from '../keys.ts'
 import { enrolAgain } from '../log-in.ts'
@@ -86,7 +86,7 @@ export function usedLetter({ visit, texts }: State, { letter }: Key): readonly C
   const { closesAt, wasExchanged, earlier } = letter
   return [
     wasExchanged && earlier.length === 0 && notice('act', texts().letterBefore),
-    Date.now() < closesAt && background(texts().letterDone({ time: visit.time(closesAt) })),
+    networkTime(visit) < closesAt && background(texts().letterDone({ time: visit.time(closesAt) })),
   ]
 }
 

@@ -19,7 +19,7 @@ import { custodyWarning } from '../../screens/custody.ts'
 import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
 import { askForOtherCode } from '../../visit.ts'
 import type { Key } from '../keys.ts'
-import { askDesks, isOpen, leave } from '../log-in.ts'
+import { askDesks, isOpen, leave, opensLater } from '../log-in.ts'
 import { type Desks, isEnrolled, keyOf, type State, usableKey } from '../state.ts'
 import { copyReminder, removeButton, showKey, usedLetter } from './key.ts'
 import { lettersOf } from './letter.ts'
@@ -70,7 +70,7 @@ function withLinkNote(state: State, content: readonly Child[] | undefined): read
  */
 function mayLogIn({ desks, prepared, failure }: State): boolean {
   if (desks.kind !== 'there') return false
-  if (!isOpen(desks.notice)) return Date.now() < desks.notice.opensAt
+  if (!isOpen(desks.notice)) return opensLater(desks.notice)
   return prepared !== undefined || (failure !== undefined && codeOf(failure) !== 'not-enrolling')
 }
 
@@ -141,7 +141,7 @@ function deskContent(state: State): readonly Child[] | undefined {
       ]
     case 'there': {
       const { opensAt, closesAt } = desks.notice
-      if (Date.now() < opensAt)
+      if (opensLater(desks.notice))
         return [lead(texts.opensAt({ time: visit.time(opensAt) })), paragraph(texts.why)]
       return isOpen(desks.notice)
         ? logIn(state, desks, visit.time(closesAt))

@@ -18,6 +18,9 @@ export type RequestKind = 'file' | 'question' | 'api'
 /** The path prefix of the HTTP API. */
 const API = 'api/'
 
+/** Matches a `#` that a mail filter has encoded, once or several times. A voting code may follow it. */
+const ENCODED_HASH = /%(?:25)*23/
+
 /** Everything that the server needs to answer requests. */
 export interface Site {
   readonly networkId: Uint8Array
@@ -49,6 +52,10 @@ export function createHandler(site: Site): (request: IncomingMessage, response: 
 
   return (request, response) => {
     const path = pathBelow(base, request.url ?? '')
+    if (ENCODED_HASH.test(path) && !path.startsWith(API)) {
+      response.writeHead(303, { ...site.headers, 'cache-control': 'no-store', location: base }).end()
+      return count('file', 'done')
+    }
     const protocol = protocols.get(path)
     const kind = protocol !== undefined ? 'question' : path.startsWith(API) ? 'api' : 'file'
     const answered =

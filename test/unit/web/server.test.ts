@@ -122,6 +122,17 @@ describe('the server of the pages', () => {
     assert.deepEqual([head.headers['content-length'], head.body.length], [String(PAGE.length), 0])
   })
 
+  it('leads a link with an encoded # to the first page, and neither repeats nor caches its code', async () => {
+    for (const path of ['%23uuid/SECRET', '%2523uuid%252FSECRET?from=mail', 'index.html%23uuid/SECRET']) {
+      const { status, headers, body } = await ask(`${url}${path}`)
+      assert.deepEqual(
+        [status, headers.location, headers['cache-control'], headers['referrer-policy']],
+        [303, new URL(url).pathname, 'no-store', 'no-referrer'],
+      )
+      assert.doesNotMatch(JSON.stringify(headers) + body, /SECRET/)
+    }
+  })
+
   it('refuses to write, and knows no other path', async () => {
     const posted = await ask(url, { method: 'POST', body: Uint8Array.of(1) })
     assert.deepEqual([posted.status, posted.headers.allow], [405, 'GET, HEAD'])

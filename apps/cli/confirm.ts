@@ -6,9 +6,13 @@ import { problemLine } from '../office/problem.ts'
 import { isAboutCustody } from '../office/records/custody.ts'
 import type { Prompter } from './prompter.ts'
 
-/** Prints a plan's problems, except those that commands print in their text about who can decrypt. */
-export function warnOfProblems(prompter: Prompter, { problems }: Pick<Plan, 'problems'>): void {
-  for (const problem of problems) if (!isAboutCustody(problem)) prompter.warn(problemLine(problem))
+/** Prints a plan's problems and warnings, except those in the commands' text about who can decrypt. */
+export function warnOfProblems(
+  prompter: Prompter,
+  { problems, warnings = [] }: Pick<Plan, 'problems' | 'warnings'>,
+): void {
+  for (const problem of [...problems, ...warnings])
+    if (!isAboutCustody(problem)) prompter.warn(problemLine(problem))
 }
 
 /**

@@ -19,6 +19,8 @@ export interface Plan<Content = unknown> {
   readonly content: Content
   /** The doubts that the officer must see before signing. */
   readonly problems: readonly Problem[]
+  /** Facts about this machine that the officer sees, too. They need no acceptance, and are not hashed. */
+  readonly warnings?: readonly Problem[]
 }
 
 declare const APPROVED: unique symbol

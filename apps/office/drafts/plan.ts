@@ -141,8 +141,14 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
       ...labelProblems([{ kind: poll ? 'electorates' : 'papers', texts: names ?? [] }], translations),
       ...commonProblems(drafts[0]!, timeZone, context),
     ],
+    warnings: zoneWarnings(timeZone, context.now),
     custodies,
   }
+}
+
+function zoneWarnings(timeZone: string, now: number): readonly Problem[] {
+  const old = !isUtc(timeZone) && runtimeProblems(now).find(({ code }) => code === 'old-time-zones')
+  return old ? [{ code: old.code, message: (t) => t.publish.oldTimeZones, advice: old.advice }] : []
 }
 
 /** Joins the items of all electorates. An item that all share appears once; the others get their electorate's name. */
@@ -171,9 +177,6 @@ function commonProblems(
     problems.push({ code: 'old-protocol', message: (t) => t.publish.oldProtocol, advice: risks })
   if (isMidnight(draft.closesAt, timeZone))
     problems.push({ code: 'midnight', field: ['closesAt'], message: (t) => t.publish.midnight })
-  const oldZones = !isUtc(timeZone) && runtimeProblems(now).find(({ code }) => code === 'old-time-zones')
-  if (oldZones)
-    problems.push({ code: oldZones.code, message: (t) => t.publish.oldTimeZones, advice: oldZones.advice })
   if (provisionsOf({ ...draft, draft }).returnCodes && isSoonForReturnKey(now, draft.opensAt))
     problems.push({
       code: 'return-key-late',

@@ -96,6 +96,7 @@ export function offer<P extends Plan, Shown extends { readonly text: string }, O
 ): Promise<api.Plan<Outcome> & Shown> {
   return officer.run(async (session) => {
     const plan = await steps.plan(session)
+    for (const warning of plan.warnings ?? []) session.reporter.warn(problemLine(warning))
     const hash = hashOfPlan(plan)
     const problems = plan.problems.map((one) => ({
       code: one.code,

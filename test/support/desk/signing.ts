@@ -4,9 +4,7 @@ import type { DeskScene, Reply } from './desk.ts'
 
 /** Returns the codes of the problems that a page shows. */
 export function problemCodes({ text }: Pick<Reply, 'text'>): readonly string[] {
-  const codes = [...text.matchAll(/data-code="([^"]*)"/g)].map(([, code]) => code!)
-  // This warning depends on today's date and on the machine.
-  return codes.filter((code) => code !== 'old-time-zones')
+  return [...text.matchAll(/data-code="([^"]*)"/g)].map(([, code]) => code!)
 }
 
 /** Lets `change` act in a second window, then signs the page of the first one. No block may follow. */

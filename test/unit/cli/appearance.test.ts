@@ -31,7 +31,10 @@ import {
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
 
 const GUIDE = readFileSync(new URL('../../../docs/guides/appearance.md', import.meta.url), 'utf8')
-const EXAMPLE = /```yaml\n(.*?)```/s.exec(GUIDE)![1]!
+/** The guide's example, with its dates moved to next year. */
+const EXAMPLE = /```yaml\n(.*?)```/s
+  .exec(GUIDE)![1]!
+  .replace(/(?<=At: )\d{4}/g, `${new Date().getFullYear() + 1}`)
 const { questions, ...COMMON } = parse(EXAMPLE)
 const PIECES = 4
 

@@ -131,7 +131,7 @@ describe('psephos enrolment', () => {
       await enrolment('key', LOG_IN_ELECTION, ...key, ...network)
       writeFileSync(path('voters.csv'), 'name,email\nAda,a@x.example\nBo,A@x.example\nCy,c@x.example\nDi,\n')
       const settings = readFileSync(path('desk-1.yaml'), 'utf8')
-      writeFileSync(path('desk-1.yaml'), settings.replace(/^opens: .*/m, 'opens: 2026-01-01T00:00:00Z'))
+      writeFileSync(path('desk-1.yaml'), settings.replace(/^opens: .*/m, 'opens: 2000-01-01T00:00:00Z'))
       await provider.stop()
       const { exitCode, stdout, stderr } = await runCommand(['enrolment', 'check', ...config])
       await provider.restart()

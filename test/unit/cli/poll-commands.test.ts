@@ -162,13 +162,14 @@ describe('a poll over several electorates', () => {
     const chain = aChain(
       aGenesis({ trustees: aGenesis().validators.map(({ name, publicKey }) => ({ name, publicKey })) }),
     )
-    extend(chain, [])
+    extend(chain, [], Date.now())
+    const inDays = (days: number): Date => new Date(chain.state.head.time + days * 86_400_000)
     return inCounty(chain, async ({ run, path }) => {
       const file = {
         name: 'The bridge',
         questions: [{ question: 'Shall it be built?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }],
-        opensAt: '2030-01-01T08:00:00Z',
-        closesAt: '2030-01-02T08:00:00Z',
+        opensAt: inDays(1),
+        closesAt: inDays(2),
         electorates: ['Athens', { name: 'Piraeus', registrars: ['registrar 2'], trustees: ['validator 2'] }],
       }
       writeFileSync(path('poll.json'), JSON.stringify(file))

@@ -344,7 +344,7 @@ describe('the list of who has voted', () => {
       assert.ok(
         !(await browser.open(`election?election=${election}`)).text.includes('Next: Destroy the list'),
       )
-      await writeFile(join(place, 'attendance.json'), JSON.stringify({ ...about, until: '2026-01-01' }))
+      await writeFile(join(place, 'attendance.json'), JSON.stringify({ ...about, until: '2000-01-01' }))
       assert.match(
         (await browser.open(`election?election=${election}`)).text,
         /Next: Destroy the list of who has voted/,

@@ -6,6 +6,7 @@ import { listOf } from '../../../apps/office/library/voters.ts'
 import { credentialOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { closingOf, statusOf, withdrawalsOf } from '../../../core/ledger/index.ts'
+import { zoneData } from '../../../node/zone-data.ts'
 import { aClosedMayor, countMayor } from '../../support/client/declared.ts'
 import { aVotedElection, removeRegistrar } from '../../support/client/ending-scenes.ts'
 import { strikeOff } from '../../support/ledger/endings.ts'
@@ -23,6 +24,7 @@ interface Office extends Town {
   readonly administrator: Administrator
   readonly first: Registrar
   readonly second: Registrar
+  readonly warnings: readonly string[]
   publish(draft: object): Promise<string>
 }
 
@@ -31,7 +33,9 @@ function inOffice(
   chain = b.aChain(b.aGenesis({ trustees: [1, 2, 3].map((n) => b.aTrustee(`trustee ${n}`)) })),
 ): Promise<void> {
   return inTown(async (town) => {
-    const network = { genesisFile: town.path('genesis.json'), peers: [town.peer], onWarning: () => {} }
+    const warnings: string[] = []
+    const onWarning = (warning: string): void => void warnings.push(warning)
+    const network = { genesisFile: town.path('genesis.json'), peers: [town.peer], onWarning }
     const administrator = await Administrator.open({ ...network, keyFile: town.path('administrator 1.key') })
     const first = await Registrar.open({ ...network, keyFile: await town.key('registrar 1') })
     const second = await Registrar.open({ ...network, keyFile: await town.key('registrar 2') })
@@ -40,7 +44,7 @@ function inOffice(
       await plan.sign()
       return plan.id
     }
-    await use({ ...town, administrator, first, second, publish }).finally(() =>
+    await use({ ...town, administrator, first, second, publish, warnings }).finally(() =>
       Promise.all([administrator, first, second].map((one) => one.close())),
     )
   }, chain)
@@ -71,6 +75,17 @@ describe('psephos/office', () => {
       await plan.sign({ accept: ['midnight'] })
       assert.equal(closingOf(b.recordOf(chain, plan.id)), draft.closesAt.getTime())
     }))
+
+  it('warns of old data about time zones as the command does, and signs', () => {
+    const chain = b.aChain(b.aGenesis({ trustees: [1, 2, 3].map((n) => b.aTrustee(`trustee ${n}`)) }))
+    b.extend(chain, [], Date.UTC(Number.parseInt(zoneData().version, 10) + 2, 0, 1, 10))
+    return inOffice(async ({ publish, administer, write, warnings }) => {
+      const draft = { ...DRAFT, timeZone: 'Europe/Athens' }
+      const { stderr } = await administer('draft', write('draft.json', JSON.stringify(draft)), '--dry-run')
+      await publish(draft)
+      for (const said of [stderr, warnings.join()]) assert.match(said, /rules for time zones are old/)
+    }, chain)
+  })
 
   it('publishes no draft whose opening has passed since the plan', () =>
     inOffice(async ({ administrator, chain }) => {

@@ -171,8 +171,11 @@ describe('the certificate of the pages', () => {
     const other = { address: 'https://other.example/' }
     assert.match(await reasonFor(other), /is for localhost, .*, not for other\.example: get one/)
     assert.equal(await reasonFor({ address: 'https://127.0.0.1:8443/' }), 'none')
-    assert.match(await reasonFor({}, Date.parse('2200-01-01')), /^certificate: .* expired on 21.*: renew it/)
-    assert.match(await reasonFor({}, Date.parse('2020-01-01')), /^certificate: .* is valid from 20/)
+    assert.match(
+      await reasonFor({}, Date.parse('2200-01-01')),
+      /^certificate: .* expired on 2200-01-01: renew it/,
+    )
+    assert.match(await reasonFor({}, Date.parse('1999-12-31')), /^certificate: .* is valid from 20/)
   })
 
   it('is refused if its chain is damaged, which the server could not load', () =>

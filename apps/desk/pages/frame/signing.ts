@@ -83,9 +83,10 @@ async function screenOf<P extends Plan>(
 ): Promise<Screen> {
   const { texts, now } = request
   const { title, back, plan, summary, fields } = signing
-  const doubts = plan.problems.map(({ code, message }) =>
-    paragraph(textOf(message, texts.tag), { 'data-code': code }),
-  )
+  const doubts = [
+    ...plan.problems.map(({ code, message }) => paragraph(textOf(message, texts.tag), { 'data-code': code })),
+    ...(plan.warnings ?? []).map(({ message }) => paragraph(textOf(message, texts.tag))),
+  ]
   const form = postForm(signing.path, [
     hiddenFields({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }),
     await effectOf(request, signing),

@@ -44,7 +44,7 @@ describe('the plan of a publication', () => {
   it('warns of old data about time zones, unless the times are in UTC', async () => {
     const later = { opensAt: '2090-03-09 08:00', closesAt: '2090-03-12 18:00' }
     const codesIn = async (timeZone: string): Promise<readonly string[]> =>
-      (await planOf({ ...later, timeZone }, Date.parse('2090-03-01'))).problems.map(({ code }) => code)
+      (await planOf({ ...later, timeZone }, Date.parse('2090-03-01'))).warnings!.map(({ code }) => code)
     assert.deepEqual(await codesIn('Europe/Athens'), ['old-time-zones'])
     assert.deepEqual(await codesIn('UTC'), [])
   })

@@ -10,7 +10,7 @@
  * - The client stops waiting for a slow node only if another node shows a *fresh* block, by default at most 4
  *   seconds old. So a quick node can hide those seconds. The age counts from the heads of two nodes
  *   (`light/network-clock.ts`). If the network was idle when they answered and the device's clock is slow, too,
- *   a node can hide as much time as that idle head was old.
+ *   a node can hide up to one rest (ten minutes), or the length of a standstill.
  * - If all other nodes fail, the client uses one node's answer, however old it is.
  * - If two nodes agree on an old block, the client believes them. `light sync` shows the block's age.
  * - An idle network has no fresh block. If the client then knows only two nodes, either can delay every read.

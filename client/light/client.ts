@@ -13,6 +13,7 @@
  * because people must decide which chain is the real one.
  */
 import { equalBytes, ok, type Refusal, type Result } from '../../core/base/index.ts'
+import { longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { HEADS_REMEMBERED, MAX_DRIFT_MS, READ_PEERS, WITNESS_MS } from '../limits.ts'
@@ -126,12 +127,16 @@ export class LightClient {
 
   /** Returns the latest time that any source shows. So the device's clock can only make a head look older. */
   #latestTime(): number {
-    return Math.max(this.#deviceTime(), this.time(), this.head().time, this.#witnesses.latest())
+    return Math.max(this.#deviceTime(), this.#clock.now(), this.head().time, this.#witnesses.latest())
   }
 
-  /** Estimates the network's time from verified heads. Use it to schedule requests, and never to refuse. */
+  /**
+   * Estimates the network's time from verified heads. The device's clock can add up to one rest, because the
+   * head of a resting network is old. Use the result to schedule requests, and never to refuse.
+   */
   time(): number {
-    return this.#clock.now()
+    const proved = this.#clock.now()
+    return Math.min(Math.max(proved, this.#deviceTime()), proved + longestRestMs(NEWEST_VERSION))
   }
 
   /**

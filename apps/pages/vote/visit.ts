@@ -292,7 +292,11 @@ export function askForOtherCode(visit: Visit): void {
   visit.go({ name: 'code' })
 }
 
+/** Maximum age of the newest block of a resting network. A clock that is so far ahead of it may be right. */
+const REST_MS = 600_000
+
 /** Estimates the network's time, also if the device's clock is wrong. */
 export function networkTime({ clockAheadMs = 0 }: Visit): number {
-  return Date.now() - clockAheadMs
+  const proved = Date.now() - clockAheadMs
+  return Math.min(Math.max(proved, Date.now()), proved + REST_MS)
 }

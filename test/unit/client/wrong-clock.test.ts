@@ -15,7 +15,7 @@ describe('a voter with a wrong clock', () => {
     ['a day slow', -DAY_MS, 1, 'election voter cast'],
     ['a day fast', DAY_MS, 1, 'election voter cast'],
   ] as const)
-    it(`votes in the last hour at 1 of ${nodes} nodes, if it is ${clock}`, async () => {
+    it(`votes in the last hour if the clock is ${clock}, in a network of ${nodes}`, async () => {
       const { chain, vote } = aLongElection(undefined, 3600)
       const peers = Array.from({ length: nodes }, () => ({}))
       const { run, asked } = await aSlowNetwork(chain, { ...SERVED, peers, clockAheadMs })
@@ -74,6 +74,18 @@ describe("T26 a quick node whose old head has the time of the voter's slow clock
       await sleep(6000)
       assert.equal((await voter.lookUp(vote)).status.whyInvalid, 'replace')
     })
+  })
+})
+
+describe('a voter with a right clock', () => {
+  it('casts at all nodes in the last minute, although the network was resting at the look-up', async () => {
+    const { chain, vote } = aLongElection(undefined, 120)
+    const { run, asked, sleep } = await aSlowNetwork(chain, { ...SERVED, blockEveryMs: 600_000 })
+    await run(async (voter) => {
+      await sleep(70_000)
+      await voter.cast(vote)
+    })
+    assert.equal(asked.filter(({ protocol }) => protocol === 'cast').length, 2)
   })
 })
 

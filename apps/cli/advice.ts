@@ -38,7 +38,7 @@ export function givenIn({ home, genesis, checkpoint, peer, key, passphraseFile }
 
 /** Completes the commands in a text of the office, which knows no options and ends them with `--home DIR`. */
 export function completed(text: string, { network }: Given): string {
-  return text.replace(/--home DIR$/gm, () => shell`${network}`)
+  return text.replace(/--home DIR$(?<=psephos .*)/gm, () => shell`${network}`)
 }
 
 /** Returns the command with which the maker of a roll publishes it. */

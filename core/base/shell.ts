@@ -27,8 +27,8 @@ const LIKE_OPTION = /^-./s
 /**
  * Tags a template that is a command or a part of one, and quotes each value so that the shell passes it on
  * unchanged. An empty list also removes the blank before it. A value that begins with a dash is joined to its
- * option by `=`; without an option it is taken for a path, and gets `./`. Double quotes around a value ask for
- * quotes even if it needs none, which sets a name apart from the sentence around it.
+ * option by `=`; without an option it is taken for a path, and gets `./`. Double quotes around a value ask
+ * for quotes even if it needs none, which sets a name apart from the sentence around it.
  */
 export function shell(literals: TemplateStringsArray, ...values: readonly ShellValue[]): string {
   return values.reduce<string>((before, value, i) => {

@@ -22,6 +22,7 @@ import {
   signRolls,
 } from '../../office/voters/roll-signing.ts'
 import { standingOf } from '../../office/voters/roll-transactions.ts'
+import { completed } from '../advice.ts'
 import { warnOfProblems } from '../confirm.ts'
 import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
@@ -207,7 +208,8 @@ async function showRolls(
   const list = await listInUse(options, context)
   if (list && isSeriesId(id)) await confirmAllotment((await fetchPapers(client, id)).series, list, context)
   const plan = await planRolls(client, id, file, { ...options, list }, context)
-  for (const line of plan.rolls.flatMap(({ terms }) => terms)) context.progress(line)
+  for (const line of plan.rolls.flatMap(({ terms }) => terms))
+    context.progress(completed(line, context.given))
   warnOfProblems(context, plan)
   return plan
 }

@@ -21,8 +21,8 @@ describe('advice', () => {
     assert.deepEqual(givenIn({ home: 'town', peer: ['a'] }).genesis, ['--genesis', 'town/genesis.json'])
   })
 
-  it("completes the office's commands, but changes no quoted name", () => {
-    const text = completed('--lot "--home DIR" --home DIR', givenIn({ home: '$&' }))
-    assert.equal(text, `--lot "--home DIR" --home '$&'`)
+  it("completes the office's commands, but changes no prose and no quoted name", () => {
+    const text = completed('give --home DIR\npsephos a "--home DIR" --home DIR', givenIn({ home: '$&' }))
+    assert.equal(text, `give --home DIR\npsephos a "--home DIR" --home '$&'`)
   })
 })

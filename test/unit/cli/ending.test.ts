@@ -1,5 +1,7 @@
 /** The release of a count, the declaration of a result, and retractions, by the commands of registrars. */
+
 import { strict as assert } from 'node:assert'
+import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
@@ -16,6 +18,7 @@ import * as c from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { idIn, inTown, says } from '../../support/office/town.ts'
+import { program, skipWithout } from '../../support/programs/needs.ts'
 import { runCommand } from './command-line.ts'
 
 const MAYOR = { question: 'Mayor?', answers: ['Ada', 'Ben', 'Cy'], blank: false, min: 1, max: 1 }
@@ -45,9 +48,9 @@ function decrypt(chain: b.TestChain, uuid: string): void {
   )
 }
 
-/** Returns a counted election in which Ada and Ben are tied for the one seat. */
-function aTie(chain: b.TestChain): string {
-  const uuid = anOpenOne(chain, { rules: ONE_SEAT }, { questions: [MAYOR] })
+/** Returns a counted election in which the first two answers are tied for the one seat. */
+function aTie(chain: b.TestChain, answers = MAYOR.answers): string {
+  const uuid = anOpenOne(chain, { rules: ONE_SEAT }, { questions: [{ ...MAYOR, answers }] })
   voteFor(chain, uuid, [0, 1])
   b.closeElection(chain, uuid)
   decrypt(chain, uuid)
@@ -144,6 +147,17 @@ describe('psephos election declare', () => {
       await says(as(3, ...declare, '--lot', 'Ben', 'Ada'), /The result is declared/)
       await says(as(3, ...declare, '--lot', 'Ada', 'Ben'), /declared already.* with --lot "Ben" "Ada"/, 1)
     }))
+
+  it('prints a lot that works in a shell, whatever the candidates are called', function () {
+    skipWithout(this, program('sh'))
+    return inTown(async ({ chain, as }) => {
+      const names = ['Rob "Bo" Mül\u00adler,\t$(echo ran)', '--leave-tie', 'Cy']
+      const declare = ['election', 'declare', aTie(chain, names)]
+      const [, lot] = /such as (.*)\. To declare/.exec((await as(1, ...declare)).stderr)!
+      const words = execFileSync('sh', ['-c', `printf '%s\\0' ${lot}`], { encoding: 'utf8' })
+      await says(as(1, ...declare, ...words.split('\0').slice(0, -1)), /lot decides for .?Rob/)
+    })
+  })
 
   it('adds up only equal lots, signs no false one, and leaves a tie open on request', () =>
     inTown(async ({ chain, as, run }) => {

@@ -76,6 +76,8 @@ export interface CertifiedPoll {
    * these electorates, the same answer could have a different meaning. Absent if no electorate differs.
    */
   readonly otherDescriptions?: readonly string[]
+  /** The electorates whose copy has other questions, rules or order of answers. Then the poll has no sum. */
+  readonly otherQuestions?: readonly string[]
   /** The sum of all results so far, without paper ballots. */
   readonly sum?: Counts
   /** The sum of the electorates' paper totals. */

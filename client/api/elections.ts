@@ -188,6 +188,8 @@ export interface Poll {
   readonly paper?: PaperCount
   /** The names of the electorates whose description or translations differ from the first electorate's. */
   readonly otherDescriptions?: readonly string[]
+  /** The electorates whose copy has other questions, rules or order of answers. Then the poll has no sum. */
+  readonly otherQuestions?: readonly string[]
   /**
    * Whether the sums `result` and `paper` are complete. Each electorate needs a result, and an electorate
    * with struck-off voters or announced paper ballots also needs a count of its paper ballots.

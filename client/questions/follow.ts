@@ -30,6 +30,10 @@ const OUTAGES: readonly PsephosErrorCode[] = ['no-peer', 'untrusted-answer']
 /** Recomputes the result of an election or a poll, and applies its rules. */
 export async function readDecision(reader: Reader, id: string): Promise<ElectionDecision> {
   const poll = isPollId(id) ? await unlessUnknown(readPoll(reader, id)) : undefined
+  if (poll?.otherQuestions !== undefined) {
+    const why = `the questions, rules or order of answers differ in ${poll.otherQuestions.join(', ')}`
+    throw new PsephosError('not-tallied', `poll ${id} will have no result: ${why}`)
+  }
   const figures = poll ? pollFigures(poll) : recordFigures((await readResult(reader, id)).record)
   if (figures === undefined) throw new PsephosError('not-tallied', `no electorate of poll ${id} has a result`)
   const { decision } = decisionField(decide(figures))

@@ -34,6 +34,7 @@ import {
 } from '../result/figures.ts'
 import type { Gap } from '../result/gap.ts'
 import type { CertifiedPoll } from '../types.ts'
+import { haveSameQuestions } from './same-questions.ts'
 
 /** Returns the figures that the validators certified. */
 export function recordFigures(record: ElectionRecord): Figures {
@@ -43,7 +44,7 @@ export function recordFigures(record: ElectionRecord): Figures {
   const { uuid, name, description, questions } = draft
   const known = { ...splitVotes(questions, resultOf(record)), ...(roll && { roll }) }
   const paper = paperFigures(record)
-  const isPart = pollIdIn(uuid) !== undefined || record.ending?.electorates !== undefined
+  const isPart = isElectorate(record)
   const organiser = companionOf(record).appearance?.organiser
   return {
     uuid,
@@ -60,6 +61,13 @@ export function recordFigures(record: ElectionRecord): Figures {
     ...statedRules(draft, record.companion === undefined ? undefined : companionOf(record), isPart),
     ...declaredFigures(record),
   }
+}
+
+/** The ledger does not mark a copy that got its roll before its poll was complete, so `corrects` counts, too. */
+function isElectorate(record: ElectionRecord): boolean {
+  const { draft, ending } = record
+  const original = ending && companionOf(record).corrects
+  return (pollIdIn(draft.uuid) ?? ending?.electorates ?? pollIdIn(original ?? '')) !== undefined
 }
 
 function declaredFigures(record: ElectionRecord): Pick<Figures, 'finality' | 'lots'> {
@@ -116,11 +124,14 @@ export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): 
   return lacksPaperTotals(figures) || (lacksPaperDetails(figures) && figures.questions.some(isNumbers))
 }
 
-/** Adds up the figures of a poll's electorates that have a result; undefined if none has. */
+/**
+ * Adds up the figures of a poll's electorates that have a result. Undefined if none has, or if the electorates
+ * differ in their questions or rules.
+ */
 export function addFigures(electorates: readonly Figures[]): Figures | undefined {
   const all = electorates.filter(({ result }) => result !== undefined)
   const [first, ...others] = all
-  if (first === undefined) return undefined
+  if (first === undefined || !haveSameQuestions(electorates)) return undefined
   const { gap: _, isPart, finality: __, lots, ...shared } = first
   const finality = pollFinality(all)
   const gap = pollGap(electorates)
@@ -166,7 +177,6 @@ function pollFinality(electorates: readonly Figures[]): Finality | undefined {
 function pollGap(electorates: readonly Figures[]): Gap | undefined {
   const faulty = electorates.find(({ gap }) => gap !== undefined && gap !== 'part-of-poll')
   if (faulty !== undefined) return faulty.gap
-  if (!areAlike(electorates, ({ rules }) => rules)) return 'other-rules'
   if (electorates.some(({ result }) => result === undefined)) return 'electorates'
   if (!areAlike(electorates, ({ withdrawn }) => withdrawn)) return 'other-candidates'
   if (electorates.some(lacksPaperTotals)) return 'paper'

@@ -16,7 +16,7 @@ export type Gap =
   | 'part-of-poll'
   /** An electorate of the poll has no result. */
   | 'electorates'
-  /** The electorates of the poll have different rules. */
+  /** Not given any more: a poll whose electorates have different rules has no sum. */
   | 'other-rules'
   /** A candidate has withdrawn in only some electorates of the poll. */
   | 'other-candidates'

@@ -22,6 +22,7 @@ export const RESULT_HEADING: readonly string[] = ['question', 'answer', 'electro
 export const POLL_HEADING: readonly string[] = ['electorate', ...RESULT_HEADING]
 
 const OTHER_DESCRIPTION = 'warning: another description than the first electorate'
+const OTHER_QUESTIONS = 'no sum: other questions, rules or order of answers than the poll'
 /** Matches a visible character. U+2800 and U+1D159 are excluded because these symbols look like a space. */
 const VISIBLE = /[^\p{Z}\p{C}\p{M}\p{Default_Ignorable_Code_Point}\u2800\u{1d159}]/u
 
@@ -47,11 +48,14 @@ export function resultRows(record: ElectionRecord, result: Counts): readonly (re
  * - The total over all electorates.
  * - The result of each electorate that has one.
  * - The verdict on the total.
- * - A warning for each electorate whose description differs.
+ * - A warning for each electorate whose description or questions differ.
  * - A note for each electorate whose result or paper ballots are missing from the total.
  */
 export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
-  const { otherDescriptions = [] } = poll
+  const warnings = (text: string, names: readonly string[] = []): readonly (readonly string[])[] =>
+    poll.electorates
+      .filter(({ name }) => names.includes(name))
+      .map((one) => [labelOf(one), '', text, '', '', ''])
   const electorates = poll.electorates.map((one) => ({ ...one, name: labelOf(one) }))
   const counted = electorates.filter(({ result }) => result !== undefined)
   const [published, tallied] = [publishedPollFigures(poll), pollFigures(poll)]
@@ -63,9 +67,8 @@ export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
       rowsOf(decide(recordFigures(read.record))).map((row) => [name, ...row]),
     ),
     ...verdict.map((row) => ['', ...row]),
-    ...poll.electorates
-      .filter(({ name }) => otherDescriptions.includes(name))
-      .map((one) => [labelOf(one), '', OTHER_DESCRIPTION, '', '', '']),
+    ...warnings(OTHER_DESCRIPTION, poll.otherDescriptions),
+    ...warnings(OTHER_QUESTIONS, poll.otherQuestions),
     ...electorates.flatMap(gapRows),
   ]
 }

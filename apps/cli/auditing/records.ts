@@ -18,7 +18,9 @@ import { auditFailure } from '../../office/audit/verify.ts'
 import { courseFields, statusText } from '../../office/changes/course.ts'
 import { usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
+import { warn } from '../../office/message.ts'
 import type { Connection, NetworkOptions } from '../../office/network.ts'
+import { otherQuestionsMessage } from '../../office/records/other-questions.ts'
 import { pollOf } from '../../office/records/poll-text.ts'
 import { decidedLines, recordsJson, recordsText, soundDecision } from '../../office/records/records-text.ts'
 import { type WholeSeries, wholeSeries } from '../../office/records/series.ts'
@@ -120,6 +122,7 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
       context.progress(`looking for the acts of election ${uuid}, and verifying the blocks that have them`)
       all.push(await client.records(uuid))
     }
+    if (poll?.otherQuestions) warn(context, otherQuestionsMessage(poll.otherQuestions))
     const sum = poll && addFigures(all.map(({ read }) => recordFigures(read.record)))
     const verdict = sum === undefined ? [] : decidedLines(sum)
     if (verdict.length > 0) context.say(`The whole poll (${id})`, ...verdict, '\n')

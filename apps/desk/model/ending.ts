@@ -1,4 +1,5 @@
 /** Reads what the last tasks of an election depend on: its poll, its ties, and the seats that lack a holder. */
+import { haveSameQuestions } from '../../../client/index.ts'
 import { isNumbers } from '../../../core/election/index.ts'
 import { type ElectionRecord, pollIdIn, seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
 import { type Family, readFamily } from '../../office/changes/scope.ts'
@@ -34,7 +35,7 @@ export function hasOpenTie({ all, isPoll }: Family): boolean {
   // The count of rankings and grades takes long, and breaks all its ties.
   const canTie = (one: ElectionRecord): boolean =>
     one.ending !== undefined && statusOf(one) === 'tallied' && !one.draft.questions.every(isNumbers)
-  if (!all.some(canTie)) return false
+  if (!all.some(canTie) || (isPoll && !haveSameQuestions(all))) return false
   return contestsOf({ all: isPoll ? all : all.filter(canTie), isPoll }).some(({ ties }) => ties.length > 0)
 }
 

@@ -3,6 +3,7 @@
 import {
   type CertifiedPoll,
   type Client,
+  haveSameQuestions,
   latestCopy,
   readSeries,
   unlessUnknown,
@@ -121,6 +122,7 @@ export interface Candidate {
 /** Lists the candidates. A poll's electorates share one ballot, but two papers can have two of one name. */
 export function candidatesOf(records: readonly ElectionRecord[], isPoll: boolean): readonly Candidate[] {
   const all = new Map<string, Candidate>()
+  const isOneBallot = isPoll && haveSameQuestions(records)
   for (const record of records)
     for (const [question, { answers }] of record.draft.questions.entries())
       for (const [answer, row] of answers.entries())
@@ -131,7 +133,7 @@ export function candidatesOf(records: readonly ElectionRecord[], isPoll: boolean
             answer,
             ...(i > 0 && { candidate: i - 1 }),
           }
-          const id = [isPoll ? 'all' : record.draft.uuid, question, answer, change.candidate].join()
+          const id = [isOneBallot ? 'all' : record.draft.uuid, question, answer, change.candidate].join()
           all.set(id, { id, name, wishes: [...(all.get(id)?.wishes ?? []), { record, change }] })
         }
   return [...all.values()]

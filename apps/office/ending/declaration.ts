@@ -17,6 +17,7 @@ import type { Family } from '../changes/scope.ts'
 import { obstacleTo, waitingActs } from '../changes/standing.ts'
 import { OfficeError } from '../error.ts'
 import type { Problem } from '../problem.ts'
+import { requireSameQuestions } from '../records/other-questions.ts'
 import { oneLine } from '../text.ts'
 
 /** The elections that have one verdict: the electorates of a poll, or else a single election. */
@@ -48,8 +49,9 @@ export interface DeclarationPlan extends ChangePlan<DeclarationAct> {
   readonly contests: readonly Contest[]
 }
 
-/** Returns the contests whose results are provisional. Fails if a lot does not fit a tie. */
+/** Returns the contests whose results are provisional. Fails if a lot fits no tie, or a poll has no sum. */
 export function contestsOf({ all, isPoll }: Family, drawn: DrawnLots = {}): readonly Contest[] {
+  if (isPoll) requireSameQuestions(all)
   const provisional = all.filter((record) => statusOf(record) === 'tallied')
   const groups = isPoll && provisional.length > 0 ? [provisional] : provisional.map((record) => [record])
   return groups.map((records) => {

@@ -38,6 +38,7 @@ import type { Reporter } from '../reporter.ts'
 import { requestsText } from '../requests/text.ts'
 import { oneLine, pairs, table, toIntegers } from '../text.ts'
 import { ballotsText, electionJson, questionsText, whyNoResult } from './election-text.ts'
+import { otherQuestionsMessage, requireAddable } from './other-questions.ts'
 import { paperText } from './paper-text.ts'
 import { resultFields, resultText } from './result-text.ts'
 
@@ -78,10 +79,11 @@ export function pollsAmong(
 }
 
 /**
- * Returns a warning if the electorates have different descriptions. That can happen because a poll's id does
- * not depend on the descriptions.
+ * Returns a warning if the electorates have different questions or descriptions. That can happen because a
+ * poll's id covers neither copies nor descriptions.
  */
-function descriptionMessages({ otherDescriptions }: CertifiedPoll): readonly Message[] {
+function descriptionMessages({ otherDescriptions, otherQuestions }: CertifiedPoll): readonly Message[] {
+  if (otherQuestions !== undefined) return [otherQuestionsMessage(otherQuestions)]
   if (otherDescriptions === undefined) return []
   return [(t) => t.otherDescriptions({ names: oneLine(otherDescriptions.join(', ')) })]
 }
@@ -127,23 +129,25 @@ export function pollText(poll: CertifiedPoll, genesis: CertifiedGenesis): string
     ...descriptionWarnings(poll),
     ...(waiting.length > 0 ? [waiting.join('\n')] : []),
     ...(provisions.size > 0 ? [[...provisions].join('\n').trim()] : []),
-    questionsText(uuid, decide(pollFigures(poll) ?? recordFigures(first))),
+    ...(poll.otherQuestions ? [] : [questionsText(uuid, decide(pollFigures(poll) ?? recordFigures(first)))]),
   ].join('\n\n')
 }
 
 export function pollJson(poll: CertifiedPoll, genesis: CertifiedGenesis): object {
-  const { id, name, electorates, sum, otherDescriptions } = poll
+  const { id, name, electorates, sum, otherDescriptions, otherQuestions } = poll
   return {
     poll: id,
     name,
     ...(otherDescriptions && { otherDescriptions }),
+    ...(otherQuestions && { otherQuestions }),
     ...(sum && { complete: poll.isComplete, ...sumJson(poll) }),
     electorates: electorates.map(({ name, read }) => ({ electorate: name, ...electionJson(read, genesis) })),
   }
 }
 
-/** Returns the sum of a poll's electorates, with the poll's id and name. Fails if none has a result. */
+/** Returns the sum of a poll's electorates, with the poll's id and name. Fails if there is no sum. */
 export function talliedFigures(poll: CertifiedPoll): Figures {
+  requireAddable(poll)
   const sum = pollFigures(poll)
   if (sum !== undefined) return { ...sum, uuid: poll.id, name: poll.name }
   throw new OfficeError('not-tallied', poll.electorates.map(({ read }) => whyNoResult(read)).join('; '))

@@ -2,6 +2,7 @@
 import { asResult, type Client, readSeries } from '../../../client/index.ts'
 import type { Series } from '../../../core/election/rules/index.ts'
 import { type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
+import { requireAddable } from './other-questions.ts'
 import { pollOf } from './poll-text.ts'
 
 export interface WholeSeries {
@@ -33,10 +34,14 @@ export interface WholePoll extends Omit<WholeSeries, 'kind'> {
   readonly kind: 'poll'
 }
 
-/** Reads the poll with this id, with any copies and their originals; undefined if the id is not a poll's. */
+/**
+ * Reads the poll with this id, with any copies and their originals; undefined if the id is not a poll's. Fails
+ * if its votes cannot be added up.
+ */
 export async function wholePoll(client: Client, id: string): Promise<WholePoll | undefined> {
   const poll = await pollOf(client, id)
   if (poll === undefined) return undefined
+  requireAddable(poll)
   const records = poll.electorates.flatMap(({ corrected = [], read }) =>
     [...corrected, read].map(({ record }) => record),
   )

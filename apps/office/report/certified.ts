@@ -28,6 +28,7 @@ import { problemOf } from '../audit/verify.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../files.ts'
 import type { Connection } from '../network.ts'
+import { requireAddable } from '../records/other-questions.ts'
 import type { WholeSeries } from '../records/series.ts'
 import { partOf, type Reporter } from '../reporter.ts'
 import { archiveFacts } from './archive.ts'
@@ -97,6 +98,7 @@ export async function reportPoll(
   reporter: Reporter,
   language?: Language,
 ): Promise<{ readonly sum: Figures | undefined; readonly problem: string | undefined }> {
+  requireAddable(poll)
   await requireFree(file)
   const contents: CertifiedContent[] = []
   for (const { name, read } of poll.electorates) {

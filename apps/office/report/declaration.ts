@@ -37,6 +37,7 @@ import { OfficeError, orFail } from '../error.ts'
 import { DECLARATION_BYTES_MAX } from '../limits.ts'
 import { canShowTimesIn, machineTimeZone } from '../local-time.ts'
 import type { Connection } from '../network.ts'
+import { requireSameQuestions } from '../records/other-questions.ts'
 import { wholePoll, wholeSeries } from '../records/series.ts'
 import type { Reporter } from '../reporter.ts'
 import { oneLine } from '../text.ts'
@@ -174,6 +175,7 @@ function pollResults(
     ...byUuid.get(holderOf(originals[number]!, find).draft.uuid)!,
   }))
   const records = parts.map(({ record }) => record)
+  requireSameQuestions(records)
   const isFinal = records.every((one) => isDeclared(one) || (isVoid(one) && !one.course?.successor))
   return isFinal && records.some(isDeclared) ? [{ id, name: names.value.poll, parts }] : []
 }

@@ -10,11 +10,14 @@ import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   type ElectionRecord,
   eligibleOf,
+  isCopy,
   isSeriesId,
   isVoid,
   membershipOf,
+  pollIdIn,
   provisionsOf,
 } from '../../../core/ledger/index.ts'
+import { readOrigin } from '../changes/scope.ts'
 import { OfficeError } from '../error.ts'
 import { checkReserve, noteShortExchanges, requireExchanged, requireOwnTickets } from '../exchange/compare.ts'
 import type { ListedExchangeOptions } from '../exchange/credentials.ts'
@@ -23,6 +26,7 @@ import { Impossible } from '../impossible.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
 import { custodyProblems } from '../records/custody.ts'
+import { requireSameQuestions } from '../records/other-questions.ts'
 import { warnOfDescriptions } from '../records/poll-text.ts'
 import { readTerms } from '../records/terms.ts'
 import type { Reporter } from '../reporter.ts'
@@ -159,6 +163,7 @@ async function checkFor(
   )
   const accepted = { ...given, ...asAccepted(given, record) }
   requireTakes(record, accepted, input)
+  await requireFitForPoll(client, record)
   const roll = await withScale(client, record, accepted, input)
   const made = provisionsOf(record).maker && { client, record, registrar }
   if (made) await requireMakersTurn(made, roll, input)
@@ -186,6 +191,20 @@ async function checkFor(
     isExchange ? { warn: () => {} } : findings.under('weights'),
   )
   return { ...comparison, roll: sealed, record, terms, weights, isExchanged }
+}
+
+/**
+ * Fails for the copy of an electorate unless its poll is complete and has the same questions. In an incomplete
+ * poll, the ledger neither compares a copy, nor marks it as a part, nor gives it the poll's withdrawals.
+ */
+async function requireFitForPoll(client: Client, record: ElectionRecord): Promise<void> {
+  if (!isCopy(record) || record.roll !== undefined) return
+  const origin = await readOrigin(client, record)
+  const { draft, ending } = origin
+  if (ending?.electorates !== undefined) return requireSameQuestions([origin, record])
+  // An ordinary election can have a uuid of this form, but each electorate is called "POLL: ELECTORATE".
+  if (ending !== undefined && pollIdIn(draft.uuid) !== undefined && draft.name.includes(': '))
+    throw new Impossible((t) => t.earlyCopy, 'poll-incomplete')
 }
 
 /** Fails unless the roll has the scale that its election needs. A roll without one has that of the list. */

@@ -25,10 +25,11 @@ import { linkTo, section, table, type Words, ways } from './words.ts'
 /** Draws the page of a poll. */
 export function pollScreen(words: Words, poll: CertifiedPoll, genesis: CertifiedGenesis): Screen {
   const { texts, format } = words
-  const { name, electorates, isComplete, otherDescriptions } = poll
+  const { name, electorates, isComplete, otherDescriptions, otherQuestions } = poll
   const { record } = electorates[0]!.read
   const first = recordFigures(record)
   const sum = pollFigures(poll)
+  const noSum = otherQuestions ? texts.otherQuestions({ names: format.all(otherQuestions) }) : texts.noSumYet
   const missing = electorates.filter(gapOf)
   const rows = electorates.map(({ name, read }) => {
     const { draft, voted, paper } = read.record
@@ -51,7 +52,7 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
     title: name,
     body: [
       first.description !== '' && prose(first.description),
-      element('p', {}, texts.pollStory({ count: format.number(electorates.length) })),
+      !otherQuestions && element('p', {}, texts.pollStory({ count: format.number(electorates.length) })),
       otherDescriptions &&
         element(
           'p',
@@ -60,20 +61,21 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
         ),
       ...loneRegistrarLines(custodies, words.custody).map((line) => element('p', {}, line)),
       sum === undefined
-        ? element('p', {}, element('strong', {}, texts.noSumYet))
+        ? element('p', {}, element('strong', {}, noSum))
         : section(
             isComplete ? texts.pollResult : texts.partialResult,
             !isComplete &&
               element('p', {}, texts.withoutSome({ names: format.all(missing.map((one) => one.name)) })),
             drawnLater(words, (drawer) => drawer.result(sum)),
           ),
-      section(
-        texts.turnout,
-        ...(sum === undefined ? [quorumPart(words, first)] : turnoutParts(words, sum, true)),
-      ),
+      !otherQuestions &&
+        section(
+          texts.turnout,
+          ...(sum === undefined ? [quorumPart(words, first)] : turnoutParts(words, sum, true)),
+        ),
       section(texts.electoratesHeading, table([texts.electorate, texts.phase, texts.turnout], rows)),
       changesSection(words, poll),
-      sum === undefined && questionsSection(words, first),
+      sum === undefined && !otherQuestions && questionsSection(words, first),
       ways(words),
     ],
   }

@@ -311,6 +311,8 @@ export interface PollResult extends Named {
   readonly isComplete: boolean
   /** The electorates whose description differs from that of the first. */
   readonly otherDescriptions?: readonly string[]
+  /** The electorates whose copy has other questions, rules or order of answers. Then the poll has no sum. */
+  readonly otherQuestions?: readonly string[]
   /** The sum of the electorates' votes. */
   readonly questions?: readonly QuestionVotes[]
   /** The verdict on the sum. One electorate alone decides nothing. */

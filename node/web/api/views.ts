@@ -188,7 +188,7 @@ export function companionView({ companion }: ElectionRecord): string {
 
 /** Describes a poll (elections with the same questions): each electorate, and the sum of their results. */
 export function pollView(read: Read<CertifiedPoll>): PollResult {
-  const { id, name, electorates, isComplete, otherDescriptions } = read.value
+  const { id, name, electorates, isComplete, otherDescriptions, otherQuestions } = read.value
   const tallied = pollFigures(read.value)
   const figures = publishedPollFigures(read.value)
   return {
@@ -196,6 +196,7 @@ export function pollView(read: Read<CertifiedPoll>): PollResult {
     name,
     isComplete,
     ...(otherDescriptions && { otherDescriptions }),
+    ...(otherQuestions && { otherQuestions }),
     ...(figures && { questions: votesView(decide(figures)) }),
     ...(tallied && decisionField(decide(tallied))),
     electorates: electorates.map((one) => {

@@ -3,6 +3,8 @@
 import { addFigures, type CertifiedPoll, gapOf } from '../../../../client/index.ts'
 import { closingOf, isPollId } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { textOf } from '../../../office/message.ts'
+import { otherQuestionsMessage } from '../../../office/records/other-questions.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { electionZone } from '../../model/situation.ts'
@@ -61,6 +63,8 @@ async function show(request: PageRequest): Promise<PageResponse> {
 async function resultOf(request: PageRequest, id: string, poll: CertifiedPoll): Promise<PageResponse> {
   const { texts, query } = request
   const t = texts.afterwards.result
+  if (poll.otherQuestions !== undefined)
+    return { title: t.ofAll, body: panelOf([textOf(otherQuestionsMessage(poll.otherQuestions), texts.tag)]) }
   const parts = poll.electorates.map(({ read: { record } }) =>
     checkedFigures(new ElectionFolder(request.folder, record.draft.uuid), record),
   )

@@ -327,7 +327,7 @@ describe('a verdict is withheld', () => {
     assert.match(said(part), /Only all groups together decide/)
     assert.match(said(addFigures([part, uncounted])!), /not every group/)
     assert.match(said(addFigures([part, withPaper(part, 1)])!), /paper ballots is missing/)
-    assert.match(said(addFigures([part, anElection(aMotion(HALF), [0, 5])])!), /different rules/)
+    assert.equal(addFigures([part, anElection(aMotion(HALF), [0, 5])]), undefined)
     assert.equal(said(addFigures([part, anElection(ONE_SEAT, [0, 5])])!), 'Ben is elected.')
   })
 

@@ -1,0 +1,176 @@
+/** The ledger does not compare the copy of a ward that gets its roll before the poll is complete. */
+import { strict as assert } from 'node:assert'
+import { hasOpenTie } from '../../../apps/desk/model/ending.ts'
+import { candidatesOf } from '../../../apps/office/changes/scope.ts'
+import { withClient } from '../../../apps/office/network.ts'
+import { verifyDeclaration } from '../../../apps/office/report/declaration.ts'
+import { pollScreen } from '../../../apps/pages/results/poll.ts'
+import { DECLARATION_PROOF } from '../../../client/index.ts'
+import { pollRows } from '../../../client/records/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { compareCredentials, createUuid } from '../../../core/election/index.ts'
+import { type ElectionDraft, pollDrafts } from '../../../core/ledger/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { drawnText } from '../../support/client/drawn-text.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
+import { agreeOn, declaring, decryptBy } from '../../support/ledger/endings.ts'
+import {
+  aBallot,
+  aChain,
+  aPreparation,
+  aRoll,
+  beleniosOf,
+  cast,
+  extend,
+  keyOf,
+  QUESTIONS,
+  recordOf,
+  runUntil,
+  seededRandom,
+  signed,
+} from '../../support/ledger/ledger-builders.ts'
+
+const NAMES = ['Ada', 'Ben', 'Cy']
+const SWAPPED = ['Ben', 'Ada', 'Cy']
+const CAUSE = /cannot be added up.*order of the answers.*South/
+
+function aWard(answers: readonly string[], seats: number, corrects?: string) {
+  const questions = [{ ...QUESTIONS[0]!, question: 'Mayor?', answers }] as ElectionDraft['questions']
+  const rules = { questions: [{ kind: 'seats', seats }] } as const
+  const uuid = createUuid(seededRandom('copy'))
+  return aDraftWith({ rules, ...(corrects && { corrects }) }, { uuid, name: 'Town: South', questions })
+}
+
+/** Drafts only the second ward of a poll, withdraws it, and drafts its copy. */
+function anEarlyCopy(answers = NAMES, seats = 1, chain = aChain()) {
+  const administrator = keyOf('administrator 1')
+  const names = { poll: 'Town', electorates: ['North', 'South'] }
+  const { id, drafts } = pollDrafts(chain.networkId, administrator, names, [aWard(NAMES, 1), aWard(NAMES, 1)])
+  const [north, south] = [drafts[0]!, drafts[1]!]
+  const withdrawal = { kind: 'draftWithdrawal', uuid: south.uuid, reason: 'Names', administrator } as const
+  const copy = aWard(answers, seats, south.uuid)
+  extend(chain, [draftBy(chain, south)])
+  extend(chain, [signed(chain.networkId, withdrawal, 'administrator 1')])
+  extend(chain, [draftBy(chain, copy)])
+  return { chain, id, north, south, copy }
+}
+
+/** Gives the copy its roll before it completes the poll. Both wards vote for their first answer. */
+function aCountedPoll(answers = NAMES, seats = 1, chain = aChain()) {
+  const poll = anEarlyCopy(answers, seats, chain)
+  const { north, copy } = poll
+  for (const draft of [copy, north]) {
+    const { keys, chunks, signatures } = aPreparation(chain.networkId, draft, aRoll(2))
+    if (draft === north) extend(chain, [draftBy(chain, north)])
+    extend(chain, [...keys, ...chunks, ...signatures])
+  }
+  const uuids = [north.uuid, copy.uuid]
+  runUntil(chain, north.opensAt)
+  for (const uuid of uuids) extend(chain, [cast(aBallot(beleniosOf(chain, uuid), 0, [[1, 0, 0]]))])
+  runUntil(chain, north.closesAt)
+  for (const _ of uuids) extend(chain, [])
+  for (const uuid of uuids) decryptBy(chain, uuid)
+  return { ...poll, uuids }
+}
+
+describe('a ward that was copied before its poll was complete', () => {
+  it('with another order of answers gives no command a sum, and can still be exported', () => {
+    const { chain, id } = aCountedPoll(SWAPPED)
+    return withChainCommands(chain, async ({ run, path, key }) => {
+      for (const command of [
+        ['election', 'result', id],
+        ['election', 'declare', id, '--yes', '--key', await key('registrar 1')],
+        ['verify', id],
+        ['records', id, '--html', path('report.html')],
+        ['records', id, '--declaration', path('declaration.html')],
+      ]) {
+        const { exitCode, stdout, stderr } = await run(...command)
+        assert.deepEqual([exitCode, stdout], [1, ''], command.join(' '))
+        assert.match(stderr, CAUSE)
+      }
+      for (const command of [['election', 'show'], ['records']]) {
+        const { stdout, stderr } = await run(...command, id)
+        assert.match(stdout + stderr, CAUSE)
+        assert.doesNotMatch(stdout, /(Ada|Ben) is elected/)
+      }
+      assert.equal((await run('export', id, '--out', path('all'))).exitCode, 0)
+    })
+  })
+
+  for (const [what, answers, seats] of [
+    ['answers', SWAPPED, 1],
+    ['rules', NAMES, 2],
+  ] as const)
+    it(`with other ${what} has no sum in the client, the table, the page and a declaration`, () => {
+      const { chain, id, uuids, south } = aCountedPoll(answers, seats)
+      assert.equal(hasOpenTie({ all: uuids.map((uuid) => recordOf(chain, uuid)), isPoll: true }), false)
+      agreeOn(chain, uuids, declaring())
+      const trust = { genesis: chain.genesis, networkId: chain.networkId }
+      const reporter = { signal: () => new AbortController().signal, warn() {} }
+      return withChainCommands(chain, ({ peer }) =>
+        withClient(trust, [peer], reporter, async ({ client }) => {
+          const [poll, genesis] = [await client.poll(id), await client.genesis()]
+          assert.deepEqual([poll.otherQuestions, poll.sum, poll.isComplete], [['South'], undefined, false])
+          assert.ok(pollRows(poll).every(([electorate]) => electorate !== ''))
+          assert.match(await drawnText((words) => pollScreen(words, poll, genesis).body), CAUSE)
+          const proof = DECLARATION_PROOF.write(await client.declarationProof([south.uuid, ...uuids]))
+          const head = { psephos: 'declaration', version: 1, network: toHex(chain.networkId), id }
+          const stated = { ...head, language: 'en', timeZone: 'UTC', proof: JSON.parse(proof) }
+          await assert.rejects(verifyDeclaration(`<!--${JSON.stringify(stated)}-->`, trust), {
+            message: CAUSE,
+          })
+        }),
+      )
+    })
+
+  it('with another order of answers has no sum at the desk', () =>
+    atADesk(
+      async ({ chain, browser }) => {
+        const { id } = aCountedPoll(SWAPPED, 1, chain)
+        assert.match((await browser.open(`poll-result?poll=${id}`)).text, CAUSE)
+      },
+      { validators: 4, registrars: 3 },
+    ))
+
+  it('withdraws no candidate by the position that another has in the other wards', () => {
+    const { chain, south, copy } = anEarlyCopy(SWAPPED)
+    const all = candidatesOf(
+      [south, copy].map(({ uuid }) => recordOf(chain, uuid)),
+      true,
+    )
+    const wishes = all.filter(({ name }) => name === 'Ada').flatMap((one) => one.wishes)
+    assert.deepEqual(
+      wishes.map(({ change }) => change.answer),
+      [0, 1],
+    )
+  })
+
+  it('with the same questions counts in the sum, and decides nothing alone', () => {
+    const { chain, id, copy } = aCountedPoll()
+    return withChainCommands(chain, async ({ run }) => {
+      assert.deepEqual((await run('election', 'result', id)).stdout.match(/(Ada|Ben) is elected/g), [
+        'Ada is elected',
+      ])
+      assert.match((await run('election', 'result', copy.uuid)).stdout, /Only all groups together decide/)
+    })
+  })
+
+  it('gets a roll only once the poll is complete, and only with its questions', async () => {
+    for (const answers of [NAMES, SWAPPED]) {
+      const { chain, north, copy } = anEarlyCopy(answers)
+      await withChainCommands(chain, async ({ run, write, key }) => {
+        const credentials = aRoll(3)
+          .map(({ credential }) => credential)
+          .sort(compareCredentials)
+        const roll = write('roll.json', JSON.stringify(credentials.map(toHex)))
+        const publish = ['roll', 'publish', copy.uuid, roll, '--yes', '--key', await key('registrar 1')]
+        assert.match((await run(...publish)).stderr, /poll-incomplete/)
+        extend(chain, [draftBy(chain, north)])
+        const { exitCode, stderr } = await run(...publish)
+        if (answers === NAMES) assert.equal(exitCode, 0, stderr)
+        else assert.match(stderr, CAUSE)
+      })
+    }
+  })
+})

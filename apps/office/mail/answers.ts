@@ -33,13 +33,25 @@ const RULES: readonly (readonly [RegExp, Fault])[] = [
   [/^5\.7\.(?:1[78]|50[45])\b|\b(?:no such user|user unknown|unknown user)\b/i, ADDRESS],
   // Authentication, spam and relaying. The rule can be that of one recipient's domain.
   [/^5\.7\./, POLICY],
+  // The recipient's address is wrong, or its mailbox is closed or full.
+  [/^5\.(?:1\.(?:[1-46]|10)|2\.[12])\b/, ADDRESS],
+  // Exim gives no status code, and refuses a sender only when it hears of a recipient.
+  [
+    /^5\.0\.0 .*\b(?:sender verify failed|authentication (?:is )?required|relay(?:ing| access)? (?:denied|not permitted))/i,
+    POLICY,
+  ],
 ]
 
 /**
- * Sorts an answer such as `550 5.1.1 user unknown`. The reply code or the status code may be missing.
- * `isReturned` means that the answer stands in a returned e-mail, so the server has stopped trying.
+ * What a server has answered: the `recipient`, or the `message` after it took the recipient. `returned` means
+ * that the answer stands in a returned e-mail, so the server has stopped trying.
  */
-export function faultOf(answer: string, isReturned = false): Fault {
+type Stage = 'recipient' | 'message' | 'returned'
+
+/**
+ * Sorts an answer such as `550 5.1.1 user unknown`. The reply code or the status code may be missing.
+ */
+export function faultOf(answer: string, stage: Stage = 'recipient'): Fault {
   // A voter can choose an address with any words, so ignore the addresses that an answer quotes.
   const [, reply = '', status = '5.0.0', words = ''] =
     /^(?:(\d{3})[ -]*)?#?([45]\.\d+\.\d+)?(.*)/s.exec(answer.replace(/[^\s<>:;]+@[^\s<>:;]+/g, '')) ?? []
@@ -47,9 +59,11 @@ export function faultOf(answer: string, isReturned = false): Fault {
   if (reply === '421') return BUSY
   // A temporary reply code overrules a lasting status code.
   const text = `${reply.startsWith('4') ? `4${status.slice(1)}` : status} ${words}`
-  const fault = RULES.find(([pattern]) => pattern.test(text))?.[1] ?? ADDRESS
+  // Amazon SES and SendGrid refuse a sender after the message, and without a status code.
+  const otherwise = stage === 'message' && reply !== '' ? POLICY : ADDRESS
+  const fault = RULES.find(([pattern]) => pattern.test(text))?.[1] ?? otherwise
   // A mailbox that was full or out of reach for days would hold up the next e-mail just as long.
-  return isReturned && fault === DEFERRED && /^4\.[124]\./.test(text) ? ADDRESS : fault
+  return stage === 'returned' && fault === DEFERRED && /^4\.[124]\./.test(text) ? ADDRESS : fault
 }
 
 /** Returns an answer in one line that is short enough to store. */

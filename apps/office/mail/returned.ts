@@ -17,7 +17,7 @@ export function innocentAddresses(text: string, quoted: string): ReadonlyMap<str
   const recipients = recipientsIn(text, quoted)
   return new Map(
     [...answersIn(text)].filter(
-      ([address, answer]) => recipients.has(address) && faultOf(answer, true).cause !== 'address',
+      ([address, answer]) => recipients.has(address) && faultOf(answer, 'returned').cause !== 'address',
     ),
   )
 }

@@ -201,7 +201,7 @@ export class MailConnection {
     const reason = reasonOf(error)
     const isAnswer = code === 'EENVELOPE' || code === 'EMESSAGE'
     if (!isAnswer) return { what: isUnderWay ? 'unknown' : 'lost', reason }
-    const { cause, isGeneral } = faultOf(reason)
+    const { cause, isGeneral } = faultOf(reason, command === 'RCPT TO' ? 'recipient' : 'message')
     // The server has not seen the recipient when it answers MAIL FROM.
     if (isGeneral || (command === 'MAIL FROM' && responseCode > 0)) throw generalError(this.#server, error)
     return { what: cause === 'address' ? 'refused' : 'later', reason }

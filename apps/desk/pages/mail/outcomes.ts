@@ -142,7 +142,7 @@ function later(request: PageRequest, mails: ElectionMail, mailing: Mailing): Htm
   const t = request.texts.mail
   const reason = (one: Recipient): string => reasonFor(mails, mailing, one) ?? ''
   const all = heldUp(mails, mailing)
-  const blocked = all.filter((one) => faultOf(reason(one)).cause === 'sender')
+  const blocked = all.filter((one) => faultOf(reason(one), 'message').cause === 'sender')
   const [voters, text] = blocked.length > 0 ? [blocked, t.blocked] : [all, t.later]
   if (voters[0] === undefined) return undefined
   return stack([

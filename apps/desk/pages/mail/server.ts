@@ -257,7 +257,8 @@ async function sendTest(
     if (outcome.what === 'handed') return
     const codes = { address: 'mail-recipient-refused', sender: 'mail-sender-refused', later: 'mail-busy' }
     const isAnswer = outcome.what === 'refused' || outcome.what === 'later'
-    const code = isAnswer ? codes[faultOf(outcome.reason).cause] : 'mail-unreachable'
+    const cause = outcome.what === 'refused' ? 'address' : faultOf(outcome.reason, 'message').cause
+    const code = isAnswer ? codes[cause] : 'mail-unreachable'
     throw new OfficeError(code, `${server.host}: ${outcome.reason}`)
   } finally {
     connection.close()

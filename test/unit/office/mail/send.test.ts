@@ -233,7 +233,7 @@ describe('a mailing', () => {
         code: 'mail-all-refused',
         message: /relay denied/,
       })
-      assert.deepEqual(await countsOf(path, list), { refused: 10, waiting: 15 })
+      assert.deepEqual(await countsOf(path, list), { waiting: 25 })
       assert.equal(server.mails.length, 0)
     })
     await withServer({ reacts: (_, drop) => drop() }, async (_server, jobFor, path) => {
@@ -242,6 +242,17 @@ describe('a mailing', () => {
       assert.deepEqual(await countsOf(path, list), { sending: 3, waiting: 22 })
     })
   })
+
+  for (const [answer, counts] of [
+    ['confirm your own address first', { waiting: 2 }],
+    ['5.6.0 content rejected', { waiting: 2 }],
+    ['5.2.2 mailbox full', { refused: 2 }],
+  ] as const)
+    it(`blames an address after the message only if the answer names it: ${answer}`, () =>
+      withServer({ reacts: () => Promise.reject(refusal(550, answer)) }, async (_server, jobFor, path) => {
+        await sendMailing(jobFor(voters(2)), ENDS)
+        assert.deepEqual(await countsOf(path, voters(2)), counts)
+      }))
 
   it('reaches the other voters although the server puts off the first ten in every pass', () =>
     withServer(

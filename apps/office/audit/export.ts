@@ -8,6 +8,7 @@ import {
   type Client,
   proofsFileOf,
 } from '../../../client/index.ts'
+import { shell } from '../../../core/base/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import { type ElectionRecord, isRoster, statusOf } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
@@ -143,7 +144,8 @@ async function waitForSortedBoard(client: Client, uuid: string, reporter: Report
     throw new OfficeError(
       'not-final-in-time',
       'the ballots that do not count were not off the board within a minute, so nothing was checked or ' +
-        `written. Try again later; psephos election show ${uuid} says what the election waits for`,
+        'written. Try again later. To see what the election waits for: ' +
+        shell`psephos election show ${uuid} --home DIR`,
     )
   orFail(read)
 }

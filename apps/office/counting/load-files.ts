@@ -2,6 +2,7 @@
 import { realpath } from 'node:fs/promises'
 import { mistakesOf } from '../../../client/counting/index.ts'
 import { checkCompanion } from '../../../client/index.ts'
+import { shell } from '../../../core/base/index.ts'
 import type { Mistakes } from '../../../core/election/counting/index.ts'
 import { companionNote, readCompanion } from '../audit/companion.ts'
 import { OfficeError, ofFile, usageError } from '../error.ts'
@@ -103,7 +104,8 @@ async function withRules(file: string, read: Rankings, options: LoadOptions): Pr
   if (companion?.provisions?.withdrawals && !isStated)
     throw usageError(
       `${file}: candidates could withdraw from this election, and an archive does not show if any did. ` +
-        `See psephos election show ${archived.uuid}, and then give --withdraw NAMES or --none-withdrawn`,
+        'Give --withdraw NAMES or --none-withdrawn. To find out which: ' +
+        shell`psephos election show ${archived.uuid} --home DIR`,
     )
   if (method === undefined || settings === undefined) return read
   if (note !== undefined && mistakesOf(options.method ?? method) && options.mistakes === undefined)

@@ -5,7 +5,7 @@
 
 import { dirname } from 'node:path'
 import type { Client, Custody } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { shell, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   type ElectionRecord,
@@ -250,7 +250,7 @@ function requireTakes(
         ? `the maker has not published this roll (hash ${toHex(roll.hash)}) for election ${uuid}, ` +
             'or has replaced it; ask for its newest roll and register'
         : `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; ` +
-            `publish it with psephos roll publish ${id} ${roll.file}`,
+            shell`publish it with psephos roll publish ${id} ${roll.file} --key REGISTRAR.key --home DIR`,
     )
 }
 

@@ -117,6 +117,7 @@ or the places, with an answer in each:
 
 Several files are counted together; their answers are matched by name. An unclear file is refused, with the
 option that settles it. If a name has a comma, end each name with a semicolon: --withdraw "Lund, Ann;"
+Options name a column by its heading or number, or by its letter unless a heading is a single letter.
 
 A file for --mapping says what the columns mean, so that none is guessed. It has "answer" or "place":
 

@@ -1,6 +1,7 @@
 /** Divides a sheet of ballots into its heading, its rows and its columns, as a mapping says. */
 
-import { headingsOf, mappedColumns, type Roles } from '../reading/mapping.ts'
+import { headingsOf, mappedColumns, type Roles, typedColumn } from '../reading/mapping.ts'
+import { plainSigns, wholeNumberIn, withoutExponent } from '../reading/numbers.ts'
 import type { Row } from '../reading/table.ts'
 import { columnsOption } from './advice.ts'
 import { isAmong, numberIn, remembering, wordKey } from './cells.ts'
@@ -120,6 +121,8 @@ export function rolesIn({ role, used, copies }: Parts): Roles<BallotRole> {
 export function copiesIn({ number: line, cells }: Row, { copies }: Parts, { number }: Table): number {
   if (copies === undefined) return 1
   const cell = cells[copies.at] ?? ''
+  const whole = wholeNumberIn(withoutExponent(plainSigns(cell)) ?? '')
+  if (whole !== undefined) return Number(whole)
   return (
     (/^\p{Nd}/u.test(cell) ? number(cell) : undefined) ??
     fault(
@@ -144,12 +147,23 @@ export function columnText({ heading, at }: Column): string {
   return heading === '' ? `column ${at + 1}` : `column ${quote(heading)}`
 }
 
-/** Finds a column by its heading, or else by its number: "3" or "column 3". */
-export function findColumn({ columns }: Table, name: string): Column | undefined {
-  return (
-    columns.find(({ heading }) => wordKey(heading) === wordKey(name)) ??
-    columns.find(({ at }) => isAmong(name, [`${at + 1}`, `column ${at + 1}`]))
-  )
+/** Finds a column by its heading, or else by its number or letter: "3", "C" or "column 3". */
+export function findColumn({ columns, headings }: Table, name: string): Column | undefined {
+  const typed = wordKey(name)
+  // Beside the answers A, B and D, the name C means a missing answer rather than the third column.
+  const isUnclear = isLetter(typed) && headings.some(isLetter)
+  const index = isUnclear
+    ? undefined
+    : typedColumn(
+        typed.replace(/^column ?/, ''),
+        headings.map(() => ''),
+      )
+  return columns.find(({ heading }) => wordKey(heading) === typed) ?? columns.find(({ at }) => at === index)
+}
+
+/** Whether a text is one letter, which can name a column as well as an answer. */
+export function isLetter(text: string): boolean {
+  return /^[a-z]$/i.test(text)
 }
 
 /** Finds a column like {@link findColumn}, or refuses the sheet. */

@@ -120,7 +120,8 @@ export function optionValue(column: number, headings: readonly string[]): string
   return ways.find((way) => typedColumn(way, headings) === column) ?? `0${column + 1}`
 }
 
-function typedColumn(typed: string, headings: readonly string[]): number | undefined {
+/** Finds one column by its heading, or else by its letter or number. */
+export function typedColumn(typed: string, headings: readonly string[]): number | undefined {
   if (typed === '') return undefined
   const exact = headings.indexOf(typed)
   const named =

@@ -5,7 +5,7 @@ import type { Row } from '../../reading/table.ts'
 import { optionText } from '../advice.ts'
 import { areSameNames, isAmong, isEmptyPlace, isStamp, placeIn, remembering, wordKey } from '../cells.ts'
 import { isBallotHeading, isLabel } from '../headings.ts'
-import { filled, numbersOf, type RowMapping, rowText, type Table } from '../layout.ts'
+import { filled, isLetter, numbersOf, type RowMapping, rowText, type Table } from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
 import { fault, quote, type RankingOptions, someOf } from '../rankings.ts'
 import { OWN_HEADING } from '../write.ts'
@@ -70,7 +70,7 @@ function headingIndex(rows: readonly Row[], number: Table['number'], options: Ra
   if (wide !== -1 && isHeading(rows[wide]!, rows.slice(wide + 1), number, options)) return wide
   if (wide === 0) return -1
   const text = filled(first.cells)[0]!
-  if (isAmong(text, options.places) || placeIn(text) !== undefined) return 0
+  if (isAmong(text, placeHeadings(options, below)) || placeIn(text) !== undefined) return 0
   if (number(text) !== undefined || text.includes('>') || namesAgain(first, below)) return -1
   const isVote = remembering((cell: string) => isEmptyPlace(cell) || isAmong(cell, options.answers))
   if (rows.every(({ cells }) => filled(cells).every(isVote))) return -1
@@ -86,6 +86,11 @@ function headingIndex(rows: readonly Row[], number: Table['number'], options: Ra
   )
 }
 
+/** Returns the names of `--places` that can be headings. A letter that ballots have is an answer, too. */
+function placeHeadings({ places = [] }: RankingOptions, below: readonly Row[]): readonly string[] {
+  return places.filter((name) => !isLetter(name) || !below.some(({ cells }) => isAmong(name, cells)))
+}
+
 /** Whether a row of several cells is a heading, rather than a ballot. */
 function isHeading(
   row: Row,
@@ -95,7 +100,7 @@ function isHeading(
 ): boolean {
   const cells = filled(row.cells)
   if (cells.some((cell) => cell === OWN_HEADING || placeIn(cell) !== undefined)) return true
-  if (options.places?.some((name) => !/^\d+$/.test(name) && isAmong(name, cells))) return true
+  if (placeHeadings(options, below).some((name) => !/^\d+$/.test(name) && isAmong(name, cells))) return true
   const isNumber = (cell: string): boolean => number(cell) !== undefined
   // Below the name of an answer stand its numbers. If other names stand there, the row is a ballot.
   const isAnswer = remembering(

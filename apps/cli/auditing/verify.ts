@@ -21,6 +21,7 @@ import { auditFailure, type VerifyOptions, verifyElection } from '../../office/a
 import { changedLines, courseFields } from '../../office/changes/course.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { localTime } from '../../office/local-time.ts'
+import { warn } from '../../office/message.ts'
 import { type WholePoll, type WholeSeries, wholePoll, wholeSeries } from '../../office/records/series.ts'
 import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
@@ -51,6 +52,8 @@ export async function runVerify(
   const { json, problem } = await (whole
     ? verifyAll(whole, options, context)
     : verifyOne(id, options, context))
+  const unlike = whole && whole.kind === 'poll' && whole.otherDescriptions
+  if (unlike) warn(context, (t) => t.otherDescriptions({ names: oneLine(unlike.join(', ')) }))
   context.end(json)
   if (problem !== undefined) throw auditFailure(problem)
 }

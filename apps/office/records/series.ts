@@ -1,5 +1,5 @@
 /** Finds the elections that the records, archives and report of a series or poll cover. */
-import { asResult, type Client, readSeries } from '../../../client/index.ts'
+import { asResult, type CertifiedPoll, type Client, readSeries } from '../../../client/index.ts'
 import type { Series } from '../../../core/election/rules/index.ts'
 import { type ElectionRecord, isSeriesId } from '../../../core/ledger/index.ts'
 import { requireAddable } from './other-questions.ts'
@@ -30,7 +30,7 @@ export async function wholeSeries(client: Client, id: string): Promise<WholeSeri
   }
 }
 
-export interface WholePoll extends Omit<WholeSeries, 'kind'> {
+export interface WholePoll extends Omit<WholeSeries, 'kind'>, Pick<CertifiedPoll, 'otherDescriptions'> {
   readonly kind: 'poll'
 }
 
@@ -45,5 +45,6 @@ export async function wholePoll(client: Client, id: string): Promise<WholePoll |
   const records = poll.electorates.flatMap(({ corrected = [], read }) =>
     [...corrected, read].map(({ record }) => record),
   )
-  return { id, kind: 'poll', name: poll.name, records, missing: [] }
+  const { name, otherDescriptions } = poll
+  return { id, kind: 'poll', name, records, missing: [], ...(otherDescriptions && { otherDescriptions }) }
 }

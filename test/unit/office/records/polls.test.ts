@@ -239,6 +239,7 @@ describe('a poll whose electorates differ', () => {
       const table = readFileSync(path('result.csv'), 'utf8')
       assert.match(table, new RegExp(`^${electorateUuid(id, 0)},,ballots,1`, 'm'))
       assert.match(table, /^South,,"?warning: another description/m)
+      assert.match((await run('verify', id)).stderr, /another description or translation.*South/)
     }))
 
   it('has a page with both warnings', async () => {

@@ -145,7 +145,8 @@ their papers.
 
 A voter who has not enrolled can have the name of one who has. The command knows such voters from --voters,
 or from the missing.csv beside the register. It refuses a line that fits several voters, or whose number or
-address is not the voter's.
+address is not the voter's. The parts of a name can have any order. If a column only numbers the rows, give
+--id-column none. A number decides despite a misspelt name only if --id-column names its column.
 
 With return codes, strike off only voters whose paper ballots are in the box, never after a telephone call.
 The command then refuses the codes of voters' telephones, because a cheating page could have made them.
@@ -186,7 +187,8 @@ voted. Delete it on the day that the law names.
 
 The registrar who made the codes can vote for people who abstain. So once the count has begun, another
 registrar can tell people that a ballot counts in their name. With --addresses, the command writes the table
-for such a mail merge. It takes no address from the register, which comes from the maker of the codes.`)
+for such a mail merge, with the e-mail and postal addresses of your list. It takes no address from the
+register, which comes from the maker of the codes.`)
     .examples(
       'psephos roll voted UUID --register ./letters/register.csv --out voted.xlsx --home ./town/node-1',
     )

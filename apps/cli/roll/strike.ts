@@ -198,7 +198,9 @@ export async function confirmPaperList(
   }
   // This list gives nobody a code, so the warnings about shared numbers and addresses do not apply.
   const list = await confirmVoters(file, options, { ...prompter, warn: () => {}, include: () => {} })
-  return (registers, known) => readPaperVoters(uuid, list, registers, known, prompter)
+  // A saved mapping does not count as stated, because it can be a proposal that no clerk has checked.
+  const stated = (['name', 'id', 'email'] as const).filter((role) => options[`${role}Column`] !== undefined)
+  return (registers, known) => readPaperVoters(uuid, list, registers, { ...known, stated }, prompter)
 }
 
 const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'

@@ -14,6 +14,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { requireFree } from '../files.ts'
+import { headingsOf } from '../letters/address.ts'
 import { someOf, warn } from '../message.ts'
 import type { Reporter } from '../reporter.ts'
 import { fetchPapers } from '../series/papers.ts'
@@ -57,9 +58,12 @@ export function withCountedBallots(
   return voted
 }
 
+/** The first columns of the file. The columns of the postal address follow, as the list has them. */
+const CAST_HEADING = ['name', 'number', 'email', 'ballot papers']
+
 /**
  * Writes these people to a new file for a mail merge. `addresses` is the path of the registrar's own list of
- * voters. Returns the numbers of all lines, and of those without an address.
+ * voters. Returns the numbers of all lines, and of those without an e-mail address.
  */
 export async function writeCastList(
   client: Client,
@@ -80,7 +84,8 @@ export async function writeCastList(
       'wrong-phase',
       `the count of ${uuid} has not begun, so the list could lack ballots. Repeat the command when it has`,
     )
-  const find = finderOf(await readPeople(addresses, [register].flat(), addressesMapping))
+  const list = await readPeople(addresses, [register].flat(), addressesMapping)
+  const find = finderOf(list.voters)
   const people = await readParticipation(client, uuid, register, reporter)
   const recipients = people.map((person): Recipient => {
     const { name, id = '', email = '' } = find(person) ?? { ...person, email: '' }
@@ -88,13 +93,18 @@ export async function writeCastList(
     return { name, id, voter: person.credential, ...(address !== undefined && { address }) }
   })
   const voted = withCountedBallots(recipients, people, reporter)
-  const rows = voted.map(({ name, id = '', address = '', papers = [] }) => [
+  const listed = new Map(people.map((person) => [person.credential, find(person)]))
+  const postal = [...list.otherColumns.entries()].filter(([, one]) => headingsOf(list.address).includes(one))
+  const rows = voted.map(({ voter, name, id = '', address = '', papers = [] }) => [
     name,
     id,
     address,
     papers.join('; '),
+    ...postal.map(([at]) => listed.get(voter)?.others?.[at] ?? ''),
   ])
-  await writeTable(out, ['name', 'number', 'email', 'ballot papers'], rows, 0o600)
+  // A mail merge needs different headings, and a house number can be called "Number".
+  const more = postal.map(([, one]) => (CAST_HEADING.includes(one.toLowerCase()) ? `${one} (address)` : one))
+  await writeTable(out, [...CAST_HEADING, ...more], rows, 0o600)
   return {
     counted: voted.length,
     withoutAddress: voted.filter(({ address }) => address === undefined).length,

@@ -38,6 +38,20 @@ export function nameKey(name: string): string {
     .replace(/\u0307/g, '')
 }
 
+/**
+ * Like `nameKey`, but also ignores commas and the order of the words, as in "Falk, Ines". A text with digits
+ * keeps its order, because "Block 1 Flat 2" is not "Block 2 Flat 1".
+ */
+export function unorderedKey(name: string): string {
+  if (/\p{N}/u.test(name)) return nameKey(name)
+  return name
+    .split(/[\s,，、،]+/u)
+    .map(nameKey)
+    .filter((word) => word !== '')
+    .sort()
+    .join(' ')
+}
+
 /** Like `nameKey`, but writes a typed 1,042 or 1.042,00 as 1042. Use it to raise a doubt, never to match. */
 export function numberKey(text: string): string {
   const key = nameKey(text)

@@ -3,15 +3,16 @@
  * this module.
  *
  * A wrong match strikes off the wrong person, and an overlooked row lets a voter vote twice. So each row that
- * might refer to a voter is either matched to exactly one voter or reported as doubtful.
+ * might refer to a voter is either matched to exactly one voter or reported as doubtful. Many lists number
+ * their rows, so a number never overrules a name unless the clerk has named its column.
  */
-import { fromHex } from '../../../core/base/index.ts'
+import { fromHex, remembered } from '../../../core/base/index.ts'
 import { type Message, someOf } from '../message.ts'
 import type { Row } from '../reading/table.ts'
 import { nameIn } from './columns.ts'
 import { finderOf, labelOf } from './compare.ts'
 import { type Person, personKey, readingsOf } from './directory.ts'
-import { nameKey, numberKey } from './names.ts'
+import { nameKey, numberKey, unorderedKey } from './names.ts'
 import { CREDENTIAL_BYTES } from './register.ts'
 import type { Voter, VoterList } from './voter-list.ts'
 
@@ -70,19 +71,18 @@ export function electorateWithMissing<T extends Person>(
  * Why a row was not matched with a voter:
  * - `unknown`: no voter fits the row.
  * - `several`: more than one voter fits the row.
+ * - `numbered`: only a number tells the voter from others, and it may be the number of the row.
  * - `differs`: the voter with the row's name has a different voter number or e-mail address.
  * - `absent`: the voter is in no register.
  * - `note`: the row looks like a title, heading or total, but also names a voter.
  */
-export type Doubt = 'unknown' | 'several' | 'differs' | 'absent' | 'note'
+export type Doubt = 'unknown' | 'several' | 'numbered' | 'differs' | 'absent' | 'note'
 
 /**
- * The voter that a row refers to, or the reason why the row was not matched. `isRenamed` is true if no voter
- * has the row's name, and the row was matched by its voter number or e-mail address.
+ * The voter that a row refers to, or the reason why the row was not matched. `owner` is the person who has
+ * the row's number or e-mail address, but not its name.
  */
-type Meaning<T> =
-  | { readonly voter: T; readonly isRenamed: boolean }
-  | { readonly doubt: Doubt; readonly owner?: Person }
+type Meaning<T> = { readonly voter: T } | { readonly doubt: Doubt; readonly owner?: Person }
 
 /**
  * A row of a polling station's list: the person as written there, and either the matching voter or the reason
@@ -103,15 +103,21 @@ export type PaperRow<T> = {
 const LOOKS_MAX = 10_000_000
 const FEW_PEOPLE = 30
 
+export interface MatchOptions {
+  /** Whether the electorate has every voter. A unique name then matches despite an unknown voter number. */
+  readonly isWhole?: boolean
+  /** The columns that the clerk has named. They identify a voter even if no voter has the row's name. */
+  readonly stated?: readonly ('name' | 'id' | 'email')[]
+}
+
 /**
  * Looks up the voter for each row of a polling station's list, and returns the rows in order. Titles,
- * headings and totals are left out unless they name a voter. Set `isWhole` if `electorate` contains every
- * voter: a unique name then matches even if the row has an unknown voter number.
+ * headings and totals are left out unless they name a voter.
  */
 export function matchPaperList<T extends Enrolled>(
   list: VoterList,
   electorate: Electorate<T>,
-  isWhole = false,
+  options: MatchOptions = {},
 ): readonly PaperRow<T>[] {
   const index = indexOf(electorate)
   let left = LOOKS_MAX
@@ -119,18 +125,23 @@ export function matchPaperList<T extends Enrolled>(
     if (people > FEW_PEOPLE) left -= people
     return people <= FEW_PEOPLE || left >= 0
   }
-  const rows = fittingReading(list.voters, index).map((written, i): PaperRow<T> => {
+  const reading = fittingReading(list.voters, index)
+  const unnumbered = withoutRowNumbers(reading, index, options)
+  const rows = reading.map((written, i): PaperRow<T> => {
     const shown = list.voters[i]!
-    const row = { line: list.lines[i]!, written, ...meaningOf(written, index, isWhole, mayLook) }
+    const row = { line: list.lines[i]!, written, ...meaningOf(written, index, options, mayLook) }
     if (!('voter' in row)) return row
+    // A row's number can equal the voter number of one of two namesakes by chance.
+    if (unnumbered && !('voter' in meaningOf(unnumbered[i]!, index, options, mayLook)))
+      return { line: row.line, written, doubt: 'numbered' }
     const cell = formattedCell(written, row.voter.listed)
     if (cell !== undefined) return { ...row, rival: { name: cell } }
     if (shown.earlier === undefined) return row
     if (personKey(written) !== personKey(shown)) return { ...row, rival: shown }
-    const other = meaningOf(shown.earlier, index, isWhole, mayLook)
+    const other = meaningOf(shown.earlier, index, options, mayLook)
     return 'voter' in other && other.voter !== row.voter ? { ...row, rival: shown.earlier } : row
   })
-  const found = new Set(rows.flatMap((row) => ('voter' in row && !row.isRenamed ? [row.voter] : [])))
+  const found = new Set(rows.flatMap((row) => ('voter' in row ? [row.voter] : [])))
   const isLost = ({ voter }: Candidate<T>): boolean => voter !== undefined && !found.has(voter)
   const { sheet, heading } = list.layout
   const leftOut = new Set([heading?.number, ...list.leftOut.map(({ line }) => line)])
@@ -141,6 +152,35 @@ export function matchPaperList<T extends Enrolled>(
       return name === undefined ? [] : [{ line: row.number, written: { name }, doubt: 'note' }]
     })
   return [...rows, ...notes].sort((a, b) => a.line - b.line)
+}
+
+/**
+ * Empties the columns that may only number the rows; undefined if there are none. Such a column counts up by
+ * one. Either a row with a unique name contradicts it, or it begins with 1 and no such row confirms it.
+ */
+function withoutRowNumbers<T>(
+  rows: readonly Voter[],
+  { byName }: Index<T>,
+  { stated = [] }: MatchOptions,
+): readonly Voter[] | undefined {
+  const numbersRows = (cellOf: (row: Voter) => string | undefined): boolean => {
+    const cells = rows.map((row) => nameKey(cellOf(row) ?? ''))
+    const first = Number.parseInt(cells[0] ?? '', 10)
+    if (!cells.every((cell, i) => Number(cell) === first + i)) return false
+    const fits = rows.flatMap(({ name }, i) => {
+      const [one, namesake] = byName(name)
+      return one && !namesake ? [[...one.ids, ...one.cells].includes(cells[i]!)] : []
+    })
+    return fits.includes(false) || (first === 1 && fits.length === 0)
+  }
+  const isId = !stated.includes('id') && numbersRows(({ id }) => id)
+  const areOthers = (rows[0]?.others ?? []).map((_, at) => numbersRows(({ others }) => others?.[at]))
+  if (!isId && !areOthers.includes(true)) return undefined
+  return rows.map((row) => ({
+    ...row,
+    ...(isId && { id: '' }),
+    others: (row.others ?? []).filter((_, at) => !areOthers[at]),
+  }))
 }
 
 /** Returns a warning about the rows with two readings, if any. A register does not say which release made it. */
@@ -183,6 +223,8 @@ interface Candidate<T> {
   /** Undefined if the person is in no register. */
   readonly voter: T | undefined
   readonly names: readonly string[]
+  /** The `unorderedKey` of each name. */
+  readonly unordered: readonly string[]
   readonly ids: readonly string[]
   readonly emails: readonly string[]
   readonly cells: readonly string[]
@@ -206,6 +248,7 @@ function indexOf<T extends Enrolled>({ people, absent }: Electorate<T>): Index<T
     person,
     voter,
     names: keysOf([person.name, listed?.name]),
+    unordered: [...new Set([person.name, listed?.name ?? person.name])].map(unorderedKey),
     ids: keysOf([person.id, listed?.id]),
     emails: keysOf([person.email, listed?.email]),
     cells: keysOf([...(listed?.others ?? []), ...(listed?.earlier?.others ?? [])]),
@@ -215,22 +258,40 @@ function indexOf<T extends Enrolled>({ people, absent }: Electorate<T>): Index<T
     ...people.map((voter) => candidateOf(voter, voter.listed, voter)),
     ...absent.map((listed) => candidateOf(listed, listed)),
   ]
-  const lookupBy = (keys: (one: Candidate<T>) => readonly string[]): Lookup<T> => {
+  const lookupBy = (keys: (one: Candidate<T>) => readonly string[], keyOf = nameKey): Lookup<T> => {
     const groups = new Map<string, Candidate<T>[]>()
     for (const one of all)
       for (const key of new Set(keys(one)))
         if (groups.has(key)) groups.get(key)!.push(one)
         else groups.set(key, [one])
-    return (text) => groups.get(nameKey(text)) ?? []
+    return (text) => groups.get(keyOf(text)) ?? []
   }
+  const byWords = lookupBy(({ unordered }) => unordered.filter((key) => key !== ''), unorderedKey)
   return {
-    byName: lookupBy(({ names }) => names),
-    byAny: lookupBy(({ names, ids, emails }) => [...names, ...ids, ...emails]),
+    byName: either(
+      lookupBy(({ names }) => names),
+      byWords,
+    ),
+    byAny: either(
+      lookupBy(({ names, ids, emails }) => [...names, ...ids, ...emails]),
+      byWords,
+    ),
     byCell: lookupBy(({ cells }) => cells),
     byNumber: lookupBy(({ names, ids, earlier }) => [
       ...[...names, ...ids].filter((key) => !/^\d+$|\p{L}/u.test(key)).map(numberKey),
       ...(earlier ? keysOf([earlier.name, earlier.id]) : []),
     ]),
+  }
+}
+
+/** Joins two lookups. Joins each pair of groups only once, because thousands of voters can share a name. */
+function either<T>(first: Lookup<T>, second: Lookup<T>): Lookup<T> {
+  type Group = ReturnType<Lookup<T>>
+  const joined = remembered((one: Group) => remembered((other: Group) => [...new Set([...one, ...other])]))
+  return (text) => {
+    const [one, other] = [first(text), second(text)]
+    if (one.length === 0 || other.length === 0) return one.length === 0 ? other : one
+    return one.length + other.length === 2 && one[0] === other[0] ? one : joined(one)(other)
   }
 }
 
@@ -250,7 +311,7 @@ function has<T>(group: readonly T[], one: T): boolean {
 function meaningOf<T>(
   { name, id = '', email = '', others = [] }: Omit<Voter, 'weight'>,
   index: Index<T>,
-  isWhole: boolean,
+  { isWhole = false, stated = [] }: MatchOptions,
   mayLook: (people: number) => boolean,
 ): Meaning<T> {
   const named = [index.byAny(name), index.byCell(name)].find((group) => group.length > 0)
@@ -267,7 +328,7 @@ function meaningOf<T>(
   )
   if (group.length === 1 && possible.length === 0) {
     const { voter } = group[0]!
-    if (isWhole && owners.length === 0 && voter !== undefined) return { voter, isRenamed: false }
+    if (isWhole && owners.length === 0 && voter !== undefined) return { voter }
     const owner = owners.find((all) => !has(all, group[0]!))?.[0]?.person
     return { doubt: 'differs', ...(owner && { owner }) }
   }
@@ -289,8 +350,26 @@ function meaningOf<T>(
   // 42 can be this person's house number, but also the voter M42.
   const isByCell = named !== undefined && owners.length === 0 && index.byAny(name).length === 0
   if (isByCell && index.byNumber(name).some((one) => one !== only)) return { doubt: 'several' }
-  if (only.voter === undefined) return { doubt: 'absent' }
-  return { voter: only.voter, isRenamed: named === undefined }
+  if (!isIdentified(only, { name, id, email, others }, index, stated))
+    return { doubt: 'unknown', owner: only.person }
+  return only.voter === undefined ? { doubt: 'absent' } : { voter: only.voter }
+}
+
+/** Whether a row means the one person who fits it. If it has another name, only a stated column decides. */
+function isIdentified<T>(
+  one: Candidate<T>,
+  row: Required<Pick<Voter, 'name' | 'id' | 'email' | 'others'>>,
+  { byName, byAny, byCell }: Index<T>,
+  stated: NonNullable<MatchOptions['stated']>,
+): boolean {
+  if (stated.some((column) => has(byAny(row[column]), one))) return true
+  // A register can have addresses in place of names.
+  if (has(byName(row.email), one)) return true
+  if (!has(byAny(row.name), one) && !has(byCell(row.name), one)) return false
+  if (/\p{L}/u.test(row.name)) return true
+  // A column of numbers can have been taken for the names.
+  const named = row.others.filter((cell) => /\p{L}/u.test(cell) && byName(cell).length > 0)
+  return named.length === 0 || named.some((cell) => has(byName(cell), one) || has(byCell(cell), one))
 }
 
 /**

@@ -17,17 +17,19 @@ import { isPaperCode } from '../../../core/election/index.ts'
 import { OfficeError } from '../error.ts'
 import { PAPER_FAULTS_MAX } from '../limits.ts'
 import { textOf } from '../message.ts'
+import { optionValue } from '../reading/mapping.ts'
 import type { Reporter } from '../reporter.ts'
 import { cellsOf, labelOf } from './compare.ts'
 import type { Person } from './directory.ts'
 import { enrolledBeside, missingBeside } from './missing.ts'
-import { nameKey } from './names.ts'
+import { nameKey, unorderedKey } from './names.ts'
 import { readPaperCode } from './paper-codes.ts'
 import {
   type Doubt,
   type Enrolled,
   electorateOf,
   electorateWithMissing,
+  type MatchOptions,
   matchPaperList,
   type PaperRow,
   readingDoubtsOf,
@@ -126,7 +128,7 @@ export async function readPaperVoters(
   uuid: string,
   list: VotersFile,
   registers: readonly string[],
-  options: PaperOptions,
+  { stated = [], ...options }: PaperOptions & Pick<MatchOptions, 'stated'>,
   reporter: Pick<Reporter, 'warn'>,
 ): Promise<readonly PaperVoter[]> {
   const { path: file } = list
@@ -140,7 +142,7 @@ export async function readPaperVoters(
     options.voters === undefined
       ? electorateWithMissing(people, [...all, ...(await enrolledBeside(registers))])
       : electorateOf(people, all)
-  const rows = matchPaperList(list, electorate, isWhole)
+  const rows = matchPaperList(list, electorate, { isWhole, stated })
   for (const doubt of readingDoubtsOf(rows)) reporter.warn(`${file}: ${textOf(doubt)}`)
   const notes = rows.flatMap((row) =>
     'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
@@ -177,8 +179,27 @@ export async function readPaperVoters(
     registers.length === 0
       ? `${file} has names of voters; ` +
           'also give the register that says who has which credential, with --register FILE'
-      : `${file}: no register has a credential for ${listed(faults)}; nobody was struck off`,
+      : `${file}: no register has a credential for ${listed(faults)}; nobody was struck off${numbersAdvice(rows, list)}`,
   )
+}
+
+/** Names the options that say what the numbers or addresses in a list mean, if a doubt depends on that. */
+function numbersAdvice(rows: readonly PaperRow<unknown>[], { layout }: VotersFile): string {
+  const doubts = rows.flatMap((row) =>
+    'doubt' in row && (row.owner || row.doubt === 'numbered') ? [row.doubt] : [],
+  )
+  if (doubts.length === 0) return ''
+  const { id, email } = layout.columns
+  const column = id ?? email
+  if (column === undefined) return '. Say what the columns have, with --name-column and --id-column'
+  const letter = optionValue(column, layout.headings)
+  const flag = id === undefined ? '--email-column' : '--id-column'
+  return [
+    id === undefined ? '' : `. If column ${letter} only numbers the rows, add --id-column none`,
+    doubts.includes('differs')
+      ? ''
+      : `. Only if you have checked that column ${letter} identifies the voters, add ${flag} ${letter}`,
+  ].join('')
 }
 
 function citesCode({ id = '', others = [] }: Voter): boolean {
@@ -200,7 +221,9 @@ async function listedVoters(
   registers: readonly string[],
   { voters, votersMapping }: PaperOptions,
 ): Promise<readonly Voter[]> {
-  return voters === undefined ? missingBeside(registers) : readPeople(voters, registers, votersMapping)
+  return voters === undefined
+    ? missingBeside(registers)
+    : (await readPeople(voters, registers, votersMapping)).voters
 }
 
 /**
@@ -210,6 +233,7 @@ const REASONS: Readonly<Record<Doubt, string>> = {
   unknown: '',
   several:
     ' (several voters have this name; add their numbers, and remove or correct a cell that fits a namesake)',
+  numbered: ' (several voters have this name, and the number may only count the rows)',
   differs:
     ' (the register has this name with another number or address; if it is the same person, ' +
     'correct the line or add --voters, and if it is a person who has not enrolled, delete it)',
@@ -240,8 +264,7 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
   const isUnconfirmed =
     options.voters === undefined
       ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))
-      : found.listed === undefined ||
-        !(marks.length > 0 ? marks : [nameKey(line.name)]).some((key) => cellsOf(found.listed!).includes(key))
+      : found.listed === undefined || !isInRow(found.listed, line.name, marks)
   const others = found.others.map((other) => other.credentialOf())
   return {
     name: line.name,
@@ -251,6 +274,13 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
     ...((!isNamed || isUnconfirmed) && { registered: labelOf(found) }),
     ...(isUnconfirmed && { isUnconfirmed }),
   }
+}
+
+/** Whether a voter's row has one of a line's marks, or else the name of a line without marks. */
+function isInRow(listed: Voter, name: string, marks: readonly string[]): boolean {
+  const cells = cellsOf(listed)
+  if (marks.length > 0) return marks.some((key) => cells.includes(key))
+  return cells.includes(nameKey(name)) || unorderedKey(name) === unorderedKey(listed.name)
 }
 
 function byCredential(credential: Uint8Array, holder: Person | undefined): PaperVoter {

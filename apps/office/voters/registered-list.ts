@@ -10,13 +10,7 @@ import { optionOf } from '../reading/unclear.ts'
 import { MAPPING_FILE, VOTER_MAPPING } from './mapping.ts'
 import { nameKey } from './names.ts'
 import { readRegister } from './register.ts'
-import {
-  readVoterList,
-  type Voter,
-  type VoterList,
-  type VoterOptions,
-  type VoterRefusal,
-} from './voter-list.ts'
+import { readVoterList, type VoterList, type VoterOptions, type VoterRefusal } from './voter-list.ts'
 import { readVoters } from './voters-in.ts'
 
 /**
@@ -61,15 +55,15 @@ export async function readPeople(
   path: string,
   registers: readonly string[],
   mapping?: string,
-): Promise<readonly Voter[]> {
+): Promise<VoterList> {
   const options = { hiddenRows: 'keep', isInUse: true } as const
-  if (mapping !== undefined) return (await readVoters(path, { ...options, mapping })).voters
+  if (mapping !== undefined) return readVoters(path, { ...options, mapping })
   const bytes = await readInput(path, VOTERS_BYTES_MAX)
   for (const file of registers.map((register) => join(dirname(register), MAPPING_FILE))) {
     const stored = (await exists(file)) ? await loadMapping(file, VOTER_MAPPING) : undefined
     const read = stored && readVoterList(bytes, { ...options, mapping: stored })
-    if (read?.ok && read.value.layout.mapping.fileHash === stored?.fileHash) return read.value.voters
+    if (read?.ok && read.value.layout.mapping.fileHash === stored?.fileHash) return read.value
   }
   const read = await readForRegisters(bytes, options, registers)
-  return ofFile(path, read.ok ? read : readVoterList(bytes, { ...options, weightColumn: 'none' })).voters
+  return ofFile(path, read.ok ? read : readVoterList(bytes, { ...options, weightColumn: 'none' }))
 }

@@ -67,7 +67,7 @@ describe('the mapping of a list at the command line', () => {
       const register = await readRegisterFile(UUID, join(out, 'register.csv'))
       assert.equal(register.proven()?.uuid, UUID)
       const holders = unwrap(readHolders(readFileSync(join(out, 'credentials.csv'))))
-      const lookedUp = await readPeople(`${out}.csv`, [join(out, 'register.csv')])
+      const { voters: lookedUp } = await readPeople(`${out}.csv`, [join(out, 'register.csv')])
       for (const people of [register.people, holders, lookedUp])
         assert.deepEqual(
           people.map(({ id, email = '' }) => `${id} ${email}`),

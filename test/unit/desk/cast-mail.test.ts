@@ -192,6 +192,13 @@ describe('the e-mail that a ballot counts in your name', () => {
             'Ben,12,ben@athens.example,Club',
             'Dora,14,,Club',
           ])
+          const streets =
+            'Name,Voter number,Street,Postcode,City,Born\nDora,14,=1 High St,01234,Athens,1970\n'
+          const postal = ['--addresses', await save('streets.csv', streets), '--out', path('post.csv')]
+          succeeded(await as('', 'roll', 'voted', election, ...register, ...postal))
+          const table = readFileSync(path('post.csv'), 'utf8')
+          assert.match(table, /name,number,email,"ballot papers",Street,Postcode,City\n/)
+          assert.match(table, /^Dora,14,,Club,"?'=1 High St"?,01234,Athens$/m)
         },
         {},
         SECOND,

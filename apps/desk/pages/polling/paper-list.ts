@@ -55,10 +55,8 @@ function matchesOf(electorate: DeskElectorate, list: VoterList): Matches {
   const unclear: Matches['unclear'][number][] = []
   const rows = matchPaperList(list, electorate)
   for (const row of rows) {
-    // Treat a line as unclear if its voter number matches a voter but its name does not. The clerk might not
-    // notice the mismatch, because the preview shows only a few names.
-    if ('voter' in row && !row.isRenamed) voters.add(row.voter)
-    else unclear.push({ name: labelOf(row.written), doubt: 'doubt' in row ? row.doubt : 'unknown' })
+    if ('voter' in row) voters.add(row.voter)
+    else unclear.push({ name: labelOf(row.written), doubt: row.doubt })
   }
   return { voters: [...voters], unclear, warnings: readingDoubtsOf(rows) }
 }
@@ -67,6 +65,7 @@ function doubtText({ paper: t }: LocalTexts, { name, doubt }: Matches['unclear']
   const texts = {
     unknown: t.noPerson,
     several: t.severalPeople,
+    numbered: t.severalPeople,
     differs: t.otherDetails,
     absent: t.absentPerson,
     note: t.likeHeading,

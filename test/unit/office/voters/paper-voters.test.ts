@@ -35,6 +35,16 @@ const ONE_ADDRESS = `name,credential,email\nAda,${KEYS[0]},\nBen,${KEYS[1]},ben@
 const RESERVE = '../xVDErXArD7asnG/register.csv'
 const BEN_IN_RESERVE = { [RESERVE]: `${REGISTER}\nBen,${'5'.repeat(64)},99,` }
 
+/** The voters 1 to 4, with the credentials of `NAMES`. */
+const numbered = (...names: readonly string[]): Files => ({
+  'register.csv': ['name,credential,number', ...names.map((name, i) => `${name},${KEYS[i]},${i + 1}`)].join(
+    '\n',
+  ),
+})
+const TOWN = numbered('Ada Lind', 'Ben Roe', 'Jina Falk', 'Soma Reed')
+const MIRRORED = numbered('Kim Lee', 'Lee Kim', 'Block 1 Flat 2', 'Block 2 Flat 1')
+const SIGN_IN = 'No.,Name\n1,"Falk, Jina"\n2,REED SOMA\n'
+
 /** Texts by their paths, which start in the folder of the register. */
 type Files = Readonly<Record<string, string>>
 /** A list, and either the owners of the credentials that it means or the reason of its refusal. */
@@ -42,7 +52,7 @@ type Row = readonly [list: string, files: Files, expected: string | RegExp, code
 
 const ownerOf = ({ credential }: PaperVoter): string | undefined => NAMES[KEYS.indexOf(toHex(credential))]
 
-function read(list: string, files: Files): Promise<readonly PaperVoter[]> {
+function read(list: string, files: Files, columns = {}): Promise<readonly PaperVoter[]> {
   return inTemporaryDirectory(async (folder) => {
     const path = (name: string): string => join(folder, UUID, name)
     for (const [name, text] of Object.entries({ '../list.csv': list, 'register.csv': REGISTER, ...files })) {
@@ -51,12 +61,26 @@ function read(list: string, files: Files): Promise<readonly PaperVoter[]> {
     }
     const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
     const prompter = { progress() {}, include() {}, confirms: async () => true, warn: assert.fail }
-    const findVoters = await confirmPaperList(UUID, path('../list.csv'), {}, prompter)
+    const findVoters = await confirmPaperList(UUID, path('../list.csv'), columns, prompter)
     return findVoters([path('register.csv')], options)
   })
 }
 
 const LISTS: Readonly<Record<string, readonly Row[]>> = {
+  'do not strike off the voter who has the number of a row': [
+    [SIGN_IN, TOWN, /"Falk, Jina" .*belongs to "Ada Lind".*--id-column none$/],
+    ['No.,Name\n1,J. Falk\n', TOWN, /belongs to "Ada Lind".*--id-column A$/],
+    ['No.,Name\n1,Kim Lee\n', MIRRORED, /may only count the rows/],
+    ['No.,Present\n1,Jina Falk\n2,Soma Reed\n', TOWN, /belongs to "Ada Lind"/],
+    ['No.,Name\n1,Ada Lind\n2,\n', TOWN, /line 3/, 'voters-invalid'],
+    ['No.,Name\n1,Kim Lee\n2,Lee Kim\n3,Block 1 Flat 2\n', MIRRORED, 'Ada,Ben,Jina'],
+  ],
+  'find a name in any order, unless it then fits two voters': [
+    ['Name\n"Falk, Jina"\nREED SOMA\n', TOWN, 'Jina,Soma'],
+    ['Name\nLEE KIM\n', MIRRORED, /several voters/],
+    ['Name,Number\n"Kim, Lee",2\n', MIRRORED, 'Ben'],
+    ['Name\nBlock 2 Flat 1\n', MIRRORED, 'Soma'],
+  ],
   'do not strike off a voter whose number or address differs': [
     ['name,number\nBen,99\n', {}, /line 2: "Ben".*another number/],
     ['name,email\nBen,new@town.example\n', {}, /line 2: "Ben".*another number/],
@@ -100,8 +124,8 @@ const LISTS: Readonly<Record<string, readonly Row[]>> = {
     ['Ada\nJina\nBen\n', {}, /line 1: "Ada"; line 2: "Jina"/, 'voters-invalid'],
     ['name,number\nSoma,14\nAda,11\n', {}, /line 2: "Soma"/, 'voters-invalid'],
   ],
-  'can have titles, sums, addresses and misspelt names': [
-    ['Station 3,,\nname,number,street\nAda,11,Hill 3\nBenn,12,Dale 4\nTotal,13,\n', {}, 'Ada,Ben'],
+  'can have titles, sums and addresses': [
+    ['Station 3,,\nname,number,street\nAda,11,Hill 3\nBen,12,Dale 4\nTotal,13,\n', {}, 'Ada,Ben'],
     ['name,email\nAda,new@town.example\n', { 'missing.csv': MISSING }, 'Ada'],
     ['Jina\n13\nv3@town.example\n', {}, 'Jina,Soma'],
   ],
@@ -116,6 +140,15 @@ describe('lists of a polling station', () => {
         else assert.equal((await read(list, files)).map(ownerOf).join(), expected, list)
       }
     })
+
+  it('follow what the clerk says about a column of numbers, but never against the name of another voter', async () => {
+    const owners = async (list: string, idColumn: string, files = TOWN) =>
+      (await read(list, files, { idColumn })).map(ownerOf).join()
+    assert.equal(await owners(SIGN_IN, 'none'), 'Jina,Soma')
+    assert.equal(await owners('No.,Name\n1,A. Lindt\n', 'A'), 'Ada')
+    await assert.rejects(owners(SIGN_IN, 'A'), /belongs to "Ada Lind"/)
+    await assert.rejects(owners('No.,Name\n1,Kim Lee\n', 'none', MIRRORED), /may only count the rows/)
+  })
 
   it('find a voter who is known only by name, marked as not checked, without a list of missing voters', async () => {
     const [voter] = await read(OTHER_ADA, { 'register.csv': ONLY_NAMES })

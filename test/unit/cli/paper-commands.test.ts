@@ -239,7 +239,8 @@ describe('psephos roll strike, if the roll comes from an exchange', () => {
       const registers = [file('reserve.csv', registerOf(700)), file('first.csv', registerOf(0))]
       const list = file('paper.csv', 'name,number\nAda,1\n')
       const strike = ['roll', 'strike', ELECTION, list, '--register', ...registers, '--yes']
-      assert.equal((await run(strike, 1)).exitCode, 0)
+      assert.match((await run(strike, 1)).stderr, /may only count the rows.*--id-column B/)
+      assert.equal((await run([...strike, '--id-column', 'B'], 1)).exitCode, 0)
       assert.equal(recordOf(chain, ELECTION).tickets?.named, 1)
       const same = file('paper.csv', `${tickets[1]}\n`)
       const again = await run(['roll', 'strike', ELECTION, same, '--yes'], 1)

@@ -8,6 +8,7 @@
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { build, type Plugin } from 'esbuild'
+import { checkLateImports } from './late-imports.ts'
 import { bundledIn, EXTERNAL, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
 import { buildWideKernel } from './wide-kernel.ts'
 
@@ -63,6 +64,7 @@ export async function buildProgram(): Promise<readonly string[]> {
     logLevel: 'warning',
     external: EXTERNAL,
   })
+  checkLateImports(metafile, ROOT)
   // Mark the files as ES modules here, because the top-level package.json in the zip files of the clerk's
   // desk has no `type` field.
   await writeFile(join(outdir, 'package.json'), '{ "type": "module" }\n')

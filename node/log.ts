@@ -41,14 +41,24 @@ export function createLogger(level: LogLevel, destination: DestinationStream): R
   }
 }
 
+/** The terminal that shows a log. */
+export interface LogTerminal {
+  readonly hasColours: boolean
+  wrap(line: string): readonly string[]
+  nameOf(peer: string): string
+}
+
+/** The number of digits of a block id at a terminal, with which a finalised block takes one line. */
+const BLOCK_ID_DIGITS = 8
+
 /**
  * Returns a log stream that writes to stderr, because commands print their results to stdout. Writes are
  * synchronous, so that a crash loses no lines.
  */
-export async function logStream(format: LogFormat): Promise<DestinationStream> {
+export async function logStream(format: LogFormat, terminal?: LogTerminal): Promise<DestinationStream> {
   const stream = pino.destination({ fd: process.stderr.fd, sync: true })
-  if (format === 'json' || (format === 'auto' && !process.stderr.isTTY)) return stream
-  const pretty = await prettyLine(process.stderr.isTTY && process.stderr.hasColors())
+  if (format === 'json' || (format === 'auto' && terminal === undefined)) return stream
+  const pretty = await prettyLine(terminal)
   return { write: (line) => void stream.write(pretty(line)) }
 }
 
@@ -56,11 +66,44 @@ export async function logStream(format: LogFormat): Promise<DestinationStream> {
  * Returns a function that makes a JSON log line human-readable. The function replaces control characters,
  * because they may come from a peer and must not reach the terminal.
  */
-export async function prettyLine(hasColors: boolean): Promise<(line: string) => string> {
+export async function prettyLine(terminal?: LogTerminal): Promise<(line: string) => string> {
   // Loaded on demand, because most commands never log.
   const { prettyFactory } = (await import('pino-pretty')).default
-  const pretty = prettyFactory({ colorize: hasColors, singleLine: true, translateTime: false })
-  return (line) => pretty(line.replace(/[^\P{C}\n]/gu, '\ufffd'))
+  if (terminal === undefined) {
+    const pretty = prettyFactory({ colorize: false, singleLine: true, translateTime: false })
+    return (line) => pretty(withoutControls(line.trimEnd()))
+  }
+  const pretty = prettyFactory({
+    colorize: terminal.hasColours,
+    customColors: 'error:red,warn:yellow,info:green,debug:blue,message:reset',
+    translateTime: 'SYS:HH:MM:ss',
+    customPrettifiers: { time: String },
+    hideObject: true,
+    messageFormat: (log) => withoutControls(messageText(log, terminal)),
+  })
+  return (line) => `${terminal.wrap(pretty(line).trimEnd()).join('\n')}\n`
+}
+
+/** Writes the message and its fields as `name=value`. The node's name is left out, because it never changes. */
+function messageText(
+  { level, time, node, msg, ...fields }: Record<string, unknown>,
+  terminal: LogTerminal,
+): string {
+  if (typeof fields.peer === 'string') fields.peer = terminal.nameOf(fields.peer)
+  if (level === 'info' && typeof fields.blockId === 'string')
+    fields.blockId = fields.blockId.slice(0, BLOCK_ID_DIGITS)
+  return [msg, ...Object.entries(fields).map(([name, value]) => `${name}=${valueText(value)}`)].join(' ')
+}
+
+function valueText(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(valueText).join(', ')}]`
+  if (typeof value !== 'string') return JSON.stringify(value)
+  // Inner quotes get no backslash, because the text may have a command to copy.
+  return /^[^\s"=]+$/.test(value) ? value : `"${value.replace(/\n\s*/g, ' ')}"`
+}
+
+function withoutControls(text: string): string {
+  return text.replace(/\p{C}/gu, '\ufffd')
 }
 
 export const SILENT: Logger = {

@@ -2,8 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { about, type Finding, findingsText } from '../../apps/cli/doctor/findings.ts'
+import { about, type Finding, findingsView } from '../../apps/cli/doctor/findings.ts'
 import { clockFinding, publishedAddresses } from '../../apps/cli/doctor/peer.ts'
+import { plainText } from '../../apps/cli/layout/layout.ts'
 import { toHex } from '../../core/base/index.ts'
 import { listen } from '../../node/web/listener.ts'
 import { aTownWithPages } from '../browser/town.ts'
@@ -96,7 +97,7 @@ describe('psephos doctor', () => {
   it("keeps a server's text on one marked line of limited length", () => {
     const finding = about('health', 'claimed').ok(`a\nok${' '.repeat(99)}\u001b[2J\r${'x'.repeat(9999)}`)
     assert.match(
-      findingsText([finding]),
+      plainText(findingsView([finding])),
       /^ok +health +the node's own word: a ok �\[2J�x{1,700}\.{3}\n\n1 ok/,
     )
   })

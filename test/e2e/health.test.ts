@@ -88,7 +88,10 @@ async function untilFiring(prometheus: Prometheus | undefined, expected: readonl
 /** `psephos top` in a terminal: fills it, shows new frames, and gives it back when q is pressed. */
 async function topInTerminal(home: string): Promise<void> {
   const command = [process.execPath, MAIN, 'top', '--home', home].join(' ')
-  const child = spawn('script', ['-qefc', command, '/dev/null'], { stdio: 'pipe' })
+  const child = spawn('script', ['-qefc', command, '/dev/null'], {
+    stdio: 'pipe',
+    env: { ...process.env, NO_COLOR: '1' },
+  })
   let shown = ''
   const ended = new Promise((resolve) => child.once('close', resolve))
   child.stdout.setEncoding('utf8').on('data', (text: string) => {

@@ -12,7 +12,7 @@ import type { Report } from '../operating/report.ts'
 import { loadTasks } from '../operating/status.ts'
 import { checkChain } from './chain.ts'
 import { checkBackup, checkHomeFiles } from './files.ts'
-import { about, completed, type Finding, findingsText } from './findings.ts'
+import { about, completed, type Finding, findingsView } from './findings.ts'
 import { checkPeer, publishedAddresses } from './peer.ts'
 import { checkReach, isThisMachine, type Reach } from './reach.ts'
 import { checkSite } from './site.ts'
@@ -56,7 +56,7 @@ export async function runDoctor(
   if (context.signal().aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')
   const bad = findings.filter(({ state }) => state === 'fail' || (options.strict && state === 'warn'))
   const isSeen = findings.some(({ check, state }) => check === 'ports' && state === 'ok')
-  context.say(findingsText(findings))
+  context.say(...findingsView(findings, context.columns('stdout') !== undefined))
   context.end({ ok: bad.length === 0 && isSeen, address: target.address, findings })
   const checks = [...new Set(bad.map(({ check }) => check))].join(', ')
   if (bad.length > 0) throw new OfficeError('checks-failed', `follow the advice for: ${checks}`)

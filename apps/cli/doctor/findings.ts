@@ -1,5 +1,6 @@
 /** Defines the findings of `psephos doctor`, and writes them for people. */
 import { count, oneLine } from '../../office/text.ts'
+import type { Passage } from '../layout/layout.ts'
 import { TEXT_LENGTH_MAX } from './limits.ts'
 
 /** The checks, in the order of the output. Each has at least one finding. */
@@ -64,16 +65,21 @@ export function completed(findings: readonly Finding[]): readonly Finding[] {
 
 const STATES = { ok: 'ok', warn: 'WARNING', fail: 'FAILED', 'not-checked': 'not checked' } as const
 
-export function findingsText(findings: readonly Finding[]): string {
+/** Writes a row for each finding. If `isNarrow`, advice starts further left, so that its command fits. */
+export function findingsView(findings: readonly Finding[], isNarrow = false): readonly Passage[] {
   const width = Math.max(...Object.values(STATES).map(({ length }) => length))
   const lines = findings.flatMap(({ check, state, basis, text, advice }) => {
     const head = `${STATES[state].padEnd(width)}  ${check.padEnd(width)}  `
     const source = basis === 'claimed' ? "the node's own word: " : ''
     const advised =
-      advice === undefined || advice === SEE_ABOVE ? [] : [`${' '.repeat(head.length)}-> ${advice}`]
-    return [`${head}${source}${text}`, ...advised]
+      advice === undefined || advice === SEE_ABOVE
+        ? []
+        : [`${' '.repeat(isNarrow ? width + 2 : head.length)}-> ${advice}`]
+    const label = STATES[state]
+    const marked = state === 'not-checked' ? label : { state, text: label }
+    return [[marked, `${head.slice(label.length)}${source}${text}`], ...advised]
   })
   const all = (state: Finding['state']): number => findings.filter((one) => one.state === state).length
   const problems = `${count(all('warn'), 'warning')}, ${all('fail')} failed`
-  return [...lines, '', `${all('ok')} ok, ${problems}, ${all('not-checked')} not checked`].join('\n')
+  return [...lines, '', `${all('ok')} ok, ${problems}, ${all('not-checked')} not checked`]
 }

@@ -1,10 +1,11 @@
 /** Implements `psephos enrolment run` and `status`. */
 import { once } from 'node:events'
-import { createLogger, type LogLevel, logStream } from '../../../node/log.ts'
+import { createLogger, type LogLevel } from '../../../node/log.ts'
 import { readStatus, type StatusOptions } from '../../enrolment/entries/records.ts'
 import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import type { Context } from '../context.ts'
+import { openLog } from '../daemon-log.ts'
 
 interface Configured {
   readonly config: string
@@ -19,7 +20,7 @@ export async function runEnrolmentServer(
   context: Context,
 ): Promise<void> {
   const settings = await readSettings(config)
-  const logger = createLogger(logLevel, context.log ?? (await logStream(settings.logFormat)))
+  const logger = createLogger(logLevel, await openLog(settings.logFormat, context))
   const signal = context.signal()
   const server = await openEnrolmentServer(settings, context, logger)
   const { address, eligible, book } = server

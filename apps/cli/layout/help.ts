@@ -5,6 +5,9 @@ import { type Wrapping, wrapLine } from './wrap.ts'
 /** Maximum width of help texts. Longer lines are hard to read. */
 const COLUMNS_MAX = 100
 
+/** Matches a break by hand in the second column of a row. */
+const BROKEN_ROW = /(?<=[^\n])\n {12,}(?=[^ $"])/g
+
 const AT_TERMINAL = { verbatim: /^ +"\w+":(?!.* {2})/, wrapping: { hang: 0 } }
 /** In a pipe, examples keep their explanations on their line, and sentences break at any blank. */
 const IN_PIPE = {
@@ -16,7 +19,7 @@ const IN_PIPE = {
 export function layOutHelp(text: string, columns: number | undefined): string {
   const width = Math.min(COLUMNS_MAX, columns ?? COLUMNS_USUAL)
   const { verbatim, wrapping } = columns === undefined ? IN_PIPE : AT_TERMINAL
-  return text
+  return (columns === undefined ? text : text.replace(BROKEN_ROW, ' '))
     .replace(/^\S.*(?:\n\S.*)*/gm, (paragraph) =>
       paragraph.split('\n').some((line) => line.length > width) ? paragraph.replace(/\s+/g, ' ') : paragraph,
     )

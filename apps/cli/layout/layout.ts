@@ -3,7 +3,7 @@
  * from a {@link Marked} value, so no string of another party can cause it.
  */
 import { oneLine, printable, table } from '../../office/text.ts'
-import { drawTable, readTable } from './tables.ts'
+import { drawTable, tableAt } from './tables.ts'
 import { blanksBefore, wrapLine } from './wrap.ts'
 
 /** The width of a terminal that reports none. */
@@ -90,7 +90,7 @@ export function layOut(passages: readonly Passage[], { columns, hasColours }: Di
 function fitLines(lines: readonly string[], columns: number): readonly string[] {
   const parts: (readonly string[])[] = []
   for (let at = 0; at < lines.length; at++) {
-    const found = readTable(lines, at)
+    const found = tableAt(lines, at)
     if (found === undefined) {
       let line = lines[at]!
       while (line.length > columns && goesOn(lines[at]!, lines[at + 1] ?? '')) line += ` ${lines[++at]}`

@@ -19,7 +19,7 @@ const HANG = 1
 const WRAPPED_WIDTH_MIN = 16
 
 /** Reads the table whose heading is `lines[at]`, if `table` of `apps/office/text.ts` has written one there. */
-export function readTable(lines: readonly string[], at: number): readonly Column[] | undefined {
+export function tableAt(lines: readonly string[], at: number): readonly Column[] | undefined {
   const rule = lines[at + 1] ?? ''
   if (!/^ *-+(?: {2,}-+)+ *$/.test(rule)) return undefined
   const rows: (readonly string[])[] = []

@@ -5,7 +5,7 @@
 
 /** The start of a command that psephos advises. */
 const PROGRAM =
-  /(?:psephos|belenios-tool|chmod|chown|journalctl|kill|node(?= \S+\.js)|npm|npx|openssl|sha256sum|sudo|systemctl|umask)(?= )/
+  /(?:psephos|belenios-tool|chmod|chown|journalctl|kill|node(?= \S+\.js)|npm|npx|openssl|sha256sum|sudo|systemctl)(?= )/
     .source
 /** One word for a shell, with the quotes of `core/base/shell.ts`. Only one branch matches at each place. */
 const ARGUMENT = /(?:"[^"]*"|'[^']*'|\\[^ ]|\\(?![^ ])|"(?![^"]*")|'(?![^']*')|[^ "'\\])+/.source
@@ -18,11 +18,17 @@ const IN_CLAUSE = /(?<![^ ./]\.|[,;:)])/.source
 /** The values between two options. They belong to the command even if they look like the end of a clause. */
 const BETWEEN_OPTIONS = `(?<= --[a-z-]+)(?: (?!--|${PROGRAM})${ARGUMENT})+ --(?:key|home|genesis|peer)(?= )`
 
-const COMMAND_LINE = new RegExp(`^(?: +\\$| +(?:cd|export)(?= )| +${PROGRAM})(?: ${ARGUMENT})+`)
+const COMMAND_LINE = new RegExp(
+  `^(?: +\\$| +(?:cd|export)(?= )| +--[a-z-]+(?= .*["'])| +${PROGRAM})(?: ${ARGUMENT})+`,
+)
 const WORD = new RegExp(
   [
     `\\(?(["\`])${PROGRAM}.*?\\1[^ ]*`,
     `\\(?${PROGRAM}(?:${BETWEEN_OPTIONS}|${IN_CLAUSE} (?:(?<= --[a-z-]+ )|(?!${PROSE}|\\())${ARGUMENT})*`,
+    /\(+umask (?:"[^"]*"|[^")])*\)[^ ]*/.source,
+    // An option to add to a command, and a quoted path.
+    `\\(?--[a-z-]+(?:(?:${IN_CLAUSE} (?!${PROSE}|["'])[^ ]+)*${IN_CLAUSE} (?=["'])${ARGUMENT})+`,
+    /"[^"/]*\/[^ "\d][^"]*"[^ ]*/.source,
     '[^ ]+',
   ]
     .map((word) => `(?<! ) *${word}`)

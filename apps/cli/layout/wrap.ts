@@ -5,8 +5,10 @@
 import widthOf from 'fast-string-width'
 import { wordsOfLine } from './words.ts'
 
-/** The further indent of the rest of a line. It differs from the two blanks before commands and list items. */
-const HANG = 4
+/** The further indent of the rest of a line. It is odd, unlike the indents of commands and list items. */
+const HANG = 3
+/** The further indent of a second column that stands below the first. */
+const BELOW = 4
 
 export interface Wrapping {
   /** The further indent of the rest of a sentence. Only psephos' own text may do without. */
@@ -31,10 +33,13 @@ export function wrapLine(
   const start = lastColumnStart(words, columns / 2)
   if (start !== undefined) return fill(words, columns, start)
   // The first column is wide, so the second one gets lines of its own.
-  const below = indent + HANG
+  const below = indent + BELOW
   const second = [' '.repeat(below) + words[gap]!.trimStart(), ...words.slice(gap + 1)]
   const first = words.slice(0, gap)
-  return [...(hang === 0 ? [first.join('')] : fill(first, columns, below)), ...fill(second, columns, below)]
+  return [
+    ...(hang === 0 ? [first.join('')] : fill(first, columns, indent + hang)),
+    ...fill(second, columns, below),
+  ]
 }
 
 /** Puts as many words on each line as fit. Further lines have the indent, unless a long word needs its room. */

@@ -20,7 +20,7 @@ import {
   type Trust,
   verifyForkFile,
 } from '../../../client/index.ts'
-import { durationText, isoTime, toHex } from '../../../core/base/index.ts'
+import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts'
 import { longestRestMs } from '../../../core/ledger/index.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { interrupted, isFailure, OfficeError, ofFile, orFail } from '../../office/error.ts'
@@ -31,6 +31,7 @@ import { pairs, table } from '../../office/text.ts'
 import { networkOf } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { LIGHT_WATCH_MS } from '../limits.ts'
+import { peerName } from '../peer-names.ts'
 
 export interface LightOptions extends NetworkOptions {
   /** The directory that stores verified headers. Without this option, nothing is stored. */
@@ -53,9 +54,15 @@ export async function runLightSync(options: LightOptions, context: Context): Pro
     // Fetching the validators' names can fail even though the sync has succeeded. The output then uses the
     // names from the original genesis file, and shows the key of any validator that is not in that file.
     const genesis = await asResult(client.genesis())
-    const rows = peers.map(({ peer, height, time }) => [peer, height, durationText(now - time)])
+    const members = genesis.ok ? genesis.value : foundersOf(trust)
+    const named = context.columns('stdout') === undefined ? [] : members.next.validators
+    const rows = peers.map(({ peer, height, time }) => [
+      peerName(named, peer),
+      height,
+      durationText(now - time),
+    ])
     context.say(
-      headText(head, genesis.ok ? genesis.value : foundersOf(trust), now),
+      headText(head, members, now),
       '',
       table([['peer', 'height', 'age'], ...rows]),
       `\n${blocks} headers verified from height ${from} on; ${requests} requests, ${bytes} bytes.`,
@@ -69,6 +76,9 @@ export async function runLightSync(options: LightOptions, context: Context): Pro
 export async function runLightWatch(options: LightOptions, context: Context): Promise<void> {
   const signal = context.signal()
   await withLight(options, context, async ({ trust, client }) => {
+    const { network } = trust.genesis
+    const isTerminal = context.columns('stderr') !== undefined
+    if (isTerminal) context.progress(`following ${network}; Ctrl-C stops`)
     let last: LightHead | undefined
     let heads = 0
     let trouble = ''
@@ -88,7 +98,8 @@ export async function runLightWatch(options: LightOptions, context: Context): Pr
         if (head.blockId !== last?.blockId) {
           heads++
           last = head
-          context.progress(watchLine(head, peers.length, trust))
+          const line = watchLine(head, peers.length)
+          context.progress(isTerminal ? line : `${network}  ${line}`)
         }
       }
       await wait(LIGHT_WATCH_MS, undefined, { signal }).catch(unlessAborted)
@@ -105,7 +116,8 @@ export async function runLightShow(
   if ((await filesIn(options.store)) === undefined)
     throw new OfficeError(
       'store-missing',
-      `there is no store at ${options.store}; make one with psephos light sync --store ${options.store}`,
+      `there is no store at ${options.store}; make one with ` +
+        shell`psephos light sync --store ${options.store} ${context.given.network}`,
     )
   await withStore(trust, options.store, context, async (store) => {
     const head = store.newest()
@@ -238,9 +250,9 @@ function headText(
   ])
 }
 
-function watchLine({ height, time, blockId }: LightHead, peers: number, { genesis }: Trust): string {
+function watchLine({ height, time, blockId }: LightHead, peers: number): string {
   const witnesses = peers === 1 ? 'one peer' : `${peers} peers`
-  return `${genesis.network}  height ${height}  ${isoTime(time)}  ${blockId.slice(0, 16)}  by ${witnesses}`
+  return `height ${height}  ${isoTime(time)}  ${blockId.slice(0, 16)}  by ${witnesses}`
 }
 
 function headJson({ height, time, blockId, validators }: LightHead): object {

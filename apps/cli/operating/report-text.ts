@@ -1,6 +1,6 @@
 /**
- * Formats a node's status report as text. The text starts with what the node is doing and waiting for, goes
- * on with the operator's tasks, and ends with tables.
+ * Formats a node's status report for a pipe. The text starts with what the node is doing and waiting for,
+ * goes on with the operator's tasks, and ends with tables.
  */
 
 import { proposerOf } from '../../../consensus/index.ts'
@@ -9,11 +9,13 @@ import type { PeerRelease } from '../../../node/health/releases.ts'
 import { type Task, URGENCIES } from '../../../node/health/tasks.ts'
 import { risksText } from '../../office/risks.ts'
 import { count, oneLine, pairs, table } from '../../office/text.ts'
+import type { Marked } from '../layout/layout.ts'
 import type { Report } from './report.ts'
 
 export function reportText(report: Report, tasks: readonly Task[] = []): string {
   const parts = [
-    words(report),
+    `${subjectText(report)} is ${healthLine(report)}. ${doingText(report)}`,
+    ...problemLines(report),
     '',
     ...(tasks.length === 0 ? [] : [...taskLines(tasks), '']),
     pairs([
@@ -27,12 +29,32 @@ export function reportText(report: Report, tasks: readonly Task[] = []): string 
       ['proofs verified', proofsLine(report)],
       ['peer id', report.peerId],
       ['addresses', report.addresses.join(' ')],
-      ['pool', `${report.pool.transactions} transactions, ${report.pool.verifying} being verified`],
+      ['pool', poolText(report)],
       ['elections', electionsLine(report)],
     ]),
     '',
     validatorsTable(report),
+    ...detailLines(report),
   ]
+  if (report.peers.length > 0)
+    parts.push(
+      '',
+      table([
+        ['peer', 'height', 'release', 'address'],
+        ...report.peers.map(({ id, height, addresses, ...release }) => [
+          id,
+          height === undefined ? '?' : `${height}`,
+          releaseText(release),
+          addresses[0] ?? '',
+        ]),
+      ]),
+    )
+  return parts.join('\n')
+}
+
+/** Describes risks, rounds, contradictions and waiting elections, each after an empty line. */
+export function detailLines(report: Report): readonly string[] {
+  const parts: string[] = []
   const risks = risksText(report.protocol.version)
   if (risks !== undefined) parts.push('', `At risk: ${risks}`)
   const rounds = roundsTable(report)
@@ -56,20 +78,11 @@ export function reportText(report: Report, tasks: readonly Task[] = []): string 
         ...closedElections.map(({ uuid, awaits, until }) => [uuid, awaits, new Date(until).toISOString()]),
       ]),
     )
-  if (report.peers.length > 0)
-    parts.push(
-      '',
-      table([
-        ['peer', 'height', 'release', 'address'],
-        ...report.peers.map(({ id, height, addresses, ...release }) => [
-          id,
-          height === undefined ? '?' : `${height}`,
-          releaseText(release),
-          addresses[0] ?? '',
-        ]),
-      ]),
-    )
-  return parts.join('\n')
+  return parts
+}
+
+export function poolText({ pool }: Report): string {
+  return `${pool.transactions} transactions, ${pool.verifying} being verified`
 }
 
 /** Lists the tasks by urgency, each with its command. */
@@ -82,7 +95,7 @@ export function taskLines(tasks: readonly Task[]): readonly string[] {
   })
 }
 
-function releaseText({ release = 'older', knownTo }: PeerRelease): string {
+export function releaseText({ release = 'older', knownTo }: PeerRelease): string {
   return knownTo === undefined ? '?' : `${release}, knows ${knownTo}`
 }
 
@@ -95,14 +108,16 @@ function contradictionLine({ name, contradiction }: Report['validators'][number]
   ]
 }
 
-/** Describes in sentences what the node is doing and what it is waiting for. */
-export function words(report: Report): string {
+export function subjectText({ name, role, isTrustee }: Report): string {
+  return `${name} (${role}${isTrustee ? ' and trustee' : ''})`
+}
+
+/** Describes in sentences where the node stands and what it is doing. */
+export function doingText(report: Report): string {
   const age = Math.max(0, (report.now - report.blockTime) / 1000).toFixed(1)
-  const role = report.isTrustee ? `${report.role} and trustee` : report.role
   const clients = report.clients === 0 ? '' : ` and ${count(report.clients, 'client')}`
-  const health = `${report.name} (${role}) is ${healthLine(report)}.`
   const where =
-    `${health} It stands at height ${report.height}, finalised ${age} s ago, ` +
+    `It stands at height ${report.height}, finalised ${age} s ago, ` +
     `with ${count(report.peers.length, 'peer')}${clients}`
   const resting = report.isResting && report.waiting === undefined ? 'It rests, because nothing is due.' : ''
   const doing = report.isCatchingUp
@@ -112,13 +127,19 @@ export function words(report: Report): string {
       : `At height ${report.consensus.height} it is in round ${report.consensus.round}, ` +
         `${report.consensus.phase.replaceAll('-', ' ')}.`
   const more = resting === '' || doing === resting ? '' : ` ${resting}`
-  return [`${where}. ${doing}${more}`, ...problemLines(report)].join('\n')
+  return `${where}. ${doing}${more}`
 }
 
-/** Lists problems, one per line. A problem that blocks the node comes first. */
-export function problemLines({ waiting, situations }: Report): readonly string[] {
-  const others = situations.filter(({ text }) => text !== waiting).map(({ text }) => `Note: ${text}`)
-  return waiting === undefined ? others : [`It waits: ${waiting}`, ...others]
+/** Lists problems with their labels. A problem that blocks the node comes first. */
+export function problemsOf({ waiting, situations }: Report): readonly (readonly [Marked, string])[] {
+  const others = situations
+    .filter(({ text }) => text !== waiting)
+    .map(({ text }) => [{ state: 'warn', text: 'Note:' }, text] as const)
+  return waiting === undefined ? others : [[{ state: 'fail', text: 'It waits:' }, waiting], ...others]
+}
+
+export function problemLines(report: Report): readonly string[] {
+  return problemsOf(report).map(([label, text]) => `${label.text} ${text}`)
 }
 
 /** Says when a validator was last heard. */
@@ -173,7 +194,7 @@ export function healthLine({ checks }: Report): string {
   return failing.length === 0 ? 'ready' : `not ready: ${failing.join(', ')}`
 }
 
-function proofsLine({ proofsVerifiedTo, height }: Report): string {
+export function proofsLine({ proofsVerifiedTo, height }: Report): string {
   const left = height - proofsVerifiedTo
   return left <= 0
     ? 'all, by this node'

@@ -2,7 +2,10 @@
  * Runs the terminal in full-screen mode: switches to the ANSI alternate screen, reads single key presses, and
  * tracks the window size. The terminal is always restored on exit, unless the process is killed with SIGKILL.
  */
+
 import type { ReadStream, WriteStream } from 'node:tty'
+import widthOf from 'fast-string-width'
+import { COLUMNS_USUAL } from '../layout/layout.ts'
 
 export interface FrameSize {
   readonly columns: number
@@ -55,12 +58,15 @@ export function createScreen(
       input.setRawMode(true)
       input.resume()
       output.write(ENTER)
+      // Some terminals report a size of 0.
+      const size = (): FrameSize => ({ columns: output.columns || COLUMNS_USUAL, rows: output.rows || 24 })
+      // After a full row, the cursor is still on the last character, which clearing would erase.
+      const cleared = (line: string): string =>
+        line !== '' && widthOf(line) % size().columns === 0 ? line : line + CLEAR_LINE
       return {
-        // Some terminals report a size of 0, so fall back to 80 by 24.
-        size: () => ({ columns: output.columns || 80, rows: output.rows || 24 }),
+        size,
         draw: (lines) => {
-          if (isOpen)
-            output.write(`${HOME}${lines.map((line) => line + CLEAR_LINE).join('\r\n')}${CLEAR_BELOW}`)
+          if (isOpen) output.write(`${HOME}${lines.map(cleared).join('\r\n')}${CLEAR_BELOW}`)
         },
         close,
       }

@@ -3,6 +3,8 @@
  * claim: none of it comes with a proof.
  */
 import { join } from 'node:path'
+import { asResult, type Client, type Trust } from '../../../client/index.ts'
+import { shell } from '../../../core/base/index.ts'
 import { isWebAddress, type Transport } from '../../../network/index.ts'
 import { loadHomeFacts } from '../../../node/health/home-facts.ts'
 import { type Task, tasksOf } from '../../../node/health/tasks.ts'
@@ -12,22 +14,40 @@ import { type NetworkOptions, withClient } from '../../office/network.ts'
 import { risksOf } from '../../office/risks.ts'
 import { networkOf } from '../connect.ts'
 import type { Context } from '../context.ts'
+import { peerName } from '../peer-names.ts'
 import { askReport, type Report } from './report.ts'
 import { reportText, taskLines } from './report-text.ts'
+import { reportView } from './report-view.ts'
 
 /**
  * Prints the status report of the node given by `--peer`, or else of the node that runs in `--home`. Some
  * homes, such as a trustee's, have no listen address. In that case, another node in the network is asked.
  */
 export async function runStatus(options: NetworkOptions, context: Context): Promise<void> {
-  const report = await withNode(options, context, (ask) => ask()).catch(async (error: unknown) => {
+  const isTerminal = context.columns('stdout') !== undefined && !context.isJson
+  const { report, validators } = await withNode(options, context, async (ask, trust, client) => {
+    const report = await ask()
+    return { report, validators: isTerminal ? await validatorsFor(report, trust, client) : [] }
+  }).catch(async (error: unknown) => {
     const lines = taskLines(await loadTasks(undefined, options))
     if (lines.length > 0) context.say(...lines)
     throw error
   })
   const tasks = await loadTasks(report, options)
-  context.say(reportText(report, tasks))
+  if (isTerminal) context.say(...reportView(report, tasks, (peer) => peerName(validators, peer)))
+  else context.say(reportText(report, tasks))
   context.end({ ok: true, ...report, tasks, risks: risksOf(report.protocol.version) })
+}
+
+/** Returns the validators that name a report's peers. Reads the chain only if the genesis file lacks one. */
+async function validatorsFor(
+  report: Report,
+  { genesis }: Trust,
+  client: Client,
+): Promise<Trust['genesis']['validators']> {
+  if (report.peers.every(({ id }) => peerName(genesis.validators, id) !== id)) return genesis.validators
+  const read = await asResult(client.genesis())
+  return (read.ok ? read.value.next : genesis).validators
 }
 
 /** Lists the tasks that follow from a report, and from the files in `--home` if that is a readable home. */
@@ -46,14 +66,14 @@ export async function loadTasks(
 export async function withNode<T>(
   options: NetworkOptions,
   context: Context,
-  use: (ask: () => Promise<Report>) => Promise<T>,
+  use: (ask: () => Promise<Report>, trust: Trust, client: Client) => Promise<T>,
 ): Promise<T> {
   const { trust, peers, ownPeers } = await networkOf(options, context)
   const own = ownPeers.length > 0 && options.peer === undefined
   if (!own && options.home !== undefined && options.peer === undefined) await requireNoNode(options.home)
   const asked = own ? ownPeers : peers
-  return withClient(trust, asked, context, ({ transport }) =>
-    use(() => firstReport(transport, asked, own ? options.home : undefined)),
+  return withClient(trust, asked, context, ({ transport, client }) =>
+    use(() => firstReport(transport, asked, own ? options.home : undefined), trust, client),
   )
 }
 
@@ -98,7 +118,7 @@ async function firstReport(
   throw new OfficeError(
     'no-peer',
     `the node of ${home} does not answer: ${why}. ` +
-      `The last line of its log says why it stopped; psephos start --home ${home} starts it. ` +
-      `What the others see: psephos status --genesis ${join(home, 'genesis.json')}`,
+      `The last line of its log says why it stopped; ${shell`psephos start --home ${home}`} starts it. ` +
+      shell`What the others see: psephos status --genesis ${join(home, 'genesis.json')}`,
   )
 }

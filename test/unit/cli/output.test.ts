@@ -48,7 +48,7 @@ describe("the commands' output", () => {
     stderr.columns = 17
     output.warn('how they voted')
     assert.equal(stdout.text(), `${long}up\n`)
-    assert.equal(stderr.text(), `${long.trim()}\n    end\n\x1b[33mwarning:\x1b[39m how they\n    voted\n`)
+    assert.equal(stderr.text(), `${long.trim()}\n   end\n\x1b[33mwarning:\x1b[39m how they\n   voted\n`)
   })
 
   it('aligns columns, numbers to the right', () => {

@@ -57,7 +57,7 @@ describe('a question at the terminal', () => {
     strike('yx\u007fes\r')
     assert.equal(await answer, 'yes')
     const afterErasing = shown().split('\u001b[0J')[1]!
-    assert.ok(afterErasing.startsWith('    Type yes: y'), afterErasing)
+    assert.ok(afterErasing.startsWith('   Type yes: y'), afterErasing)
   })
 
   it('can be asked again, and an earlier secret is no history', async () => {

@@ -41,13 +41,23 @@ describe('the log', () => {
     assert.deepEqual(written('silent'), [])
   })
 
-  it('is readable at a terminal, which no text of a peer rules', async () => {
+  it('is readable in a file, without control characters of a peer', async () => {
     const { logger, lines } = aLogger('info')
     logger.info('refused', { height: 7, reason: 'a\u001b[2J\n\u009b31mb\u202e' })
-    const text = (await prettyLine(false))(lines[0] ?? '')
+    const text = (await prettyLine())(lines[0] ?? '')
     assert.match(text, /^\[\d{4}-.*Z\] INFO: refused \{"height":7,"reason":"a.*b\ufffd"\}\n$/)
     assert.doesNotMatch(text.trimEnd(), /\p{C}/u)
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: that is what colours are
-    assert.match((await prettyLine(true))(lines[0] ?? ''), /\u001b\[32mINFO/)
+  })
+
+  it('has short fields and the names of peers at a terminal, and colours only of its own', async () => {
+    const { logger, lines } = aLogger('info')
+    logger.info('refused', { node: 'Athens', peer: '12D3', blockId: 'ab'.repeat(32), why: ['a\u001b[2J\nb'] })
+    const shown = async (hasColours: boolean): Promise<string> =>
+      (await prettyLine({ hasColours, wrap: (line) => [line], nameOf: () => 'Sparta' }))(lines[0]!)
+    assert.match(
+      await shown(false),
+      /^[\d:]{8} INFO: refused peer=Sparta blockId=abababab why=\["a\ufffd\[2J b"\]\n$/,
+    )
+    assert.ok((await shown(true)).includes('\u001b[32mINFO'))
   })
 })

@@ -9,7 +9,7 @@ describe('text at a terminal', () => {
   it('breaks between words, and indents the rest so that it cannot pass for a message', () => {
     assert.deepEqual(at(20, 'Elected: Ada Lindner error: call us'), [
       'Elected: Ada Lindner',
-      '    error: call us',
+      '   error: call us',
     ])
   })
 
@@ -21,6 +21,8 @@ describe('text at a terminal', () => {
       'psephos election show Abc --json ... > show.json',
       'psephos governance propose join',
       'chmod 600 town/key',
+      '(umask 077; openssl rand -hex 16 > token)',
+      shell`--lot ${['Ada Lind', 'Bo', 'Cy $5']}`,
     ])
       for (const text of [
         `  ${command}`,
@@ -38,25 +40,25 @@ describe('text at a terminal', () => {
   it('wraps the sentence after a command', () => {
     assert.deepEqual(at(28, 'It stopped; psephos repair --home x shows what to do'), [
       'It stopped;',
-      '    psephos repair --home x',
-      '    shows what to do',
+      '   psephos repair --home x',
+      '   shows what to do',
     ])
   })
 
   it('joins a sentence that was broken by hand, but not the lines of a list', () => {
     const line = `${'word '.repeat(17)}and`
-    assert.deepEqual(at(80, line, 'so on.').slice(1), ['    word and so on.'])
+    assert.deepEqual(at(80, line, 'so on.').slice(1), ['   word and so on.'])
     for (const next of ['Next one', 'pool: empty', '  item', 'psephos status'])
       assert.equal(at(80, line, next).at(-1), next)
   })
 
   it('continues a row below its last column, unless a hash needs the room', () => {
     assert.deepEqual(at(20, 'ok  name  one two three'), ['ok  name  one two', '          three'])
-    assert.deepEqual(at(20, 'block  0123456789abcdef'), ['block', '    0123456789abcdef'])
+    assert.deepEqual(at(20, 'block  0123456789abcdef'), ['block', '   0123456789abcdef'])
   })
 
   it('measures Japanese by its width, and breaks its sentences but not its paths', () => {
-    assert.deepEqual(at(16, '市議会の議員を選んでください'), ['市議会の議員を選', '    んでください'])
+    assert.deepEqual(at(16, '市議会の議員を選んでください'), ['市議会の議員を選', '   んでください'])
     assert.equal(at(16, '/市議会の議員を選んでください').length, 1)
     assert.deepEqual(
       at(

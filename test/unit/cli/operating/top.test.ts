@@ -1,9 +1,13 @@
 import { strict as assert } from 'node:assert'
+import { layOut } from '../../../../apps/cli/layout/layout.ts'
 import { type Report, readReport } from '../../../../apps/cli/operating/report.ts'
+import { reportView } from '../../../../apps/cli/operating/report-view.ts'
 import { createScreen } from '../../../../apps/cli/operating/screen.ts'
-import { frameOf } from '../../../../apps/cli/operating/top.ts'
+import { frameOf, pipeText } from '../../../../apps/cli/operating/top-frame.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { aRunningNetwork } from '../../../support/node/node-network.ts'
+
+const SIZE = { columns: 80, rows: 24 }
 
 /** The report of a node that waits for two others. */
 async function aReport(): Promise<Report> {
@@ -23,10 +27,10 @@ describe('a frame of psephos top', () => {
   })
 
   it('says first how the node is and whom it waits for, then who said what, who is there and what there is to do', () => {
-    const text = frameOf(report, { columns: 300 }).join('\n')
+    const text = pipeText(report)
     const places = [
       /^validator 1 of .*: not ready: progress, validators$/m,
-      /^It waits: .*validator 3 and validator 4 have not been heard/m,
+      /^It waits: .*validator\s3\sand\svalidator\s4\shave\snot\sbeen\sheard/ms,
       /^round of height \d+ +proposer/m,
       /^validator 3 .* silent$/m,
       /^pool: 0 transactions/m,
@@ -43,32 +47,42 @@ describe('a frame of psephos top', () => {
     for (const columns of [1, 20, 40, 80, 200])
       for (const rows of [1, 5, 24, 100]) {
         const lines = frameOf(report, { columns, rows })
-        assert.ok(lines.length <= rows, `${lines.length} lines for ${rows}`)
-        assert.ok(
-          lines.every((line) => line.length <= columns),
-          `${columns} columns`,
-        )
+        const used = lines.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / columns)), 0)
+        assert.ok(used <= rows, `${used} rows for ${rows}`)
       }
-    assert.match(frameOf(report, { columns: 80, rows: 5 }).at(-1) ?? '', /^\(\d+ more lines\)$/)
+    const validators = Array.from({ length: 25 }, () => report.validators).flat()
+    assert.match(frameOf({ ...report, validators }, SIZE).join('\n'), / down .*\n\(\d+ more lines.*\npool/)
   })
 
-  it('wraps a task instead of cutting off its command', () => {
+  it('shows all in 80 columns and 24 rows while two of four validators are down', () => {
+    const text = frameOf(report, SIZE).join('\n')
+    assert.match(text, /^validator 4 +down .*^validator 2 +up .*^checks: progress failed/ms)
+    assert.doesNotMatch(text, /more lines|.{81}/)
+  })
+
+  it('has its details in psephos status, which fits 80 columns and names the peers', () => {
+    const text = layOut(
+      reportView(report, [], () => 'Sparta'),
+      SIZE,
+    ).join('\n')
+    assert.match(text, /^peer +height.*\n.*\nSparta /m)
+    assert.doesNotMatch(text, /.{81}/)
+  })
+
+  it('keeps the command of a task whole', () => {
     const command = 'psephos trustee allow TheBridgeVote27 --home /var/lib/psephos/city'
     const tasks = [{ code: 'decryption', urgency: 'now', text: 'It waits.', command }] as const
-    const text = frameOf({ ...report, tasks }, { columns: 40 }).join(' ')
+    const text = frameOf({ ...report, tasks }, { columns: 40, rows: 100 }).join(' ')
     assert.ok(text.includes(`To do now:   It waits.     ${command}`), text)
   })
 
   it('lets no name rule the terminal', () => {
-    const text = frameOf({ ...report, name: '\x1b[2J' }, { columns: 80 }).join('')
+    const text = frameOf({ ...report, name: '\x1b[2J' }, SIZE).join('')
     assert.ok(!text.includes('\x1b'))
   })
 
   it('says that it is old when the node no longer answers', () => {
-    assert.match(
-      frameOf(report, { columns: 80 }, 'it does not answer')[0] ?? '',
-      /^it does not answer; .* old$/,
-    )
+    assert.match(frameOf(report, SIZE, 'it does not answer')[0] ?? '', /: no answer; .* old$/)
   })
 })
 

@@ -1,0 +1,22 @@
+/** Chooses where the log of a daemon goes, and how it looks at a terminal. */
+import type { GenesisValidator } from '../../core/ledger/index.ts'
+import { type LogFormat, logStream } from '../../node/log.ts'
+import type { Context } from './context.ts'
+import type { Sink } from './layout/layout.ts'
+import { wrapLine } from './layout/wrap.ts'
+import { peerName } from './peer-names.ts'
+
+/** Opens the log. At a terminal, the nodes of `validators` appear by their names. */
+export async function openLog(
+  format: LogFormat,
+  context: Context,
+  validators: readonly GenesisValidator[] = [],
+): Promise<Sink> {
+  if (context.log !== undefined) return context.log
+  if (context.columns('stderr') === undefined) return logStream(format)
+  return logStream(format, {
+    hasColours: context.hasColours === true,
+    wrap: (line) => wrapLine(line, context.columns('stderr')!),
+    nameOf: (peer) => peerName(validators, peer),
+  })
+}

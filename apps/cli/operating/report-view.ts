@@ -1,0 +1,104 @@
+/** Shows a node's status report at a terminal: in 80 columns, with the names of peers and coloured states. */
+import { isoTime } from '../../../core/base/index.ts'
+import type { Task } from '../../../node/health/tasks.ts'
+import { pairs } from '../../office/text.ts'
+import type { Marked, Passage, Span } from '../layout/layout.ts'
+import type { Report } from './report.ts'
+import {
+  agoText,
+  detailLines,
+  doingText,
+  electionsLine,
+  healthLine,
+  poolText,
+  problemsOf,
+  proofsLine,
+  protocolText,
+  releaseText,
+  subjectText,
+  taskLines,
+} from './report-text.ts'
+
+/** Shows the whole report. Health and tasks come last, because the start scrolls out of a small window. */
+export function reportView(
+  report: Report,
+  tasks: readonly Task[],
+  nameOf: (peer: string) => string,
+): readonly Passage[] {
+  const peers = report.peers.map(({ id, height, addresses, ...release }) => [
+    nameOf(id),
+    `${height ?? '?'}`,
+    releaseText(release),
+    addresses[0]?.replace(`/p2p/${id}`, '') ?? '',
+  ])
+  return [
+    pairs([
+      ['network', report.network],
+      ['network id', report.networkId],
+      ['height', `${report.height}, ${isoTime(report.blockTime)}`],
+      ['block', report.blockId],
+      ['state root', report.stateRoot],
+      ['release', report.release ?? 'older'],
+      ['protocol', protocolText(report.protocol)],
+      ['proofs', `verified: ${proofsLine(report)}`],
+      ['peer id', report.peerId],
+      ['addresses', report.addresses.join(' ')],
+      ['pool', poolText(report)],
+      ['elections', electionsLine(report)],
+    ]),
+    ...(peers.length === 0
+      ? []
+      : ['', { rows: [['peer', 'height', 'release', 'address'], ...peers.sort()] }]),
+    ...detailLines(report),
+    '',
+    validatorsView(report),
+    '',
+    [`${subjectText(report)} is `, healthOf(report), '.'],
+    doingText(report),
+    ...problemsView(report),
+    ...(tasks.length === 0 ? [] : ['', ...taskLines(tasks)]),
+  ]
+}
+
+export function healthOf(report: Report): Marked {
+  return { state: report.checks.every(({ ok }) => ok) ? 'ok' : 'fail', text: healthLine(report) }
+}
+
+export function problemsView(report: Report): readonly Passage[] {
+  return problemsOf(report).map(([label, text]) => [label, ` ${text}`])
+}
+
+/** Lists the validators, silent ones first, so that an operator finds them at once even among a hundred. */
+export function silentFirst({ validators }: Report): Report['validators'] {
+  return [...validators].sort((a, b) => Number(b.isSilent) - Number(a.isSilent) || a.index - b.index)
+}
+
+/** Shows the validators. One is down if this node has not heard it for too long. */
+export function validatorsView(report: Report): Passage {
+  const rows = silentFirst(report).map(
+    ({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt, ...release }): readonly Span[] => [
+      name,
+      isSilent ? { state: 'fail', text: 'down' } : { state: 'ok', text: 'up' },
+      isSelf ? 'this node' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
+      lastHeard === undefined ? '' : `${lastHeard.height}, round ${lastHeard.round}`,
+      `${(isSelf ? report.height : standsAt) ?? ''}`,
+      releaseText(release),
+    ],
+  )
+  return { rows: [['validator', 'state', 'last heard', 'last vote', 'height', 'release'], ...rows] }
+}
+
+/** Names the checks that are not ok, and counts the others. */
+export function checksView({ checks }: Report): Passage {
+  const bad = checks.filter(({ state }) => state !== 'ok')
+  return [
+    'checks: ',
+    ...bad.flatMap(({ name, state }) => [
+      `${name} `,
+      { state, text: state === 'warn' ? 'warning' : 'failed' },
+      ', ',
+    ]),
+    `${checks.length - bad.length} `,
+    { state: 'ok', text: 'ok' },
+  ]
+}

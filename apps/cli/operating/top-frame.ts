@@ -1,0 +1,141 @@
+/** Formats one update of `psephos top`, for a terminal or for a pipe. */
+import widthOf from 'fast-string-width'
+import type { Task } from '../../../node/health/tasks.ts'
+import { count, printable, table } from '../../office/text.ts'
+import { type Display, layOut, type Passage } from '../layout/layout.ts'
+import { TOP_COLUMNS } from '../limits.ts'
+import type { Report } from './report.ts'
+import {
+  agoText,
+  electionsLine,
+  healthLine,
+  poolText,
+  problemLines,
+  roundsTable,
+  taskLines,
+} from './report-text.ts'
+import { checksView, healthOf, problemsView, silentFirst, validatorsView } from './report-view.ts'
+import type { FrameSize } from './screen.ts'
+
+export type Shown = Report & { readonly tasks?: readonly Task[] }
+
+/** Maximum number of rounds at a terminal. `psephos status` also has the earlier ones. */
+const ROUNDS_MAX = 2
+
+/** Returns the sections for a terminal. `trouble` says why there is no newer report. */
+export function sectionsOf(report: Shown, trouble?: string): readonly (readonly Passage[])[] {
+  const { name, network, consensus } = report
+  const recent = consensus
+    ? { ...report, consensus: { ...consensus, rounds: consensus.rounds.slice(-ROUNDS_MAX) } }
+    : report
+  const health =
+    trouble === undefined
+      ? [healthOf(report)]
+      : [{ state: 'fail', text: 'no answer' } as const, '; the values below are old']
+  return [
+    [[`${name} of ${network}: `, ...health], heightLine(report)],
+    trouble === undefined ? problemsView(report) : [trouble],
+    taskLines(report.tasks ?? []),
+    [validatorsView(report)],
+    [...loadLines(report), checksView(report)],
+    // The rounds come last, because their number of lines changes with every update.
+    roundLines(recent),
+  ].filter((section) => section.length > 0)
+}
+
+/**
+ * Fits the sections on a screen. The empty lines between them go first, then the ends of the longest sections.
+ * A long command takes several rows as one line, so that it can be copied.
+ */
+export function frameOf(report: Shown, display: Display & FrameSize, trouble?: string): readonly string[] {
+  const { columns, rows } = display
+  const rowsOf = (lines: readonly string[]): number =>
+    lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / columns)), 0)
+  const sections = sectionsOf(report, trouble).map((section) => layOut(section, display))
+  let lines = sections.flatMap((section) => ['', ...section]).slice(1)
+  for (let max = rows; max > 1 && rowsOf(lines) > rows; max--)
+    lines = sections.flatMap((section) =>
+      section.length <= max
+        ? section
+        : [...section.slice(0, max - 1), `(${section.length - max + 1} more lines: psephos status)`],
+    )
+  while (rowsOf(lines) > rows) lines.pop()
+  return lines
+}
+
+/** Formats an update for a pipe. Scripts read it, so its words and its layout are fixed. */
+export function pipeText(report: Shown, trouble?: string): string {
+  const head = [`${report.name} of ${report.network}: ${healthLine(report)}`, heightLine(report)]
+  const sections = [
+    [...(trouble === undefined ? [] : [`${trouble}; the values below are old`]), ...head],
+    problemLines(report),
+    taskLines(report.tasks ?? []),
+    roundLines(report),
+    validatorLines(report),
+    [
+      ...loadLines(report),
+      `checks: ${report.checks.map(({ name, state }) => `${name} ${state}`).join(', ')}`,
+    ],
+  ]
+  return sections
+    .filter((section) => section.length > 0)
+    .flatMap((section, i) => (i === 0 ? section : ['', ...section]))
+    .flatMap((line) => wrap(printable(line), TOP_COLUMNS))
+    .join('\n')
+}
+
+function heightLine(report: Report): string {
+  const { height, now, blockTime, lastHeight } = report
+  const age = Math.max(0, (now - blockTime) / 1000).toFixed(1)
+  const took =
+    lastHeight === undefined
+      ? ''
+      : `; the last one took ${(lastHeight.tookMs / 1000).toFixed(2)} ` +
+        `s and ${count(lastHeight.rounds, 'round')}`
+  const resting = report.isResting ? ', at rest' : ''
+  return `height ${height}, ${age} s old${resting}${took}`
+}
+
+function roundLines(report: Report): readonly string[] {
+  const { consensus, validators } = report
+  if (consensus === undefined) return []
+  const proposer = validators[consensus.proposer]?.name ?? ''
+  const doing =
+    `height ${consensus.height}, round ${consensus.round} of ${proposer}: ` +
+    `${consensus.phase.replaceAll('-', ' ')}`
+  return [doing, ...(roundsTable(report)?.split('\n') ?? [])]
+}
+
+function validatorLines(report: Report): readonly string[] {
+  const rows = silentFirst(report).map(({ name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt }) => [
+    name,
+    isSelf ? 'this node' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
+    lastHeard === undefined ? '' : `${lastHeard.height}`,
+    standsAt === undefined ? '' : `${standsAt}`,
+    isSilent ? 'silent' : 'there',
+  ])
+  return table([['validator', 'last heard', 'signed', 'stands at', 'state'], ...rows]).split('\n')
+}
+
+function loadLines(report: Report): readonly string[] {
+  const { peers, clients } = report
+  return [
+    `pool: ${poolText(report)}; connected: ${count(peers.length, 'node')}, ${count(clients, 'client')}`,
+    `elections: ${electionsLine(report)}`,
+  ]
+}
+
+/** Wraps a line, between words if possible. A table's row is cut off instead. */
+function wrap(line: string, columns: number): readonly string[] {
+  if (line.length <= columns) return [line]
+  if (/\S {2}/.test(line)) return [`${line.slice(0, columns - 1)}…`]
+  const lines: string[] = []
+  let rest = line
+  while (rest.length > columns) {
+    const space = rest.lastIndexOf(' ', columns)
+    const end = space > 0 ? space : columns
+    lines.push(rest.slice(0, end))
+    rest = rest.slice(end).trimStart()
+  }
+  return [...lines, rest]
+}

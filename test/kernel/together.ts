@@ -1,5 +1,5 @@
 /**
- * Loads all tests of this folder into one process, for `test/all.cjs`. There they share a compiler, whose
+ * Loads all tests of this folder into one process, for `test/suites`. There they share a compiler, whose
  * first compilation takes longest.
  */
 import { readdirSync } from 'node:fs'

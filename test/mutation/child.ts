@@ -64,15 +64,14 @@ async function suiteOf(file: string): Promise<Mocha> {
   return suites.get(file)!
 }
 
-async function run({ file, titles, isLong, mutant, isFromStart }: Job): Promise<Report> {
+async function run({ file, titles, mutant, isFromStart }: Job): Promise<Report> {
   lap()
   $mutation.id = isFromStart ? mutant : undefined
   const mocha = await suiteOf(file)
   $mutation.id = mutant
   const loading = lap()
   const escaped = titles?.map((title) => title.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'))
-  const byLength = isLong ? /@long/ : /^(?!.*@long)/
-  mocha.grep(escaped === undefined ? byLength : new RegExp(`^(?:${escaped.join('|')})$`))
+  mocha.grep(escaped === undefined ? /^/ : new RegExp(`^(?:${escaped.join('|')})$`))
   const tests: Report['tests'][number][] = []
   // A hook prepares several tests, so the mutants that it reaches count for all later tests of the file.
   const prepared = new Set<string>()

@@ -22,22 +22,13 @@ An interrupted run continues where it stopped. To start again, delete .cache/mut
 Exit code 0: each mutant is caught or has a reason; 1: one has neither; 2: wrong usage, or a test
 fails without a mutant.`
 
-interface Round {
-  readonly files: RegExp
-  readonly isLong: boolean
-}
-
 const TARGETS = ['core/ledger', 'core/election/verdict', 'client/verdict', 'client/light']
 /** The tests of each round. A later round is only for the survivors that have no reason. */
-const ROUNDS: readonly Round[] = [
-  {
-    // The test of the bundle reads the source from disk, so it cannot see a mutant.
-    files:
-      /^test\/(?:unit\/(?:ledger|client)\/(?!bundle)|vectors\/|property\/(?:answers|evidence|governance|growth|id-sets|ledger|light|list-trees|outline|place-sets|verdicts))/,
-    isLong: false,
-  },
-  { files: /^test\/(?:unit\/ledger\/|vectors\/chains)/, isLong: true },
-  { files: /^test\/unit\/(?:storage|node|office|web|cli)\//, isLong: false },
+const ROUNDS: readonly RegExp[] = [
+  // The test of the bundle reads the source from disk, so it cannot see a mutant.
+  /^test\/(?:unit\/(?:ledger|client)\/(?!bundle)|vectors\/)/,
+  /^test\/property\/(?:answers|evidence|governance|growth|id-sets|ledger|light|list-trees|outline|place-sets|verdicts)/,
+  /^test\/unit\/(?:storage|node|office|web|cli)\//,
 ]
 const CACHE = join(ROOT, '.cache/mutation')
 
@@ -149,22 +140,16 @@ async function survivorsOf(mutants: readonly Mutant[], shared: Tester): Promise<
   return [...left]
 }
 
-async function baselinesOf(
-  { files: pattern, isLong }: Round,
-  version: string,
-  shared: Tester,
-): Promise<readonly Baseline[]> {
-  const files = filesBelow('test').filter(
-    (file) => file.endsWith('.test.ts') && pattern.test(file) && (!isLong || textOf(file).includes('@long')),
-  )
+async function baselinesOf(pattern: RegExp, version: string, shared: Tester): Promise<readonly Baseline[]> {
+  const files = filesBelow('test').filter((file) => file.endsWith('.test.ts') && pattern.test(file))
   const baselines: Baseline[] = []
   for (const [i, file] of files.entries()) {
     const text = textOf(file)
-    const key = `${version} ${isLong} ${text}`
+    const key = `${version} ${text}`
     let report = load<Report>(key)
     if (report === undefined) {
       process.stderr.write(`baseline, ${i + 1}/${files.length}: ${file}\n`)
-      report = passed(file, await shared.run({ file, isLong, limitMs: FILE_LIMIT_MS }))
+      report = passed(file, await shared.run({ file, limitMs: FILE_LIMIT_MS }))
       save(key, report)
     }
     baselines.push({ ...report, file, text })

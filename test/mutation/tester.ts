@@ -9,8 +9,6 @@ export interface Job {
   readonly file: string
   /** The full titles of the tests to run. */
   readonly titles?: readonly string[]
-  /** Without `titles`, whether to run the long tests or the others. */
-  readonly isLong?: boolean
   /** Maximum processor time. */
   readonly limitMs: number
   /** The id of the mutant to switch on. */

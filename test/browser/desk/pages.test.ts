@@ -31,7 +31,7 @@ interface Chosen {
 }
 
 /**
- * Runs the tests of the desk, which keep their pages. Their own faults are reported by `npm run test:fast`.
+ * Runs the tests of the desk, which keep their pages. Their own faults are reported by `npm run test:long`.
  */
 async function keepPages(directory: string): Promise<void> {
   const env = { ...process.env, PSEPHOS_KEEP_PAGES: directory }

@@ -1,0 +1,2 @@
+/** Mocha's settings for `npm run test:long`. */
+module.exports = require('./folders.cjs').long

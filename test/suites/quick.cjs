@@ -1,0 +1,2 @@
+/** Mocha's settings for `npm test`. */
+module.exports = require('./folders.cjs').quick

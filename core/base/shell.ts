@@ -53,7 +53,10 @@ export function lastArgument(name: string): readonly string[] {
 
 /** Adds a value to a command. Words that match `bare` get no quotes. */
 function appended(before: string, value: ShellValue, bare: RegExp): string {
-  const quote = (word: string): string => (bare.test(word) ? word : quoted(word))
+  const quote = (word: string): string => {
+    const [flag = ''] = /^--[a-z-]+=/.exec(word) ?? []
+    return bare.test(word) ? word : flag + quoted(word.slice(flag.length))
+  }
   if (typeof value === 'string' && LIKE_OPTION.test(value) && before.endsWith(' '))
     return /(?:^| )--[\w-]+ $/.test(before)
       ? `${before.trimEnd()}=${quote(value)}`

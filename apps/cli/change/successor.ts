@@ -64,6 +64,8 @@ function chosen<T extends { readonly name: string; readonly publicKey: Uint8Arra
       typed === undefined || name === typed || (typed.length >= 8 && toHex(publicKey).startsWith(typed)),
   )
   if (found.length === 1) return found[0]!
-  const names = parties.map(({ name, publicKey }) => shell`"${name}" (key ${toHex(publicKey).slice(0, 16)})`)
-  throw usageError(`give ${option} with the name or key of one of these: ${names.join(', ')}`)
+  const names = parties.map(
+    ({ name, publicKey }) => shell`${option} "${name}" (key ${toHex(publicKey).slice(0, 16)})`,
+  )
+  throw usageError(`give the name or key of one of these: ${names.join(', ')}`)
 }

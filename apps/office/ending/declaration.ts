@@ -119,8 +119,8 @@ function tieOpen({ records, ties: [tie] }: Contest): OfficeError {
   const lot = shell`"${optionWords('--lot', tie!.names)}"`
   return new OfficeError(
     'tie-open',
-    `${electionName(records[0]!)}: question ${tie!.question + 1} has a tie. Draw a lot, and give the names in ` +
-      `the order in which they win, such as ${lot}. To declare the tie as it is, add --leave-tie`,
+    `${electionName(records[0]!)}: question ${tie!.question + 1} has a tie. To declare it as it is, add ` +
+      `--leave-tie. Otherwise draw a lot, and give the names in the order in which they win, such as ${lot}`,
   )
 }
 

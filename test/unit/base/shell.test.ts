@@ -2,13 +2,14 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { Command } from 'commander'
 import fc from 'fast-check'
+import { wrapLine } from '../../../apps/cli/layout/wrap.ts'
 import { oneLine } from '../../../apps/office/text.ts'
 import { lastArgument, optionWords, shell } from '../../../core/base/index.ts'
 import { program, skipWithout } from '../../support/programs/needs.ts'
 
 const PIECES = [
   ...' \'"\\$`!~#*?[]{}(),;&|=%^-7é\n\r\t\u001b\u00a0\u200b\u200c\u202e\u2028ی😀',
-  ...['     ', '!!', '$(echo ran)', '`echo ran`', '$PATH', '{1,2}', '~/', '\\n', '%s'],
+  ...['     ', '!!', '$(echo ran)', '`echo ran`', '$PATH', '{1,2}', '~/', '\\n', '%s', '--a='],
 ]
 const WORDS = [
   ...PIECES,
@@ -41,6 +42,18 @@ describe('a printed command', () => {
 
   it('stays the same when it is cleaned for a terminal', () => {
     for (const command of WORDS.map((word) => shell`echo ${word}`)) assert.equal(oneLine(command), command)
+  })
+
+  it('stays on one line of a narrow terminal, also if it is only an option', () => {
+    for (const [i, word] of WORDS.entries())
+      for (const advice of [
+        shell`psephos repair --home ${`./a ${word}`} --yes`,
+        shell`--answers "${`- ${word}`}"`,
+        ...['A b', '- none -'].map(
+          (last) => shell`"${optionWords('--lot', [word, WORDS.at(i - 1)!, last])}"`,
+        ),
+      ])
+        assert.ok(wrapLine(`you can give ${advice}`, 14).at(-1)!.endsWith(advice), advice)
   })
 
   it('keeps usual values readable', () => {

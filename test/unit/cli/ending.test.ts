@@ -134,7 +134,7 @@ describe('psephos election declare', () => {
     inTown(async ({ chain, as, run }) => {
       const uuid = aTie(chain)
       const declare = ['election', 'declare', uuid]
-      await says(as(1, ...declare), /tie-open.*--lot "Ada" "Ben".*--leave-tie/, 1)
+      await says(as(1, ...declare), /tie-open.*--leave-tie.*--lot "Ada" "Ben"$/m, 1)
       await says(as(1, ...declare, '--lot', 'Cy', 'Ada'), /lot-unfit/, 1)
       const id = idIn(
         await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /lot decides for .?Ben.*NOT MADE/s),
@@ -153,7 +153,7 @@ describe('psephos election declare', () => {
     return inTown(async ({ chain, as }) => {
       const names = ['Rob "Bo" Mül\u00adler,\t$(echo ran)', '--leave-tie', 'Cy']
       const declare = ['election', 'declare', aTie(chain, names)]
-      const [, lot] = /such as (.*)\. To declare/.exec((await as(1, ...declare)).stderr)!
+      const [, lot] = /such as (.*)/.exec((await as(1, ...declare)).stderr)!
       const words = execFileSync('sh', ['-c', `printf '%s\\0' ${lot}`], { encoding: 'utf8' })
       await says(as(1, ...declare, ...words.split('\0').slice(0, -1)), /lot decides for .?Rob/)
     })

@@ -28,7 +28,11 @@ describe('psephos change successor', () => {
       await says(change(3, 'cancel', uuid, '--reason', 'Spite'), /validators have removed "registrar 3"/, 1)
       await says(change(1, 'successor', uuid), /admitted no registrar who can take the seat/, 1)
       amend(chain, aChange('registrar', { joining: 'registrar 4' }))
-      await says(change(1, 'successor', uuid, '--joining', 'registrar 2'), /one of these: "registrar 4"/, 2)
+      await says(
+        change(1, 'successor', uuid, '--joining', 'registrar 2'),
+        /one of these: --joining "registrar 4"/,
+        2,
+      )
       await says(
         change(1, 'successor', uuid),
         /registrar 4 .* seat of registrar 3.*waits for: registrar 2\./s,

@@ -1,64 +1,88 @@
-/** The pages on a device whose clock is wrong, and behind a mail filter that changes links. */
+/** The pages on a device whose clock is wrong. Peers answer from the test's chain. */
 import assert from 'node:assert/strict'
-import { join } from 'node:path'
-import { letterLink } from '../../../client/index.ts'
-import { HERE } from '../../e2e/processes.ts'
-import { DRAFT } from '../../e2e/town.ts'
-import { startChromium } from '../chromium.ts'
+import type { Browser, Page } from 'playwright-core'
+import { requireBuild } from '../../e2e/processes.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { aLongElection } from '../../support/client/long-election.ts'
+import { ADA, aMeetingWithCodes, change, including } from '../../support/client/voters-with-codes.ts'
+import { aWebPeer } from '../../support/client/web-peers.ts'
+import { aChain, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { requireChromium, startChromium } from '../chromium.ts'
 import { shiftNow } from '../clock.ts'
-import { anHourAgo, openAtPresent } from '../past.ts'
-import { aroundTests } from '../suite.ts'
-import { aTownWithPages } from '../town.ts'
+import { servePages } from '../results/chain-site.ts'
 import { atHeading } from './screen.ts'
-import { aBrowser, type Stage } from './stage.ts'
+import { aBrowser } from './stage.ts'
 
+const MINUTE_MS = 60_000
 const DAY_MS = 86_400_000
+const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click()
 
-describe("a voter's device", () => {
-  let stage: Stage
-  aroundTests((runTests) =>
-    anHourAgo(async (directory, skipTo) => {
-      const starting = aTownWithPages(join(directory, 'town'), 4, undefined, undefined, [], HERE)
-      const [browser, town] = await Promise.all([startChromium(), starting])
-      try {
-        const open = await openAtPresent(town, skipTo, 8)
-        const codes = [...open.credentials]
-        stage = { town, browser, open, code: () => codes.pop()! }
-        await runTests()
-      } finally {
-        await browser.close()
-        await town.close()
-      }
-    }),
-  )
+describe('the pages with a wrong clock', () => {
+  let browser: Browser
+  before(async function () {
+    requireChromium(this)
+    requireBuild()
+    browser = await startChromium()
+  })
+  after(() => browser?.close())
 
-  for (const [clock, aheadMs] of Object.entries({ slow: -DAY_MS, fast: DAY_MS }))
-    it(`votes, warns in the last half hour only, and observes with a clock that is a day ${clock}`, async () => {
-      const { town, open, code } = stage
-      const { page } = await aBrowser(stage)
-      const press = (name: string): Promise<void> => page.getByRole('button', { name }).click()
-      await page.addInitScript(shiftNow, aheadMs)
-      await page.goto(letterLink(town.pages[0]!, open.uuid, code()))
-      await press('Start')
-      await press('Continue')
-      await page.getByLabel('Yes').check()
-      assert.equal(await page.getByText('The vote ends soon').count(), 0)
-      await page.evaluate(shiftNow, 31 * 60_000)
-      await press('Continue')
-      await page.getByText('The vote ends soon').waitFor()
-      await press('Cast my ballot')
-      await atHeading(page, 'You have voted')
-      await page.goto(`${town.pages[0]}results.html`)
-      await page.getByText(DRAFT.name).first().waitFor()
+  type Visit = (page: Page, origin: string) => Promise<void>
+  async function visiting(chain: TestChain, aheadMs: number, visit: Visit): Promise<void> {
+    const peers = await Promise.all(
+      [1, 2].map(() => aWebPeer(chain.networkId, () => viewOf(chain), including(chain))),
+    )
+    const site = await servePages(chain, peers)
+    const { page } = await aBrowser({ browser })
+    try {
+      await page.addInitScript(`Date.now = () => ${chain.state.head.time + aheadMs}`)
+      await visit(page, site.origin)
+    } finally {
       await page.context().close()
+      await Promise.all([site.close(), ...peers.map((peer) => peer.stop())])
+    }
+  }
+
+  for (const [clock, aheadMs] of Object.entries({ slow: -DAY_MS, fast: DAY_MS })) {
+    it(`lead to the receipt, and warn only shortly before the closing, if it is a day ${clock}`, () => {
+      const { chain, vote } = aLongElection(undefined, 3600)
+      return visiting(chain, aheadMs, async (page, origin) => {
+        await page.goto(`${origin}/index.html#${vote.election}/${ADA}`)
+        await page.locator('#start').click()
+        await press(page, 'Continue')
+        await page.getByLabel('Yes').check()
+        assert.equal(await page.getByText('The vote ends soon').count(), 0)
+        await page.evaluate(shiftNow, 31 * MINUTE_MS)
+        await press(page, 'Continue')
+        await page.getByText('The vote ends soon').waitFor()
+        await press(page, 'Cast my ballot')
+        await atHeading(page, 'You have voted')
+      })
     })
 
-  it('reaches the first page by a link with %23, and drops the voting code', async () => {
-    const { town, open, code } = stage
-    const { page } = await aBrowser(stage)
-    await page.goto(letterLink(town.pages[0]!, open.uuid, code()).replace('#', '%23'))
-    await page.getByRole('button', { name: 'Start' }).waitFor()
-    assert.deepEqual([page.url(), await page.evaluate(() => document.referrer)], [town.pages[0], ''])
-    await page.context().close()
-  })
+    it(`wait for a motion, and warn the hall only while no block comes, if it is a day ${clock}`, () => {
+      const chain = aChain()
+      const meeting = aMeetingWithCodes(chain)
+      return visiting(chain, aheadMs, async (page, origin) => {
+        await page.goto(`${origin}/index.html#${meeting.id}/${ADA}`)
+        await page.locator('#start').click()
+        await press(page, 'Continue')
+        await page.locator('main').getByText('Keep this page open').waitFor()
+        change(chain, meeting.word(1), { kind: 'open' })
+        await page.getByLabel('Yes').check()
+        await press(page, 'Continue')
+        await press(page, 'Cast my ballot')
+        await page.locator('main').getByText('Your ballot has arrived, and it counts').waitFor()
+        await page.goto(`${origin}/results.html`)
+        for (const name of ['General meeting', 'Screen for the hall'])
+          await page.getByRole('link', { name }).click()
+        await atHeading(page, 'Shall it be built?')
+        const warning = page.locator('main').getByText('This screen may be out of date')
+        assert.equal(await warning.count(), 0)
+        await page.evaluate(shiftNow, MINUTE_MS)
+        await warning.waitFor()
+        meeting.word(2)
+        await warning.waitFor({ state: 'detached' })
+      })
+    })
+  }
 })

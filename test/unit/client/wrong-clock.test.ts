@@ -47,7 +47,9 @@ describe("T26 a quick node whose old head has the time of the voter's slow clock
 
   it('does not turn the voter away', async () => {
     const { run, vote } = await aScene()
-    await run(async (voter) => assert.ok(await voter.isOnRoll({ ...vote, credential: SPARE })))
+    await run(async (voter) =>
+      assert.ok((await voter.lookUp({ ...vote, credential: SPARE })).status.isOnRoll),
+    )
   })
 
   it('is not believed for good news, at the first read or a later one', async () => {

@@ -86,11 +86,13 @@ async function openExchange(
 ): Promise<{ readonly read: CertifiedElection; readonly election: CertifiedElection }> {
   const first = await electionWithoutVotes(reader, uuid)
   const stated = exchangeIn(first.record.draft.questions)
-  if (stated === undefined)
-    throw new PsephosError(
-      'exchange-invalid',
-      `${uuid} is an election and no exchange: vote with your letter, and exchange nothing`,
-    )
+  if (stated === undefined) {
+    const advice =
+      (await readExchanges(reader, first)).length > 0
+        ? 'give the id of the exchange, which is in your letter'
+        : 'vote with your letter, and exchange nothing'
+    throw new PsephosError('exchange-invalid', `${uuid} is an election and no exchange: ${advice}`)
+  }
   const election = await electionWithoutVotes(reader, stated.election)
   const counting = await readExchanges(reader, election)
   const fault = counting.some((one) => one.read.record.draft.uuid === uuid)

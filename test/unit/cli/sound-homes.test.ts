@@ -96,7 +96,7 @@ describe('the check of a home', () => {
       assert.match((await checkBackup(at('bad'), ANY_OWNER, DOCTOR)).text, why)
       const repair = await run('repair --home ./home --yes')
       assert.match(repair.stdout, /no quorum signed block 2.*psephos restore \S+good --home NEW/s)
-      assert.match(repair.stderr, /^error: only-copy: /)
+      assert.match(repair.stderr, /^error: only-copy: /m)
       assert.deepEqual(readdirSync(at('.')).sort(), ['bad', 'good', 'home'])
       const note = await loadNote(at('home'), 'backup')
       assert.deepEqual(

@@ -337,6 +337,11 @@ export const CHECKPOINT_CHANGES_MAX: number = STORED_ENDS_MAX
 export const CHECKPOINT_BYTES_MAX: number = 16 * 1024 * 1024
 /** Maximum number of times that a read is repeated because all peers are behind a change of validators. */
 export const BEHIND_REPEATS_MAX = 8
+/**
+ * Minimum number of validators at the checkpoint or genesis for trusting one node. Of fewer, one key is more
+ * than a third.
+ */
+export const SAFE_VALIDATORS = 3
 /** How long a peer's head serves to detect a fork. After this time, a look-up asks two peers again. */
 export const WITNESS_MS = 3_600_000
 /** Maximum number of pieces of decrypted votes that a client keeps: 16 MB. */

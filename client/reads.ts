@@ -15,7 +15,8 @@
  * - If two nodes agree on an old block, the client believes them. `light sync` shows the block's age.
  * - An idle network has no fresh block. If the client then knows only two nodes, either can delay every read.
  * - One node's fresh answer suffices to learn that a voter may vote, if the client has compared that node's
- *   chain with another node's block from the last hour.
+ *   chain with another node's block from the last hour. The voters' page skips this comparison for the
+ *   node that served it, if their clocks agree, because that node could serve false code anyway.
  */
 import {
   concatAll,

@@ -18,6 +18,7 @@ import {
   parseGenesis,
   provisionsOf,
 } from '../core/ledger/index.ts'
+import { webAddress } from '../network/index.ts'
 import type { Database } from '../storage/index.ts'
 import type { Choice, Election, Head, LightClient, OpenOptions, PreparedBallot, Voter } from './api.ts'
 import { type ConnectDependencies, connect } from './connect.ts'
@@ -256,7 +257,7 @@ type Session = Awaited<ReturnType<typeof openSession>>
 
 /** Connects to the network that `options` describes. */
 async function openSession(options: OpenOptions, { canDial, openDatabase, dials, ...platform }: Platform) {
-  const { peers, store, trustingPeriodMs, onWarning, onBusy, fetch: send } = options
+  const { peers, ownNode, store, trustingPeriodMs, onWarning, onBusy, fetch: send } = options
   const trust = trustIn(options)
   const named = peers ?? validatorAddresses(knownValidators(trust))
   const dialled = named.filter(canDial)
@@ -272,6 +273,7 @@ async function openSession(options: OpenOptions, { canDial, openDatabase, dials,
       peers: dialled,
       canDial: peers === undefined ? canDial : undefined,
       trustingPeriodMs,
+      ownNode: ownNode && (webAddress(ownNode) ?? ownNode),
     },
     {
       wallClock: () => Date.now(),

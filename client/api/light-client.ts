@@ -24,7 +24,12 @@ export interface OpenOptions {
    * can dial a multiaddr only if it uses WebSockets.
    */
   readonly peers?: readonly string[]
-  /** Has no effect. The node that has served the running code is compared with a second peer like any other. */
+  /**
+   * The first of `peers`, if that node has served the running code, and so is trusted anyway. Its recent
+   * answer that a voter can vote is then not compared with another peer's. It is verified as usual. Set this
+   * only if the device's clock agrees with the node's HTTP header `Date`: to a slow clock, an old answer of a
+   * stuck node can look recent.
+   */
   readonly ownNode?: string
   /**
    * Where the client stores the block headers that it trusts, and ballots that are not final yet. This is the

@@ -36,8 +36,8 @@ export interface Voter extends LogInVoter {
    */
   elections(): Promise<readonly ListedElection[]>
   /**
-   * Reads an election as certified by a quorum. Asks two peers, and returns the newer answer.
-   * For the id of a series, reads its first member.
+   * Reads an election as certified by a quorum. Asks two peers, unless `ownNode` is enough, and returns the
+   * newer answer. For the id of a series, reads its first member.
    */
   election(uuid: string): Promise<Election>
   /** Fetches all statements and pictures of an election, and checks them. Undefined if it has none. */

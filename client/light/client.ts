@@ -16,7 +16,7 @@ import { equalBytes, ok, type Refusal, type Result } from '../../core/base/index
 import { longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
-import { HEADS_REMEMBERED, MAX_DRIFT_MS, READ_PEERS, WITNESS_MS } from '../limits.ts'
+import { HEADS_REMEMBERED, MAX_DRIFT_MS, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
 import type { ClientDependencies, ClientOptions } from '../options.ts'
 import { createPeers, type Peers, type Question } from '../peers.ts'
 import type { WaitRules } from '../request.ts'
@@ -142,16 +142,28 @@ export class LightClient {
   /**
    * Returns a predicate that tells whether a verified head of one peer needs no second answer. Such a head is
    * fresh, and is not below a head that the client has seen before this call. It was also compared with a
-   * recent head of another peer. Returns undefined if no peer's head can be enough.
+   * recent head of another peer, or {@link isOwnHead} holds. Returns undefined if no peer's head can be enough.
    */
   reliesOn(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
     const [time, height] = [this.#latestTime(), Math.max(this.#highest, this.head().height)]
     const witnesses = (): readonly PeerName[] => this.#witnesses.since(time - WITNESS_MS)
-    if (!this.#clock.isConfirmed() || witnesses().length < READ_PEERS) return undefined
-    return ({ header }, peer) =>
-      header.time >= time - this.#freshMs &&
-      header.height >= height &&
-      witnesses().some((other) => other !== peer)
+    const hasTwo = this.#clock.isConfirmed() && witnesses().length >= READ_PEERS
+    if (!hasTwo && !this.hasOwnNode) return undefined
+    return (head, peer) =>
+      head.header.time >= time - this.#freshMs &&
+      head.header.height >= height &&
+      (this.isOwnHead(head, peer) || (hasTwo && witnesses().some((other) => other !== peer)))
+  }
+
+  /** Whether a node has served the client's code, and no validator's key alone can sign a second chain. */
+  get hasOwnNode(): boolean {
+    return this.#options.ownNode !== undefined && this.#start.validators.length >= SAFE_VALIDATORS
+  }
+
+  /** Whether a head comes from that node, and the device's clock agrees with its time. */
+  isOwnHead({ header }: SignedHead, peer: PeerName): boolean {
+    const isOnTime = Math.abs(header.time - this.#deviceTime()) <= this.#freshMs
+    return this.hasOwnNode && peer === this.#options.ownNode && isOnTime
   }
 
   /**

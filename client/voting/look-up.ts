@@ -25,17 +25,18 @@ import { standingIn, statusFrom } from '../questions/ballots.ts'
 import { correctionOf, shownElection } from '../questions/shown-election.ts'
 import {
   askCertified,
+  askNewest,
   askPeer,
   ballotCheck,
   checkProof,
   credible,
   electionCheck,
-  electionWithoutVotes,
   existing,
   inLine,
   oneChunk,
   type Proved,
   type ProvedBallot,
+  provedQuestion,
   type Reader,
   requireUuid,
   withVotes,
@@ -92,9 +93,23 @@ export async function lookUp(
   return found
 }
 
-/** Reads the election that a voter has come for. Asks two peers, and waits in line if they are busy. */
-export function lookUpElection(reader: Reader, uuid: string): Promise<CertifiedElection> {
-  return inLine(reader, () => electionWithoutVotes(reader, uuid))
+/**
+ * Reads the election that a voter has come for. Asks two peers, unless a page's own node is enough. Waits in
+ * line if peers are busy.
+ */
+export async function lookUpElection(reader: Reader, uuid: string): Promise<CertifiedElection> {
+  requireUuid(uuid)
+  const question = provedQuestion(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
+  const found = await inLine(reader, () => {
+    const reliesOn = reader.light.hasOwnNode ? reader.light.reliesOn() : undefined
+    const suffices: typeof question.suffices = ({ head, value }, peer) =>
+      reader.light.isOwnHead(head, peer) &&
+      reliesOn!(head, peer) &&
+      value !== undefined &&
+      takesBallots(value.record)
+    return askNewest(reader, { ...question, suffices: reliesOn && suffices })
+  })
+  return existing(uuid, found)
 }
 
 /** Looks a voter up for a page, which also tells the voter who can decrypt. */

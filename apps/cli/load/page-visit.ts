@@ -71,7 +71,7 @@ export class PageVisit {
   async vote(ballot: ReadyBallot): Promise<string> {
     const { uuid, credential } = ballot
     const isAdmitted =
-      (await this.readFrom(2, 'election', encodeUuid(uuid))) &&
+      (await this.readFrom(1, 'election', encodeUuid(uuid))) &&
       (await this.readFrom(1, 'voter', encodeVoterRequest({ uuid, credential, wantsOffices: true })))
     return isAdmitted ? this.cast(ballot) : 'no-peer'
   }

@@ -4,10 +4,10 @@
  * them as usual.
  */
 
-import type { Site } from '../../../client/site.ts'
+import { OWN_HOST, type Site } from '../../../client/site.ts'
 import { type Fetch, post, questionPath, webAddress } from '../../../network/questions.ts'
 
-/** The number of hosts that get the early request. */
+/** The number of hosts that get the early request. An election is first read from the own node alone. */
 const HOSTS = 2
 /** The request body that asks for the first page of the list of elections. */
 const FIRST_ELECTIONS = new Uint8Array(8)
@@ -32,7 +32,7 @@ export function askEarly(
   const asked = new Map<string, Asked>()
   const question = election === undefined ? FIRST_ELECTIONS : new TextEncoder().encode(election)
   const path = questionPath(network.slice(0, 16), election === undefined ? 'elections' : 'election')
-  for (const host of hosts.slice(0, HOSTS)) {
+  for (const host of hosts.slice(0, election !== undefined && hosts[0] === OWN_HOST ? 1 : HOSTS)) {
     const url = `${webAddress(new URL(host, base).href)}${path}`
     const asking = new AbortController()
     const answer = send(url, { ...post(question), signal: asking.signal })

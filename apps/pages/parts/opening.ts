@@ -2,7 +2,7 @@
  * Loads the site's settings, genesis file and checkpoint. A page needs them before it can query the network.
  */
 import type { OpenOptions } from '../../../client/pages.ts'
-import { CHECKPOINT_FILE, parseSite, SITE_FILE, type Site } from '../../../client/site.ts'
+import { CHECKPOINT_FILE, OWN_HOST, parseSite, SITE_FILE, type Site } from '../../../client/site.ts'
 import { element } from './element.ts'
 import { PageError } from './problem.ts'
 
@@ -12,11 +12,26 @@ import { PageError } from './problem.ts'
  */
 const STORE = 'psephos'
 
+/** Maximum difference of two clocks that agree. The header `Date` has whole seconds, and takes time to arrive. */
+export const CLOCKS_AGREE_MS = 5000
+
+export interface LoadedSite extends Site {
+  /** Whether the device's clock agrees with that of the server of the pages. */
+  readonly isClockRight: boolean
+}
+
 /** Loads the site's settings. Throws if the file is missing or damaged. */
-export async function loadSite(): Promise<Site> {
-  const site = parseSite(await (await fetched(SITE_FILE)).json())
+export async function loadSite(): Promise<LoadedSite> {
+  const response = await fetched(SITE_FILE)
+  const aheadMs = Date.now() - Date.parse(response.headers.get('date') ?? '')
+  const site = parseSite(await response.json())
   if (site === undefined) throw new Error(`${SITE_FILE} is damaged`)
-  return site
+  return { ...site, isClockRight: Math.abs(aheadMs) <= CLOCKS_AGREE_MS }
+}
+
+/** Returns the option `ownNode`, unless a wrong clock could make the old head of a stuck node look new. */
+export function ownNodeOf({ hosts, isClockRight }: LoadedSite, base: string): Pick<OpenOptions, 'ownNode'> {
+  return hosts[0] === OWN_HOST && isClockRight ? { ownNode: new URL(OWN_HOST, base).href } : {}
 }
 
 /** Returns the options for a client that queries the site's hosts. */

@@ -4,7 +4,7 @@ import type { Fetch } from '../../../network/questions.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { askEarly } from '../parts/early.ts'
 import { createFrame } from '../parts/frame.ts'
-import { clientOptions, laterPart, loadSite } from '../parts/opening.ts'
+import { clientOptions, laterPart, loadSite, ownNodeOf } from '../parts/opening.ts'
 import { writeTime } from '../parts/times.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { hasExchange, isFromLogIn, needsEnrolment } from './enrolment/needed.ts'
@@ -78,8 +78,9 @@ function outlasting(send: Fetch): Fetch {
 const open = async (): Promise<VotersClient> => {
   const settings = site ?? (await loadSite())
   const options = clientOptions(settings)
+  const own = ownNodeOf(settings, document.baseURI)
   const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loaded(), asking, options])
-  const voter = await openVoter({ ...(await options), onBusy, fetch: outlasting(send ?? fetch) })
+  const voter = await openVoter({ ...(await options), ...own, onBusy, fetch: outlasting(send ?? fetch) })
   // The client accepts only answers that are certified under this genesis file.
   visit.isPractice = isPractice(genesis)
   if (visit.isPractice) visit.frame.markPractice()

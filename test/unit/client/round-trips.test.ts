@@ -31,12 +31,22 @@ describe("a voters' page that a node has served", () => {
   const peersOf = ({ asked }: { readonly asked: readonly Asked[] }, wanted: string): readonly string[] =>
     asked.flatMap(({ protocol, peer }) => (protocol === wanted ? [peer] : []))
 
-  it('asks a second node only for the election', async () => {
+  it('makes three requests, all to that node', async () => {
     const { asked } = await vote(served)
     assert.deepEqual(
       asked.map(({ protocol, peer }) => `${protocol} ${peer}`),
-      ['election peer-1', 'election peer-2', 'voter peer-1', 'cast peer-1'],
+      ['election peer-1', 'voter peer-1', 'cast peer-1'],
     )
+  })
+
+  it("T26 asks a second node if its own node's head is old", async () => {
+    const voted = await vote({ ...served, clockAheadMs: 60_000 })
+    assert.deepEqual(peersOf(voted, 'election'), ['peer-1', 'peer-2'])
+  })
+
+  it("T26 asks a second node if the device's clock is behind", async () => {
+    const voted = await vote({ ...served, clockAheadMs: -8000 })
+    assert.deepEqual(peersOf(voted, 'election'), ['peer-1', 'peer-2'])
   })
 
   it('loses two seconds for the election if its own node hangs', async () => {

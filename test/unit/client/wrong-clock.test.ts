@@ -6,7 +6,7 @@ import { extend } from '../../support/ledger/ledger-builders.ts'
 import { aSlowNetwork, type SlowPeer } from '../../support/network/slow-network.ts'
 
 const DAY_MS = 86_400_000
-const SERVED = { finalAfterMs: 300, ownNode: 'peer-1' }
+const QUICK = { finalAfterMs: 300 }
 
 describe('a voter with a wrong clock', () => {
   for (const [clock, clockAheadMs, nodes, requests] of [
@@ -18,7 +18,7 @@ describe('a voter with a wrong clock', () => {
     it(`votes in the last hour if the clock is ${clock}, in a network of ${nodes}`, async () => {
       const { chain, vote } = aLongElection(undefined, 3600)
       const peers = Array.from({ length: nodes }, () => ({}))
-      const { run, asked } = await aSlowNetwork(chain, { ...SERVED, peers, clockAheadMs })
+      const { run, asked } = await aSlowNetwork(chain, { ...QUICK, peers, clockAheadMs })
       await run(async (voter) => {
         await voter.election(vote.election)
         await voter.lookUp(vote)
@@ -34,7 +34,7 @@ describe("T26 a quick node whose old head has the time of the voter's slow clock
     const { chain, vote } = aLongElection()
     const peers: SlowPeer[] = [{ lag: () => 1000 }, { delayMs: () => 7000 }, { delayMs: () => 7000 }]
     const { time } = chain.state.head
-    const { run } = await aSlowNetwork(chain, { ...SERVED, peers })
+    const { run } = await aSlowNetwork(chain, { ...QUICK, peers })
     replaceCode(chain, vote.election, ADA)
     extend(chain, [], time + 900_000)
     return { run, vote, height: chain.state.head.height }
@@ -68,7 +68,7 @@ describe("T26 a quick node whose old head has the time of the voter's slow clock
     const { chain, vote } = aLongElection()
     let delayMs = 0
     const peers = [{ lag: () => 1000 }, { delayMs: () => delayMs }]
-    const { run, sleep } = await aSlowNetwork(chain, { ...SERVED, peers, clockAheadMs: -60_000 })
+    const { run, sleep } = await aSlowNetwork(chain, { ...QUICK, peers, clockAheadMs: -60_000 })
     await run(async (voter) => {
       await voter.election(vote.election)
       replaceCode(chain, vote.election, ADA)
@@ -82,7 +82,7 @@ describe("T26 a quick node whose old head has the time of the voter's slow clock
 describe('a voter with a right clock', () => {
   it('casts at all nodes in the last minute, although the network was resting at the look-up', async () => {
     const { chain, vote } = aLongElection(undefined, 120)
-    const { run, asked, sleep } = await aSlowNetwork(chain, { ...SERVED, blockEveryMs: 600_000 })
+    const { run, asked, sleep } = await aSlowNetwork(chain, { ...QUICK, blockEveryMs: 600_000 })
     await run(async (voter) => {
       await sleep(70_000)
       await voter.cast(vote)
@@ -96,7 +96,7 @@ describe('a client that has heard only one node', () => {
 
   it('waits only once for the failure of the only other node', async () => {
     const { chain, vote } = aLongElection()
-    const { run, now } = await aSlowNetwork(chain, { ...SERVED, peers: [{}, hanging] })
+    const { run, now } = await aSlowNetwork(chain, { ...QUICK, peers: [{}, hanging] })
     await run(async (voter) => {
       await voter.election(vote.election)
       const first = now()
@@ -107,7 +107,7 @@ describe('a client that has heard only one node', () => {
 
   it('asks further nodes while several hang', async () => {
     const { chain, vote } = aLongElection()
-    const { run } = await aSlowNetwork(chain, { ...SERVED, peers: [{}, hanging, hanging, {}] })
+    const { run } = await aSlowNetwork(chain, { ...QUICK, peers: [{}, hanging, hanging, {}] })
     assert.ok((await run((voter) => voter.election(vote.election))) < 5000)
   })
 })

@@ -50,9 +50,12 @@ async function answerTo(send: Fetch, host: string, protocol: Protocol, request: 
 }
 
 describe('an early question', () => {
-  it('about an election goes to two hosts, and the client gets each answer once', async () => {
+  it('about an election goes to the own node, or else to two hosts, and the client gets each answer once', async () => {
     const network = aNetwork()
-    const send = askEarly(SITE, 'H7NL1HR2n26Waw', network.send, PAGE)
+    const own = aNetwork()
+    askEarly(SITE, 'H7NL1HR2n26Waw', own.send, PAGE)
+    assert.equal(own.asked.length, 1)
+    const send = askEarly({ ...SITE, hosts: SITE.hosts.with(0, PAGE) }, 'H7NL1HR2n26Waw', network.send, PAGE)
     assert.equal(network.asked.length, 2)
     const ask = (host: string): Promise<number> =>
       answerTo(send, host, 'election', encodeUuid('H7NL1HR2n26Waw'))
@@ -72,7 +75,7 @@ describe('an early question', () => {
   it('does not answer another question', async () => {
     const network = aNetwork()
     const send = askEarly(SITE, 'H7NL1HR2n26Waw', network.send, PAGE)
-    assert.equal(await answerTo(send, PAGE, 'election', encodeUuid('THzPh')), 3)
+    assert.equal(await answerTo(send, PAGE, 'election', encodeUuid('THzPh')), 2)
   })
 
   it('is asked again if it failed', async () => {
@@ -81,6 +84,6 @@ describe('an early question', () => {
     const send = askEarly(SITE, 'H7NL1HR2n26Waw', network.send, PAGE)
     await new Promise(setImmediate)
     network.isDown = false
-    assert.equal(await answerTo(send, PAGE, 'election', encodeUuid('H7NL1HR2n26Waw')), 3)
+    assert.equal(await answerTo(send, PAGE, 'election', encodeUuid('H7NL1HR2n26Waw')), 2)
   })
 })

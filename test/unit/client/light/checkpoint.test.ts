@@ -163,6 +163,16 @@ describe('a light client', () => {
     assert.deepEqual([state.ok || state.error.code, past.ok], ['behind', true])
   })
 
+  it("relies on a page's own node once the checkpoint has three validators", () => {
+    const sets = [1, 2, 3].map((count) => ({ from: 10 * count - 9, names: validatorNames(count) }))
+    const grown = aLightChain({ length: 30, sets })
+    const relies = (heights: readonly number[]): boolean => {
+      const trust = { ...grown.trust, checkpoint: checkpointOf(grown, heights) }
+      return new LightClient({ trust, peers: [], ownNode: 'own' }, aLightTransport({})).hasOwnNode
+    }
+    assert.deepEqual([[], [10], [10, 20]].map(relies), [false, false, true])
+  })
+
   it("refuses a peer's old block that former validators have signed in place of a change", async () => {
     const { transport } = aLightTransport({})
     const peers = createPeers([], transport, undefined)

@@ -14,6 +14,7 @@ import { createMemoryHub } from './memory-hub.ts'
 
 const ROUND_TRIP_MS = 100
 const TICK_MS = 10
+const MAX_SKIP_MS = 1000
 const HEARTBEAT_MS = 1000
 
 /** A question to a peer, with the times at which it was sent and answered. `to` is infinite without an answer. */
@@ -83,7 +84,15 @@ export async function aSlowNetwork(chain: TestChain, options: SlowNetworkOptions
     addresses.push((await aPeer(hub, name, view, { submit, holds, ...peer })).address)
   }
   const tick = async (): Promise<void> => {
-    await clock.advance(TICK_MS)
+    await clock.settle()
+    // Skip the ticks in which nothing is due.
+    const quietMs = Math.min(
+      (clock.nextTimer() ?? Number.POSITIVE_INFINITY) - clock.now(),
+      chain.state.head.time + blockEveryMs - clock.now(),
+      ...[...submitted.values()].map(({ dueAt }) => dueAt - clock.monotonic()),
+      views.at(-1)!.state === chain.state ? MAX_SKIP_MS : 0,
+    )
+    await clock.advance(TICK_MS * Math.max(1, Math.floor(quietMs / TICK_MS)))
     const due = [...submitted.values()].filter(({ dueAt }) => clock.monotonic() >= dueAt)
     for (const one of due) one.dueAt = Number.POSITIVE_INFINITY
     const transactions = due.map(({ transaction }) => transaction)

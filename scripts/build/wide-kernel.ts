@@ -4,7 +4,7 @@
  *
  * A file built on Debian 12 needs glibc 2.34.
  */
-import { execFile } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { copyFile, mkdir, mkdtemp, readdir, readFile, rename, rm } from 'node:fs/promises'
@@ -60,10 +60,14 @@ async function compile(file: string, only?: WideBuild, more: readonly string[] =
   }
 }
 
+/** Returns the name and version of the C compiler, or an empty text if there is none. */
+export function compilerVersion(): string {
+  return spawnSync('cc', ['--version'], { encoding: 'utf8' }).stdout ?? ''
+}
+
 /** Returns the path of a compiled kernel in `.cache`. Compiles it if the sources or the compiler have changed. */
 export async function compileWideKernel(only?: WideBuild, more: readonly string[] = []): Promise<string> {
-  const { stdout: compiler } = await execute('cc', ['--version'])
-  const hash = createHash('sha256').update(JSON.stringify([compiler, only, more]))
+  const hash = createHash('sha256').update(JSON.stringify([compilerVersion(), only, more]))
   const sources = (await readdir(SOURCES)).sort().map((name) => join(SOURCES, name))
   for (const path of [...sources, join(HEADERS, 'package.json'), import.meta.filename])
     hash.update(await readFile(path))

@@ -12,8 +12,15 @@ export {
   isExchange,
   publishedCount,
 } from './json.ts'
-export { type OpenTie, openTies, withLot } from './lots.ts'
-export { answerRows } from './rows.ts'
+export { type OpenTie, openTieOf, openTies, withLot } from './lots.ts'
+export {
+  answerRows,
+  candidateNames,
+  candidateRows,
+  withdrawnAnswers,
+  withdrawnCandidates,
+  withdrawnNames,
+} from './rows.ts'
 export { type Sentences, verdictSentences } from './sentences.ts'
 export type * from './types.ts'
 export { finalityLines, resultView, turnoutShare } from './view.ts'

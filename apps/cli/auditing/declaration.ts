@@ -1,7 +1,7 @@
 /** Implements `psephos verify DECLARATION.html`. */
 
 import { decide } from '../../../client/verdict/index.ts'
-import { isoTime } from '../../../core/base/index.ts'
+import { isoTime, shell } from '../../../core/base/index.ts'
 import { hasResult } from '../../../core/ledger/index.ts'
 import { checkArchives } from '../../office/audit/declared-archives.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -11,7 +11,7 @@ import { type NetworkOptions, trustOf } from '../../office/network.ts'
 import { soundDecision } from '../../office/records/records-text.ts'
 import { resultText } from '../../office/records/result-text.ts'
 import { verifyDeclaration } from '../../office/report/declaration.ts'
-import { declaredFigures } from '../../office/report/declaration-page.ts'
+import { declaredFigures } from '../../office/report/declaration-layout.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
@@ -45,14 +45,15 @@ export async function runVerifyDeclaration(
   if (difference === undefined)
     context.say(
       `Every word and figure in ${file} follows from that. No network was needed.`,
-      ...archives.map(({ archive }) => `${archive} belongs to it. To recount it: psephos audit ${archive}`),
+      ...archives.map(
+        ({ archive }) => `${archive} belongs to it. To recount it: ${shell`psephos audit ${archive}`}`,
+      ),
       ...(archives.length === 0 ? ['No archive was checked; name one with --archive.'] : []),
     )
   context.end({ ok: difference === undefined, declaration: file, id, results: views, archives })
   if (difference === undefined) return
   throw new OfficeError(
     'declaration-differs',
-    `${file} differs from its proof: ${difference}. It was changed, or a release with other words wrote it. ` +
-      'Rely only on the result above',
+    `${file} differs from its proof: ${difference}. Rely only on the result above`,
   )
 }

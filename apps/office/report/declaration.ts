@@ -4,6 +4,8 @@
  *
  * The text of the pages is not signed. The verifier draws the pages again from the proof alone, and compares
  * the whole file. So it notices a changed word, a changed figure, and a style that hides either.
+ *
+ * The comment's `version` is the number of the layout. A released layout never changes, and stays for ever.
  */
 
 import {
@@ -12,8 +14,15 @@ import {
   type Trust,
   verifyDeclarationProof,
 } from '../../../client/index.ts'
-import { equalBytes, toHex } from '../../../core/base/index.ts'
-import { decodeJson, hashShape, literalShape, objectShape, textShape } from '../../../core/election/index.ts'
+import { equalBytes, shell, toHex } from '../../../core/base/index.ts'
+import {
+  decodeJson,
+  hashShape,
+  integerShape,
+  literalShape,
+  objectShape,
+  textShape,
+} from '../../../core/election/index.ts'
 import {
   applies,
   companionOf,
@@ -31,7 +40,7 @@ import {
   statusOf,
   verifyPoll,
 } from '../../../core/ledger/index.ts'
-import { LANGUAGES, type Language } from '../../locales/index.ts'
+import type { Language } from '../../locales/index.ts'
 import { statusText } from '../changes/course.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { DECLARATION_BYTES_MAX } from '../limits.ts'
@@ -41,12 +50,16 @@ import { requireSameQuestions } from '../records/other-questions.ts'
 import { wholePoll, wholeSeries } from '../records/series.ts'
 import type { Reporter } from '../reporter.ts'
 import { oneLine } from '../text.ts'
-import { type DeclaredResult, declarationHtml } from './declaration-page.ts'
-import { loadWords } from './words.ts'
+import { describeDifference } from './declaration-difference.ts'
+import type { DeclaredResult, Layout } from './declaration-layout.ts'
+import { LAYOUT_1 } from './layout-1/page.ts'
+
+/** The layouts in the order of their numbers, from 1. New declarations get the last one. */
+const LAYOUTS: readonly Layout[] = [LAYOUT_1]
 
 const FILE = objectShape({
   psephos: literalShape('declaration'),
-  version: literalShape(1),
+  version: integerShape(1, LAYOUTS.length),
   network: hashShape,
   id: textShape(MAX_UUID_LENGTH, /^\w+$/),
   language: textShape(3),
@@ -79,9 +92,9 @@ export async function declarationPage(
   const proof = await client.declarationProof(needed.map(({ draft }) => draft.uuid))
   const own = companionOf(first).timeZone
   const timeZone = own !== undefined && canShowTimesIn(own) ? own : machineTimeZone()
-  const network = trust.networkId
-  return (await fileOf({ psephos: 'declaration', version: 1, network, id, language, timeZone, proof }, trust))
-    .text
+  const shown = LAYOUTS.at(-1)!.hasLanguage(language) ? language : 'en'
+  const stated = { version: LAYOUTS.length, network: trust.networkId, id, language: shown, timeZone, proof }
+  return fileOf({ psephos: 'declaration', ...stated }, trust).text
 }
 
 function isDeclared(record: ElectionRecord): boolean {
@@ -92,8 +105,8 @@ function notDeclared(id: string, records: readonly ElectionRecord[]): OfficeErro
   const why = records.some((record) => !applies('endings', record))
     ? 'it was drafted before protocol version 5, which has none; psephos records --html writes its report'
     : records.some(hasResult)
-      ? `its result is provisional until the registrars run: psephos election declare ${id}`
-      : `it has no result; psephos election show ${id} says why`
+      ? `its result is provisional until the registrars run: ${shell`psephos election declare ${id} --key REGISTRAR.key --home DIR`}`
+      : `it has no result. To see why: ${shell`psephos election show ${id} --home DIR`}`
   return new OfficeError('not-declared', `${id} has no declaration: ${why}`)
 }
 
@@ -109,17 +122,29 @@ export interface VerifiedDeclaration {
 export async function verifyDeclaration(file: string, trust: Trust): Promise<VerifiedDeclaration> {
   const start = file.lastIndexOf(OPENING)
   const json = start < 0 ? '' : file.slice(start + '<!--'.length, file.lastIndexOf(CLOSING))
+  requireKnownLayout(json)
   const stated = decodeJson(FILE, json, DECLARATION_BYTES_MAX)
   if (!stated.ok)
     throw malformed(start < 0 ? 'it has no proof' : `its proof is damaged: ${stated.error.detail}`)
-  const { network, id } = stated.value
+  const { network, id, timeZone } = stated.value
   if (!equalBytes(network, trust.networkId))
     throw new OfficeError(
       'wrong-network',
       `the declaration is of network ${toHex(network)}, the genesis file of another`,
     )
-  const { text, results } = await fileOf(stated.value, trust)
-  return { id, results, difference: differenceOf(file, text) }
+  const { text, results } = fileOf(stated.value, trust)
+  return { id, results, difference: describeDifference(file, text, timeZone) }
+}
+
+/** Reads only the number, because a later layout may have other fields. */
+function requireKnownLayout(json: string): void {
+  const layout = Number(/^\{"psephos":"declaration","version":(\d{1,9})\b/.exec(json)?.[1])
+  if (layout > LAYOUTS.length)
+    throw new OfficeError(
+      'upgrade-needed',
+      `the declaration has layout ${layout}, which this release of psephos does not know, so nothing was ` +
+        'verified. Install a newer release',
+    )
 }
 
 function malformed(detail: string): OfficeError {
@@ -127,17 +152,18 @@ function malformed(detail: string): OfficeError {
 }
 
 /** Verifies a proof, and draws the file that follows from it. */
-async function fileOf(
+function fileOf(
   stated: Stated,
   trust: Trust,
-): Promise<{ readonly text: string; readonly results: readonly DeclaredResult[] }> {
-  const { id, language, timeZone, proof } = stated
-  if (!Object.hasOwn(LANGUAGES, language) || !canShowTimesIn(timeZone))
+): { readonly text: string; readonly results: readonly DeclaredResult[] } {
+  const { version, id, language, timeZone, proof } = stated
+  const layout = LAYOUTS[version - 1]!
+  if (!layout.hasLanguage(language) || !canShowTimesIn(timeZone))
     throw malformed(`the language "${oneLine(language)}" or the time zone ${timeZone} is unknown here`)
   const { elections, genesis } = orFail(verifyDeclarationProof(proof, trust))
   const results = resultsOf(id, elections, trust)
   if (results.length === 0) throw new OfficeError('bad-proof', `the file proves no declared result of ${id}`)
-  const pages = declarationHtml(results, { trust, genesis }, await loadWords(language as Language, timeZone))
+  const pages = layout.draw(results, { trust, genesis }, language, timeZone)
   return { text: `${pages}<!--${FILE.write(stated)}${CLOSING}\n`, results }
 }
 
@@ -178,24 +204,4 @@ function pollResults(
   requireSameQuestions(records)
   const isFinal = records.every((one) => isDeclared(one) || (isVoid(one) && !one.course?.successor))
   return isFinal && records.some(isDeclared) ? [{ id, name: names.value.poll, parts }] : []
-}
-
-/** Line ends change in transit, and the versions of Node.js write numbers with different blanks. */
-function evened(text: string): string {
-  return text.replaceAll('\r\n', '\n').replace(/[\u00a0\u202f]/g, ' ')
-}
-
-function differenceOf(found: string, proved: string): string | undefined {
-  if (evened(found) === evened(proved)) return undefined
-  const passages = (text: string): readonly string[] =>
-    evened(text.slice(text.indexOf('<body>'), text.lastIndexOf(OPENING)))
-      .replace(/<\/?bdi>/g, '')
-      .split(/<[^<>]*>/)
-      .map((passage) => passage.trim())
-      .filter((passage) => passage !== '')
-  const [shown, right] = [passages(found), passages(proved)]
-  const at = [...right, ''].findIndex((passage, i) => passage !== (shown[i] ?? ''))
-  if (at < 0) return 'its markup or style differs from that of a declaration'
-  const quoted = (passage = ''): string => `"${oneLine(passage).slice(0, 200)}"`
-  return `it says ${quoted(shown[at])}, but its proof gives ${quoted(right[at])}`
 }

@@ -1,0 +1,47 @@
+/** Builds the HTML of layout 1. The tag `html` escapes every value that is not already `Html`. */
+
+export interface Html {
+  readonly text: string
+}
+
+type Part = Html | string | undefined | readonly Part[]
+
+const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' } as const
+
+export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Html {
+  return { text: strings.map((text, i) => text + written(parts[i])).join('') }
+}
+
+function written(part: Part = ''): string {
+  if (typeof part !== 'string') return 'text' in part ? part.text : part.map(written).join('')
+  return visible(part).replace(/[&<>"']/g, (sign) => ENTITIES[sign as keyof typeof ENTITIES])
+}
+
+/**
+ * Replaces control characters and direction marks with U+FFFD. Keeps unassigned characters, because the
+ * versions of Node.js differ about them.
+ */
+function visible(text: string): string {
+  return text.replace(/[^\P{C}\p{Cn}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
+}
+
+/** Marks a name inside a sentence, so that {@link lineHtml} isolates its writing direction. */
+export function isolated(name: string): string {
+  return `\u2068${visible(name)}\u2069`
+}
+
+export function userText(text: string): Html {
+  return html`<bdi>${text}</bdi>`
+}
+
+export function lineHtml(line: string): Html {
+  return html`${line.split(/\u2068+|\u2069+/).map((part, i) => (i % 2 === 1 ? userText(part) : part))}`
+}
+
+export function linesHtml(lines: readonly string[]): Html {
+  return html`${lines.map((line) => html`<p>${lineHtml(line)}</p>`)}`
+}
+
+export function listed(names: readonly string[]): Html {
+  return html`${names.map((name, i) => html`${i > 0 ? ', ' : ''}${userText(name)}`)}`
+}

@@ -128,3 +128,10 @@ describe('what people wrote for 48e3addb', () => {
     assert.deepEqual(checkSettings(text).settings?.pages, { listen: '127.0.0.1:8080' })
   })
 })
+
+describe('what people wrote for ea5e889f9', () => {
+  it('is read: the new settings of an enrolment desk', async () => {
+    const { provider } = await readSettings(join(import.meta.dirname, 'promises', 'ea5e889f9-enrolment.yaml'))
+    assert.equal(provider.assignsNames, true)
+  })
+})

@@ -3,43 +3,14 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { LibraryEntry } from '../../scripts/build/settings.ts'
 
-const ADDED_TO_CLIENT: readonly string[] = ['ElectionDecision', 'ElectionStatus']
-
 /** Values and types that are new since the last release. The next release promises them for good. */
 export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
-  ledger: [
-    'Act',
-    'Cause',
-    'ElectionStatus',
-    'Ending',
-    'Lot',
-    'Request',
-    'Requests',
-    'WaitingRequest',
-    'registrarsOf',
-    'releaseFigures',
-    'requestId',
-    'resultFigures',
-    'statusOf',
-    'waitingRequestsOf',
-    'wholeRequest',
-  ],
+  ledger: [],
   consensus: [],
-  office: [
-    'Administrator',
-    'Change',
-    'OfficeError',
-    'OfficeOptions',
-    'Plan',
-    'Registrar',
-    'RequestPlan',
-    'RequestStatus',
-    'RollFiles',
-    'VoterRecord',
-  ],
-  client: ADDED_TO_CLIENT,
-  'client (browser)': ADDED_TO_CLIENT,
+  office: [],
+  client: [],
+  'client (browser)': [],
 }
 
 /** Returns the sorted names of the values and types that a source file exports. */

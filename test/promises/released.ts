@@ -35,6 +35,7 @@ export const RELEASES: Readonly<Record<ReleaseName, Released>> = {
   '105071f': listsOf('105071f'),
   '30508cf': listsOf('30508cf'),
   '48e3addb': listsOf('48e3addb'),
+  ea5e889f9: listsOf('ea5e889f9'),
 }
 
 /** The first release. Every node serves its routes and metrics. */

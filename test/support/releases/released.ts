@@ -6,10 +6,11 @@ import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
+import { MAX_WAIT_MS } from '../basics/max-wait.ts'
 import { skipWithout } from '../programs/needs.ts'
 import { ROOT } from '../source/source-files.ts'
 
-export type ReleaseName = '105071f' | '30508cf' | '48e3addb'
+export type ReleaseName = '105071f' | '30508cf' | '48e3addb' | 'ea5e889f9'
 
 interface Recipe {
   readonly commit: string
@@ -19,6 +20,17 @@ interface Recipe {
   readonly install: readonly string[]
   /** The arguments with which Node.js builds at least the command. */
   readonly script: readonly string[]
+}
+
+const WITH_LOCALES: Omit<Recipe, 'commit'> = {
+  parts: ['.', ':!test'],
+  install: [],
+  script: [
+    '--input-type=module',
+    '--eval',
+    `await (await import('./scripts/build/locales.ts')).buildLocales()
+       await (await import('./scripts/build/program.ts')).buildProgram()`,
+  ],
 }
 
 const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
@@ -53,21 +65,9 @@ const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
       "await (await import('./scripts/build/program.ts')).buildProgram()",
     ],
   },
-  '48e3addb': {
-    commit: '48e3addb8958bbd7156dc9cb4add63eba662907e',
-    parts: ['.', ':!test'],
-    install: [],
-    script: [
-      '--input-type=module',
-      '--eval',
-      `await (await import('./scripts/build/locales.ts')).buildLocales()
-       await (await import('./scripts/build/program.ts')).buildProgram()`,
-    ],
-  },
+  '48e3addb': { commit: '48e3addb8958bbd7156dc9cb4add63eba662907e', ...WITH_LOCALES },
+  ea5e889f9: { commit: 'ea5e889f95e084c1f39995826c27623f1a515b3a', ...WITH_LOCALES },
 }
-
-/** Enough for a slow machine and a slow registry. */
-const LIMIT_MS = 300_000
 
 /** Returns the directory with the source and the build of a release. */
 export function releasedDirectory(name: ReleaseName): string {
@@ -121,7 +121,7 @@ function build({ commit, parts, install, script }: Recipe, directory: string): v
   mkdirSync(unfinished, { recursive: true })
   try {
     const run = (command: string, args: readonly string[], input?: Buffer): void =>
-      void execFileSync(command, args, { cwd: unfinished, timeout: LIMIT_MS, stdio: 'pipe', input })
+      void execFileSync(command, args, { cwd: unfinished, timeout: MAX_WAIT_MS, stdio: 'pipe', input })
     run('tar', ['-x'], execFileSync('git', ['archive', commit, ...parts], { cwd: ROOT, maxBuffer: 2 ** 28 }))
     const installed = new Set(lockedIn(ROOT))
     if (lockedIn(unfinished).every((one) => installed.has(one)))

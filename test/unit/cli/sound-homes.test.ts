@@ -205,7 +205,7 @@ describe('the check of a home', () => {
       await done('backup --home ./home --out ./next')
     }))
 
-  for (const release of ['105071f', '30508cf', '48e3addb'] as const)
+  for (const release of ['105071f', '30508cf', '48e3addb', 'ea5e889f9'] as const)
     it(`passes a home of ${release}, and its backup`, () =>
       inTemporaryDirectory(async (directory) => {
         const [home, copy] = [

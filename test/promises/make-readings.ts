@@ -1,6 +1,6 @@
 /**
- * Runs the tests of 48e3addb that are about lists and sheets, notes each input of its readers, and writes the
- * file of `readings.ts`: `npx tsx test/promises/make-readings.ts`.
+ * Runs the tests of the newest release that are about lists and sheets, notes each input of its readers, and writes the
+ * file of `readings.ts`: `npx tsx test/promises/make-readings.ts ea5e889f9`.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -8,11 +8,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { brotliCompressSync, constants } from 'node:zlib'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { releasedDirectory, wholeRelease } from '../support/releases/released.ts'
+import { type ReleaseName, releasedDirectory, wholeRelease } from '../support/releases/released.ts'
 import { ROOT } from '../support/source/source-files.ts'
-import { type Input, outcomeOf, READINGS_FILE, type Readers, type Reading } from './readings.ts'
+import { type Input, outcomeOf, type Readers, type Reading, readingsFile } from './readings.ts'
 
-const RELEASE = '48e3addb'
+const RELEASE = process.argv[2] as ReleaseName
 /** Maximum length of an input and of its outcome. Longer ones only test limits and speed. */
 const LENGTH_MAX = 100_000
 
@@ -36,10 +36,9 @@ const PARTS = {
 const TESTS = [
   'office/{reading,counting,voters,budgets}/',
   'office/{letters/addresses,mail/recipients,spreadsheet,ballot-papers}',
-  'cli/{count-,paper-,offline-commands}',
-  'desk/voters',
+  'cli/{count-,mappings,paper-,offline-commands}',
+  'desk/voters{,/}',
   'enrolment/{birth-dates,merge,name-parts,people,upgraded-desk}',
-  'attacks/{corrected-weight,hostile-lines,outdated-addresses,paper-lists}',
 ].map((pattern) => `test/unit/${pattern}*.test.ts`)
 
 /** Makes a function in a copy of the release note its input, unless another reader has called it. */
@@ -51,7 +50,8 @@ function noteInputs(file: string, name: string, log: string): void {
       if (input.length <= ${LENGTH_MAX}) {
         const bytes = Buffer.from(input).toString('latin1')
         const reader = '${name in FILES ? name : 'readList'}'
-        const line = JSON.stringify({ reader, bytes, options: typeof options === 'object' ? options : {} })
+        const plain = (_, value) => (typeof value === 'bigint' ? { bigint: String(value) } : value)
+        const line = JSON.stringify({ reader, bytes, options: typeof options === 'object' ? options : {} }, plain)
         process.getBuiltinModule('fs').appendFileSync(${JSON.stringify(log)}, line + '\\n')
       }
       globalThis.isReading = true
@@ -93,6 +93,6 @@ const readings: readonly Reading[] = (await inTemporaryDirectory(inputsOfTests))
   .map((input) => ({ ...input, outcome: outcomeOf(input, readers) }))
   .filter(({ outcome }) => JSON.stringify(outcome).length <= LENGTH_MAX)
 writeFileSync(
-  READINGS_FILE,
+  readingsFile(RELEASE),
   brotliCompressSync(JSON.stringify(readings), { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
 )

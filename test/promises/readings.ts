@@ -1,5 +1,5 @@
 /**
- * The lists of voters and files of ballots in the tests of 48e3addb, with how that release read each
+ * The lists of voters and files of ballots in the tests of a release, with how that release read each
  * (`make-readings.ts`). An outcome has what decides an election, and no wording.
  */
 import { join } from 'node:path'
@@ -11,8 +11,10 @@ import type { readEnrolments } from '../../apps/office/voters/enrolments-file.ts
 import type { readVoterList } from '../../apps/office/voters/voter-list.ts'
 import type { Refusal, Result } from '../../core/base/index.ts'
 
-/** A JSON array of {@link Reading}, compressed with Brotli. */
-export const READINGS_FILE: string = join(import.meta.dirname, '48e3addb-readings.json.br')
+/** Returns the path of a JSON array of {@link Reading}, compressed with Brotli. */
+export function readingsFile(release: string): string {
+  return join(import.meta.dirname, `${release}-readings.json.br`)
+}
 
 /** The readers of one release. */
 export interface Readers {
@@ -28,6 +30,7 @@ export interface Input {
   readonly reader: keyof Readers
   /** The file, with one character for each byte. */
   readonly bytes: string
+  /** A `bigint` is written as `{ "bigint": "100" }`. */
   readonly options: object
 }
 
@@ -44,7 +47,10 @@ export function outcomeOf(input: Input, readers: Readers): unknown {
   return JSON.parse(JSON.stringify(read(input, readers), plain))
 }
 
-function read({ reader, bytes, options }: Input, readers: Readers): unknown {
+function read({ reader, bytes, options: noted }: Input, readers: Readers): unknown {
+  const options = JSON.parse(JSON.stringify(noted), (_, value) =>
+    value?.bigint ? BigInt(value.bigint) : value,
+  )
   const file = Uint8Array.from(Buffer.from(bytes, 'latin1'))
   switch (reader) {
     case 'readVoterList':

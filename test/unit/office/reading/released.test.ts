@@ -1,4 +1,4 @@
-/** Holds the readers of lists and ballots to the outcomes of 48e3addb (`test/promises/readings.ts`). */
+/** Holds the readers of lists and ballots to the outcomes of releases (`test/promises/readings.ts`). */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
@@ -9,14 +9,30 @@ import { readList } from '../../../../apps/office/reading/read.ts'
 import { readHolders } from '../../../../apps/office/voters/credentials-file.ts'
 import { readEnrolments } from '../../../../apps/office/voters/enrolments-file.ts'
 import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
-import { outcomeOf, READINGS_FILE, type Readers, type Reading } from '../../../promises/readings.ts'
+import { outcomeOf, type Readers, type Reading, readingsFile } from '../../../promises/readings.ts'
 
 const READERS: Readers = { readVoterList, readRankings, readPabulib, readHolders, readEnrolments, readList }
+
+function loadReadings(release: string): readonly Reading[] {
+  return JSON.parse(brotliDecompressSync(readFileSync(readingsFile(release))).toString())
+}
+
+function assertUnchanged(readings: readonly Reading[]): void {
+  assert.ok(readings.length > 0)
+  const changed = readings
+    .map((one) => ({ ...one, today: outcomeOf(one, READERS) }))
+    .filter(({ outcome, today }) => !isDeepStrictEqual(today, outcome))
+  assert.deepEqual(changed, [])
+}
+
+describe('the lists and sheets in the tests of ea5e889f9', () => {
+  it('are read or refused as in that release', () => assertUnchanged(loadReadings('ea5e889f9')))
+})
 
 describe('the lists and sheets in the tests of 48e3addb', () => {
   let readings: readonly Reading[] = []
   before(() => {
-    readings = JSON.parse(brotliDecompressSync(readFileSync(READINGS_FILE)).toString())
+    readings = loadReadings('48e3addb')
   })
 
   const lists = (): readonly Reading[] => readings.filter(({ reader }) => reader === 'readVoterList')
@@ -47,10 +63,6 @@ describe('the lists and sheets in the tests of 48e3addb', () => {
   for (const name of Object.keys(READERS).filter((one) => one !== 'readVoterList'))
     it(`are read or refused as in that release: ${name}`, () => {
       const own = readings.filter(({ reader }) => reader === name)
-      assert.ok(own.length > 0)
-      const changed = own
-        .map((one) => ({ ...one, today: outcomeOf(one, READERS) }))
-        .filter(({ outcome, today }) => !isDeepStrictEqual(today, outcome))
-      assert.deepEqual(changed, [])
+      assertUnchanged(own)
     })
 })

@@ -55,3 +55,10 @@ describe('the town of 48e3addb', () => {
   it('goes on with its old homes, desks, registers, spares, secrets of return codes and invitations', () =>
     play('48e3addb', 'after'))
 })
+
+describe('the town of ea5e889f9', () => {
+  before(requireBuild)
+
+  it('goes on with its checkpoint, month keys, mappings, scaled roll, files between desks and copies of keys', () =>
+    play('ea5e889f9', 'after'))
+})

@@ -120,13 +120,14 @@ async function draftAll(stage: Stage, notary: object): Promise<Partial<Ids>> {
 }
 
 /** The clerk holds the plain election, and begins to write another one. */
-export async function workAtTheDesk(stage: Stage, network: string): Promise<Partial<Ids>> {
+export async function workAtTheDesk(
+  stage: Stage,
+  network: string,
+  fields: Readonly<Record<string, string>> = {},
+): Promise<Partial<Ids>> {
   const browser = await theDesk(stage)
   const send = async (...form: Parameters<Browser['send']>): Promise<string> => {
-    const { status, text } = await until('the desk reaches the network', async () => {
-      const reply = await browser.send(...form)
-      return reply.status !== 200 && reply.text.includes('The network does not answer') ? undefined : reply
-    })
+    const { status, text } = await browser.send(...form)
     assert.equal(status, 200, text)
     return text
   }
@@ -143,7 +144,7 @@ export async function workAtTheDesk(stage: Stage, network: string): Promise<Part
     'closes-time': '12:00',
     zone: 'UTC',
   }
-  const election = await aDraftAtTheDesk(browser, { name: 'plain', ...times })
+  const election = await aDraftAtTheDesk(browser, { name: 'plain', ...times, ...fields })
   await send('publish', { election, name: 'plain', passphrase: PASSPHRASE, proofreader: 'Ben' })
   const { text: offered } = await previewList(browser, {
     election,

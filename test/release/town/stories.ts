@@ -4,6 +4,7 @@ import { carryOn } from './carry-on.ts'
 import { prepare } from './prepare.ts'
 import type { Stage } from './stage.ts'
 import { carryOnVersion4, prepareVersion4 } from './version-4.ts'
+import { carryOnVersion5, prepareVersion5 } from './version-5.ts'
 import { carryOnVillage, prepareVillage } from './village.ts'
 
 export type Part = (stage: Stage, setHour: SetHour) => Promise<void>
@@ -15,7 +16,7 @@ export interface Story {
   readonly after: readonly Part[]
 }
 
-export type TownRelease = '30508cf' | '48e3addb'
+export type TownRelease = '30508cf' | '48e3addb' | 'ea5e889f9'
 
 export const STORIES: Readonly<Record<TownRelease, Story>> = {
   '30508cf': { before: [prepare], hour: 4.5, after: [carryOn] },
@@ -24,4 +25,5 @@ export const STORIES: Readonly<Record<TownRelease, Story>> = {
     hour: 6,
     after: [carryOnVersion4, carryOnVillage],
   },
+  ea5e889f9: { before: [prepareVersion5], hour: 5, after: [carryOnVersion5] },
 }

@@ -14,15 +14,15 @@ import { addressOf, HOME, letterOf, PORTS, REGISTRAR, voting } from './plan.ts'
 import { theDesk, untilReady, workAtTheDesk } from './prepare.ts'
 import type { Stage } from './stage.ts'
 
-const ADMINISTRATOR = `--key ./town/administrator.key --yes ${HOME}`
-const SIGNED = `--yes ${REGISTRAR}`
+export const ADMINISTRATOR: string = `--key ./town/administrator.key --yes ${HOME}`
+export const SIGNED: string = `--yes ${REGISTRAR}`
 const CHANGE = `--reason Needed ${SIGNED}`
 const REGISTER = '--register ./ruled/register.csv'
 const MOTIONS = '--motions ./roster/motions.json'
 const NOTICE = '%PDF-1.4\n%%EOF\n'
 
 const ONE = { min: 1, max: 1 }
-const MOTION = {
+export const MOTION = {
   question: 'Build?',
   answers: ['Yes', 'No'],
   ...ONE,
@@ -146,7 +146,7 @@ export async function prepareVersion4(stage: Stage, setHour: SetHour): Promise<v
   await stage.run(`export ${ids.decided} --out ./decided.bel ${HOME}`, 'decided')
 }
 
-async function startNodes(stage: Stage): Promise<void> {
+export async function startNodes(stage: Stage): Promise<void> {
   await Promise.all([1, 2].map((node) => stage.start(`start --home ./town/node-${node}`)))
   await untilReady(stage)
 }
@@ -234,7 +234,7 @@ async function visitTheDesk(stage: Stage): Promise<void> {
 }
 
 /** Saves one of the codes in a file, from 0, and returns the name of the new file. */
-function codeOf(stage: Stage, file: string, place: number): string {
+export function codeOf(stage: Stage, file: string, place: number): string {
   const name = `${file.replace('/', '-')}-${place}.txt`
   stage.write(name, codesIn(stage.path(file))[place] ?? '')
   return name
@@ -256,7 +256,7 @@ async function reopen(stage: Stage, { ruled }: Ids): Promise<void> {
   assert.deepEqual(await stage.outcome(HOME, ruled, 'ruled'), [[3, 1], [3, 1, 0], [3, 1], [3, 1], ['North']])
 }
 
-async function holdMotion(stage: Stage, { meeting }: Ids): Promise<void> {
+export async function holdMotion(stage: Stage, { meeting }: Pick<Ids, 'meeting'>): Promise<void> {
   const { motions } = await stage.run<{ motions: readonly Drafted[] }>(
     `meeting word ${meeting} Adjourn? --majority "more than 1/2 of valid votes" ${ADMINISTRATOR}`,
   )

@@ -23,8 +23,6 @@ import { PROMETHEUS } from '../support/programs/prometheus.ts'
 
 /** The alerts that measure this machine, which may be busy or nearly full. */
 const OF_THIS_MACHINE = /^Psephos(?:Disk|SlowDisk|EventLoopLag|ClockOff|ManyRounds|ValidatorMissesBlocks)/
-/** How long a network may take to begin its rest. */
-const REST_WAIT_MS = 600_000
 
 interface Stage {
   /** One validator whose pages have a certificate, and whose trustee asks below two voters. */
@@ -146,7 +144,7 @@ describe('the alerts', () => {
         const hasRested = async (): Promise<true | undefined> =>
           (await prometheus.query('min_over_time(psephos_consensus_resting[10s]) == 1')).size === 2 ||
           undefined
-        await until('both nodes have rested for ten seconds', hasRested, REST_WAIT_MS, 2000)
+        await until('both nodes have rested for ten seconds', hasRested)
         assert.deepEqual(
           (await prometheus.firing()).filter((alert) => !OF_THIS_MACHINE.test(alert)),
           [],

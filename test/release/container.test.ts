@@ -3,8 +3,9 @@ import { strict as assert } from 'node:assert'
 import { execFileSync, execSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { aBuildah, BUILD_MS, type Buildah, buildImage } from '../support/programs/buildah.ts'
+import { aBuildah, type Buildah, buildImage } from '../support/programs/buildah.ts'
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
 import { instructionsOf } from '../support/source/dockerfile-rules.ts'
 import { ROOT } from '../support/source/source-files.ts'
@@ -41,7 +42,7 @@ function foundInDirectories(directory: string): string {
   const env = { ...process.env, NPM_CONFIG_PREFER_OFFLINE: 'true' }
   for (const { name, text } of STEPS.slice(0, lastStage)) {
     if (name === 'COPY') copy(text.split(' '), context, build)
-    if (name === 'RUN') execSync(text, { cwd: build, env, stdio: 'pipe', timeout: BUILD_MS })
+    if (name === 'RUN') execSync(text, { cwd: build, env, stdio: 'pipe', timeout: MAX_WAIT_MS })
   }
   for (const { text } of STEPS.slice(lastStage)) {
     const [option, source, target] = text.split(' ')
@@ -71,7 +72,6 @@ function foundInContainer(buildah: Buildah): string {
 describe("the Dockerfile's steps", () => {
   it('build a program that runs with the files of the image alone', function () {
     skipWithout(this, LINUX)
-    this.timeout(BUILD_MS)
     return inTemporaryDirectory(async (directory) => {
       const bases = STEPS.filter(({ name }) => name === 'FROM').map(({ text }) => text.split(' ')[0]!)
       const buildah = aBuildah(directory, bases)

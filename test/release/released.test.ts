@@ -1,6 +1,6 @@
 /**
- * This release beside released ones, as real processes: both in one network, and one after the other in
- * one home.
+ * This release beside the first one, as real processes: both in one network, and one after the other in
+ * one home. `upgrade.test.ts` has the later releases.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -25,38 +25,37 @@ interface Caller {
   readonly peers: readonly string[]
 }
 
-describe('a released version and this one', () => {
+describe('105071f and this release', () => {
   before(requireBuild)
 
-  for (const name of ['105071f', '48e3addb'] as const)
-    it(`hold an election in one network, from its draft to its result, and serve each other's clients: ${name}`, function () {
-      const released = requireReleased(this, name)
-      return withDirectoryAndClock(async (directory, skipTo) => {
-        const offices = await someOffices(join(directory, 'town'), 2, [], { program: released })
-        const town = await aStartedTown(offices, [released, MAIN])
-        const old: Caller = { program: released, peers: town.addresses.slice(1) }
-        const young: Caller = { program: MAIN, peers: town.addresses.slice(0, 1) }
-        try {
-          const election = await anElectionOpenAtOnce(town, 2, skipTo)
-          const receipts = await Promise.all([vote(town, election, 0, old), vote(town, election, 1, young)])
-          const verify = ['receipt', 'verify', '--genesis', town.genesis]
-          await Promise.all([
-            psephosJson([...verify, receipts[0]], young),
-            psephosJson([...verify, receipts[1]], old),
-          ])
-          await skipToClosing(town, election.uuid, skipTo)
-          await assertTallied(town, election)
-          const archives = await Promise.all([archive(town, election, old), archive(town, election, young)])
-          assert.deepEqual(readFileSync(archives[0]), readFileSync(archives[1]))
-          for (const caller of [old, young]) {
-            const audit = await psephosJson<{ ok: boolean; ballots: number }>(['audit', archives[0]], caller)
-            assert.deepEqual([audit.ok, audit.ballots], [true, 2])
-          }
-        } finally {
-          await town.close()
+  it("hold an election in one network, from its draft to its result, and serve each other's clients", function () {
+    const released = requireReleased(this, '105071f')
+    return withDirectoryAndClock(async (directory, skipTo) => {
+      const offices = await someOffices(join(directory, 'town'), 2, [], { program: released })
+      const town = await aStartedTown(offices, [released, MAIN])
+      const old: Caller = { program: released, peers: town.addresses.slice(1) }
+      const young: Caller = { program: MAIN, peers: town.addresses.slice(0, 1) }
+      try {
+        const election = await anElectionOpenAtOnce(town, 2, skipTo)
+        const receipts = await Promise.all([vote(town, election, 0, old), vote(town, election, 1, young)])
+        const verify = ['receipt', 'verify', '--genesis', town.genesis]
+        await Promise.all([
+          psephosJson([...verify, receipts[0]], young),
+          psephosJson([...verify, receipts[1]], old),
+        ])
+        await skipToClosing(town, election.uuid, skipTo)
+        await assertTallied(town, election)
+        const archives = await Promise.all([archive(town, election, old), archive(town, election, young)])
+        assert.deepEqual(readFileSync(archives[0]), readFileSync(archives[1]))
+        for (const caller of [old, young]) {
+          const audit = await psephosJson<{ ok: boolean; ballots: number }>(['audit', archives[0]], caller)
+          assert.deepEqual([audit.ok, audit.ballots], [true, 2])
         }
-      })
+      } finally {
+        await town.close()
+      }
     })
+  })
 
   it('take over from each other in a home whose election is open, which has its result in the end', function () {
     const released = requireReleased(this, '105071f')

@@ -16,11 +16,9 @@ import { DRAFTS, HOME, letterOf, REGISTRAR, voting } from './town/plan.ts'
 import { type Drafted, Stage } from './town/stage.ts'
 
 const SECOND = '--home ./town/node-2'
-/**
- * How far ahead the upgrade is proposed. Ten blocks must remain after the approval, so a slow machine needs
- * more.
- */
-const BLOCKS_AHEAD = [16, 40, 120]
+const GENESIS = '--genesis ./town/genesis.json'
+/** How far ahead an upgrade is proposed. The notice of ten blocks must remain after the approval. */
+const BLOCKS_AHEAD = 30
 
 /** Both releases in one directory. */
 interface Releases {
@@ -74,23 +72,25 @@ describe('30508cf and this release', () => {
     }))
 })
 
-describe('48e3addb and this release', () => {
+describe('48e3addb, then ea5e889f9, beside this release', () => {
   it('hold an election together, end an open and a held one after the upgrade, and declare a new one', function () {
     requireBuild()
     requireBeleniosTool(this)
     const released = requireReleased(this, '48e3addb')
+    const next = requireReleased(this, 'ea5e889f9')
     return inTemporaryDirectory((directory) =>
       withShiftedClock(0, async (setHour) => {
         const both = { old: new Stage(directory, released), young: new Stage(directory, MAIN), setHour }
+        const later = { ...both, old: new Stage(directory, next) }
         try {
           const ids = await holdOnVersion4(both)
           await both.old.stop()
-          await both.young.start(`start ${HOME}`)
+          await later.old.start(`start ${HOME}`)
           await upgrade(both.young, 5)
           await endAfterUpgrade(both, ids)
-          await assertAccepted(both.young, { ...ids, declared: await declareOnVersion5(both) })
+          await assertAccepted(both.young, { ...ids, declared: await declareOnVersion5(later) })
         } finally {
-          await Promise.all([both.old.stop(), both.young.stop()])
+          await Promise.all([later.old.stop(), both.old.stop(), both.young.stop()])
         }
       }),
     )
@@ -113,14 +113,14 @@ async function holdOnVersion4(both: Releases): Promise<OlderIds> {
   setHour(2)
   await young.reach(HOME, 'open', early, open, held)
   await Promise.all([
-    old.run(voting(early, letterOf('early', 0), '[[1,0]]')),
+    voteAcross(both, early, 'early'),
     old.run(voting(open, letterOf('open', 0), '[[1,0]]')),
     young.run(voting(held, letterOf('held', 0), '[[1,0]]')),
   ])
   setHour(4)
   await young.reach(HOME, 'tallied', early)
   await young.reach(SECOND, 'on-hold', held)
-  await Promise.all([old.run(`verify ${early} ${SECOND}`), young.run(`verify ${early} ${HOME}`)])
+  await verifyAcross(both, early, 'early')
   return { early, open, held }
 }
 
@@ -138,22 +138,48 @@ async function endAfterUpgrade({ young, setHour }: Releases, { open, held }: Old
   assert.deepEqual(await young.outcome(HOME, held), [[1, 1]])
 }
 
-async function declareOnVersion5({ young, setHour }: Releases): Promise<string> {
+async function declareOnVersion5(both: Releases): Promise<string> {
+  const { old, young, setHour } = both
   const times = { opensAt: atHour(33), closesAt: atHour(34) }
   const uuid = await prepared(young, 'declared', { ...DRAFTS.paper, ...times, release: true })
   await young.reach(HOME, 'key', uuid)
   setHour(33)
   await young.reach(HOME, 'open', uuid)
-  for (const voter of [0, 1] as const) await young.run(voting(uuid, letterOf('declared', voter), '[[1,0]]'))
+  await voteAcross(both, uuid, 'declared')
   setHour(35)
   await young.reach(HOME, 'closed', uuid)
-  await young.run(`election release ${uuid} --yes ${REGISTRAR}`)
+  await old.run(`election release ${uuid} --yes ${REGISTRAR}`)
   await young.reach(HOME, 'tallied', uuid)
   await young.run(`election declare ${uuid} --yes ${REGISTRAR}`)
   await young.reach(SECOND, 'declared', uuid)
   assert.deepEqual(await young.outcome(HOME, uuid), [[2, 0]])
-  await young.run(`verify ${uuid} ${HOME}`)
+  await verifyAcross(both, uuid, 'declared')
+  await young.run(`records ${uuid} --declaration ./declaration.html ${HOME}`)
+  await old.run(`verify ./declaration.html ${GENESIS}`)
   return uuid
+}
+
+/** Each release votes at the other's node, and verifies the other's receipt. */
+async function voteAcross({ old, young }: Releases, uuid: string, name: string): Promise<void> {
+  const vote = async (by: Stage, other: Stage, home: string, voter: 0 | 1): Promise<void> => {
+    const receipt = `./${name}-${voter}.receipt`
+    await by.run(`${voting(uuid, letterOf(name, voter), '[[1,0]]').replace(HOME, home)} --receipt ${receipt}`)
+    await other.run(`receipt verify ${receipt} ${GENESIS}`)
+  }
+  await Promise.all([vote(old, young, SECOND, 0), vote(young, old, HOME, 1)])
+}
+
+/** Each release verifies an election at the other's node, and both export the same archive. */
+async function verifyAcross({ old, young }: Releases, uuid: string, name: string): Promise<void> {
+  const archive = async (by: Stage, home: string, file: string): Promise<Buffer> => {
+    await by.run(`verify ${uuid} ${home}`)
+    await by.run(`export ${uuid} --out ./${file} ${home}`)
+    return readFileSync(by.path(file))
+  }
+  assert.deepEqual(
+    await archive(old, SECOND, `${name}-old.bel`),
+    await archive(young, HOME, `${name}-new.bel`),
+  )
 }
 
 function draft(by: Stage, name: string, file: object): Promise<Drafted> {
@@ -232,19 +258,13 @@ async function holdTogether({ old, young, setHour }: Releases, ids: Ids): Promis
 /** Has both validators decide on a version, and waits for a block of it. */
 async function upgrade(stage: Stage, wanted: number): Promise<void> {
   const status = (): ReturnType<typeof statusOf> => statusOf(stage.path('town/node-1'))
-  for (const ahead of BLOCKS_AHEAD) {
-    const at = (await status()).height + ahead
-    const proposed = await psephos(
-      stage.words(`governance propose upgrade --protocol ${wanted} --at ${at} ${HOME} --json`),
-    )
-    if (proposed.exitCode !== 0) continue
-    await psephos(stage.words(`governance approve ${JSON.parse(proposed.stdout).motion} ${SECOND}`))
-    const { upgrade: decided, version } = (await status()).protocol
-    if (decided === undefined && version < wanted) continue
-    await until('the version has begun', async () => (await status()).height > at || undefined)
-    return assert.equal((await status()).protocol.version, wanted)
-  }
-  assert.fail('this machine is too busy to decide on an upgrade')
+  const at = (await status()).height + BLOCKS_AHEAD
+  const { motion } = await stage.run<{ motion: string }>(
+    `governance propose upgrade --protocol ${wanted} --at ${at} ${HOME}`,
+  )
+  await stage.run(`governance approve ${motion} ${SECOND}`)
+  await until('the version has begun', async () => (await status()).height > at || undefined)
+  assert.equal((await status()).protocol.version, wanted)
 }
 
 async function assertOldClientStops(old: Stage, { ranked }: Ids): Promise<void> {

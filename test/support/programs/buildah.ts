@@ -5,20 +5,19 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { MAX_WAIT_MS } from '../basics/max-wait.ts'
 import { findProgram } from './needs.ts'
 
 /** Runs a command of `buildah`, and returns what it prints. Throws if it fails. */
 export type Buildah = (...words: readonly string[]) => string
 
-/** How long a command may take before it counts as hanging. */
-export const BUILD_MS = 900_000
 /** The programs of the base image, apart from npm. It has no C compiler, so the wide kernel is not built. */
 const PROGRAMS = ['node', 'sh', 'env', 'chmod', 'ln', 'install']
 /** Where the base image's npm keeps packages. */
 const CACHE = '/root/.npm'
 
 const outputOf = (program: string, ...words: readonly string[]): string =>
-  execFileSync(program, words, { encoding: 'utf8', stdio: 'pipe', timeout: BUILD_MS }).trim()
+  execFileSync(program, words, { encoding: 'utf8', stdio: 'pipe', timeout: MAX_WAIT_MS }).trim()
 
 function copyPrograms(root: string): void {
   for (const name of PROGRAMS) {

@@ -16,7 +16,7 @@ export const NPM_FLAGS: readonly string[] = [
 
 /** Runs a program, and returns its standard output. */
 export async function run(cwd: string, command: string, ...args: readonly string[]): Promise<string> {
-  return (await promisify(execFile)(command, args, { cwd, timeout: 600_000, maxBuffer: 1 << 24 })).stdout
+  return (await promisify(execFile)(command, args, { cwd, maxBuffer: 1 << 24 })).stdout
 }
 
 /** Writes the tarball into a directory, and returns its path. */

@@ -100,7 +100,7 @@ describe('a letter for an exchange', () => {
     assert.match(await refusal(chain, FIRST.uuid, other), /^unknown-credential: /)
     extend(chain, [], FIRST.closesAt)
     assert.match(await refusal(chain, FIRST.uuid), /^not-open: .*vote with the credential .*on paper/)
-    assert.match(await refusal(chain, ENROLLED.uuid), /^exchange-invalid: .*vote with your letter/)
+    assert.match(await refusal(chain, ENROLLED.uuid), /^exchange-invalid: .*give the id of the exchange/)
   })
 
   it('is valid for the exchange in reserve, if the first one was abandoned', async () => {

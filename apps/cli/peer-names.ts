@@ -9,3 +9,8 @@ export function peerName(
 ): string {
   return validators.find((validator) => isPeerOf(validator, peer))?.name ?? peer
 }
+
+/** Shortens the multiaddrs in a text to their hosts and ports. With its peer id, none fits 80 columns. */
+export function withoutPeerIds(text: string): string {
+  return text.replace(/\/p2p\/\w+/g, '')
+}

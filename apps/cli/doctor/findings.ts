@@ -1,6 +1,7 @@
 /** Defines the findings of `psephos doctor`, and writes them for people. */
 import { count, oneLine } from '../../office/text.ts'
 import type { Passage } from '../layout/layout.ts'
+import { withoutPeerIds } from '../peer-names.ts'
 import { TEXT_LENGTH_MAX } from './limits.ts'
 
 /** The checks, in the order of the output. Each has at least one finding. */
@@ -65,7 +66,7 @@ export function completed(findings: readonly Finding[]): readonly Finding[] {
 
 const STATES = { ok: 'ok', warn: 'WARNING', fail: 'FAILED', 'not-checked': 'not checked' } as const
 
-/** Writes a row for each finding. If `isNarrow`, advice starts further left, so that its command fits. */
+/** Writes a row for each finding. If `isNarrow`, advice starts further left, and good addresses are short. */
 export function findingsView(findings: readonly Finding[], isNarrow = false): readonly Passage[] {
   const width = Math.max(...Object.values(STATES).map(({ length }) => length))
   const lines = findings.flatMap(({ check, state, basis, text, advice }) => {
@@ -77,7 +78,13 @@ export function findingsView(findings: readonly Finding[], isNarrow = false): re
         : [`${' '.repeat(isNarrow ? width + 2 : head.length)}-> ${advice}`]
     const label = STATES[state]
     const marked = state === 'not-checked' ? label : { state, text: label }
-    return [[marked, `${head.slice(label.length)}${source}${text}`], ...advised]
+    return [
+      [
+        marked,
+        `${head.slice(label.length)}${source}${isNarrow && state === 'ok' ? withoutPeerIds(text) : text}`,
+      ],
+      ...advised,
+    ]
   })
   const all = (state: Finding['state']): number => findings.filter((one) => one.state === state).length
   const problems = `${count(all('warn'), 'warning')}, ${all('fail')} failed`

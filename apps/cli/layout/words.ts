@@ -30,7 +30,8 @@ const WORD = new RegExp(
     // An option to add to a command, and a quoted path.
     `\\(?--[a-z-]+(?:(?:${IN_CLAUSE} (?!${PROSE}|["'])[^ ]+)*${IN_CLAUSE} (?=["'])${ARGUMENT})+`,
     /"[^"/]*\/[^ "\d][^"]*"[^ ]*/.source,
-    '[^ ]+',
+    // A dash at the start of a line would pass for an item of a list.
+    '[^ ]+(?: ->?(?= ))*',
   ]
     .map((word) => `(?<! ) *${word}`)
     .join('|'),

@@ -51,7 +51,8 @@ export function fill(words: readonly string[], columns: number, indent: number):
     else {
       lines.push(line)
       const text = word.trimStart()
-      line = ' '.repeat(indent + widthOf(text) <= columns ? indent : Math.min(indent, HANG)) + text
+      const room = columns - widthOf(text)
+      line = ' '.repeat(Math.min(indent, room > BELOW || room >= indent ? room : HANG)) + text
     }
   }
   return [...lines, line]

@@ -164,7 +164,13 @@ function validatorsTable({ validators }: Report): string {
   ])
 }
 
-export function roundsTable({ consensus, validators }: Report): string | undefined {
+export function roundsTable(report: Report): string | undefined {
+  const rows = roundRows(report)
+  return rows && table(rows)
+}
+
+/** Returns the headings, and for each round its number, its proposer and the validators that voted. */
+export function roundRows({ consensus, validators }: Report): readonly (readonly string[])[] | undefined {
   const n = validators.length
   if (consensus === undefined || consensus.rounds.length === 0 || n === 0) return undefined
   const name = (index: number): string => validators[index]?.name ?? `validator ${index}`
@@ -173,7 +179,7 @@ export function roundsTable({ consensus, validators }: Report): string | undefin
     const missing = validators.map(({ index }) => index).filter((index) => !said.includes(index))
     return said.length > n / 2 ? `all but ${listText(missing.map(name))}` : listText(said.map(name)) || '-'
   }
-  return table([
+  return [
     [`round of height ${consensus.height}`, 'proposer', 'prepared', 'committed', 'asked for it'],
     ...consensus.rounds.map(({ round, proposal, prepares, commits, roundChanges }) => {
       const mark = proposal === undefined ? ' (no proposal)' : ''
@@ -185,7 +191,7 @@ export function roundsTable({ consensus, validators }: Report): string | undefin
         round === 0 ? '' : who(roundChanges),
       ]
     }),
-  ])
+  ]
 }
 
 /** Says whether the node is ready and, if not, which checks fail. */

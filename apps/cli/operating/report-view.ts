@@ -3,6 +3,7 @@ import { isoTime } from '../../../core/base/index.ts'
 import type { Task } from '../../../node/health/tasks.ts'
 import { pairs } from '../../office/text.ts'
 import type { Marked, Passage, Span } from '../layout/layout.ts'
+import { withoutPeerIds } from '../peer-names.ts'
 import type { Report } from './report.ts'
 import {
   agoText,
@@ -29,7 +30,7 @@ export function reportView(
     nameOf(id),
     `${height ?? '?'}`,
     releaseText(release),
-    addresses[0]?.replace(`/p2p/${id}`, '') ?? '',
+    withoutPeerIds(addresses[0] ?? ''),
   ])
   return [
     pairs([
@@ -42,7 +43,7 @@ export function reportView(
       ['protocol', protocolText(report.protocol)],
       ['proofs', `verified: ${proofsLine(report)}`],
       ['peer id', report.peerId],
-      ['addresses', report.addresses.join(' ')],
+      ['addresses', withoutPeerIds(report.addresses.join(' '))],
       ['pool', poolText(report)],
       ['elections', electionsLine(report)],
     ]),
@@ -65,7 +66,11 @@ export function healthOf(report: Report): Marked {
 }
 
 export function problemsView(report: Report): readonly Passage[] {
-  return problemsOf(report).map(([label, text]) => [label, ` ${text}`])
+  // The node's own wording stays in its JSON.
+  return problemsOf(report).map(([label, text]) => [
+    label,
+    ` ${text.replace(/(?<=validators (?:is|are) )there/, 'up')}`,
+  ])
 }
 
 /** Lists the validators, silent ones first, so that an operator finds them at once even among a hundred. */

@@ -11,6 +11,7 @@ import {
   healthLine,
   poolText,
   problemLines,
+  roundRows,
   roundsTable,
   taskLines,
 } from './report-text.ts'
@@ -24,10 +25,7 @@ const ROUNDS_MAX = 2
 
 /** Returns the sections for a terminal. `trouble` says why there is no newer report. */
 export function sectionsOf(report: Shown, trouble?: string): readonly (readonly Passage[])[] {
-  const { name, network, consensus } = report
-  const recent = consensus
-    ? { ...report, consensus: { ...consensus, rounds: consensus.rounds.slice(-ROUNDS_MAX) } }
-    : report
+  const { name, network } = report
   const health =
     trouble === undefined
       ? [healthOf(report)]
@@ -39,7 +37,7 @@ export function sectionsOf(report: Shown, trouble?: string): readonly (readonly 
     [validatorsView(report)],
     [...loadLines(report), checksView(report)],
     // The rounds come last, because their number of lines changes with every update.
-    roundLines(recent),
+    [...phaseLines(report), ...recentRounds(report)],
   ].filter((section) => section.length > 0)
 }
 
@@ -70,7 +68,7 @@ export function pipeText(report: Shown, trouble?: string): string {
     [...(trouble === undefined ? [] : [`${trouble}; the values below are old`]), ...head],
     problemLines(report),
     taskLines(report.tasks ?? []),
-    roundLines(report),
+    [...phaseLines(report), ...(roundsTable(report)?.split('\n') ?? [])],
     validatorLines(report),
     [
       ...loadLines(report),
@@ -96,14 +94,25 @@ function heightLine(report: Report): string {
   return `height ${height}, ${age} s old${resting}${took}`
 }
 
-function roundLines(report: Report): readonly string[] {
+function phaseLines(report: Report): readonly string[] {
   const { consensus, validators } = report
   if (consensus === undefined) return []
   const proposer = validators[consensus.proposer]?.name ?? ''
   const doing =
     `height ${consensus.height}, round ${consensus.round} of ${proposer}: ` +
     `${consensus.phase.replaceAll('-', ' ')}`
-  return [doing, ...(roundsTable(report)?.split('\n') ?? [])]
+  return [doing]
+}
+
+/** Says who has voted in the newest rounds, in fewer lines than a table needs. */
+function recentRounds(report: Report): readonly string[] {
+  const [[, , ...headings] = [], ...rows] = roundRows(report) ?? []
+  return rows.slice(-ROUNDS_MAX).map(([round, proposer, ...voters]) => {
+    const votes = voters.flatMap((names, i) =>
+      names === '' || names === '-' ? [] : [`${names} ${headings[i]}`],
+    )
+    return `  round ${round} of ${proposer}: ${votes.join('; ') || 'no votes'}`
+  })
 }
 
 function validatorLines(report: Report): readonly string[] {

@@ -57,7 +57,8 @@ describe('a frame of psephos top', () => {
   it('shows all in 80 columns and 24 rows while two of four validators are down', () => {
     const text = frameOf(report, SIZE).join('\n')
     assert.match(text, /^validator 4 +down .*^validator 2 +up .*^checks: progress failed/ms)
-    assert.doesNotMatch(text, /more lines|.{81}/)
+    assert.doesNotMatch(text, /more lines|there|.{81}/)
+    assert.match(text, /^ {2}round \d+ of validator \d.*: validator 1 and validator 2 /m)
   })
 
   it('has its details in psephos status, which fits 80 columns and names the peers', () => {

@@ -7,7 +7,7 @@ import { wrapLine } from './layout/wrap.ts'
 import { peerName } from './peer-names.ts'
 
 /** Opens the log. At a terminal, the nodes of `validators` appear by their names. */
-export async function openLog(
+export async function daemonLog(
   format: LogFormat,
   context: Context,
   validators: readonly GenesisValidator[] = [],

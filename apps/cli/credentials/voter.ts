@@ -54,7 +54,7 @@ export async function runEnrol(options: EnrolOptions, context: Context): Promise
       ? 'Hand in this line, which is public:'
       : `Hand in ${entry} or this line, which are both public:`,
     '',
-    line,
+    { verbatim: line },
   )
   context.end({ ok: true, election: uuid, ...enrolmentTexts(enrolment), out })
 }

@@ -5,7 +5,7 @@ import { readStatus, type StatusOptions } from '../../enrolment/entries/records.
 import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import type { Context } from '../context.ts'
-import { openLog } from '../daemon-log.ts'
+import { daemonLog } from '../daemon-log.ts'
 
 interface Configured {
   readonly config: string
@@ -20,7 +20,7 @@ export async function runEnrolmentServer(
   context: Context,
 ): Promise<void> {
   const settings = await readSettings(config)
-  const logger = createLogger(logLevel, await openLog(settings.logFormat, context))
+  const logger = createLogger(logLevel, await daemonLog(settings.logFormat, context))
   const signal = context.signal()
   const server = await openEnrolmentServer(settings, context, logger)
   const { address, eligible, book } = server

@@ -42,7 +42,7 @@ export async function runInit(options: InitOptions, context: Context): Promise<v
     `The home of ${name} is ${home}. ` +
       `It has the keys of its validator and its trustee. Its card, ${cardFile}:`,
     '',
-    JSON.stringify(card, null, 2),
+    { verbatim: JSON.stringify(card, null, 2) },
     '',
     'These keys cannot be made again. Keep a copy of them, and keep the passphrase in another place:',
     shell`  psephos backup --home ${home} --out DIR`,

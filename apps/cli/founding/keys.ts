@@ -30,7 +30,7 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Context
     `The key of the ${office} ${name} is in ${out}. ` +
       `Send their card, ${cardFile}, to the founder who makes the genesis file:`,
     '',
-    JSON.stringify(card, null, 2),
+    { verbatim: JSON.stringify(card, null, 2) },
   )
   context.end({ ok: true, key: out, card, cardFile, encrypted: protection !== undefined })
 }

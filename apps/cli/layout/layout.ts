@@ -20,8 +20,14 @@ export interface Marked {
 
 export type Span = string | Marked
 
-/** Lines of text, a line that is made of spans, or a table whose first row has the headings. */
-export type Passage = string | readonly Span[] | { readonly rows: readonly (readonly Span[])[] }
+export type Passage =
+  | string
+  /** A line with states. */
+  | readonly Span[]
+  /** A table whose first row has the headings. */
+  | { readonly rows: readonly (readonly Span[])[] }
+  /** Data that people copy, which is never wrapped. */
+  | { readonly verbatim: string }
 
 export interface Display {
   readonly columns: number
@@ -45,6 +51,7 @@ export function plainText(passages: readonly Passage[]): string {
   const textOf = (span: Span): string => (typeof span === 'string' ? span : span.text)
   const texts = passages.map((passage) => {
     if (typeof passage === 'string') return passage
+    if ('verbatim' in passage) return passage.verbatim
     return 'rows' in passage
       ? table(passage.rows.map((row) => row.map(textOf)))
       : passage.map(textOf).join('')
@@ -59,32 +66,30 @@ export function layOut(passages: readonly Passage[], { columns, hasColours }: Di
     // Each word has its own codes, because a line can break between them.
     return clean(span.text).replace(/\S+/g, hasColours ? `\x1b[${COLOURS[span.state]}m$&\x1b[39m` : '$&')
   }
-  const parts: (readonly string[])[] = []
-  const texts: string[] = []
-  const endText = (): void => {
-    parts.push(
-      fitLines(
-        texts.splice(0).flatMap((text) => text.split('\n')),
+  return withTextsJoined(passages).flatMap((passage) => {
+    if (typeof passage === 'string') return fitLines(printable(passage).split('\n'), columns)
+    if ('verbatim' in passage) return printable(passage.verbatim).split('\n')
+    if ('rows' in passage) {
+      const { rows } = passage
+      const cells = rows[0]!.map((_, i) => rows.map((row) => paint(row[i] ?? '', oneLine)))
+      return drawTable(
+        cells.map((column) => ({ cells: column, isRight: false })),
         columns,
-      ),
-    )
-  }
-  for (const passage of passages) {
-    if (typeof passage === 'string') texts.push(printable(passage))
-    else if ('rows' in passage) {
-      endText()
-      const cellsAt = (i: number): readonly string[] =>
-        passage.rows.map((row) => paint(row[i] ?? '', oneLine))
-      parts.push(
-        drawTable(
-          passage.rows[0]!.map((_, i) => ({ cells: cellsAt(i), isRight: false })),
-          columns,
-        ),
       )
-    } else texts.push(passage.map((span) => paint(span, printable)).join(''))
+    }
+    const text = passage.map((span) => paint(span, printable)).join('')
+    return fitLines(text.split('\n'), columns)
+  })
+}
+
+/** Joins neighbouring strings, because a table or a sentence can go on in the next one. */
+function withTextsJoined(passages: readonly Passage[]): readonly Passage[] {
+  const joined: Passage[] = []
+  for (const passage of passages) {
+    const isSequel = typeof passage === 'string' && typeof joined.at(-1) === 'string'
+    joined.push(isSequel ? `${joined.pop()}\n${passage}` : passage)
   }
-  endText()
-  return parts.flat()
+  return joined
 }
 
 function fitLines(lines: readonly string[], columns: number): readonly string[] {
@@ -106,6 +111,6 @@ function fitLines(lines: readonly string[], columns: number): readonly string[] 
 
 /** Says whether a sentence was broken by hand after `line`, as texts for pipes are at about 100 columns. */
 function goesOn(line: string, next: string): boolean {
-  const isUnfinished = /^\S.{70,130} [a-z]+,?$/.test(line) && !line.includes('  ')
+  const isUnfinished = /^\S.{70,} [a-z]+,?$/.test(line) && !line.includes('  ')
   return isUnfinished && /^(?!psephos )[a-z][a-z'-]*[,.]?(?: |$)/.test(next) && !next.includes('  ')
 }

@@ -17,6 +17,8 @@ const PROSE =
 const IN_CLAUSE = /(?<![^ ./]\.|[,;:)])/.source
 /** The values between two options. They belong to the command even if they look like the end of a clause. */
 const BETWEEN_OPTIONS = `(?<= --[a-z-]+)(?: (?!--|${PROGRAM})${ARGUMENT})+ --(?:key|home|genesis|peer)(?= )`
+/** An option that is one word with its value. */
+const JOINED_OPTION = `(?=["']?--[a-z-]+=|"\\$\\(printf )${ARGUMENT}`
 
 const COMMAND_LINE = new RegExp(
   `^(?: +\\$| +(?:cd|export)(?= )| +--[a-z-]+(?= .*["'])| +${PROGRAM})(?: ${ARGUMENT})+`,
@@ -30,6 +32,9 @@ const WORD = new RegExp(
     // An option to add to a command, and a quoted path.
     `\\(?--[a-z-]+(?:(?:${IN_CLAUSE} (?!${PROSE}|["'])[^ ]+)*${IN_CLAUSE} (?=["'])${ARGUMENT})+`,
     /"[^"/]*\/[^ "\d][^"]*"[^ ]*/.source,
+    `\\(?${JOINED_OPTION}(?: ${JOINED_OPTION})*`,
+    // A bar of a result with its mark.
+    '[█·|]{10,} +[^ ]+',
     // A dash at the start of a line would pass for an item of a list.
     '[^ ]+(?: ->?(?= ))*',
   ]

@@ -76,7 +76,7 @@ export async function runLightSync(options: LightOptions, context: Context): Pro
 export async function runLightWatch(options: LightOptions, context: Context): Promise<void> {
   const signal = context.signal()
   await withLight(options, context, async ({ trust, client }) => {
-    const { network } = trust.genesis
+    const { network, validators } = trust.genesis
     const isTerminal = context.columns('stderr') !== undefined
     if (isTerminal) context.progress(`following ${network}; Ctrl-C stops`)
     let last: LightHead | undefined
@@ -90,7 +90,8 @@ export async function runLightWatch(options: LightOptions, context: Context): Pr
         const { code, detail } = followed.error
         // Keep watching after `no-peer` and `untrusted-answer`, because the peers may recover.
         if (code !== 'no-peer' && code !== 'untrusted-answer') orFail(followed)
-        if (detail !== trouble) context.warn(detail)
+        if (detail !== trouble)
+          context.warn(isTerminal ? detail.replace(/\w+/g, (word) => peerName(validators, word)) : detail)
         trouble = detail
       } else {
         trouble = ''

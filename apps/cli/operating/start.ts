@@ -10,7 +10,7 @@ import { inForce } from '../../../node/home/settings.ts'
 import type { AskPassphrase } from '../../../node/keys/keys.ts'
 import { createLogger, type LogLevel, type RootLogger } from '../../../node/log.ts'
 import type { Answers, Context } from '../context.ts'
-import { openLog } from '../daemon-log.ts'
+import { daemonLog } from '../daemon-log.ts'
 import { collectWithoutHelpers } from '../memory.ts'
 import { presentPassphrase } from '../passphrase.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
@@ -74,7 +74,7 @@ export async function prepareDaemon(
   const { settings } = home
   const logger = createLogger(
     options.logLevel ?? settings.logLevel,
-    await openLog(inForce(settings).logFormat, context, home.genesis.validators),
+    await daemonLog(inForce(settings).logFormat, context, home.genesis.validators),
   )
   const stop = new AbortController()
   if (input) void atEnd(input).then(() => stop.abort())

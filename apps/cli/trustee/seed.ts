@@ -20,6 +20,7 @@ import {
   restoreTrustee,
 } from '../../office/trustee/trustee-home.ts'
 import type { Answers, Context } from '../context.ts'
+import type { Passage } from '../layout/layout.ts'
 import {
   chosenProtection,
   newPassphrase,
@@ -62,10 +63,10 @@ export async function runInit(options: InitOptions, context: Context): Promise<v
   context.end({ ok: true, home: directory, network, card, encrypted: protection !== undefined })
 }
 
-function cardLines(card: TrusteeCard): readonly string[] {
+function cardLines(card: TrusteeCard): readonly Passage[] {
   return [
     'Its card, which the administrator puts into the "trustees" of a draft (also in card.json):',
-    `  ${JSON.stringify(card)}`,
+    { verbatim: `  ${JSON.stringify(card)}` },
   ]
 }
 

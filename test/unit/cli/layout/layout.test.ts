@@ -21,6 +21,7 @@ describe('text at a terminal', () => {
       'psephos election show Abc --json ... > show.json',
       'psephos governance propose join',
       'chmod 600 town/key',
+      shell`${['--lot=Pool ($5, or so)', '--lot=- none -']}`,
       '(umask 077; openssl rand -hex 16 > token)',
       shell`--lot ${['Ada Lind', 'Bo', 'Cy $5']}`,
     ])
@@ -35,6 +36,11 @@ describe('text at a terminal', () => {
             at(columns, text).some((line) => line.includes(command)),
             `${columns}: ${text}`,
           )
+  })
+
+  it('leaves data to copy as it is', () => {
+    const verbatim = '{"name": "City of Athens"}'
+    assert.deepEqual(layOut([{ verbatim }], { columns: 10 }), [verbatim])
   })
 
   it('wraps the sentence after a command', () => {
@@ -103,6 +109,19 @@ describe('a table at a terminal', () => {
     assert.deepEqual(
       at(25, votes).filter((line) => line.includes('answer')),
       ['  answer            votes', '  answer            seats'],
+    )
+  })
+
+  it('keeps a bar and its mark on one line', () => {
+    const bar = `${'█'.repeat(20)}  tied`
+    assert.ok(
+      at(
+        46,
+        table([
+          ['answer', ''],
+          ['A new bridge over the river', bar],
+        ]),
+      )[2]!.endsWith(bar),
     )
   })
 

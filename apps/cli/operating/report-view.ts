@@ -85,7 +85,7 @@ export function validatorsView(report: Report): Passage {
       name,
       isSilent ? { state: 'fail', text: 'down' } : { state: 'ok', text: 'up' },
       isSelf ? 'this node' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
-      lastHeard === undefined ? '' : `${lastHeard.height}, round ${lastHeard.round}`,
+      isSelf || lastHeard === undefined ? '' : `${lastHeard.height}, round ${lastHeard.round}`,
       `${(isSelf ? report.height : standsAt) ?? ''}`,
       releaseText(release),
     ],

@@ -28,7 +28,6 @@ const WORD = new RegExp(
     `\\(?(["\`])${PROGRAM}.*?\\1[^ ]*`,
     `\\(?${PROGRAM}(?:${BETWEEN_OPTIONS}|${IN_CLAUSE} (?:(?<= --[a-z-]+ )|(?!${PROSE}|\\())${ARGUMENT})*`,
     /\(+umask (?:"[^"]*"|[^")])*\)[^ ]*/.source,
-    `--[a-z-]+=${ARGUMENT}(?: --[a-z-]+=${ARGUMENT})*`,
     // An option to add to a command, and a quoted path.
     `\\(?--[a-z-]+(?:(?:${IN_CLAUSE} (?!${PROSE}|["'])[^ ]+)*${IN_CLAUSE} (?=["'])${ARGUMENT})+`,
     /"[^"/]*\/[^ "\d][^"]*"[^ ]*/.source,

@@ -92,6 +92,7 @@ const readers: Readers = Object.assign({}, ...(await Promise.all(modules)))
 const readings: readonly Reading[] = (await inTemporaryDirectory(inputsOfTests))
   .map((input) => ({ ...input, outcome: outcomeOf(input, readers) }))
   .filter(({ outcome }) => JSON.stringify(outcome).length <= LENGTH_MAX)
+  .filter((reading) => !JSON.stringify(reading).includes(`${tmpdir()}/`))
 writeFileSync(
   readingsFile(RELEASE),
   brotliCompressSync(JSON.stringify(readings), { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),

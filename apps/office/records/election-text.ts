@@ -286,8 +286,8 @@ export function whyNoResult(read: CertifiedElection): string {
     sorting:
       waiting !== undefined
         ? `is closed and ${waiting}`
-        : `is closed, and the ballots of voters who voted on paper are being removed from its board; ask again in a minute`,
-    decrypting: `is closed and ${waiting}; ask again when they have decrypted`,
+        : `is closed, and the ballots of voters who voted on paper are being removed from its board`,
+    decrypting: `is closed and ${waiting}`,
     cancelled: `was cancelled and is not counted${copy}: ${oneLine(cancelled?.request.reason ?? '')}`,
     abandoned: `was abandoned: ${reason ?? 'no reason is given'}`,
     failed: `has failed and has no result${copy}: ${oneLine(reason ?? '')}`,

@@ -198,10 +198,7 @@ describe('what an election waits for, in words', () => {
     extend(other, [aDecryption(other, uuid, 'validator 1')])
     const text = 'waits for 1 more partial decryption of: trustee 1, trustee 3'
     assert.equal(waitingText(readOf(other)), text)
-    assert.equal(
-      whyNoResult(readOf(other)),
-      `election ${uuid} is closed and ${text}; ask again when they have decrypted`,
-    )
+    assert.equal(whyNoResult(readOf(other)), `election ${uuid} is closed and ${text}`)
     assert.deepEqual(waitingElectionsOf(other.state), [
       {
         uuid,

@@ -2,12 +2,14 @@
  * Implements `psephos keys create`, `protect` and `unprotect`. `create` makes a key for an administrator or
  * registrar. The other two set or remove the passphrase of such a key, or of a node's keys.
  */
+
 import type { OfficeCard } from '../../../node/home/card.ts'
 import { readAnyHome } from '../../../node/home/home.ts'
 import type { Protection } from '../../../node/keys/keystore.ts'
 import { type ProtectedKeys, protectHome, protectKey } from '../../../node/keys/protect.ts'
 import { usageError } from '../../office/error.ts'
 import { requireFree } from '../../office/files.ts'
+import { fingerprintOfCards } from '../../office/founding/reply.ts'
 import { cardFileOf, createOfficeKey } from '../../office/keys.ts'
 import { indent } from '../../office/text.ts'
 import type { Answers, Context } from '../context.ts'
@@ -31,6 +33,9 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Context
       `Send their card, ${cardFile}, to the founder who makes the genesis file:`,
     '',
     { verbatim: JSON.stringify(card, null, 2) },
+    '',
+    'If the network is already running, send the card to its institutions. They call you for this fingerprint:',
+    `  ${fingerprintOfCards([card])}`,
   )
   context.end({ ok: true, key: out, card, cardFile, encrypted: protection !== undefined })
 }

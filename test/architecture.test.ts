@@ -37,6 +37,7 @@ const TOOLS: ReadonlySet<string> = new Set([
   '@types/node',
   '@types/oidc-provider',
   '@types/ws',
+  '@xterm/headless',
   'ajv',
   'assemblyscript',
   'axe-core',

@@ -18,6 +18,8 @@ export interface Computer {
   /** Saves a file that only the user can read. */
   write(path: string, content: string | Uint8Array): void
   read(path: string): string
+  /** Returns the commands that were typed in all terminals. */
+  history(): readonly string[]
   /** Returns the computer's time in Unix milliseconds. */
   now(): number
   /** Sets the clock of all programs, which keeps running. For a network, a jump is a standstill. */
@@ -73,6 +75,7 @@ export function withComputer(test: Mocha.Context, use: (computer: Computer) => P
           if (USER !== undefined) chownSync(join(home, path), USER.uid, USER.gid)
         },
         read: (path) => readFileSync(join(home, path), 'utf8'),
+        history: () => terminals.flatMap(({ history }) => history),
         now: () => Date.now() + shift,
         skipTo(time) {
           shift = time - Date.now()

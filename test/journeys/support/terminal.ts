@@ -22,6 +22,9 @@ const SHELL = [
   'bash --norc --noprofile -i',
 ].join(' ')
 
+/** If a journey has no answer to such a question, it fails at once. */
+const USUAL_QUESTION = /(?:\[yes\]|Type yes.*:)$/
+
 /** Expected text. It is compared with the screen's words, with one blank between them, however they wrap. */
 export type Text = string | RegExp
 
@@ -120,7 +123,11 @@ export class Terminal {
 
   /** Waits until the command ends, and returns its exit code. */
   exitCode(): Promise<number> {
-    return this.#until('the end', () => (this.#state === 'ended' ? this.#exitCode : undefined))
+    return this.#until('the end', () => {
+      if (this.#state === 'ended') return this.#exitCode
+      if (USUAL_QUESTION.test(this.#read(this.#unansweredRow, ''))) this.#fail('expected no more questions')
+      return undefined
+    })
   }
 
   /** Waits until the command ends with this exit code, and returns its output. */
@@ -132,6 +139,7 @@ export class Terminal {
   /** Presses Ctrl-C in a command that must still be running, and continues like {@link ends}. */
   interrupt(exitCode = 0): Promise<string> {
     if (this.#state !== 'runs') this.#fail('expected that the command keeps running')
+    this.#unansweredRow = Number.POSITIVE_INFINITY
     this.press('\x03')
     return this.ends(exitCode)
   }

@@ -127,6 +127,8 @@ export function matchPaperList<T extends Enrolled>(
   }
   const reading = fittingReading(list.voters, index)
   const unnumbered = withoutRowNumbers(reading, index, options)
+  // A desk's file has no row numbers, and its other columns are in no register.
+  const rivals = list.otherColumns.includes('credential') ? [] : rivalNames(reading, options)
   const rows = reading.map((written, i): PaperRow<T> => {
     const shown = list.voters[i]!
     const row = { line: list.lines[i]!, written, ...meaningOf(written, index, options, mayLook) }
@@ -134,6 +136,13 @@ export function matchPaperList<T extends Enrolled>(
     // A row's number can equal the voter number of one of two namesakes by chance.
     if (unnumbered && !('voter' in meaningOf(unnumbered[i]!, index, options, mayLook)))
       return { line: row.line, written, doubt: 'numbered' }
+    const names = rivals[i] ?? []
+    const confirms = (text: string): boolean =>
+      [index.byAny(text), index.byCell(text)].some(
+        (group) => mayLook(group.length) && group.some(({ voter }) => voter === row.voter),
+      )
+    if (names.length > 0 && ![...names, names.join(' ')].some(confirms))
+      return { line: row.line, written, doubt: 'unknown', owner: row.voter }
     const cell = formattedCell(written, row.voter.listed)
     if (cell !== undefined) return { ...row, rival: { name: cell } }
     if (shown.earlier === undefined) return row
@@ -155,8 +164,8 @@ export function matchPaperList<T extends Enrolled>(
 }
 
 /**
- * Empties the columns that may only number the rows; undefined if there are none. Such a column counts up by
- * one. Either a row with a unique name contradicts it, or it begins with 1 and no such row confirms it.
+ * Empties the columns that may only number the rows; undefined if there are none. The rows with unique names
+ * show it: half of them contradict the column, or one does and it counts up. Without such rows, it counts from 1.
  */
 function withoutRowNumbers<T>(
   rows: readonly Voter[],
@@ -165,13 +174,13 @@ function withoutRowNumbers<T>(
 ): readonly Voter[] | undefined {
   const numbersRows = (cellOf: (row: Voter) => string | undefined): boolean => {
     const cells = rows.map((row) => nameKey(cellOf(row) ?? ''))
-    const first = Number.parseInt(cells[0] ?? '', 10)
-    if (!cells.every((cell, i) => Number(cell) === first + i)) return false
+    const isRunning = cells.every((cell, i) => Number(cell) === Number(cells[0]) + i)
     const fits = rows.flatMap(({ name }, i) => {
-      const [one, namesake] = byName(name)
+      const [one, namesake] = ROW_NUMBER.test(cells[i]!) ? byName(name) : []
       return one && !namesake ? [[...one.ids, ...one.cells].includes(cells[i]!)] : []
     })
-    return fits.includes(false) || (first === 1 && fits.length === 0)
+    if (fits.length === 0) return Number(cells[0]) === 1 && mostlyCountUp(cells)
+    return fits.filter((fit) => !fit).length >= (isRunning ? 1 : fits.length / 2)
   }
   const isId = !stated.includes('id') && numbersRows(({ id }) => id)
   const areOthers = (rows[0]?.others ?? []).map((_, at) => numbersRows(({ others }) => others?.[at]))
@@ -181,6 +190,29 @@ function withoutRowNumbers<T>(
     ...(isId && { id: '' }),
     others: (row.others ?? []).filter((_, at) => !areOthers[at]),
   }))
+}
+
+const ROW_NUMBER = /^\d+\.?$/
+
+/** Whether at least half of the numbers follow the one before. Clerks delete rows, and begin again on a new page. */
+function mostlyCountUp(cells: readonly string[]): boolean {
+  const steps = cells.filter((cell, i) => Number(cell) === Number(cells[i - 1]) + 1).length
+  return cells.length === 1 ? Number(cells[0]) === 1 : 2 * steps >= cells.length - 1
+}
+
+/**
+ * If the numbers of the rows may have been taken for the names, returns each row's cells that can name its voter
+ * instead. Unlike a station or a tick, they differ in most rows.
+ */
+function rivalNames(rows: readonly Voter[], { stated = [] }: MatchOptions): readonly (readonly string[])[] {
+  const isStated = stated.includes('name') || (stated.includes('id') && rows.some(({ id }) => id))
+  if (isStated || !mostlyCountUp(rows.map(({ name }) => nameKey(name)))) return []
+  const canName = (cell: string): boolean => /^\d+$|\p{L}./u.test(cell) && !/\d:\d\d/.test(cell)
+  const table = rows.map(({ email = '', others = [] }) => [email, ...others])
+  const differ = (table[0] ?? []).map(
+    (_, at) => 2 * new Set(table.map((cells) => cells[at] ?? '').filter(canName)).size > rows.length,
+  )
+  return table.map((cells) => cells.filter((cell, at) => differ[at] && cell !== ''))
 }
 
 /** Returns a warning about the rows with two readings, if any. A register does not say which release made it. */
@@ -336,7 +368,8 @@ function meaningOf<T>(
   // voter. It is not enough that no cell contradicts the choice.
   const told = new Set(keysOf([id, email, ...others]))
   const isTold = ({ ids, emails, cells }: Candidate<T>): boolean =>
-    [ids, emails, cells].some((keys) => keys.some((key) => told.has(key)))
+    ids.some((key) => (stated.includes('id') ? key === idKey : told.has(key))) ||
+    [emails, cells].some((keys) => keys.some((key) => told.has(key)))
   const isClear = group.length === 1 || (owners.length > 0 && possible.length === 1)
   const [only, second] = isClear ? possible : possible.filter(isTold)
   if (only === undefined || second !== undefined) return { doubt: 'several' }

@@ -75,6 +75,16 @@ const LISTS: Readonly<Record<string, readonly Row[]>> = {
     ['No.,Name\n1,Ada Lind\n2,\n', TOWN, /line 3/, 'voters-invalid'],
     ['No.,Name\n1,Kim Lee\n2,Lee Kim\n3,Block 1 Flat 2\n', MIRRORED, 'Ada,Ben,Jina'],
   ],
+  'do not take row numbers for voters if the names have an unknown heading': [
+    ['No.,Signature\n1,Falk\n2,Reed\n', TOWN, /belongs to "Ada Lind"/],
+    ['No.,Etu,Suku\n1,Jina,Falk\n2,Soma,Reed\n', TOWN, /belongs to "Ada Lind"/],
+    ['No.,Card\n1,4\n2,3\n', TOWN, /belongs to "Ada Lind"/],
+    ['No.,Etu,Suku\n1,Ada,Lind\n2,Ben,Roe\n', TOWN, 'Ada,Ben'],
+    ['Number,Station,Time\n1,North,9:15 am\n2,North,9:20 am\n', TOWN, 'Ada,Ben'],
+  ],
+  'let no row number choose a namesake after a row was deleted': [
+    ['No.,Name\n1,Kim Lee\n7,Block 1 Flat 2\n', MIRRORED, /may only count the rows/],
+  ],
   'find a name in any order, unless it then fits two voters': [
     ['Name\n"Falk, Jina"\nREED SOMA\n', TOWN, 'Jina,Soma'],
     ['Name\nLEE KIM\n', MIRRORED, /several voters/],
@@ -147,7 +157,9 @@ describe('lists of a polling station', () => {
     assert.equal(await owners(SIGN_IN, 'none'), 'Jina,Soma')
     assert.equal(await owners('No.,Name\n1,A. Lindt\n', 'A'), 'Ada')
     await assert.rejects(owners(SIGN_IN, 'A'), /belongs to "Ada Lind"/)
-    await assert.rejects(owners('No.,Name\n1,Kim Lee\n', 'none', MIRRORED), /may only count the rows/)
+    await assert.rejects(owners('No.,Name\n2,Kim Lee\n', 'none', MIRRORED), /several voters/)
+    assert.equal(await owners('No.,Card\n1,4\n2,3\n', 'A'), 'Ada,Ben')
+    assert.equal(await owners('No.,Card\n1,4\n2,3\n', 'B'), 'Soma,Jina')
   })
 
   it('find a voter who is known only by name, marked as not checked, without a list of missing voters', async () => {

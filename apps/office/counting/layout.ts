@@ -149,16 +149,22 @@ export function columnText({ heading, at }: Column): string {
 
 /** Finds a column by its heading, or else by its number or letter: "3", "C" or "column 3". */
 export function findColumn({ columns, headings }: Table, name: string): Column | undefined {
+  const index = columnIndex(name, headings)
+  return (
+    columns.find(({ heading }) => wordKey(heading) === wordKey(name)) ??
+    columns.find(({ at }) => at === index)
+  )
+}
+
+/** Returns the index of the column with this number or letter. */
+export function columnIndex(name: string, headings: readonly string[]): number | undefined {
   const typed = wordKey(name)
   // Beside the answers A, B and D, the name C means a missing answer rather than the third column.
-  const isUnclear = isLetter(typed) && headings.some(isLetter)
-  const index = isUnclear
-    ? undefined
-    : typedColumn(
-        typed.replace(/^column ?/, ''),
-        headings.map(() => ''),
-      )
-  return columns.find(({ heading }) => wordKey(heading) === typed) ?? columns.find(({ at }) => at === index)
+  if (isLetter(typed) && headings.some(isLetter)) return undefined
+  return typedColumn(
+    typed.replace(/^column ?/, ''),
+    headings.map(() => ''),
+  )
 }
 
 /** Whether a text is one letter, which can name a column as well as an answer. */

@@ -10,7 +10,9 @@ import { readInput } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
 import { isZip } from '../reading/workbook.ts'
 import { isArchive } from './archive.ts'
+import { isAmong } from './cells.ts'
 import { listText } from './figures.ts'
+import { columnIndex } from './layout.ts'
 import type { Rankings } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 
@@ -71,7 +73,20 @@ export async function loadFiles(
     known = { answers, ...(method && { method }), ...(grades && { grades }), ...known }
   }
   checkSheetOptions(all.filter(({ table }) => table).length, options)
+  for (const name of [...(options.leaveOut ?? []), ...(options.copies ?? [])]) requireOneMeaning(name, all)
   return all
+}
+
+/** Refuses a name such as "N" that is a heading in one file, and was taken for a column's letter in another. */
+function requireOneMeaning(name: string, files: readonly LoadedFile[]): void {
+  const headed = files.find(({ table }) => isAmong(name, table?.headings))
+  const lettered = files.find(
+    ({ table }) => table && !isAmong(name, table.headings) && columnIndex(name, table.headings) !== undefined,
+  )
+  if (headed && lettered && /^[a-z]+$/i.test(name))
+    throw usageError(
+      `"${name}" is a heading in ${headed.file}, but the letter of a column in ${lettered.file}; rename the heading`,
+    )
 }
 
 /** Refuses options for a sheet if there is none, and the numbers of rows if there are several. */

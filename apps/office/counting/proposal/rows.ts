@@ -86,9 +86,10 @@ function headingIndex(rows: readonly Row[], number: Table['number'], options: Ra
   )
 }
 
-/** Returns the names of `--places` that can be headings. A letter that ballots have is an answer, too. */
+/** Returns the names of `--places` that can be headings. If ballots have such letters, these are answers. */
 function placeHeadings({ places = [] }: RankingOptions, below: readonly Row[]): readonly string[] {
-  return places.filter((name) => !isLetter(name) || !below.some(({ cells }) => isAmong(name, cells)))
+  const areAnswers = places.some((name) => isLetter(name) && below.some(({ cells }) => isAmong(name, cells)))
+  return areAnswers ? places.filter((name) => !isLetter(name)) : places
 }
 
 /** Whether a row of several cells is a heading, rather than a ballot. */
@@ -101,6 +102,11 @@ function isHeading(
   const cells = filled(row.cells)
   if (cells.some((cell) => cell === OWN_HEADING || placeIn(cell) !== undefined)) return true
   if (placeHeadings(options, below).some((name) => !/^\d+$/.test(name) && isAmong(name, cells))) return true
+  const { places = [] } = options
+  if (places.every(isLetter) && wordKey(places.join()) === wordKey(cells.join()))
+    fault(
+      `${rowText(row)} can be a heading or a ballot; give --heading-row ${row.number} or --heading-row none`,
+    )
   const isNumber = (cell: string): boolean => number(cell) !== undefined
   // Below the name of an answer stand its numbers. If other names stand there, the row is a ballot.
   const isAnswer = remembering(

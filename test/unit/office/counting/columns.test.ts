@@ -1,8 +1,12 @@
 /** Sheets of ballots name their columns and write their numbers as lists of voters do. */
 import { strict as assert } from 'node:assert'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { loadFiles } from '../../../../apps/office/counting/load-files.ts'
 import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/counting/read.ts'
 import { orFail } from '../../../../apps/office/error.ts'
 import { utf8 } from '../../../../core/base/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 /** Returns the first choice of each ballot. */
 function firstChoices(text: string, options: ReadRankingsOptions = {}): readonly string[] {
@@ -19,7 +23,20 @@ describe('the letter of a column of ballots', () => {
 
   it('does not turn a ballot for answers with such names into a heading', () => {
     assert.deepEqual(firstChoices('B,A\nA,B\nA,B\n', { places: ['A', 'B'] }), ['B', 'A', 'A'])
+    assert.deepEqual(firstChoices('C,B,A\nA,B\nA,B\n', { places: ['A', 'B', 'C'] }), ['C', 'A', 'A'])
   })
+
+  it('does not turn a heading of such letters into a ballot', () => {
+    assert.throws(() => firstChoices('A,B\nB,A\nB,A\n', { places: ['A', 'B'] }), /--heading-row 1/)
+  })
+
+  it('is refused if it is a heading in another file', () =>
+    inTemporaryDirectory(async (folder) => {
+      const files = [join(folder, 'north.csv'), join(folder, 'south.csv')]
+      writeFileSync(files[0]!, 'B,1st,2nd\nbox,Ann,Bob\nbox,Bob,Ann\n')
+      writeFileSync(files[1]!, '1st,2nd\nAnn,Bob\nBob,Ann\n')
+      await assert.rejects(loadFiles(files, { leaveOut: ['B'] }), /"B" is a heading in/)
+    }))
 
   it('is refused beside headings that are letters', () => {
     assert.throws(() => firstChoices('A,B,D\n1,2,3\n3,2,1\n', { leaveOut: ['C'] }), /no column "C"/)

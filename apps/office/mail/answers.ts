@@ -35,11 +35,12 @@ const RULES: readonly (readonly [RegExp, Fault])[] = [
   [/^5\.7\./, POLICY],
   // The recipient's address is wrong, or its mailbox is closed or full.
   [/^5\.(?:1\.(?:[1-46]|10)|2\.[12])\b/, ADDRESS],
-  // Exim gives no status code, and refuses a sender only when it hears of a recipient.
-  [
-    /^5\.0\.0 .*\b(?:sender verify failed|authentication (?:is )?required|relay(?:ing| access)? (?:denied|not permitted))/i,
-    POLICY,
-  ],
+  // The message is too large, or its content is refused.
+  [/^5\.(?:3\.4|6\.[0-5])\b/, POLICY],
+  // Postfix, Exim and qmail refuse a sender only when they hear of a recipient, often without a status code.
+  [/\b(?:Helo command|Client host) rejected|\bblocked using\b|\(#5\.7\.1\)/i, POLICY],
+  [/^5\.0\.0 .*\b(?:sender verify failed|auth(?:entication)? (?:is )?required|STARTTLS)/i, POLICY],
+  [/^5\.0\.0 .*\b(?:unable to relay|relay(?:ing| access)? (?:denied|not permitted))/i, POLICY],
 ]
 
 /**

@@ -254,6 +254,23 @@ describe('a mailing', () => {
         assert.deepEqual(await countsOf(path, voters(2)), counts)
       }))
 
+  it('blames no address if the server refuses the sender when it hears of the recipient', () => {
+    const answers = [
+      "sorry, that domain isn't in my list of allowed rcpthosts (#5.7.1)",
+      'SMTP AUTH is required for message submission on port 587',
+      'Must issue a STARTTLS command first',
+      'Client host blocked using list.example',
+      'Unable to relay',
+      '5.5.2 <pc>: Helo command rejected: need fully-qualified hostname',
+      '5.3.4 Message size exceeds fixed limit',
+    ]
+    const list = voters(answers.length)
+    return withServer({ refuses: () => refusal(550, answers.pop()!) }, async (_server, jobFor, path) => {
+      await sendMailing(jobFor(list), ENDS)
+      assert.deepEqual(await countsOf(path, list), { waiting: list.length })
+    })
+  })
+
   it('reaches the other voters although the server puts off the first ten in every pass', () =>
     withServer(
       { refuses: (address) => (/^v(\d|10)@/.test(address) ? refusal(450, 'no such domain') : undefined) },

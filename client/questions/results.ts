@@ -25,7 +25,7 @@ import { encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE } from '../limits.ts'
 import { askProved, electionCheck, type Reader, readElection } from '../reads.ts'
-import { haveSameQuestions } from '../records/same-questions.ts'
+import { withOtherQuestions } from '../records/same-questions.ts'
 import type { gapInSum } from '../result/figures.ts'
 import type { CertifiedElection, CertifiedPoll, Electorate } from '../types.ts'
 import { latestCopy } from './series.ts'
@@ -86,9 +86,10 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
       ...(paper && { paper }),
     }
   })
-  const differing = electorates.filter(({ read }) => !haveSameQuestions([records[0]!, read.record]))
+  const held = electorates.map(({ read }) => read.record)
+  const differing = withOtherQuestions(held, records[0])
   if (differing.length > 0) {
-    const otherQuestions = differing.map(({ name }) => name)
+    const otherQuestions = differing.map((record) => electorates[held.indexOf(record)]!.name)
     return { id, name: names.value.poll, electorates, isComplete: false, otherQuestions }
   }
   const sum = sumOf(electorates.flatMap(({ result }) => (result === undefined ? [] : [result])))

@@ -185,7 +185,8 @@ function pollGap(electorates: readonly Figures[]): Gap | undefined {
 }
 
 /** Adds up the figures of a certified poll, as {@link addFigures} does. */
-export function pollFigures({ electorates }: CertifiedPoll): Figures | undefined {
+export function pollFigures({ electorates, otherQuestions }: CertifiedPoll): Figures | undefined {
+  if (otherQuestions !== undefined) return undefined
   return addFigures(electorates.map(({ read }) => recordFigures(read.record)))
 }
 

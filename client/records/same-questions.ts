@@ -4,14 +4,48 @@
  * so each reader of a poll must compare them again.
  */
 import { anyQuestionsJson } from '../../core/election/index.ts'
-import { companionOf, type ElectionRecord } from '../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, isCopy } from '../../core/ledger/index.ts'
 import type { Figures } from '../result/figures.ts'
 
 type Asking = ElectionRecord | Pick<Figures, 'questions' | 'rules'>
 
 /** Whether all these elections have the same questions, the same order of answers and the same rules. */
 export function haveSameQuestions(elections: readonly Asking[]): boolean {
-  return new Set(elections.map(askedText)).size <= 1
+  if (new Set(elections.map(askedText)).size > 1) return false
+  return !isReorderedInTranslation(elections.filter((one) => 'draft' in one))
+}
+
+/** Returns the electorates, as last corrected, because of which a poll has no sum. */
+export function withOtherQuestions(
+  records: readonly ElectionRecord[],
+  model: ElectionRecord = records.find((record) => !isCopy(record)) ?? records[0]!,
+): readonly ElectionRecord[] {
+  if (haveSameQuestions(records)) return []
+  const differing = records.filter((record) => !haveSameQuestions([model, record]))
+  // Two copies can contradict each other in a language that the model lacks.
+  return differing.length > 0 ? differing : records.filter(isCopy)
+}
+
+/** Whether readers of some language find one answer at different positions. A copy may reword a translation. */
+function isReorderedInTranslation(records: readonly ElectionRecord[]): boolean {
+  const each = records.map((record) => companionOf(record).translations ?? {})
+  const all = [...new Map(each.map((one) => [JSON.stringify(one), one])).values()]
+  if (all.length < 2) return false
+  return [...new Set(all.flatMap(Object.keys))].some((language) =>
+    records[0]!.draft.questions.some(({ answers }) => {
+      const positions = new Map<string, number>()
+      for (const translations of all) {
+        const shown = answers.flat().map((answer) => translations[language]?.[answer] ?? answer)
+        for (const [at, text] of shown.entries()) {
+          // Namesakes have no position of their own.
+          if (shown.indexOf(text) !== shown.lastIndexOf(text)) continue
+          if ((positions.get(text) ?? at) !== at) return true
+          positions.set(text, at)
+        }
+      }
+      return false
+    }),
+  )
 }
 
 function askedText(one: Asking): string {

@@ -123,7 +123,8 @@ export async function runRecords(id: string, options: RecordsOptions, context: C
       all.push(await client.records(uuid))
     }
     if (poll?.otherQuestions) warn(context, otherQuestionsMessage(poll.otherQuestions))
-    const sum = poll && addFigures(all.map(({ read }) => recordFigures(read.record)))
+    const sum =
+      poll && !poll.otherQuestions ? addFigures(all.map(({ read }) => recordFigures(read.record))) : undefined
     const verdict = sum === undefined ? [] : decidedLines(sum)
     if (verdict.length > 0) context.say(`The whole poll (${id})`, ...verdict, '\n')
     context.say(all.map((records) => recordsText(records, trust.genesis.network)).join('\n\n\n'))

@@ -1,6 +1,6 @@
 /** Refuses a poll whose electorates got different questions, because its votes cannot be added up. */
-import { type CertifiedPoll, haveSameQuestions } from '../../../client/index.ts'
-import { type ElectionRecord, isCopy } from '../../../core/ledger/index.ts'
+import { type CertifiedPoll, withOtherQuestions } from '../../../client/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { Impossible } from '../impossible.ts'
 import type { Message } from '../message.ts'
 import { oneLine } from '../text.ts'
@@ -17,7 +17,5 @@ export function requireAddable({ otherQuestions }: Pick<CertifiedPoll, 'otherQue
 
 /** Like {@link requireAddable}, for the records of a poll's electorates as last corrected. */
 export function requireSameQuestions(records: readonly ElectionRecord[]): void {
-  const model = records.find((record) => !isCopy(record)) ?? records[0]!
-  const differing = records.filter((record) => !haveSameQuestions([model, record]))
-  requireAddable({ otherQuestions: differing.map(({ draft }) => draft.name) })
+  requireAddable({ otherQuestions: withOtherQuestions(records).map(({ draft }) => draft.name) })
 }

@@ -35,21 +35,24 @@ const NAMES = ['Ada', 'Ben', 'Cy']
 const SWAPPED = ['Ben', 'Ada', 'Cy']
 const CAUSE = /cannot be added up.*order of the answers.*South/
 
-function aWard(answers: readonly string[], seats: number, corrects?: string) {
+function aWard(answers: readonly string[], seats: number, corrects?: string, more = {}) {
   const questions = [{ ...QUESTIONS[0]!, question: 'Mayor?', answers }] as ElectionDraft['questions']
   const rules = { questions: [{ kind: 'seats', seats }] } as const
   const uuid = createUuid(seededRandom('copy'))
-  return aDraftWith({ rules, ...(corrects && { corrects }) }, { uuid, name: 'Town: South', questions })
+  return aDraftWith(
+    { rules, ...(corrects && { corrects }), ...more },
+    { uuid, name: 'Town: South', questions },
+  )
 }
 
 /** Drafts only the second ward of a poll, withdraws it, and drafts its copy. */
-function anEarlyCopy(answers = NAMES, seats = 1, chain = aChain()) {
+function anEarlyCopy(answers = NAMES, seats = 1, chain = aChain(), more = {}) {
   const administrator = keyOf('administrator 1')
   const names = { poll: 'Town', electorates: ['North', 'South'] }
   const { id, drafts } = pollDrafts(chain.networkId, administrator, names, [aWard(NAMES, 1), aWard(NAMES, 1)])
   const [north, south] = [drafts[0]!, drafts[1]!]
   const withdrawal = { kind: 'draftWithdrawal', uuid: south.uuid, reason: 'Names', administrator } as const
-  const copy = aWard(answers, seats, south.uuid)
+  const copy = aWard(answers, seats, south.uuid, more)
   extend(chain, [draftBy(chain, south)])
   extend(chain, [signed(chain.networkId, withdrawal, 'administrator 1')])
   extend(chain, [draftBy(chain, copy)])
@@ -57,8 +60,8 @@ function anEarlyCopy(answers = NAMES, seats = 1, chain = aChain()) {
 }
 
 /** Gives the copy its roll before it completes the poll. Both wards vote for their first answer. */
-function aCountedPoll(answers = NAMES, seats = 1, chain = aChain()) {
-  const poll = anEarlyCopy(answers, seats, chain)
+function aCountedPoll(answers = NAMES, seats = 1, chain = aChain(), more = {}) {
+  const poll = anEarlyCopy(answers, seats, chain, more)
   const { north, copy } = poll
   for (const draft of [copy, north]) {
     const { keys, chunks, signatures } = aPreparation(chain.networkId, draft, aRoll(2))
@@ -123,6 +126,24 @@ describe('a ward that was copied before its poll was complete', () => {
         }),
       )
     })
+
+  it('may reword its answers in a translation, but not reorder them', async () => {
+    const translated = (de: object) => aCountedPoll(NAMES, 1, aChain(), { translations: { de } })
+    const { chain, id } = translated({ Ada: 'Ben', Ben: 'Ada' })
+    await withChainCommands(chain, async ({ run, key }) => {
+      for (const command of [['election', 'result'], ['records']])
+        assert.doesNotMatch((await run(...command, id)).stdout, /(Ada|Ben) is elected/)
+      assert.equal((await run('verify', id)).exitCode, 1)
+      assert.match(
+        (await run('election', 'declare', id, '--yes', '--key', await key('registrar 1'))).stderr,
+        CAUSE,
+      )
+    })
+    const reworded = translated({ Ada: 'Frau Ada' })
+    await withChainCommands(reworded.chain, async ({ run }) =>
+      assert.match((await run('election', 'result', reworded.id)).stdout, /Ada is elected/),
+    )
+  })
 
   it('with another order of answers has no sum at the desk', () =>
     atADesk(

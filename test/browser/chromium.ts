@@ -1,6 +1,7 @@
 /** Chromium without a window, for the tests and measurements that need a browser. */
 import { existsSync } from 'node:fs'
 import { type Browser, chromium } from 'playwright-core'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { findProgram, skipWithout } from '../support/programs/needs.ts'
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome']
@@ -38,7 +39,8 @@ export function requireChromium(context: Mocha.Context): void {
 
 /**
  * Starts Chromium. Prefers its headless shell, which has the same engine and needs less than half of the
- * processor time to open and load pages. For root, as in a container, it has no sandbox.
+ * processor time to open and load pages. For root, as in a container, it has no sandbox. Each wait in its
+ * pages has the limit {@link MAX_WAIT_MS}.
  */
 export async function startChromium(args: readonly string[] = []): Promise<Browser> {
   const shell = process.env.CHROMIUM ? undefined : findProgram('chromium-headless-shell')
@@ -47,9 +49,11 @@ export async function startChromium(args: readonly string[] = []): Promise<Brows
   const isRoot = process.getuid?.() === 0
   const features =
     shell === undefined ? [] : [`--disable-features=${[...COSTLY_FEATURES, ...DISTURBING_FEATURES]}`]
-  return chromium.launch({
+  const browser = await chromium.launch({
     executablePath,
     chromiumSandbox: !isRoot,
     args: [...WITHOUT_GPU, ...features, ...args],
+    timeout: MAX_WAIT_MS,
   })
+  return browser.on('context', (context) => context.setDefaultTimeout(MAX_WAIT_MS))
 }

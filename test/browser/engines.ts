@@ -11,25 +11,15 @@ import { delimiter, join } from 'node:path'
 import type { Readable } from 'node:stream'
 import type { Locator } from 'playwright-core'
 import { until } from '../e2e/processes.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { startChromium } from './chromium.ts'
 import { olderBrowser } from './older-browser.ts'
 import { freePorts } from './town.ts'
-import {
-  COMMANDS,
-  createVisitor,
-  DriverError,
-  LIMIT_MS,
-  type Role,
-  type Send,
-  type Visitor,
-} from './web-driver.ts'
+import { COMMANDS, createVisitor, DriverError, type Role, type Send, type Visitor } from './web-driver.ts'
 
 /** Opens a browser for as long as `use` takes. */
 export type Engine = <T>(use: (visitor: Visitor) => Promise<T>) => Promise<T>
-
-/** How long a browser may take to start on a busy machine. */
-const START_LIMIT_MS = 60_000
 
 /** Without names of hosts, Firefox reaches nothing but the servers of a test. */
 const FIREFOX_SETTINGS = {
@@ -75,7 +65,6 @@ export const olderChromium: Engine = async (use) => {
   const browser = await startChromium()
   try {
     const page = await browser.newPage({ reducedMotion: 'reduce' })
-    page.setDefaultTimeout(LIMIT_MS)
     await page.route(/\.js$/, async (route) => {
       // Like a browser, tries again if the server closes an idle connection at that moment.
       const response = await route.fetch({ maxRetries: 3 })
@@ -95,8 +84,7 @@ export const olderChromium: Engine = async (use) => {
       see: (role, name) => shown(find(role, name).waitFor()),
       press: (role, name) => shown(find(role, name).click()),
       type: (label, text) => shown(find('textbox', label).fill(text)),
-      read: (form) =>
-        until(String(form), async () => form.exec(await page.innerText('body')) ?? undefined, LIMIT_MS),
+      read: (form) => until(String(form), async () => form.exec(await page.innerText('body')) ?? undefined),
       address: async () => page.url(),
       picture: async (width, height) => {
         await page.setViewportSize({ width, height })
@@ -169,7 +157,7 @@ function printed(stream: Readable, form: RegExp): Promise<string> {
   return new Promise((resolve, reject) => {
     let text = ''
     const fail = (): void => reject(new Error(`no ${form} in what the program printed:\n${text}`))
-    const timer = setTimeout(fail, START_LIMIT_MS)
+    const timer = setTimeout(fail, MAX_WAIT_MS)
     stream.on('data', (part: Buffer) => {
       text = (text + part).slice(-10_000)
       const found = form.exec(text)?.[1]
@@ -195,7 +183,7 @@ async function overHttp(address: string): Promise<Send> {
       if (error instanceof DriverError) throw error
       return undefined
     })
-  const { sessionId } = (await until('the driver of WebKit listens', open, START_LIMIT_MS)) as {
+  const { sessionId } = (await until('the driver of WebKit listens', open)) as {
     readonly sessionId: string
   }
   return (command, { id = '', ...parameters } = {}) => {

@@ -35,7 +35,6 @@ async function openPage(chromium: Chromium, { host, place, cookie }: Browser, pa
   const [name = '', value = ''] = cookie.split('=')
   await context.addCookies([{ name, value, domain: '127.0.0.1', path: `/${place}/` }])
   const page = await context.newPage()
-  page.setDefaultTimeout(60_000)
   await page.goto(`http://${host}/${place}/${path}`)
   return page
 }

@@ -8,6 +8,8 @@ import { toHex } from '../../core/base/index.ts'
 import { ballotId } from '../../core/election/index.ts'
 import { genesisFile } from '../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../network/index.ts'
+import { eventually } from '../contract/transport-suite.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type Lies, startPeer, type TestPeer, viewOf } from '../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../support/client/web-peers.ts'
 import { extend, type TestChain } from '../support/ledger/ledger-builders.ts'
@@ -26,7 +28,7 @@ const order = (voter: number, answers = [[1, 0]]): Parameters<VotingPage['cast']
   election: VOTERS_UUID,
   credential: CREDENTIALS[voter] ?? '',
   answers,
-  timeoutMs: 20_000,
+  timeoutMs: MAX_WAIT_MS,
 })
 
 describe('the library in a browser as old as Safari 16.4 and Chrome 110', () => {
@@ -138,7 +140,7 @@ describe('the library in a browser as old as Safari 16.4 and Chrome 110', () => 
     isHeldBack = true
     const submitted = peers[0]?.submitted.length ?? 0
     const lost = calls.cast(order(0)).catch(() => 'the page was closed')
-    while (peers[0]?.submitted.length === submitted) await new Promise((resolve) => setTimeout(resolve, 20))
+    await eventually('the peer has the ballot', () => peers[0]?.submitted.length !== submitted)
     await page.close()
     await lost
     isHeldBack = false

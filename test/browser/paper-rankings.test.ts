@@ -19,8 +19,7 @@ async function type(page: Page, person: string, lines: string): Promise<void> {
   await done.click()
 }
 
-describe('paper rankings at the desk, in a browser', function () {
-  this.timeout(300_000)
+describe('paper rankings at the desk, in a browser', () => {
   before(function () {
     requireChromium(this)
   })

@@ -27,10 +27,9 @@ function aDesk(town: PagesTown, registrar: 0 | 1, { uuid, letters }: Prepared): 
   return aSettledDesk(town, folder, [town.registrarKeys[registrar]])
 }
 
-/** Opens the election at a desk. A busy machine can have an abandoned one, too. */
+/** Opens the election at a desk. */
 async function open(browser: Browser, { url }: OpenDesk): Promise<Page> {
   const page = await (await browser.newContext()).newPage()
-  page.setDefaultTimeout(60_000)
   await page.goto(url)
   await page.getByRole('link', { name: 'The bridge Voting ends' }).press('Enter')
   return page

@@ -30,10 +30,7 @@ describe('the report of the demo in a browser', () => {
       const network = join(directory, 'network')
       const home = join(network, 'node-1')
       const file = join(directory, 'report.html')
-      const demo = await psephosJson<Demo>(
-        ['demo', '--validators', '1', '--voters', '5', '--out', directory],
-        { limitMs: 120_000 },
-      )
+      const demo = await psephosJson<Demo>(['demo', '--validators', '1', '--voters', '5', '--out', directory])
       const node = await startNode(home, [], HERE)
       try {
         await psephosJson(['records', demo.election, '--html', file, '--home', home])

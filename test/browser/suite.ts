@@ -1,28 +1,11 @@
-/** Lets the tests of a suite share what takes long to start. */
-import { requireBuild } from '../e2e/processes.ts'
+/** Lets the tests of a suite share a browser, and what else takes long to start. */
+import { aroundSuite } from '../e2e/suite.ts'
 import { requireChromium } from './chromium.ts'
 
-/** For a `describe` that needs Chromium and the build: its tests run when `hold` calls `runTests`. */
+/** Like {@link aroundSuite}, for a `describe` that also needs Chromium. */
 export function aroundTests(hold: (runTests: () => Promise<void>) => Promise<void>): void {
-  let finish: (() => void) | undefined
-  let held: Promise<void> | undefined
-  before(async function () {
+  before(function () {
     requireChromium(this)
-    requireBuild()
-    await new Promise<void>((begin, reject) => {
-      held = hold(
-        () =>
-          new Promise((resolve) => {
-            finish = resolve
-            begin()
-          }),
-      )
-      held.catch(reject)
-    })
   })
-  after(async () => {
-    if (finish === undefined) return
-    finish()
-    await held
-  })
+  aroundSuite(hold)
 }

@@ -3,6 +3,7 @@
  * found as people find them: by the role and the name that the browser also tells to screen readers.
  */
 import { setTimeout as wait } from 'node:timers/promises'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 
 /** The commands that are used here, each with its method and path. `{id}` is an element. */
 export const COMMANDS = {
@@ -64,8 +65,6 @@ export interface Visitor {
   picture(width: number, height: number): Promise<Uint8Array>
 }
 
-/** How long a page on a busy machine may take until it shows what a test waits for. */
-export const LIMIT_MS: number = 60_000
 const PAUSE_MS = 250
 /** The page drew itself again between two commands. */
 const REDRAWN: readonly string[] = ['stale element reference', 'no such element', 'element not interactable']
@@ -78,14 +77,14 @@ export function createVisitor(send: Send): Visitor {
 
   /** Asks again and again until there is an answer. The error shows the page. */
   const until = async <T>(what: string, ask: () => Promise<T | undefined>): Promise<T> => {
-    const deadline = Date.now() + LIMIT_MS
+    const deadline = performance.now() + MAX_WAIT_MS
     for (;;) {
       const answer = await ask().catch((error: unknown) => {
         if (!(error instanceof DriverError && REDRAWN.includes(error.code))) throw error
       })
       if (answer !== undefined) return answer
-      if (Date.now() > deadline)
-        throw new Error(`no ${what} in ${LIMIT_MS} ms. The page says:\n${await text()}`)
+      if (performance.now() > deadline)
+        throw new Error(`no ${what} in ${MAX_WAIT_MS} ms. The page says:\n${await text()}`)
       await wait(PAUSE_MS)
     }
   }

@@ -10,7 +10,6 @@ import type { Page } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
 import { MAIN, requireBuild } from '../e2e/processes.ts'
 import { DRAFT, skipToClosing } from '../e2e/town.ts'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { skippingPages } from './clock.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
@@ -45,7 +44,6 @@ describe('a whole election in the pages', () => {
           locale: 'en-GB',
           reducedMotion: 'reduce',
         })
-        page.setDefaultTimeout(MAX_WAIT_MS)
         const sent = watch(page)
 
         await page.goto(letterLink(town.pages[0]!, uuid, code))

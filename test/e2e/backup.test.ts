@@ -40,27 +40,24 @@ describe('a backup under load', () => {
         ])
 
         const peers = town.addresses.slice(0, LOST).flatMap((address) => ['--peer', address])
-        const load = psephosJson<{ ok: boolean; finalised: number; lost: number }>(
-          [
-            'load',
-            'run',
-            uuid,
-            '--ballots',
-            ballots,
-            '--rate',
-            '8',
-            '--seconds',
-            '8',
-            '--warm-up',
-            '0',
-            '--settle',
-            '60',
-            '--genesis',
-            town.genesis,
-            ...peers,
-          ],
-          { limitMs: MAX_WAIT_MS },
-        )
+        const load = psephosJson<{ ok: boolean; finalised: number; lost: number }>([
+          'load',
+          'run',
+          uuid,
+          '--ballots',
+          ballots,
+          '--rate',
+          '8',
+          '--seconds',
+          '8',
+          '--warm-up',
+          '0',
+          '--settle',
+          `${MAX_WAIT_MS / 1000}`,
+          '--genesis',
+          town.genesis,
+          ...peers,
+        ])
         await untilBlocksOrRest(lost, 4)
         const copy = join(directory, 'copy')
         await psephosJson(['backup', '--home', lost, '--out', copy])

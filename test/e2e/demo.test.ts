@@ -26,14 +26,12 @@ interface DemoResult {
   }
 }
 
-const LIMIT_MS = 600_000
-
 /** Runs a demo and checks what holds for every one of them. */
 async function runDemo(
   out: string,
   args: readonly string[],
 ): Promise<{ readonly result: DemoResult; readonly pids: readonly number[]; readonly archive: Uint8Array }> {
-  const run = await psephos(['demo', ...args, '--out', out, '--json'], { limitMs: LIMIT_MS })
+  const run = await psephos(['demo', ...args, '--out', out, '--json'])
   assert.equal(run.exitCode, 0, run.stderr + run.stdout)
   const result = JSON.parse(run.stdout) as DemoResult
   assert.deepEqual(Object.keys(result), [
@@ -96,7 +94,7 @@ describe('psephos demo', () => {
         skipTo(Date.now() + 120_000)
       }
       const words = ['demo', '--validators', '1', '--voters', '2', '--out', directory]
-      const { exitCode, stderr } = await psephos(words, { limitMs: LIMIT_MS, onStderr })
+      const { exitCode, stderr } = await psephos(words, { onStderr })
       assert.deepEqual([exitCode, hasSlept], [0, true], stderr)
     }))
 
@@ -182,7 +180,6 @@ async function interruptDemo(
 ): Promise<{ readonly pids: readonly number[]; readonly exitCode: number | null; readonly stderr: string }> {
   let pids: readonly number[] = []
   const run = await psephos(['demo', '--validators', '2', '--out', directory], {
-    limitMs: LIMIT_MS,
     onStderr: (text, child) => {
       const found = /processes ([\d, ]+) started/.exec(text)?.[1]
       if (found === undefined || pids.length > 0) return

@@ -12,14 +12,14 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aBrowser, type Browser, PASSPHRASE } from '../support/desk/desk.ts'
 import { psephosJson, requireBuild } from './processes.ts'
-import { anOpenElection, aTownHere, type Prepared, skipToClosing, type Town } from './town.ts'
+import { anElectionOpenAtOnce, aTownHere, type Prepared, skipToClosing, type Town } from './town.ts'
 
 /**
  * Two of three voters vote at home. The second one then votes on paper, so that the electronic ballot does
  * not count.
  */
 async function hold(town: Town, skipTo: SkipTo): Promise<Prepared> {
-  const election = await anOpenElection(town, 3)
+  const election = await anElectionOpenAtOnce(town, 3, skipTo)
   const { uuid, credentials } = election
   for (const credential of credentials.slice(0, 2))
     await town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS)

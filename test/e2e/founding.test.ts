@@ -6,6 +6,7 @@ import { strict as assert } from 'node:assert'
 import { spawn } from 'node:child_process'
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
@@ -15,8 +16,6 @@ import { reservePorts } from './ports.ts'
 import { type CommandRun, MAIN, psephosJson, requireBuild, until } from './processes.ts'
 import { skipToClosingAt, statusOf } from './town.ts'
 
-/** Maximum time for one script. */
-const LIMIT_MS = 600_000
 /** What the script prints before each of its loops that wait for a time of the election. */
 const WAITING = 'waiting for the clock'
 
@@ -106,7 +105,7 @@ function runScript(script: string, directory: string, skip?: () => Promise<void>
       }
     }
     child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text))
-    const timer = setTimeout(end, LIMIT_MS)
+    const timer = setTimeout(end, MAX_WAIT_MS)
     process.once('exit', end)
     child.once('error', reject)
     child.once('exit', end)

@@ -10,10 +10,11 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { build } from 'esbuild'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { psephosJson, requireBuild } from './processes.ts'
-import { anOpenElection, aTownHere, DRAFT } from './town.ts'
+import { anElectionOpenAtOnce, aTownHere } from './town.ts'
 
 const run = promisify(execFile)
 const LIMIT = { timeout: MAX_WAIT_MS }
@@ -88,11 +89,11 @@ describe('the programs in docs/guides/programmers.md', () => {
     }))
 
   it('cast a ballot, and write a receipt that the command verifies', () =>
-    inTemporaryDirectory(async (directory) => {
+    withDirectoryAndClock(async (directory, skipTo) => {
       const { voter } = aProject(join(directory, 'project'))
       const town = await aTownHere(join(directory, 'town'), 1)
       try {
-        const { uuid, letters } = await anOpenElection(town, 1, DRAFT)
+        const { uuid, letters } = await anElectionOpenAtOnce(town, 1, skipTo)
         const receipt = join(directory, 'receipt.json')
         const cast = await outputOf(
           voter,

@@ -4,15 +4,15 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Fates, WindowFigures } from '../../apps/cli/load/book.ts'
 import type { Share } from '../../apps/cli/load/offer.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { expectRefusal, psephos, psephosJson, requireBuild } from './processes.ts'
-import { anOpenElection, type Prepared } from './town.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+import { expectRefusal, HERE, MAIN, psephos, psephosJson } from './processes.ts'
+import { aroundSuite } from './suite.ts'
+import { anElectionOpenAtOnce, type Prepared } from './town.ts'
 
 type Report = Fates & {
   readonly ok: boolean
@@ -21,6 +21,7 @@ type Report = Fates & {
 }
 
 const VOTERS = 110
+const SETTLE = ['--settle', `${MAX_WAIT_MS / 1000}`]
 
 describe('a load on two validators', () => {
   let town: PagesTown
@@ -29,18 +30,20 @@ describe('a load on two validators', () => {
   let home: string
   let ballots: string
 
-  before(async () => {
-    requireBuild()
-    directory = await mkdtemp(join(tmpdir(), 'psephos-test-'))
-    town = await aTownWithPages(join(directory, 'town'), 2)
-    home = town.homes[0] ?? ''
-    election = await anOpenElection(town, VOTERS)
-    ballots = join(directory, 'load.ballots')
-  })
-  after(async () => {
-    await town?.close()
-    await rm(directory, { recursive: true, force: true })
-  })
+  aroundSuite((runTests) =>
+    withDirectoryAndClock(async (temporary, skipTo) => {
+      directory = temporary
+      town = await aTownWithPages(join(directory, 'town'), 2, undefined, undefined, [], HERE)
+      try {
+        home = town.homes[0] ?? ''
+        election = await anElectionOpenAtOnce(town, VOTERS, skipTo)
+        ballots = join(directory, 'load.ballots')
+        await runTests()
+      } finally {
+        await town.close()
+      }
+    }),
+  )
 
   const run = (...options: readonly string[]): readonly string[] => {
     return ['load', 'run', election.uuid, '--ballots', ballots, '--home', home, ...options]
@@ -51,8 +54,8 @@ describe('a load on two validators', () => {
     const prepare = ['load', 'prepare', election.uuid, '--credentials', credentials, '--out', ballots]
     const made = await psephosJson<{ ballots: number }>([...prepare, '--home', home])
     assert.equal(made.ballots, VOTERS)
-    const first = ['--rate', '20', '--seconds', '3', '--warm-up', '1', '--settle', '60']
-    const report = await psephosJson<Report>(run(...first), { limitMs: MAX_WAIT_MS })
+    const first = ['--rate', '20', '--seconds', '3', '--warm-up', '1', ...SETTLE]
+    const report = await psephosJson<Report>(run(...first), { program: MAIN })
     assert.deepEqual(
       [report.ok, report.offered, report.accepted, report.finalised, report.lost, report.untaken],
       [true, 80, 80, 80, 0, 0],
@@ -69,18 +72,18 @@ describe('a load on two validators', () => {
   })
 
   it('lets separate voters cast at the web addresses, and names an address that does not answer', async () => {
-    const load = ['--skip', '100', '--rate', '10', '--seconds', '1', '--warm-up', '0', '--settle', '600']
+    const load = ['--skip', '100', '--rate', '10', '--seconds', '1', '--warm-up', '0', ...SETTLE]
     const crowd = (pages: string): readonly string[] => run(...load, '--pages', pages).with(1, 'crowd')
     const wrong = `${town.pages[0]}elsewhere/`
     await expectRefusal(crowd(wrong), 'no-peer', /elsewhere\/ does not answer a voter/)
     await expectRefusal(crowd('town hall'), 'no-peer', /is not a web address/)
     const report = await psephosJson<{ voters: number; receipts: number }>(crowd(town.pages.join()), {
-      limitMs: MAX_WAIT_MS,
+      program: MAIN,
     })
     assert.deepEqual([report.voters, report.receipts], [10, 10])
     const { record } = await town.client.election(election.uuid)
     assert.equal(record.ballots, 90)
-    const again = await psephos(crowd(town.pages.join()), { limitMs: MAX_WAIT_MS })
+    const again = await psephos(crowd(town.pages.join()))
     assert.equal(again.exitCode, 1)
     assert.match(again.stderr, /an earlier run has cast 10 ballots of theirs; use --skip 110/)
   })

@@ -6,7 +6,6 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as wait } from 'node:timers/promises'
 import type { Entry } from '../../client/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
@@ -62,7 +61,7 @@ async function holdElection(office: LogInOffice, skipTo: SkipTo): Promise<void> 
   const skipToSecond = (second: number): void => skipTo(startedAt + second * 1000)
   const desks = await openDesks(office, election)
   try {
-    const files = await enrolAll(office, election, desks)
+    const files = await enrolAll(office, election, desks, skipTo)
     skipToSecond(TIMES.enrolled)
     await signRoll(office, exchange, await rollOfTickets(office, election, desks.slice(0, 2)))
     await untilFrozen(town, exchange)
@@ -93,6 +92,7 @@ async function enrolAll(
   office: LogInOffice,
   { uuid }: Enrolling,
   desks: readonly OpenDesk[],
+  skipTo: SkipTo,
 ): Promise<readonly string[]> {
   const [own, second, third] = desks.map(({ address }) => address)
   const enrol = (name: string, desk = own, file = `${name}-${uuid}.txt`): Promise<CommandRun> =>
@@ -105,7 +105,7 @@ async function enrolAll(
   assert.match(refused[0].stderr, /^error: not-on-list: /m)
   assert.match(refused[1].stderr, /^error: several-on-list: /m)
   // A log-in has the time of its second, and only a later one replaces an entry.
-  await wait(1100)
+  skipTo(Date.now() + 1000)
   await desks[2]!.process.kill()
   const runs = await Promise.all(VOTERS.map((voter) => enrol(voter)))
   for (const run of runs) {

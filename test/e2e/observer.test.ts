@@ -4,22 +4,13 @@
  */
 import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { reservePorts } from './ports.ts'
-import {
-  expectRefusal,
-  HERE,
-  type NodeProcess,
-  psephos,
-  psephosJson,
-  requireBuild,
-  startNode,
-  until,
-} from './processes.ts'
-import { anOpenElection, aTownHere, statusOf, type Town } from './town.ts'
+import { expectRefusal, HERE, type NodeProcess, psephos, psephosJson, startNode, until } from './processes.ts'
+import { aroundSuite } from './suite.ts'
+import { anElectionOpenAtOnce, aTownHere, statusOf, type Town } from './town.ts'
 
 interface Head {
   readonly height: number
@@ -49,15 +40,19 @@ async function addressOf(home: string): Promise<string> {
 describe('without a vote', () => {
   let directory: string
   let town: Town
-  before(async () => {
-    requireBuild()
-    directory = await mkdtemp(join(tmpdir(), 'psephos-test-'))
-    town = await aTownHere(join(directory, 'town'), 4)
-  })
-  after(async () => {
-    await town?.close()
-    await rm(directory, { recursive: true, force: true })
-  })
+  let skipTo: SkipTo
+  aroundSuite((runTests) =>
+    withDirectoryAndClock(async (temporary, skip) => {
+      directory = temporary
+      skipTo = skip
+      town = await aTownHere(join(directory, 'town'), 4)
+      try {
+        await runTests()
+      } finally {
+        await town.close()
+      }
+    }),
+  )
 
   it('a light client synchronises, goes on from its store, watches until it is stopped, and shows what it trusts', async () => {
     const store = join(directory, 'light')
@@ -105,7 +100,7 @@ describe('without a vote', () => {
   })
 
   it('T28 a node follows and serves everything from a genesis file and one address', async () => {
-    const { uuid, credentials } = await anOpenElection(town, 2)
+    const { uuid, credentials } = await anElectionOpenAtOnce(town, 2, skipTo)
     await town.client.vote(uuid, credentials[0] ?? '', [[1, 0]], MAX_WAIT_MS)
     const home = join(directory, 'observer')
     const observer = await firstStart(town, home)

@@ -6,35 +6,18 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { decide } from './decide.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild, until } from './processes.ts'
 import { someOffices, statusOf, untilBlocksOrRest } from './town.ts'
 
-/**
- * How far ahead an upgrade is decided. A block comes each second, and two of them must lie between the
- * decision and its effect: the commands have the others. On a slow machine the first attempts are refused.
- */
-const BLOCKS_AHEAD = [6, 20, 60]
 /** Enough for two more commands before the effect. */
 const BLOCKS_FOR_COMMANDS = 20
 const UNKNOWN = NEWEST_VERSION + 1
 
 /** Decides on the newest version, in a network of one validator, and waits until it holds. */
 async function upgrade(home: string): Promise<void> {
-  for (const ahead of BLOCKS_AHEAD) {
-    const { height } = await statusOf(home)
-    const propose = [
-      'governance',
-      'propose',
-      'upgrade',
-      '--protocol',
-      `${NEWEST_VERSION}`,
-      '--at',
-      `${height + ahead}`,
-    ]
-    if ((await psephos([...propose, '--home', home])).exitCode === 0) break
-  }
+  await decide([home], ['upgrade', '--protocol', `${NEWEST_VERSION}`])
   const holds = async (): Promise<true | undefined> =>
     (await statusOf(home)).protocol.version === NEWEST_VERSION ? true : undefined
   await until('the newest version holds', holds)
@@ -56,7 +39,7 @@ describe('an upgrade of the protocol that a daemon does not know', () => {
       const genesis = join(home, 'genesis.json')
       const file = JSON.parse(readFileSync(genesis, 'utf8'))
       writeFileSync(genesis, JSON.stringify({ ...file, parameters: { noticeBlocks: 2 } }))
-      const daemon = psephos(['start', '--home', home], { limitMs: MAX_WAIT_MS })
+      const daemon = psephos(['start', '--home', home])
       await until('it finalises', async () => {
         const status = await statusOf(home).catch(() => undefined)
         return status === undefined || status.height === 0 ? undefined : status.height

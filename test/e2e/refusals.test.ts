@@ -1,8 +1,6 @@
 /** Bad input, each refused with one clear line and exit code 1 or 2, nothing lost and no stack trace. */
 import { strict as assert } from 'node:assert'
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unwrap } from '../../core/base/index.ts'
 import { pointFromHex } from '../../core/crypto/index.ts'
@@ -11,27 +9,41 @@ import { choiceElectionOf, encodeTransaction } from '../../core/ledger/index.ts'
 import { decodeOutcomes, encodeTransactionBatch } from '../../network/index.ts'
 import { systemRandom } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { expectRefusal, psephos, psephosJson, requireBuild } from './processes.ts'
-import { anOpenElection, aTown, DRAFT, draft, type Prepared, statusOf, type Town } from './town.ts'
+import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+import { expectRefusal, psephos, psephosJson } from './processes.ts'
+import { aroundSuite } from './suite.ts'
+import {
+  anAbandonedElection,
+  anElectionOpenAtOnce,
+  aTown,
+  DRAFT,
+  draft,
+  type Prepared,
+  statusOf,
+  type Town,
+} from './town.ts'
 
 describe('bad input', () => {
   let town: Town
+  let skipTo: SkipTo
   let election: Prepared
   let directory: string
   let home: string
 
-  before(async () => {
-    requireBuild()
-    directory = await mkdtemp(join(tmpdir(), 'psephos-test-'))
-    town = await aTown(join(directory, 'town'), 1)
-    election = await anOpenElection(town, 3)
-    home = town.homes[0] ?? ''
-  })
-  after(async () => {
-    await town?.close()
-    await rm(directory, { recursive: true, force: true })
-  })
+  aroundSuite((runTests) =>
+    withDirectoryAndClock(async (temporary, skip) => {
+      directory = temporary
+      skipTo = skip
+      town = await aTown(join(directory, 'town'), 1)
+      try {
+        election = await anElectionOpenAtOnce(town, 3, skipTo)
+        home = town.homes[0] ?? ''
+        await runTests()
+      } finally {
+        await town.close()
+      }
+    }),
+  )
 
   const file = (name: string, content: string | Uint8Array): string => {
     const path = join(directory, name)
@@ -172,8 +184,7 @@ describe('bad input', () => {
   })
 
   it('a signature under the roll of an election that was abandoned meanwhile', async () => {
-    const uuid = await draft(town, { ...DRAFT, opensAt: '+2s' })
-    await town.client.waitFor(uuid, ({ phase }) => phase === 'abandoned', MAX_WAIT_MS)
+    const uuid = await anAbandonedElection(town, skipTo)
     const late = ['roll', 'sign', uuid, election.roll, '--key', town.registrarKeys[1], '--home', home]
     await expectRefusal(late, 'refused', /was abandoned: .*; it needs a new draft/)
   })

@@ -8,7 +8,6 @@ import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { aTownHere, statusOf, type Town, untilBlocksOrRest } from './town.ts'
 
@@ -184,7 +183,7 @@ function listenElsewhere(home: string): void {
 }
 
 async function expectInUse(home: string): Promise<void> {
-  const run = await psephos(['start', '--home', home], { limitMs: MAX_WAIT_MS })
+  const run = await psephos(['start', '--home', home])
   assert.equal(run.exitCode, 1, run.stderr)
   assert.match(run.stderr, /^error: key-in-use: .*psephos repair --home DIR --signed-up-to HEIGHT/m)
 }

@@ -221,8 +221,8 @@ export interface DraftFile {
 export const DRAFT: DraftFile = {
   name: 'The bridge',
   questions: [{ question: 'Shall it be built?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }],
-  opensAt: '+10s',
-  closesAt: '+1h',
+  opensAt: '+1h',
+  closesAt: '+2h',
 }
 
 /** What the offices of a town made for one election. */
@@ -243,40 +243,6 @@ export async function draft(town: Offices, file: object = DRAFT): Promise<string
   writeFileSync(path, JSON.stringify(file))
   const args = ['election', 'draft', path, '--key', town.administratorKey, '--home', town.homes[0] ?? '']
   return (await psephosJson<{ election: string }>(args)).election
-}
-
-/**
- * Seconds until an election opens, tried one after the other: on a busy machine ceremony and roll take
- * longer, and it is abandoned.
- */
-const OPENS_IN: readonly number[] = [10, 40, 120, 360]
-/** Errors of commands that ran too late. */
-const LATE =
-  /too late|not ready at its opening|not-open|not-enrolling|not-final-in-time|wrong-phase|abandoned/
-
-/**
- * Drafts an election, makes credentials, publishes the roll with the commands, and waits until it is open: as
- * soon as this machine can have it so, whatever the file says. It closes when the file says, or `openFor`
- * seconds after the opening.
- */
-export async function anOpenElection(
-  town: Offices,
-  voters: number,
-  file: object = DRAFT,
-  openFor?: number,
-): Promise<OpenElection> {
-  for (const seconds of OPENS_IN)
-    try {
-      const closing = openFor === undefined ? {} : { closesAt: `+${seconds + openFor}s` }
-      const uuid = await draft(town, { ...file, opensAt: `+${seconds}s`, ...closing })
-      const prepared = await aRoll(town, uuid, voters)
-      const isSettled = ({ phase }: ElectionRecord): boolean => phase !== 'draft' && phase !== 'frozen'
-      const { record } = await town.client.waitFor(uuid, isSettled, seconds * 1000 + MAX_WAIT_MS)
-      if (record.phase === 'open') return { ...prepared, closesAt: record.draft.closesAt }
-    } catch (error) {
-      if (!LATE.test(String(error))) throw error
-    }
-  return assert.fail('this machine is too busy for an election')
 }
 
 /**
@@ -322,16 +288,25 @@ export async function skipToOpening(
   await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS)
 }
 
-/** Like {@link anOpenElection}, but skips to the opening, so that the test need not wait. */
+/** Drafts an election, publishes its roll with the commands, and skips to its opening. */
 export async function anElectionOpenAtOnce(
   town: Offices,
   voters: number,
   skipTo: (time: number) => unknown,
+  file: object = DRAFT,
 ): Promise<OpenElection> {
-  const uuid = await draft(town, { ...DRAFT, opensAt: '+1h', closesAt: '+2h' })
+  const uuid = await draft(town, file)
   const prepared = await aRoll(town, uuid, voters)
   await skipToOpening(town, uuid, skipTo)
   return { ...prepared, closesAt: (await town.client.election(uuid)).record.draft.closesAt }
+}
+
+/** Drafts an election without a roll, and skips to its opening, at which it is abandoned. Returns its id. */
+export async function anAbandonedElection(town: Offices, skipTo: (time: number) => unknown): Promise<string> {
+  const uuid = await draft(town, { ...DRAFT, name: 'Abandoned vote', opensAt: '+10m' })
+  await skipTo((await town.client.election(uuid)).record.draft.opensAt)
+  await town.client.waitFor(uuid, ({ phase }) => phase === 'abandoned', MAX_WAIT_MS)
+  return uuid
 }
 
 /** How long before a closing the last block is made. A gap of this length is no standstill. */

@@ -17,17 +17,7 @@ import { psephosJson, until } from '../e2e/processes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { readSamples } from '../support/node/metrics.ts'
 import { type MailOffice, openMailOffice } from './mail-office.ts'
-import {
-  bringList,
-  makeCodes,
-  PAGE_MS,
-  publish,
-  saved,
-  say,
-  setUpMail,
-  strikeTicked,
-  toTasks,
-} from './steps.ts'
+import { bringList, makeCodes, publish, saved, say, setUpMail, strikeTicked, toTasks } from './steps.ts'
 
 const BRIDGE = 'The old bridge'
 const SCHOOL = 'The new school'
@@ -54,7 +44,6 @@ export function away(minutes: number): Promise<void> {
     const { desk, url } = await openDesk(join(directory, 'clerk'))
     try {
       const clerk = await aClerk(browser, url)
-      clerk.page.setDefaultTimeout(PAGE_MS)
       await hold({ clerk, network, mails, directory, minutes }).catch(async (error) => {
         for (const page of clerk.page.context().pages())
           say(`${page.url()}\n${await page.locator('main').innerText()}`)

@@ -12,7 +12,7 @@ import { someOffices } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { Screens, TELEPHONE } from './screens.ts'
-import { PAGE_MS, reloadUntil, signTask, untilFresh } from './steps.ts'
+import { reloadUntil, signTask, untilFresh } from './steps.ts'
 
 export const NAME = 'Millbrook council election'
 
@@ -50,7 +50,6 @@ export function withScene(
     const screens = new Screens(out)
     const clerkAt = async (url: string): Promise<Clerk> => {
       const clerk = await aClerk(browser, url, !checksAccess, (page) => screens.atDesk(page))
-      clerk.page.setDefaultTimeout(PAGE_MS)
       await clerk.page.waitForURL(/\/elections$/)
       screens.follow(clerk.page)
       return clerk
@@ -151,7 +150,6 @@ export async function recordOnce(
 /** Opens a letter's link on a new, small telephone. */
 export async function scan({ browser }: Scene, link: string): Promise<Page> {
   const page = await (await aContext(browser, { viewport: TELEPHONE, locale: 'en-GB' })).newPage()
-  page.setDefaultTimeout(PAGE_MS)
   await page.goto(link)
   return page
 }

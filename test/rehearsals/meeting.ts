@@ -18,8 +18,9 @@ import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { faultsOf } from '../browser/vote/screen.ts'
 import { officialRefusals } from '../e2e/official-tool.ts'
 import { psephosJson } from '../e2e/processes.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { bringList, compareAndSign, PAGE_MS, printLetters, saveHandover, say, toTasks } from './steps.ts'
+import { bringList, compareAndSign, printLetters, saveHandover, say, toTasks } from './steps.ts'
 import { aTelephone, castAll, random } from './voters.ts'
 
 const NAME = 'General meeting of the rowing club'
@@ -85,7 +86,6 @@ export function meeting(size: Size): Promise<void> {
       ]
       const hall = await (await aContext(browser, { viewport: { width: 1920, height: 1080 } })).newPage()
       const telephone = await aTelephone(browser, 'about:blank')
-      for (const page of [hall, telephone]) page.setDefaultTimeout(PAGE_MS)
       await hold({ ...size, directory, network, chair, second, hall, telephone }).catch(async (error) => {
         for (const page of [chair.page, second.page, hall, telephone])
           say(`${await page.locator('body').textContent()}`)
@@ -217,7 +217,7 @@ async function open(
   const { network, chair, second, hall } = scene
   const begun = Date.now()
   const clicks = Promise.all([chair.click('Open the vote'), agree(second, 'For opening', 'Open the vote')])
-  const { record } = await network.client.waitFor(uuid, ({ phase }) => phase === 'open', PAGE_MS)
+  const { record } = await network.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS)
   const ballotOf = (member: number): Ballot => {
     const answers = [[0, 1, 2].map((place) => Number(place === choices[member % choices.length]))]
     return unwrap(
@@ -243,7 +243,7 @@ async function count(scene: Scene, uuid: string, { verdict }: Item): Promise<num
   const { network, chair, second, hall } = scene
   const begun = Date.now()
   const [tallied] = await Promise.all([
-    asResult(network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', PAGE_MS)),
+    asResult(network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)),
     chair.click('Close the vote'),
     agree(second, 'For closing', 'Close the vote'),
     hall.waitForFunction(() => document.querySelector('.headline') !== null, undefined, LOOKS),

@@ -17,7 +17,7 @@ import { startChromium } from '../browser/chromium.ts'
 import { type SkipPagesTo, skippingPages } from '../browser/clock.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { psephosJson } from '../e2e/processes.ts'
-import { anOpenElection, type Prepared, skipToResult } from '../e2e/town.ts'
+import { anElectionOpenAtOnce, type Prepared, skipToResult } from '../e2e/town.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { unpack } from '../support/election/archive-files.ts'
 import { Checks } from './newspaper.ts'
@@ -81,8 +81,8 @@ async function hold(scene: Scene): Promise<void> {
   const { size, network, checks } = scene
   const delegates = Math.max(CANDIDATES.length, Math.round(DELEGATES * size.scale))
   const question = { question: QUESTION, answers: CANDIDATES, method: 'instant-runoff' }
-  const draft = { name: TITLE, questions: [question], closesAt: '+2h' }
-  const election = await anOpenElection(network, delegates, draft)
+  const draft = { name: TITLE, questions: [question], opensAt: '+1h', closesAt: '+3h' }
+  const election = await anElectionOpenAtOnce(network, delegates, scene.skipTo, draft)
   say(`${delegates} delegates can vote`)
   const receipts = await vote(scene, election)
   await skipToResult(network, election.uuid, scene.skipTo)

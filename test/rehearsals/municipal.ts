@@ -19,6 +19,7 @@ import type { OfferedTransaction } from '../../network/index.ts'
 import { cast } from '../bench/daemons.ts'
 import { psephos, psephosJson } from '../e2e/processes.ts'
 import { aTown, draft, skipToClosing, type Town } from '../e2e/town.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { Checks } from './newspaper.ts'
 import { say } from './steps.ts'
@@ -29,7 +30,6 @@ const TITLE = 'Municipal elections'
 const VOTERS = 20_000
 const WARDS = 12
 const HOUR_MS = 3_600_000
-const PATIENCE_MS = 600_000
 /** Ballots a second. */
 const RATE = 500
 /** Ballots of each paper that the official tool verifies one by one, after the whole record. */
@@ -117,17 +117,13 @@ function saved({ directory }: Town, name: string, content: string): string {
   return join(directory, name)
 }
 
-function offline<T>(...args: readonly string[]): Promise<T> {
-  return psephosJson<T>(args, { limitMs: PATIENCE_MS })
-}
-
 function run<T>({ homes }: Town, ...args: readonly string[]): Promise<T> {
-  return offline<T>(...args, '--home', homes[0]!)
+  return psephosJson<T>([...args, '--home', homes[0]!])
 }
 
 async function reach({ town, id }: Scene, wanted: Phase): Promise<void> {
   for (const paper of PAPERS.keys())
-    await town.client.waitFor(memberUuid(id, paper), ({ phase }) => phase === wanted, PATIENCE_MS)
+    await town.client.waitFor(memberUuid(id, paper), ({ phase }) => phase === wanted, MAX_WAIT_MS)
   say(`all papers are ${wanted}`)
 }
 
@@ -145,9 +141,7 @@ async function prepare({
     saved(town, 'papers.json', JSON.stringify(await run(town, 'election', 'show', id))),
   ]
   const out = join(town.directory, 'letters')
-  const made = await psephos(['credentials', 'generate', ...list, ...shown, '--election', id, '--out', out], {
-    limitMs: PATIENCE_MS,
-  })
+  const made = await psephos(['credentials', 'generate', ...list, ...shown, '--election', id, '--out', out])
   assert.equal(made.exitCode, 0, made.stderr)
   say(`${voters.length} codes are made`)
   const registers = join(out, 'registers.zip')
@@ -156,7 +150,7 @@ async function prepare({
   say('both registrars have compared and signed all rolls')
   const letters = join(out, 'letters.html')
   const printing = ['letters', out, ...shown, '--page', 'https://vote.town.example/', '--out', letters]
-  const { files = [letters] } = await offline<{ files?: string[] }>('credentials', ...printing)
+  const { files = [letters] } = await psephosJson<{ files?: string[] }>(['credentials', ...printing])
   const codes = files.flatMap((file) => {
     const text = readFileSync(file, 'utf8').replace(/<[^>]*>/g, '')
     return [...new Set(text.match(/\w{5}-\w{6}-\w{5}-\w{6}/g))]

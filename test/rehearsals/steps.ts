@@ -9,9 +9,6 @@ import type { MailOffice } from './mail-office.ts'
 
 export { bringVoters as bringList } from '../browser/desk/clerk.ts'
 
-/** For one page. Work that takes longer shows a page meanwhile. */
-export const PAGE_MS = 120_000
-
 const started = performance.now()
 
 /**

@@ -21,7 +21,6 @@ import {
   compareAndSign,
   countPaper,
   makeCodes,
-  PAGE_MS,
   printLetters,
   publish,
   saved,
@@ -58,7 +57,6 @@ export function town(scale: number): Promise<void> {
     const desks = [await openDesk(join(directory, 'clerk')), await openDesk(join(directory, 'registrar'))]
     try {
       const [clerk, registrar] = [await aClerk(browser, desks[0]!.url), await aClerk(browser, desks[1]!.url)]
-      for (const { page } of [clerk, registrar]) page.setDefaultTimeout(PAGE_MS)
       await hold({ ...size, directory, network, browser, mails, clerk, registrar }).catch(async (error) => {
         for (const { page } of [clerk, registrar])
           say(`${page.url()}\n${await page.locator('main').innerText()}`)

@@ -22,16 +22,7 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { anXlsx } from '../support/office/workbooks.ts'
 import { Checks } from './newspaper.ts'
-import {
-  bringList,
-  countPaper,
-  makeCodes,
-  PAGE_MS,
-  printLetters,
-  say,
-  strikeTicked,
-  toTasks,
-} from './steps.ts'
+import { bringList, countPaper, makeCodes, printLetters, say, strikeTicked, toTasks } from './steps.ts'
 import { castAll, checkReceipts, random, saveReceipt, voteByTelephone } from './voters.ts'
 
 /** For and against. */
@@ -92,7 +83,6 @@ export function verneuil(size: Size): Promise<void> {
     )
     try {
       const clerks = await Promise.all(desks.map(({ url }) => aClerk(browser, url, true)))
-      for (const { page } of clerks) page.setDefaultTimeout(PAGE_MS)
       await hold(
         { size, directory, network, browser, checks: new Checks(), skipTo: skippingPages(browser, skipTo) },
         clerks,

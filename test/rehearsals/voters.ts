@@ -18,6 +18,7 @@ import { type AnyBallot, ballotId, type Replacement } from '../../core/election/
 import { aContext } from '../browser/clock.ts'
 import { atHeading } from '../browser/vote/screen.ts'
 import type { Offices } from '../e2e/town.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 
 export const random = (length: number): Uint8Array => new Uint8Array(randomBytes(length))
 
@@ -106,7 +107,6 @@ export async function checkReceipts(
 /** Ballots that one request can bring, and receipts that are asked for at the same time. */
 const AT_ONCE = { ballots: 200, receipts: 4 }
 const PAUSE_MS = 200
-const PATIENCE_MS = 300_000
 
 /**
  * Casts ballots through all nodes, and returns the receipt of each one. Fails with the code of a refusal,
@@ -118,7 +118,7 @@ export async function castAll(
   replacements: ReadonlyMap<AnyBallot, Replacement> = new Map(),
 ): Promise<readonly string[]> {
   const reader = createReader({ trust, peers: addresses }, { transport, random, now: Date.now })
-  const until = Date.now() + PATIENCE_MS
+  const until = Date.now() + MAX_WAIT_MS
   for (let waiting = ballots; waiting.length > 0; ) {
     const batch = waiting.slice(0, AT_ONCE.ballots)
     const submissions = await submit(

@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core'
 import { idText } from '../../../apps/office/text.ts'
-import { MAIN } from '../../e2e/processes.ts'
+import { MAIN, until } from '../../e2e/processes.ts'
 import type { Browser as DeskBrowser } from '../../support/desk/desk.ts'
 import { aContext } from '../clock.ts'
 import type { PagesTown } from '../town.ts'
@@ -66,7 +66,6 @@ export async function aClerk(
   inspect?: (page: Page) => Promise<void>,
 ): Promise<Clerk> {
   const page = await (await aContext(browser)).newPage()
-  page.setDefaultTimeout(60_000)
   const complaints: string[] = []
   page.on('console', (message) => {
     // Chromium reports each page with a mistake in a form as a failed request.
@@ -130,7 +129,6 @@ export async function openTab(context: BrowserContext, browser: DeskBrowser, pat
   const [name = '', value = ''] = cookie.split('=')
   await context.addCookies([{ name, value, domain: '127.0.0.1', path: `/${place}/` }])
   const page = await context.newPage()
-  page.setDefaultTimeout(60_000)
   await page.goto(`http://${host}/${place}/${path}`)
   return page
 }
@@ -145,7 +143,7 @@ export async function settle(
   await clerk.type('Network id or present id', idText(town.trust.networkId))
   await clerk.click('Connect')
   for (const [office, file] of Object.entries(keys)) {
-    await importKey(clerk, office, file)
+    await until('the desk takes the key', async () => (await importKey(clerk, office, file)) || undefined)
     const saving = clerk.page.waitForEvent('download')
     await clerk.click(`Save the ${office}'s key`)
     await clerk.page.getByLabel('The copy on the USB stick').setInputFiles(await (await saving).path())
@@ -154,8 +152,8 @@ export async function settle(
   await clerk.sees('You have a copy of each key')
 }
 
-/** Imports a key. On a busy machine, the desk's first question can time out, and the clerk tries again. */
-async function importKey(clerk: Clerk, office: string, file: string, attempts = 10): Promise<void> {
+/** Imports a key. Returns false if the desk has no answer from the network yet. */
+async function importKey(clerk: Clerk, office: string, file: string): Promise<boolean> {
   await clerk.click('My keys')
   await clerk.click(`Get a key as ${office}`)
   await clerk.page.getByLabel('Key file', { exact: true }).setInputFiles(file)
@@ -166,7 +164,7 @@ async function importKey(clerk: Clerk, office: string, file: string, attempts = 
     .or(clerk.page.getByText(`Save the ${office}'s key`))
     .first()
     .waitFor()
-  if (attempts > 1 && (await silence.count()) > 0) await importKey(clerk, office, file, attempts - 1)
+  return (await silence.count()) === 0
 }
 
 /** Returns the date in so many days, as a date field takes it. */

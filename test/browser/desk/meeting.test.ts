@@ -5,7 +5,6 @@ import { requireChromium } from '../chromium.ts'
 
 describe('a meeting by clicks', () => {
   it('takes a reworded motion and a choice of persons to their verdicts in the hall', async function () {
-    this.timeout(900_000)
     requireChromium(this)
     requireBeleniosTool(this)
     requireBuild()

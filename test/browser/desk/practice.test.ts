@@ -19,16 +19,10 @@ import { faultsOf } from '../vote/screen.ts'
 import { aClerk, type Clerk, close, openDesk } from './clerk.ts'
 
 const NOTICE = 'Practice: this is not a real election.'
-/** How long a step may take before the test counts as hanging. */
-const PATIENCE_MS = 280_000
 
 /** Follows a link into a new tab, which must say that it is a practice. */
 async function tabOf(clerk: Clerk, link: string): Promise<Page> {
-  const [page] = await Promise.all([
-    clerk.page.context().waitForEvent('page', { timeout: PATIENCE_MS }),
-    clerk.click(link),
-  ])
-  page.setDefaultTimeout(PATIENCE_MS)
+  const [page] = await Promise.all([clerk.page.context().waitForEvent('page'), clerk.click(link)])
   await page.getByText(NOTICE).waitFor()
   return page
 }
@@ -51,7 +45,6 @@ async function practise(url: string, isInHurry: boolean): Promise<void> {
   const browser = await startChromium()
   try {
     const clerk = await aClerk(browser, url, isInHurry)
-    clerk.page.setDefaultTimeout(PATIENCE_MS)
     await clerk.click('Try it on this computer')
     await vote(clerk)
     assert.deepEqual(clerk.effort, { clicks: 9, fields: 0 })

@@ -53,7 +53,7 @@ export async function clearStorage(page: Page): Promise<void> {
   await page.goto(`${origin}/site.json`)
   const session = await page.context().newCDPSession(page)
   await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' })
-  await until('the keys are gone', () => page.evaluate(() => localStorage.length === 0 || undefined), 30_000)
+  await until('the keys are gone', () => page.evaluate(() => localStorage.length === 0 || undefined))
   assert.deepEqual(await page.evaluate(() => indexedDB.databases()), [])
   await page.goto('about:blank')
 }

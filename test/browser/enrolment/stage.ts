@@ -2,8 +2,7 @@
  * A town whose voters log in: a node with the voters' page, the enrolment desks of both registrars, a real
  * identity provider, and a browser.
  */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import type { EnrolmentDependencies } from '../../../apps/enrolment/index.ts'
@@ -21,8 +20,9 @@ import {
   type IdentityProvider,
   type People,
 } from '../../support/enrolment/identity-provider.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
+import { startChromium } from '../chromium.ts'
 import { type SkipPagesTo, skippingPages } from '../clock.ts'
+import { aroundTests } from '../suite.ts'
 import { aTownWithPages, freePorts, type PagesTown } from '../town.ts'
 
 /**
@@ -89,18 +89,13 @@ export interface Enrolling {
 }
 
 /** For a `describe`: starts everything before its tests, hands it over, and ends it afterwards. */
-export function onEnrolmentStage(take: (stage: EnrolmentStage) => void): void {
-  const directory = mkdtempSync(join(tmpdir(), 'psephos-test-enrolment-'))
-  let stage: EnrolmentStage | undefined
-  before(async function () {
-    requireChromium(this)
-    stage = await start(directory)
-    take(stage)
-  })
-  after(async () => {
-    await stage?.close()
-    rmSync(directory, { recursive: true, force: true })
-  })
+export function onEnrolmentStage(take: (stage: EnrolmentStage, skipTo: SkipPagesTo) => void): void {
+  aroundTests((runTests) =>
+    withEnrolmentStage((stage, skipTo) => {
+      take(stage, skipTo)
+      return runTests()
+    }),
+  )
 }
 
 /** Calls `use` with a new town, which has no earlier elections, and ends it afterwards. */
@@ -152,10 +147,8 @@ async function enrolling(
 ): Promise<Enrolling> {
   const desks: TestDesk[] = []
   const keys = await Promise.all(town.registrarKeys.map((path) => loadKey(path, 'registrar')))
-  const { exchanges } = await until(
-    'the trustees have made the keys of the exchange',
-    () => readFacts(town.client, uuid),
-    120_000,
+  const { exchanges } = await until('the trustees have made the keys of the exchange', () =>
+    readFacts(town.client, uuid),
   )
   const castingAt = (place: number): NonNullable<EnrolmentDependencies['casting']> => {
     const directory = join(town.directory, `desk-${place + 1}-${uuid}`)

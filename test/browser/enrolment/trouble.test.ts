@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { asResult } from '../../../client/index.ts'
 import { psephosJson, until } from '../../e2e/processes.ts'
-import { DRAFT, draft } from '../../e2e/town.ts'
+import { anAbandonedElection } from '../../e2e/town.ts'
+import type { SkipPagesTo } from '../clock.ts'
 import { codesOf } from '../scanner.ts'
 import { assertScreen, assertVotersScreen, atHeading } from '../vote/screen.ts'
 import { aBrowser, savedWith } from '../vote/stage.ts'
@@ -40,7 +40,9 @@ async function takeUpEarlierKey(page: Page, earlier: { readonly code: string }):
 describe('enrolment in trouble', () => {
   let stage: EnrolmentStage
   let election: Enrolling
-  onEnrolmentStage((started) => {
+  let skipTo: SkipPagesTo
+  onEnrolmentStage((started, skip) => {
+    skipTo = skip
     stage = started
   })
   before(async () => {
@@ -126,7 +128,7 @@ describe('enrolment in trouble', () => {
     await page.getByRole('button', { name: 'Enrol again' }).click()
     await page.context().clearCookies()
     // A provider's times are in whole seconds.
-    await page.waitForTimeout(1100)
+    await skipTo(Date.now() + 1000)
     await logIn(page, 'hal')
     await page.getByText('This key is for: Hal').waitFor()
     const [second] = JSON.parse(await stored())
@@ -164,16 +166,12 @@ describe('enrolment in trouble', () => {
     await page.getByText('The service where you log in does not answer').waitFor()
     await stage.provider.restart()
     // The desk waits some seconds before it asks the provider again.
-    await until(
-      'the desk finds the provider',
-      async () => {
-        await page.getByRole('button', TO_START).click()
-        await page.getByRole('button', { name: 'Log in' }).click()
-        await page.getByLabel('Name').or(page.getByRole('button', TO_START)).waitFor()
-        return (await page.getByLabel('Name').isVisible()) || undefined
-      },
-      60_000,
-    )
+    await until('the desk finds the provider', async () => {
+      await page.getByRole('button', TO_START).click()
+      await page.getByRole('button', { name: 'Log in' }).click()
+      await page.getByLabel('Name').or(page.getByRole('button', TO_START)).waitFor()
+      return (await page.getByLabel('Name').isVisible()) || undefined
+    })
     await page.getByLabel('Name').fill('cy')
     await page.getByRole('button', { name: 'Log in' }).click()
     await finishEnrolling(page)
@@ -221,8 +219,7 @@ describe('enrolment in trouble', () => {
     await logIn(page, 'di')
     await finishEnrolling(page)
     const { code } = await storedKey(page)
-    const abandoned = await draft(stage.town, { ...DRAFT, opensAt: '+5s' })
-    await asResult(stage.town.client.waitFor(abandoned, ({ phase }) => phase === 'abandoned', 60_000))
+    const abandoned = await anAbandonedElection(stage.town, skipTo)
     await page.evaluate((uuid) => {
       const [key] = JSON.parse(localStorage.getItem('psephos-keys') ?? '[]')
       const entry = JSON.parse(key.entry)

@@ -3,23 +3,19 @@
  * paper.
  */
 import assert from 'node:assert/strict'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Browser, Page } from 'playwright-core'
-import { asResult } from '../../../client/index.ts'
+import type { Page } from 'playwright-core'
 import { auditArchive } from '../../../core/election/index.ts'
-import { psephos, psephosJson, requireBuild } from '../../e2e/processes.ts'
-import { anOpenElection, DRAFT, draft, type Prepared } from '../../e2e/town.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
+import { psephosJson } from '../../e2e/processes.ts'
+import { anElectionOpenAtOnce, DRAFT, draft, type Prepared, skipToClosing } from '../../e2e/town.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
+import { startChromium } from '../chromium.ts'
+import { aContext, type SkipPagesTo, skippingPages } from '../clock.ts'
+import { aroundTests } from '../suite.ts'
 import { aTownWithPages, type PagesTown } from '../town.ts'
 import { assertEveryLanguage, assertTree } from '../vote/screen.ts'
-
-/**
- * Seconds for two ballots and two lists of voters on paper, tried one after the other: a busy machine needs
- * longer.
- */
-const OPEN_S: readonly number[] = [25, 150]
 
 /** Drafts a poll over two electorates, and returns its id. */
 async function aPoll({ directory, administratorKey, homes }: PagesTown): Promise<string> {
@@ -32,31 +28,31 @@ async function aPoll({ directory, administratorKey, homes }: PagesTown): Promise
 }
 
 describe('the observers’ pages of an election', () => {
-  const directory = mkdtempSync(join(tmpdir(), 'psephos-test-results-'))
-  let browser: Browser
+  let skipTo: SkipPagesTo
   let town: PagesTown
   let later: string
   let poll: string
   let short: Prepared
   let page: Page
 
-  before(async function () {
-    requireChromium(this)
-    requireBuild()
-    ;[browser, town] = await Promise.all([startChromium(), aTownWithPages(join(directory, 'town'), 1)])
-    page = await browser.newPage({
-      viewport: { width: 320, height: 640 },
-      locale: 'en-GB',
-      reducedMotion: 'reduce',
-    })
-    later = await draft(town, { ...DRAFT, name: 'Later vote', opensAt: '+1h', closesAt: '+2h' })
-    poll = await aPoll(town)
-  })
-  after(async () => {
-    await browser?.close()
-    await town?.close()
-    rmSync(directory, { recursive: true, force: true })
-  })
+  aroundTests((runTests) =>
+    withDirectoryAndClock(async (directory, skip) => {
+      town = await aTownWithPages(join(directory, 'town'), 1)
+      const browser = await startChromium()
+      try {
+        skipTo = skippingPages(browser, skip)
+        page = await (
+          await aContext(browser, { viewport: { width: 320, height: 640 }, locale: 'en-GB' })
+        ).newPage()
+        later = await draft(town, { ...DRAFT, name: 'Later vote' })
+        poll = await aPoll(town)
+        await runTests()
+      } finally {
+        await browser.close()
+        await town.close()
+      }
+    }),
+  )
 
   /**
    * Opens a page of the first node, and returns its text. Everybody can read the page, in every language, and
@@ -65,8 +61,8 @@ describe('the observers’ pages of an election', () => {
   async function textOf(address: string, heading: string, tree: string): Promise<string> {
     await page.goto('about:blank')
     await page.goto(`${town.pages[0]}results.html${address}`)
-    await page.getByRole('heading', { level: 1, name: heading, exact: true }).waitFor({ timeout: 60_000 })
-    await page.locator('.waiting').first().waitFor({ state: 'detached', timeout: 60_000 })
+    await page.getByRole('heading', { level: 1, name: heading, exact: true }).waitFor()
+    await page.locator('.waiting').first().waitFor({ state: 'detached' })
     await assertTree(page, tree)
     await assertEveryLanguage(page, tree)
     return page.locator('main').innerText()
@@ -89,46 +85,36 @@ describe('the observers’ pages of an election', () => {
     const uuid = await draft(town, { ...DRAFT, questions, opensAt: '+1h', closesAt: '+2h' })
     await page.goto('about:blank')
     await page.goto(`${town.pages[0]}results.html#${uuid}`)
-    await page.getByText(/first in this order wins: .B. and .A.\./).waitFor({ timeout: 60_000 })
+    await page.getByText(/first in this order wins: .B. and .A.\./).waitFor()
   })
 
-  /**
-   * Has two people vote at home, and strikes off two who voted on paper, one of them the same. Returns false
-   * if the time was too short.
-   */
-  async function isVoted({ uuid, credentials }: Prepared): Promise<boolean> {
+  /** Has two people vote at home, and strikes off two who voted on paper, one of them the same. */
+  async function vote({ uuid, credentials }: Prepared): Promise<void> {
     const open = await textOf(`#${uuid}`, 'Town vote', 'election-open')
-    if (!open.includes('Voting is open. There is no result before it ends.')) return false
+    assert.match(open, /Voting is open\. There is no result before it ends\./)
     assert.match(open, /Voters on the list\s+4\s+Voters who voted\s+none/)
     assert.doesNotMatch(open, /Votes|\b0\b/)
     for (const [voter, answers] of [[1, 0] as const, [0, 1] as const].entries())
-      if (!(await asResult(town.client.vote(uuid, credentials[voter] ?? '', [answers], 60_000))).ok)
-        return false
-    const list = join(directory, 'paper.csv')
+      await town.client.vote(uuid, credentials[voter] ?? '', [answers], MAX_WAIT_MS)
+    const list = join(town.directory, 'paper.csv')
     writeFileSync(list, 'voter 2\nvoter 3\n')
     const register = ['--register', join(town.directory, `letters-${uuid}`, 'register.csv')]
     for (const key of town.registrarKeys) {
       const options = [...register, '--yes', '--key', key, '--home', town.homes[0] ?? '']
-      const { exitCode, stderr } = await psephos(['roll', 'strike', uuid, list, ...options])
-      if (/wrong-phase|not-open/.test(stderr)) return false
-      assert.equal(exitCode, 0, stderr)
+      await psephosJson(['roll', 'strike', uuid, list, ...options])
     }
-    return true
   }
 
   it('show no rows of zeros while people vote, then votes at home and on paper with their sum', async () => {
-    for (const seconds of OPEN_S) {
-      short = await anOpenElection(town, 4, { ...DRAFT, name: 'Town vote' }, seconds)
-      if (await isVoted(short)) break
-    }
+    short = await anElectionOpenAtOnce(town, 4, skipTo, { ...DRAFT, name: 'Town vote' })
+    await vote(short)
     const { uuid } = short
-    const count = join(directory, 'count.json')
+    const count = join(town.directory, 'count.json')
     writeFileSync(count, '{"ballots": 2, "result": [[2, 0]]}')
     await textOf(`#${uuid}`, 'Town vote', 'election-with-votes')
+    await skipToClosing(town, uuid, skipTo)
     // The page asks again by itself.
-    await page
-      .getByText('Voting is over, but this result is missing votes on paper.')
-      .waitFor({ timeout: 200_000 })
+    await page.getByText('Voting is over, but this result is missing votes on paper.').waitFor()
     for (const key of town.registrarKeys)
       await psephosJson([
         'election',
@@ -151,7 +137,7 @@ describe('the observers’ pages of an election', () => {
     await textOf(`#${short.uuid}/recount`, 'Recount: Town vote', 'recount-of-election')
     await page.getByRole('contentinfo').getByText('One institution alone').waitFor()
     await page.getByRole('button', { name: 'Recount here' }).click()
-    await page.getByText('The recount gives the certified result.').waitFor({ timeout: 60_000 })
+    await page.getByText('The recount gives the certified result.').waitFor()
     await page.locator('.waiting').first().waitFor({ state: 'detached' })
     const text = await page.locator('main').innerText()
     assert.match(text, /Answer\s+Recounted\s+Certified\s+Yes\s+1\s+1\s+No\s+0\s+0/)
@@ -166,7 +152,7 @@ describe('the observers’ pages of an election', () => {
     // The network certifies that a file from elsewhere is the record.
     await page.getByRole('button', { name: 'Recount a file' }).click()
     await page.locator('#file').setInputFiles(file)
-    await page.getByText('The recount gives the certified result.').waitFor({ timeout: 60_000 })
+    await page.getByText('The recount gives the certified result.').waitFor()
     assert.doesNotMatch(text, /This recount did not check/)
     assert.match(await page.locator('main').innerText(), /This recount did not check changes of plans/)
   })
@@ -181,6 +167,6 @@ describe('the observers’ pages of an election', () => {
 
   it('say what to do if there is no such election', async () => {
     await textOf('#GnV4KBVfcnFcae', 'Elections', 'no-such-election')
-    await page.getByText(/This vote was not found/).waitFor({ timeout: 60_000 })
+    await page.getByText(/This vote was not found/).waitFor()
   })
 })

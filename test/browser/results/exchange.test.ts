@@ -52,8 +52,8 @@ describe('the pages of a network with an exchange', () => {
   const textOf = async (address: string, heading: string): Promise<string> => {
     await page.goto('about:blank')
     await page.goto(`${site.origin}/${address}`)
-    await page.getByRole('heading', { name: heading }).first().waitFor({ timeout: 60_000 })
-    await page.locator('.waiting').waitFor({ state: 'detached', timeout: 60_000 })
+    await page.getByRole('heading', { name: heading }).first().waitFor()
+    await page.locator('.waiting').waitFor({ state: 'detached' })
     return page.locator('main').innerText()
   }
 

@@ -237,7 +237,7 @@ describe('the recount of a file in a page', () => {
       await page.getByText(/^[1-9][\d,]* of 2,000 ballots are checked/).waitFor()
       await page.getByRole('button', { name: 'Stop' }).click()
       await page.getByText('You stopped the recount.').waitFor()
-      await until('all workers end', async () => page.workers().length === 0 || undefined, 10_000)
+      await until('all workers end', async () => page.workers().length === 0 || undefined)
       const path = join(directory, 'small.bel')
       writeFileSync(path, archive)
       await page.locator('#file').setInputFiles(path)

@@ -46,7 +46,6 @@ describe('verdicts on the observers’ page', () => {
       locale: 'en-GB',
       reducedMotion: 'reduce',
     })
-    page.setDefaultTimeout(60_000)
     page.on('pageerror', (error) => complaints.push(String(error)))
     page.on('console', (message) => {
       if (message.text().includes('Content Security Policy')) complaints.push(message.text())

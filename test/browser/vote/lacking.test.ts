@@ -4,7 +4,6 @@ import type { Browser } from 'playwright-core'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { startChromium } from '../chromium.ts'
 import { INDEXED_DB, LOCKDOWN, takeAway } from '../lockdown.ts'
-import { LIMIT_MS } from '../web-driver.ts'
 import { atHeading } from './screen.ts'
 import { aBrowser, onStage, type Stage, toCheck } from './stage.ts'
 
@@ -19,7 +18,6 @@ describe('a browser that lacks functions', () => {
     const ballots = async (): Promise<number> => (await town.client.turnout(open.uuid)).ballots
     const earlier = await ballots()
     const { page, complaints } = await aBrowser({ browser })
-    page.setDefaultTimeout(LIMIT_MS)
     await takeAway(page, names)
     await toCheck(page, stage, stage.code())
     assert.deepEqual(await page.evaluate((all) => all.filter((name) => name in window), names), [])

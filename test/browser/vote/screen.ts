@@ -10,6 +10,7 @@ import { setTimeout } from 'node:timers/promises'
 import type axe from 'axe-core'
 import type { CDPSession, Page } from 'playwright-core'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { htmlFaults } from '../../support/desk/html.ts'
 import { kindsIn } from '../../support/desk/kept-pages.ts'
 
@@ -41,7 +42,6 @@ const TEXT_RULES = [
   'valid-lang',
 ]
 
-const TREE_LIMIT_MS = 10_000
 const TREE_PAUSE_MS = 50
 
 /** What differs between two runs. */
@@ -58,6 +58,8 @@ const CHANGING: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/listitem: TIME /g, 'listitem: '],
   [/block \d+/g, 'block HEIGHT'],
   [/\d+ kB/g, 'SIZE'],
+  // Each skip of the clock is a standstill, and so is a long pause of a busy machine.
+  [/ *- heading "Standstills of the network".*\n *- list:\n(?: *- listitem: .*\n)+/g, ''],
   // It depends on how far the trustees have come.
   [/The reason: [^"\n]+/g, 'The reason: REASON'],
 ]
@@ -100,16 +102,16 @@ function englishWords(): readonly string[] {
 }
 
 /**
- * Compares what screen readers get with the expected tree, and gives the page some seconds to get there: a
+ * Compares what screen readers get with the expected tree, and waits for the page to get there: a
  * busy machine still encrypts when the heading is there. `PSEPHOS_WRITE_TREES=1` writes the tree instead.
  */
 export async function assertTree(page: Page, tree: string): Promise<void> {
   const file = join(TREES, `${tree}.yml`)
   if (process.env.PSEPHOS_WRITE_TREES === '1') writeFileSync(file, await treeOf(page))
   const expected = readFileSync(file, 'utf8')
-  const end = Date.now() + TREE_LIMIT_MS
+  const end = performance.now() + MAX_WAIT_MS
   let found = await treeOf(page)
-  while (found !== expected && Date.now() < end) {
+  while (found !== expected && performance.now() < end) {
     await setTimeout(TREE_PAUSE_MS)
     found = await treeOf(page)
   }
@@ -134,7 +136,7 @@ export async function assertEveryLanguage(page: Page, state: string): Promise<vo
   const others = Object.keys(LANGUAGES).filter((other) => other !== own)
   const second = others[Buffer.from(state).reduce((sum, byte) => sum + byte, 0) % others.length]
   for (const language of [...others, own]) {
-    const width = await page.evaluate(overflowIn, language)
+    const width = await page.evaluate(overflowIn, [language, MAX_WAIT_MS] as const)
     const isFull = language === own || process.env.PSEPHOS_EVERY_LANGUAGE === '1'
     if (isFull || language === second)
       assert.deepEqual(
@@ -153,12 +155,12 @@ export async function assertEveryLanguage(page: Page, state: string): Promise<vo
 }
 
 /** Runs in a page. Chooses a language, and returns by how many pixels the page is then too wide. */
-async function overflowIn(language: string): Promise<number> {
+async function overflowIn([language, limitMs]: readonly [string, number]): Promise<number> {
   const root = document.documentElement
   const list = document.querySelector<HTMLSelectElement>('#language')!
   list.value = language
   list.dispatchEvent(new Event('change'))
-  const end = performance.now() + 30_000
+  const end = performance.now() + limitMs
   do {
     if (performance.now() > end) throw new Error(`the page does not change to ${language}`)
     await new Promise((resolve) => window.setTimeout(resolve, 4))
@@ -168,7 +170,7 @@ async function overflowIn(language: string): Promise<number> {
 
 /** Waits until a screen with this heading is there, and has the focus for people who listen to it. */
 export async function atHeading(page: Page, heading: string): Promise<void> {
-  await page.getByRole('heading', { level: 1, name: heading }).waitFor({ timeout: 60_000 })
+  await page.getByRole('heading', { level: 1, name: heading }).waitFor()
 }
 
 /** Pages without a finding: their server, the rules, their language, and their kinds of tags. */

@@ -9,7 +9,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { letterLink } from '../../../client/index.ts'
-import { anOpenElection, DRAFT, draft, type Prepared } from '../../e2e/town.ts'
+import { anAbandonedElection, aRoll, DRAFT, draft, type Prepared, untilFrozen } from '../../e2e/town.ts'
+import type { SkipTo } from '../../support/basics/shifted-clock.ts'
 import { startChromium } from '../chromium.ts'
 import { aContext } from '../clock.ts'
 import { anHourAgo, openAtPresent } from '../past.ts'
@@ -29,14 +30,13 @@ export interface Stage {
 
 /** Elections in other phases. */
 export interface OtherVotes {
-  /** Open for a minute. */
+  /** Closes before the town's vote. */
   readonly short: Prepared
-  /** The page of a voter who is on the check screen while the short vote ends. */
-  readonly late: Page
   /** Nobody completes it, so it is abandoned at its opening. */
   readonly abandoned: string
-  /** Opens in an hour. */
+  /** Opens after all tests. */
   readonly later: string
+  readonly skipTo: SkipTo
 }
 
 /** One answer or a blank vote; up to three answers or none; one answer. */
@@ -66,15 +66,19 @@ const TOWN_VOTE = {
   ],
 }
 
-/** Enough to answer one question, even on a busy machine. */
-const SHORT_S = 60
-
-/** For a `describe`: starts a town before its tests, hands it over, and ends it afterwards. */
-export function onStage(take: (stage: Stage) => void): void {
+/**
+ * For a `describe`: starts a town before its tests, hands it over, and ends it afterwards. `prepare` runs an
+ * hour before the town's vote opens.
+ */
+export function onStage(
+  take: (stage: Stage) => void,
+  prepare?: (town: PagesTown, skipTo: SkipTo) => Promise<void>,
+): void {
   aroundTests((runTests) =>
     anHourAgo(async (directory, skipTo) => {
       const [browser, town] = await Promise.all([startChromium(), aTownWithPages(join(directory, 'town'), 1)])
       try {
+        await prepare?.(town, skipTo)
         const open = await openAtPresent(town, skipTo, 40, TOWN_VOTE)
         const codes = [...open.credentials]
         take({ town, browser, open, code: () => codes.pop() ?? '' })
@@ -87,16 +91,18 @@ export function onStage(take: (stage: Stage) => void): void {
   )
 }
 
-/** Makes the other elections, in the same town. */
-export async function makeOtherVotes({ town, browser }: Stage): Promise<OtherVotes> {
-  const abandoned = await draft(town, { ...DRAFT, name: 'Abandoned vote', opensAt: '+5s' })
-  const later = await draft(town, { ...DRAFT, name: 'Later vote', opensAt: '+1h', closesAt: '+2h' })
-  const short = await anOpenElection(town, 2, { ...DRAFT, name: 'Short vote' }, SHORT_S)
-  return { short, abandoned, later, late: await aLateVoter(browser, town.pages[0]!, short.credentials[0]!) }
+/** Makes the other elections, an hour ago. */
+export async function makeOtherVotes(town: PagesTown, skipTo: SkipTo): Promise<OtherVotes> {
+  const abandoned = await anAbandonedElection(town, skipTo)
+  const later = await draft(town, { ...DRAFT, name: 'Later vote', opensAt: '+3h', closesAt: '+4h' })
+  const uuid = await draft(town, { ...DRAFT, name: 'Short vote', opensAt: '+40m', closesAt: '+100m' })
+  const short = await aRoll(town, uuid, 2)
+  await untilFrozen(town, uuid)
+  return { short, abandoned, later, skipTo }
 }
 
 /** Chooses the short vote from the list while it is open, and goes on to the check screen. */
-async function aLateVoter(browser: Browser, address: string, code: string): Promise<Page> {
+export async function aLateVoter(browser: Browser, address: string, code: string): Promise<Page> {
   const { page } = await aBrowser({ browser })
   const next = page.getByRole('button', { name: 'Continue' })
   await page.goto(address)

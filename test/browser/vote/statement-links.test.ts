@@ -5,6 +5,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { build } from 'esbuild'
 import { chromium } from 'playwright-core'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { findChromium, requireChromium } from '../chromium.ts'
 
 /** Returns a script that draws one answer with this statement. */
@@ -33,6 +34,7 @@ describe('a link in a statement', () => {
     servers[1]!.on('connection', () => connections++)
     // Chromium connects in advance only in an ordinary profile.
     const context = await chromium.launchPersistentContext('', { executablePath: findChromium()! })
+    context.setDefaultTimeout(MAX_WAIT_MS)
     try {
       const page = await context.newPage()
       await page.goto(town!)
@@ -49,5 +51,5 @@ describe('a link in a statement', () => {
       await context.close()
       for (const server of servers) server.close()
     }
-  }).timeout(90_000)
+  })
 })

@@ -3,10 +3,14 @@ import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { asResult, verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
+import { skipToResult } from '../../e2e/town.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { skippingPages } from '../clock.ts'
 import { press, tabTo } from './keyboard.ts'
 import { assertScreen, assertVotersScreen, atHeading } from './screen.ts'
 import {
   aBrowser,
+  aLateVoter,
   makeOtherVotes,
   type OtherVotes,
   onStage,
@@ -32,12 +36,14 @@ async function loseProofs(page: Page): Promise<void> {
 describe("the voters' page in trouble", () => {
   let stage: Stage
   let others: OtherVotes
-  onStage((started) => {
-    stage = started
-  })
-  before(async () => {
-    others = await makeOtherVotes(stage)
-  })
+  onStage(
+    (started) => {
+      stage = started
+    },
+    async (town, skipTo) => {
+      others = await makeOtherVotes(town, skipTo)
+    },
+  )
 
   it('names a mistake in the code, leaves the code where it is, and leads to it', async () => {
     const { page } = await aBrowser(stage)
@@ -147,7 +153,7 @@ describe("the voters' page in trouble", () => {
       await page.getByRole('button', CAST).click()
       await atHeading(page, 'Your ballot is being cast')
       if (hasArrived) {
-        await asResult(town.client.waitFor(open.uuid, (record) => record.ballots > ballots, 30_000))
+        await asResult(town.client.waitFor(open.uuid, (record) => record.ballots > ballots, MAX_WAIT_MS))
         await town.kill(0)
       }
       await page.clock.fastForward(11_000)
@@ -311,16 +317,13 @@ describe("the voters' page in trouble", () => {
 
   it('says when a vote begins, that it is abandoned, and that it has ended while the voter was deciding', async () => {
     const { page } = await aBrowser(stage)
-    const { late } = others
     const site = stage.town.pages[0]!
+    const late = await aLateVoter(stage.browser, site, others.short.credentials[0]!)
     await page.goto(`${site}#${others.later}`)
     await assertScreen(page, 'Later vote', 'not-begun')
     await page.goto(`${site}#${others.abandoned}`)
     await assertScreen(page, 'Abandoned vote', 'abandoned')
-    const isOver = await asResult(
-      stage.town.client.waitFor(others.short.uuid, ({ phase }) => phase === 'tallied', 120_000),
-    )
-    assert.ok(isOver.ok)
+    await skipToResult(stage.town, others.short.uuid, skippingPages(stage.browser, others.skipTo))
     await late.getByRole('button', CAST).click()
     await assertScreen(late, 'Your ballot was not cast', 'ended-meanwhile')
     await late.getByRole('button', { name: 'Go to the first page' }).click()

@@ -8,7 +8,7 @@ import { judgeStatements } from '../chaos/judges/statements.ts'
 import { Statements, startEavesdropper } from '../chaos/statements.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { psephosJson, requireBuild, startNode, until } from './processes.ts'
+import { HERE, psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { anElectionOpenAtOnce, aTownHere, statusOf, untilBlocksOrRest } from './town.ts'
 
 const LOST = 3
@@ -69,7 +69,7 @@ describe('a backup under load', () => {
         const restored = join(directory, 'restored')
         await psephosJson(['restore', copy, '--home', restored])
         const { height } = await statusOf(home)
-        const node = await startNode(restored)
+        const node = await startNode(restored, [], HERE)
         try {
           const heard = await until('it votes again', async () => {
             const last = (await statusOf(home)).validators[LOST]?.lastHeard

@@ -1,16 +1,15 @@
 /**
- * T23 Processes that are killed by SIGKILL at each step of a key ceremony, and started again at once: a
- * validator's daemon, a trustee that runs alone, and a mandatory one. What comes out is compared with what
- * their seeds determine.
+ * T23 Processes that are killed by SIGKILL during a key ceremony, and started again at once: a validator's
+ * daemon, a trustee that runs alone, and a mandatory one. What comes out is compared with what their seeds
+ * determine. `test/scenarios/ceremony-restarts.test.ts` kills trustees in every step.
  */
 import { strict as assert } from 'node:assert'
-import { randomInt } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { asResult } from '../../client/index.ts'
 import { fromHex, unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
-import { allTrustees, type Ceremony, type CeremonyStep, networkIdOf } from '../../core/ledger/index.ts'
+import { allTrustees, networkIdOf } from '../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
@@ -27,29 +26,22 @@ import {
   type Prepared,
   skipToOpening,
   skipToResult,
-  statusOf,
   type Town,
+  untilFrozen,
 } from './town.ts'
 
-const VALIDATORS = 4
-const STEPS: readonly CeremonyStep[] = ['certificates', 'commitments', 'dealings', 'keys', 'done']
-
-interface Kill {
-  readonly step: CeremonyStep
-  readonly name: string
-}
+const VALIDATORS = 2
+/** The registrars work through the other validator. */
+const VICTIM = 1
 
 describe('a key ceremony whose daemons are killed', () => {
   before(requireBuild)
 
-  it('T23 completes with all of them, or without exactly those that returned too late', () =>
-    withDirectoryAndClock(holdElection))
+  it('T23 completes with all of them', () => withDirectoryAndClock(holdElection))
 })
 
 async function holdElection(directory: string, skipTo: SkipTo): Promise<void> {
-  // The registrars work through the first validator.
-  const victim = 1 + randomInt(VALIDATORS - 1)
-  const town = await aTownHere(directory, VALIDATORS, [], [victim])
+  const town = await aTownHere(directory, VALIDATORS, [], [VICTIM])
   const notary = await aTrusteeHome(town, 'Notary')
   const court = await aTrusteeHome(town, 'Court')
   const alone = [notary.home, court.home].map(aloneAt)
@@ -60,16 +52,15 @@ async function holdElection(directory: string, skipTo: SkipTo): Promise<void> {
     const uuid = await draft(town, {
       ...DRAFT,
       trustees: [...nodes, notary.card],
-      trusteeThreshold: 3,
+      trusteeThreshold: 2,
       mandatoryTrustees: [court.card],
       opensAt: '+1h',
       closesAt: '+2h',
     })
-    const [prepared, kills] = await Promise.all([
-      aRoll(town, uuid, 2),
-      killAtEachStep(town, uuid, victim, alone),
-    ])
-    await check(town, uuid, kills)
+    await killInCeremony(town, uuid, alone)
+    const prepared = await aRoll(town, uuid, 2)
+    await untilFrozen(town, uuid)
+    assert.deepEqual((await town.client.election(uuid)).ceremony.faults, [], 'nobody is left out')
     await compareWithSeeds(town, uuid, { Notary: notary.home, Court: court.home })
     await skipToOpening(town, uuid, skipTo)
     await vote(town, prepared)
@@ -128,70 +119,16 @@ async function compareWithSeeds(
   assert.deepEqual(materialOnChain(record, ceremony), expected)
 }
 
-/** Kills the trustees that run alone and one daemon at the first sight of each step, and restarts them. */
-async function killAtEachStep(
-  town: Town,
-  uuid: string,
-  victim: number,
-  alone: readonly Alone[],
-): Promise<readonly Kill[]> {
-  const kills: Kill[] = []
-  for (const step of STEPS.slice(0, -1)) {
-    const seen = await until(
-      `step "${step}" after ${JSON.stringify(kills)}`,
-      () => ceremonyAt(town, uuid, step),
-      MAX_WAIT_MS,
-      50,
-    )
-    if (seen.attempt > 1) break
-    // A busy machine may look too late.
-    if (seen.step !== step) continue
-    await Promise.all([town.kill(victim), ...alone.map((one) => one.kill())])
-    await Promise.all([town.start(victim), ...alone.map((one) => one.start())])
-    kills.push({ step, name: `node-${victim + 1}` }, { step, name: 'Notary' })
-  }
-  await hasCaughtUp(town, victim)
-  return kills
-}
-
-/** The certified ceremony, once it has reached a step or somebody was left out. */
-async function ceremonyAt(town: Town, uuid: string, step: CeremonyStep): Promise<Ceremony | undefined> {
-  const read = await asResult(town.client.election(uuid))
-  if (!read.ok) return undefined
-  const { record, ceremony } = read.value
-  assert.notEqual(record.phase, 'abandoned', `${record.reason}; the step was ${ceremony.step}`)
-  const isReached = ceremony.attempt > 1 || STEPS.indexOf(ceremony.step) >= STEPS.indexOf(step)
-  return isReached ? ceremony : undefined
-}
-
-/** Waits until a daemon has caught up. */
-async function hasCaughtUp(town: Town, place: number): Promise<void> {
-  const home = town.homes[place] ?? ''
-  const ask = async (): Promise<true | undefined> => {
-    const status = await statusOf(home).catch(() => undefined)
-    return status?.isCatchingUp === false ? true : undefined
-  }
-  await until(`node ${place + 1} catches up`, ask)
-}
-
-/**
- * All have a share though they were killed at several steps, or whoever has none was killed in the step that
- * it missed.
- */
-async function check(town: Town, uuid: string, kills: readonly Kill[]): Promise<void> {
-  const isReady = ({ phase }: { readonly phase: string }): boolean => phase !== 'draft'
-  const { record, ceremony } = await town.client.waitFor(uuid, isReady, MAX_WAIT_MS)
-  const names = allTrustees(record.draft).map(({ name }) => name)
-  const missed = ceremony.faults.map(({ place, kind }) => `${names[place]} ${kind}`)
-  const excused = kills.map(({ step, name }) => `${name} no-${step.slice(0, -1)}`)
-  const said = JSON.stringify({ kills, missed, phase: record.phase, reason: record.reason })
-  assert.notEqual(record.phase, 'abandoned', said)
-  assert.ok(
-    missed.every((one) => excused.includes(one)),
-    said,
-  )
-  assert.equal(ceremony.members.length, VALIDATORS + 1 - missed.length, said)
-  assert.ok(kills.length >= 4 || missed.length > 0, said)
+/** Kills the trustees that run alone and one daemon when the commitments are there, and restarts them. */
+async function killInCeremony(town: Town, uuid: string, alone: readonly Alone[]): Promise<void> {
+  await until('the trustees have committed themselves', async () => {
+    const { step } = (await town.client.election(uuid)).ceremony
+    return (step !== 'certificates' && step !== 'commitments') || undefined
+  })
+  await Promise.all([town.kill(VICTIM), ...alone.map((one) => one.kill())])
+  // No deadline passes while the network lacks a quorum.
+  await Promise.all(alone.map((one) => one.start()))
+  await town.start(VICTIM)
 }
 
 async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> {

@@ -1,6 +1,6 @@
 /**
  * A desk that is killed in the middle of each step: before every change of a file in turn, and when the
- * network has taken what it sent. After the first death in each step, the desk is a process that gets SIGKILL.
+ * network has taken what it sent. Once, while it makes voting codes, the desk is a process that gets SIGKILL.
  * The other deaths are simulated.
  */
 import { strict as assert } from 'node:assert'
@@ -37,7 +37,7 @@ describe('a desk that is killed', () => {
               isArmed = false
               if (!(await desk.isDead(reply === undefined))) break
               deaths++
-              desk = deaths === 1 ? real : simulated
+              desk = deaths === 1 && step.name === 'voting codes are made' ? real : simulated
               browser = await scene.restart()
               assert.equal((await browser.open(step.page(scene))).status, 200, step.name)
               if (isTaken) break

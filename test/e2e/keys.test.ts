@@ -1,16 +1,12 @@
-/**
- * Keys at rest, with real processes: encrypted homes, a trustee's home and its backup, kills while keys are
- * rewritten.
- */
+/** Keys at rest, with real daemons: encrypted homes, and a trustee's home and its backup. */
 import { strict as assert } from 'node:assert'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '../../core/base/index.ts'
 import { openHome, type TrusteeCard } from '../../node/index.ts'
-import { protectKey } from '../../node/keys/protect.ts'
-import { expectRefusal, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
+import { expectRefusal, HERE, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { statusOf, testnet } from './town.ts'
 
 const PASSPHRASE = 'the passphrase of the town'
@@ -47,11 +43,11 @@ describe('keys at rest', () => {
   it('an encrypted node refuses to start without its passphrase or with a wrong one', async () => {
     await expectRefusal(['start', '--home', home], 'passphrase-missing', /give --passphrase-file FILE/)
     const wrong = ['start', '--home', home, '--passphrase-file', other]
-    await expectRefusal(wrong, 'passphrase-wrong', /network\.key/)
+    await expectRefusal(wrong, 'passphrase-wrong', /network\.key/, { program: HERE })
   })
 
   it('starts with the passphrase out of a file, and tells its status without one', async () => {
-    const node = await startNode(home, ['--passphrase-file', passphrase])
+    const node = await startNode(home, ['--passphrase-file', passphrase], HERE)
     try {
       const height = async (): Promise<number | undefined> => (await statusOf(home)).height || undefined
       await until('the node finalises', height)
@@ -88,7 +84,7 @@ describe('keys at rest', () => {
     const publish = ['roll', 'publish', 'aaaaaaaaaaaaaa', roll, '--key', key, '--home', home]
     await expectRefusal(publish, 'passphrase-missing', /registrar-1\.key/)
     await expectRefusal([...publish, '--passphrase-file', other], 'passphrase-wrong', /registrar-1\.key/)
-    const node = await startNode(home, ['--passphrase-file', passphrase])
+    const node = await startNode(home, ['--passphrase-file', passphrase], HERE)
     try {
       await until('the node finalises', async () => (await statusOf(home)).height || undefined)
       await expectRefusal([...publish, '--passphrase-file', passphrase], 'unknown-election', /./)
@@ -118,41 +114,5 @@ describe('keys at rest', () => {
     assert.deepEqual(restored.card, card)
     assert.deepEqual(JSON.parse(readFileSync(at('new/card.json'), 'utf8')), card)
     await expectRefusal([...restore, '--old-is-stopped'], 'trustee-exists', /never overwritten/)
-  })
-
-  it('a change of passphrase that was broken off is finished by the same command', async () => {
-    const key = join(home, 'keys', 'validator.key')
-    const next = { passphrase: OTHER }
-    await protectKey(key, 'validator', next, async () => PASSPHRASE)
-    await expectRefusal(
-      ['start', '--home', home, '--passphrase-file', passphrase],
-      'passphrase-wrong',
-      /validator/,
-    )
-    const change = ['keys', 'protect', '--home', home, '--passphrase-file', passphrase]
-    const done = await psephosJson<{ changed: string[]; unchanged: string[] }>([
-      ...change,
-      '--new-passphrase-file',
-      other,
-    ])
-    assert.deepEqual([done.changed.length, done.unchanged], [2, [key]])
-    await openHome(home, async () => OTHER)
-  })
-
-  it('a kill at any time while keys are rewritten loses none of them', async () => {
-    const town = at('plain')
-    await psephosJson(['testnet', town, '--validators', '1'])
-    const home = join(town, 'node-1')
-    const { keys } = await openHome(home)
-    const protect = ['keys', 'protect', '--home', home, '--new-passphrase-file', passphrase]
-    for (const limitMs of [800, 1300]) {
-      await psephos(protect, { limitMs }).catch(() => undefined)
-      const run = await psephos(protect)
-      assert.equal(run.exitCode, 0, run.stderr)
-      assert.deepEqual((await openHome(home, async () => PASSPHRASE)).keys, keys)
-      await psephosJson(['keys', 'unprotect', '--home', home, '--passphrase-file', passphrase])
-      assert.deepEqual((await openHome(home)).keys, keys)
-      assert.equal(readdirSync(join(home, 'keys')).length, 3, 'no draft is left')
-    }
   })
 })

@@ -158,21 +158,23 @@ async function secondStart(town: Town, home: string, observer: NodeProcess): Pro
 
 async function refusals(town: Town, home: string, directory: string): Promise<void> {
   const start = ['start', '--log-level', 'silent', '--home']
+  const refuses = (args: readonly string[], code: string, message: RegExp): Promise<void> =>
+    expectRefusal(args, code, message, { program: HERE })
   const observe = (...words: string[]): string[] => [...start, ...words, '--observe']
   const other = join(directory, 'other')
   await psephosJson(['testnet', other])
   const genesis = join(other, 'genesis.json')
-  await expectRefusal(observe(join(directory, 'nothing')), 'home-missing', /--genesis FILE/)
-  await expectRefusal(observe(home, '--genesis', genesis), 'wrong-network', /another --home/)
-  await expectRefusal(observe(home, '--name', 'other'), 'usage', /node\.yaml/)
-  await expectRefusal([...start, home, '--genesis', genesis], 'usage', /--genesis is for --observe/)
+  await refuses(observe(join(directory, 'nothing')), 'home-missing', /--genesis FILE/)
+  await refuses(observe(home, '--genesis', genesis), 'wrong-network', /another --home/)
+  await refuses(observe(home, '--name', 'other'), 'usage', /node\.yaml/)
+  await refuses([...start, home, '--genesis', genesis], 'usage', /--genesis is for --observe/)
   const full = join(directory, 'full')
   mkdirSync(full)
   writeFileSync(join(full, 'letter.txt'), 'not a home')
-  await expectRefusal(observe(full, '--genesis', town.genesis), 'home-exists', /not empty/)
+  await refuses(observe(full, '--genesis', town.genesis), 'home-exists', /not empty/)
   const lost = join(directory, 'lost')
   const peer = ['--peer', '/ip4/127.0.0.1/tcp/7000']
-  await expectRefusal(observe(lost, '--genesis', town.genesis, ...peer), 'malformed', /\/p2p\/PEER/)
+  await refuses(observe(lost, '--genesis', town.genesis, ...peer), 'malformed', /\/p2p\/PEER/)
   assert.equal(existsSync(lost), false, 'nothing is made where an option is wrong')
 }
 

@@ -47,7 +47,7 @@ export interface RunOptions {
   /** After this time the process is killed. */
   readonly limitMs?: number
   readonly cwd?: string
-  /** The executable: {@link MAIN}, or another release's. */
+  /** The executable: {@link MAIN} or another release's. {@link HERE} suits a daemon that refuses to start. */
   readonly program?: string
   /** Called with all of stderr so far, whenever there is more. */
   readonly onStderr?: (text: string, child: ChildProcess) => void
@@ -60,7 +60,7 @@ const ALWAYS_ALONE = /^(?:demo|start|trustee run)\b/
 export function psephos(args: readonly string[], options: RunOptions = {}): Promise<CommandRun> {
   const { stdin, ...others } = options
   const isAlone = ALWAYS_ALONE.test(args.join(' ')) || Object.keys(others).length > 0
-  return isAlone ? runAlone(args, options) : runCommand(args, stdin)
+  return isAlone && options.program !== HERE ? runAlone(args, options) : runCommand(args, stdin)
 }
 
 function runAlone(args: readonly string[], options: RunOptions): Promise<CommandRun> {

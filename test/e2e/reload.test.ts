@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { reservePorts } from './ports.ts'
-import { type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
+import { HERE, MAIN, type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { testnet } from './town.ts'
 
 interface Status {
@@ -21,20 +21,24 @@ describe('a daemon at SIGHUP', () => {
       const town = join(directory, 'town')
       await psephosJson(await testnet(town, 1))
       const started: NodeProcess[] = []
-      const start = async (home: string, options: readonly string[] = []): Promise<NodeProcess> => {
-        const node = await startNode(home, options)
+      const start = async (
+        home: string,
+        program: string,
+        options: readonly string[] = [],
+      ): Promise<NodeProcess> => {
+        const node = await startNode(home, options, program)
         started.push(node)
         return node
       }
-      const observe = async (name: string): Promise<NodeProcess> => {
+      const observe = async (name: string, program: string): Promise<NodeProcess> => {
         const listen = `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`
         const genesis = join(town, 'genesis.json')
-        return start(join(directory, name), ['--observe', '--genesis', genesis, '--listen', listen])
+        return start(join(directory, name), program, ['--observe', '--genesis', genesis, '--listen', listen])
       }
       try {
-        await start(join(town, 'node-1'))
+        await start(join(town, 'node-1'), HERE)
         // Two observers know of the validator only.
-        const [one, other] = [await observe('one'), await observe('other')]
+        const [one, other] = [await observe('one', MAIN), await observe('other', HERE)]
         const { peerId, addresses } = await psephosJson<Status>(['status', '--home', other.home])
         const file = join(one.home, 'node.yaml')
         const sound = readFileSync(file, 'utf8')

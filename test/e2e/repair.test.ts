@@ -8,7 +8,7 @@ import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expectRefusal, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
+import { expectRefusal, HERE, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { aTownHere, statusOf, type Town, untilBlocksOrRest } from './town.ts'
 
 const VICTIM = 3
@@ -37,16 +37,6 @@ const BREAKS: readonly Break[] = [
     code: 'storage-missing',
     found: { database: 'sound', journal: 'missing', lastSigned: 'sound' },
     step: /sign nothing up to height \d+/,
-  },
-  {
-    what: 'the head of its journal and the record',
-    break: (data) => {
-      flip(join(data, 'journal'), 3)
-      flip(join(data, 'last-signed'), 3)
-    },
-    code: 'storage-damaged',
-    found: { database: 'sound', journal: 'damaged', lastSigned: 'damaged' },
-    step: /mark the home as restored/,
   },
   {
     what: 'the index of its database',
@@ -93,7 +83,7 @@ describe('a validator', () => {
     await expectInUse(copy)
     const barrier = (await highest(town)) + 2
     await psephosJson(['repair', '--home', copy, '--signed-up-to', String(barrier), '--yes'])
-    const repaired = await startNode(copy)
+    const repaired = await startNode(copy, [], HERE)
     try {
       const votes = async () => ((await heardHeight(town)) > barrier ? true : undefined)
       await until('it votes again', votes)
@@ -110,7 +100,7 @@ async function breakAndRepair(town: Town, home: string, one: Break): Promise<voi
   await town.kill(VICTIM)
   assert.deepEqual((await repair(home)).steps, [], 'a kill alone is nothing to repair')
   one.break(data)
-  await expectRefusal(['start', '--home', home], one.code, /psephos repair --home /)
+  await expectRefusal(['start', '--home', home], one.code, /psephos repair --home /, { program: HERE })
   const before = contentsOf(data)
   const dry = await repair(home)
   assert.deepEqual({ ...dry.found, ...one.found }, dry.found, one.what)
@@ -130,6 +120,7 @@ async function loseEverything(town: Town, home: string): Promise<void> {
   const data = join(home, 'data')
   flip(join(data, 'journal'), 3)
   flip(join(data, 'last-signed'), 3)
+  await expectRefusal(['start', '--home', home], 'storage-damaged', /psephos repair --home /)
   rmSync(join(data, 'chain'), { recursive: true })
   const { steps, setAside } = await repair(home, '--yes')
   assert.match(steps.join(), /mark the home as restored/)

@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { letterLink } from '../../client/index.ts'
 import { Voter } from '../../client/programs.ts'
-import { HERE, requireBuild } from '../e2e/processes.ts'
+import { requireBuild } from '../e2e/processes.ts'
 import { aRoll, DRAFT, draft, type Prepared, skipToOpening, skipToResult } from '../e2e/town.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
 import { requireChromium } from './chromium.ts'
@@ -33,7 +33,7 @@ describe('the web pages in Firefox, in WebKit, and in a Chromium as old as Safar
 
   it('let people vote, check their ballots, change their votes and recount results, although one node lies and one dies', () =>
     anHourAgo(async (directory, skipTo) => {
-      const town = await aTownWithLiar(join(directory, 'town'), HERE)
+      const town = await aTownWithLiar(join(directory, 'town'))
       try {
         const park = await draft(town, { ...DRAFT, name: 'The park', opensAt: '+15m', closesAt: '+30m' })
         const ended = await aRoll(town, park, 3)

@@ -9,7 +9,11 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { requireBuild } from '../e2e/processes.ts'
 import type { Prepared } from '../e2e/town.ts'
+import { skipToResult } from '../e2e/town.ts'
+import { checkReceipts } from '../rehearsals/voters.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { requireChromium, startChromium } from './chromium.ts'
+import { skippingPages } from './clock.ts'
 import { PASSPHRASE } from './desk/clerk.ts'
 import { newFaultsOf } from './desk/kinds.ts'
 import { aSettledDesk, type OpenDesk } from './desk/settled.ts'
@@ -67,7 +71,9 @@ describe('two registrars while people vote', () => {
       try {
         const election = await openAtPresent(town, skipTo, 5)
         const { uuid, credentials } = election
-        for (const credential of credentials.slice(0, 2)) await town.client.vote(uuid, credential, [[1, 0]])
+        const receipts: string[] = []
+        for (const credential of credentials.slice(0, 2))
+          receipts.push((await town.client.vote(uuid, credential, [[1, 0]], MAX_WAIT_MS)).receipt)
         desks.push(await aDesk(town, 0, election), await aDesk(town, 1, election))
 
         const first = await open(browser, desks[0]!)
@@ -110,6 +116,12 @@ describe('two registrars while people vote', () => {
 
         const { paper, voted } = (await town.client.election(uuid)).record
         assert.deepEqual([paper?.struck, paper?.withdrawn, voted], [2, 1, 1])
+
+        await skipToResult(town, uuid, skippingPages(browser, skipTo))
+        assert.deepEqual(await checkReceipts(browser, `${town.pages[0]}#${uuid}`, receipts), {
+          'This ballot does not count, because you voted on paper': 1,
+          'Your ballot counts': 1,
+        })
       } finally {
         await browser.close()
         for (const desk of desks) await desk.stop()

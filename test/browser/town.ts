@@ -57,10 +57,9 @@ export async function startWithPages(
   }
 }
 
-/** Starts four nodes. The pages reach the second one through a liar, which lies if a path matches `about`. */
+/** Starts four nodes here. The pages reach the second through a liar, which lies if a path matches `about`. */
 export async function aTownWithLiar(
   directory: string,
-  program: string,
   about?: RegExp,
 ): Promise<PagesTown & { readonly liar: Liar }> {
   const liars: Liar[] = []
@@ -69,7 +68,7 @@ export async function aTownWithLiar(
     liars.push(await aLiar(page, about))
     return liars[0]!.address
   }
-  const town = await aTownWithPages(directory, 4, seen, undefined, [], program)
+  const town = await aTownWithPages(directory, 4, seen, undefined, [], HERE)
   const liar = liars[0]!
   return { ...town, liar, close: () => liar.close().then(town.close) }
 }

@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
-import { MAIN, requireBuild } from '../e2e/processes.ts'
+import { requireBuild, startNode } from '../e2e/processes.ts'
 import { DRAFT, skipToClosing } from '../e2e/town.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { skippingPages } from './clock.ts'
@@ -31,9 +31,12 @@ describe('a whole election in the pages', () => {
 
   it('gets every vote counted although one node lies and one dies, and gives nothing away', () =>
     anHourAgo(async (directory, skipTo) => {
-      const town = await aTownWithLiar(join(directory, 'town'), MAIN)
+      const town = await aTownWithLiar(join(directory, 'town'))
       const browser = await startChromium()
       try {
+        // Only the node that dies needs a process of its own.
+        await town.kill(DYING)
+        town.nodes.set(DYING, await startNode(town.homes[DYING]!))
         const { uuid, credentials } = await openAtPresent(town, skipTo, 3, {
           ...DRAFT,
           questions: [QUESTION],

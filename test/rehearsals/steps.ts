@@ -133,6 +133,7 @@ export async function printLetters(clerk: Clerk): Promise<readonly string[]> {
     const opening = clerk.page.waitForEvent('popup')
     await stacks.nth(i).click()
     const letters = await opening
+    await letters.getByText('PRIVATE: print these letters').waitFor()
     await letters.waitForLoadState()
     codes.push(...(await codesIn(letters)))
     await letters.close()

@@ -1,6 +1,6 @@
 /**
- * A clerk at the desk, and a second registrar at another one: from the empty folder to the letters, by clicks
- * and typing alone, with a real node.
+ * A clerk at the desk: from the empty folder to a signed list, by clicks and typing alone, with a real node.
+ * `ending.test.ts` goes on with a second registrar and the letters.
  */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
@@ -9,7 +9,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { requireBuild } from '../../e2e/processes.ts'
-import { compareAndSign, saveHandover, toTasks } from '../../rehearsals/steps.ts'
+import { saveHandover } from '../../rehearsals/steps.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { anXlsx } from '../../support/office/workbooks.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
@@ -22,7 +22,7 @@ describe('a clerk at the desk', () => {
     requireBuild()
   })
 
-  it('comes from the empty folder to the letters, with a second registrar, although the desk is killed on the way', () =>
+  it('comes from the empty folder to a signed list of voters, although the desk is killed on the way', () =>
     inTemporaryDirectory(async (directory) => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       const browser = await startChromium()
@@ -39,7 +39,6 @@ describe('a clerk at the desk', () => {
       )
       const folder = join(directory, 'clerk')
       const first = await openDesk(folder)
-      const second = await openDesk(join(directory, 'registrar'))
       let again = first
       try {
         const killed = await aClerk(browser, first.url)
@@ -53,30 +52,13 @@ describe('a clerk at the desk', () => {
         await clerk.click('Next: Give each voter a voting code')
         await clerk.sign('Make 4 codes and publish the list')
         await clerk.sees('You have signed the list')
-        const file = await saveHandover(clerk)
+        await saveHandover(clerk)
         await clerk.click('Continue')
         await clerk.sees(/Waiting for registrar-2 to act by/)
-
-        const registrar = await aClerk(browser, second.url)
-        await settle(registrar, town, { registrar: town.registrarKeys[1] })
-        await registrar.click('Elections')
-        await registrar.click(NAME)
-        await bringVoters(registrar, list)
-        await compareAndSign(registrar, file)
-
-        await toTasks(clerk, NAME)
-        await clerk.click('Next: Print the letters')
-        await clerk.click('Make the letters')
-        const opening = clerk.page.waitForEvent('popup')
-        await clerk.click('Print letters 1 to 4')
-        const letters = await opening
-        await letters.getByText('PRIVATE: print these letters').waitFor()
-        assert.equal(await letters.locator('section').count(), 4)
-        assert.deepEqual([...clerk.complaints, ...registrar.complaints], [])
+        assert.deepEqual([...killed.complaints, ...clerk.complaints], [])
       } finally {
         await browser.close()
         await close(again.desk)
-        await close(second.desk)
         await town.close()
       }
     }))

@@ -47,6 +47,7 @@ describe('the end of an election by clicks', () => {
     withScene({ validators: 1, out: process.env.PSEPHOS_PICTURES, checksAccess: true }, async (scene) => {
       const { town, skipTo } = scene
       const { uuid, codes } = await prepare(scene)
+      assert.equal(codes.length, VOTERS.length)
       await skipToOpening(town, uuid, skipTo)
       for (const [i, choice] of CHOICES.entries())
         await town.client.vote(

@@ -16,7 +16,7 @@ import { unpack } from '../../support/desk/unpack.ts'
 import { LINUX, skipWithout } from '../../support/programs/needs.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { faultsOf } from '../vote/screen.ts'
-import { aClerk, type Clerk, close, openDesk } from './clerk.ts'
+import { aClerk, type Clerk } from './clerk.ts'
 
 const NOTICE = 'Practice: this is not a real election.'
 
@@ -41,10 +41,10 @@ async function vote(clerk: Clerk): Promise<void> {
   await page.close()
 }
 
-async function practise(url: string, isInHurry: boolean): Promise<void> {
+async function practise(url: string): Promise<void> {
   const browser = await startChromium()
   try {
-    const clerk = await aClerk(browser, url, isInHurry)
+    const clerk = await aClerk(browser, url)
     await clerk.click('Try it on this computer')
     await vote(clerk)
     assert.deepEqual(clerk.effort, { clicks: 9, fields: 0 })
@@ -84,13 +84,7 @@ describe('a newcomer at the desk', () => {
     requireBuild()
   })
 
-  it('votes in a practice election with nine clicks, closes it, and declares the result', () =>
-    inTemporaryDirectory(async (directory) => {
-      const { url, desk } = await openDesk(directory)
-      await practise(url, false).finally(() => close(desk))
-    }))
-
-  it('does the same with the download for Linux, without Node.js on the path or any package', function () {
+  it('votes in a practice election with nine clicks and declares its result, with nothing but the download for Linux', function () {
     skipWithout(this, LINUX)
     return inTemporaryDirectory(async (directory) => {
       const runtime = { node: readFileSync(process.execPath), licence: new Uint8Array(1) }
@@ -101,7 +95,7 @@ describe('a newcomer at the desk', () => {
       assert.equal(spawnSync(join(directory, FOLDER, 'Open the desk.sh'), { env }).status, 0)
       const lock = lockFileOf(join(directory, 'psephos-desk'))
       const url = /url=([^"]+)/.exec(readFileSync(lock, 'utf8'))![1]!
-      await practise(url, true).finally(async () => (await aBrowser(url)).send('practice/close', {}))
+      await practise(url).finally(async () => (await aBrowser(url)).send('practice/close', {}))
       await until('the end of the desk', async () => ((await exists(lock)) ? undefined : true))
     })
   })

@@ -77,6 +77,8 @@ async function enrolAndVote(stage: EnrolmentStage, skipTo: SkipPagesTo): Promise
   await page.keyboard.press('Enter')
   await atHeading(page, 'You have voted')
   await assertTree(page, 'done-with-key')
+  await changeVote(page, election.address)
+  assert.equal((await stage.town.client.election(election.uuid)).record.ballots, 2)
   const stored = await page.evaluate(() => Object.entries(localStorage))
   await removeKeyAfterVoting(page)
   await removeKeyAfterStart(page, election.address, stored)
@@ -144,6 +146,19 @@ async function writeKeyDown(page: Page): Promise<void> {
   await tabTo(page, 'Or type the voting code from your copy')
   await page.keyboard.insertText(code.replaceAll('-', ' '))
   await page.keyboard.press('Enter')
+}
+
+/** Comes back, and votes again with the key that the browser keeps. */
+async function changeVote(page: Page, address: string): Promise<void> {
+  const change = page.getByRole('button', { name: 'Change my vote' })
+  await page.goto('about:blank')
+  await page.goto(address)
+  await page.getByText('Your key is on this device').waitFor()
+  await page.getByRole('button', { name: 'Start', exact: true }).click()
+  await change.click()
+  await page.getByLabel('No', { exact: true }).check()
+  for (const name of ['Continue', 'Cast my ballot']) await page.getByRole('button', { name }).click()
+  await atHeading(page, 'You have voted')
 }
 
 /** Goes from the receipt to the key and removes it, as a voter on a shared device does. */

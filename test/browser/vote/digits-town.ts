@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { HERE, psephos, psephosJson, requireBuild, until } from '../../e2e/processes.ts'
+import { psephos, psephosJson, requireBuild, until } from '../../e2e/processes.ts'
 import { draft } from '../../e2e/town.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
@@ -46,7 +46,7 @@ export function withDigitsTown<T>(plans: readonly Plan[], use: (town: DigitsTown
   requireBuild()
   return withDirectoryAndClock(async (directory, skipTo) => {
     skipTo(Date.now() - HOUR_MS)
-    const town = await aTownWithLiar(join(directory, 'town'), HERE, ENVELOPES)
+    const town = await aTownWithLiar(join(directory, 'town'), ENVELOPES)
     try {
       const prepared = []
       for (const plan of plans) prepared.push(await prepare(town, plan))

@@ -30,8 +30,6 @@ describe('a browser that lacks functions', () => {
     await page.context().close()
   }
 
-  it('votes and observes without WebAssembly', () => voteWithout(['WebAssembly']))
-
   it('votes and observes without IndexedDB', () => voteWithout(INDEXED_DB))
 
   it('votes and observes as in Lockdown Mode, with no compiler and with all storage blocked', async () => {

@@ -8,7 +8,9 @@ import { unwrap } from '../../../core/base/index.ts'
 import { resultOf } from '../../../core/ledger/index.ts'
 import { requireBuild } from '../../e2e/processes.ts'
 import { DRAFT, skipToResult } from '../../e2e/town.ts'
+import { checkReceipts } from '../../rehearsals/voters.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
+import { skippingPages } from '../clock.ts'
 import { anHourAgo, openAtPresent } from '../past.ts'
 import { aTownWithPages } from '../town.ts'
 import { atHeading } from './screen.ts'
@@ -64,8 +66,11 @@ describe('a ballot with a ranking, grades and a list', () => {
         await page.getByRole('button', { name: 'Cast my ballot' }).click()
         await atHeading(page, 'You have voted')
         assert.deepEqual(complaints, [])
-        const record = await skipToResult(town, uuid, skipTo)
+        const receipt = await savedWith(page, 'Save the receipt')
+        const record = await skipToResult(town, uuid, skippingPages(browser, skipTo))
         assert.deepEqual(resultOf(record), [[[2, 0, 1]], [[2, 1]], [0n, 0n, 0n, 1n, 0n, 1n]])
+        const answers = await checkReceipts(browser, `${town.pages[0]}#${uuid}`, [receipt])
+        assert.deepEqual(answers, { 'Your ballot counts': 1 })
       } finally {
         await browser.close()
         await town.close()

@@ -237,12 +237,15 @@ export interface OpenElection extends Prepared {
   readonly closesAt: number
 }
 
+/** Replaces the time for which a command waits until its act is final. */
+const TIMEOUT = ['--timeout', `${MAX_WAIT_MS / 1000}`]
+
 /** Drafts an election with the commands. */
 export async function draft(town: Offices, file: object = DRAFT): Promise<string> {
   const path = join(town.directory, 'draft.json')
   writeFileSync(path, JSON.stringify(file))
   const args = ['election', 'draft', path, '--key', town.administratorKey, '--home', town.homes[0] ?? '']
-  return (await psephosJson<{ election: string }>(args)).election
+  return (await psephosJson<{ election: string }>([...args, ...TIMEOUT])).election
 }
 
 /**
@@ -265,7 +268,7 @@ export async function aRoll(town: Offices, uuid: string, voters: number): Promis
 /** Has one registrar publish a roll, and both sign it. */
 export async function publish(town: Offices, uuid: string, roll: string): Promise<void> {
   const sign = (command: string, key: string): Promise<{ accepted: boolean; signatures: number }> =>
-    psephosJson(['roll', command, uuid, roll, '--key', key, '--home', town.homes[0] ?? ''])
+    psephosJson(['roll', command, uuid, roll, '--key', key, '--home', town.homes[0] ?? '', ...TIMEOUT])
   const [first, second] = town.registrarKeys
   const published = await sign('publish', first)
   assert.deepEqual([published.accepted, published.signatures], [false, 1], 'one of two has signed')

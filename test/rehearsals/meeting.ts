@@ -111,6 +111,7 @@ async function hold(scene: Scene): Promise<void> {
   await word(scene, { ...AGENDA[0]!, question: 'Shall the club build a new bathhouse?' })
   await second.click('Sign the motion')
   await hall.getByText('bathhouse').waitFor()
+  await chair.page.getByRole('button', { name: 'Open the vote' }).waitFor()
   const uuids = Array.from({ length: Math.max(2, Math.round(10 * scene.scale)) }, (_, i) =>
     memberUuid(id, i + 2),
   )

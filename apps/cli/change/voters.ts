@@ -153,11 +153,9 @@ function papersOf({ elections }: VoterRegister, { paper = [] }: Options): readon
   if (drafts.length === 1 && paper.length === 0) return [drafts[0]!.uuid]
   const chosen = drafts.filter(({ name }) => paper.includes(name))
   if (chosen.length > 0 && chosen.length === paper.length) return chosen.map(({ uuid }) => uuid)
-  const names = shell`${optionWords(
-    '--paper',
-    drafts.map(({ name }) => name),
-  )}`
-  throw usageError(`name the voter's ballot papers; for all of them, add ${names}`)
+  const names = drafts.map(({ name }) => name)
+  const option = shell`"${optionWords('--paper', names)}"`
+  throw usageError(`name the voter's ballot papers; for all of them, add ${option}`)
 }
 
 function say(entries: readonly VoterChangeRow[], context: Context): void {

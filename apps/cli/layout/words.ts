@@ -5,7 +5,7 @@
 
 /** The start of a command that psephos advises. */
 const PROGRAM =
-  /(?:psephos|belenios-tool|chmod|chown|journalctl|kill|node(?= \S+\.js)|npm|npx|openssl|sha256sum|sudo|systemctl)(?= )/
+  /(?:psephos|belenios-tool|chmod|chown|journalctl|kill|node(?= \S+\.js)|npm|npx|openssl|runuser|sha256sum|sudo|systemctl)(?= )/
     .source
 /** One word for a shell, with the quotes of `core/base/shell.ts`. Only one branch matches at each place. */
 const ARGUMENT = /(?:"[^"]*"|'[^']*'|\\[^ ]|\\(?![^ ])|"(?![^"]*")|'(?![^']*')|[^ "'\\])+/.source
@@ -20,8 +20,9 @@ const BETWEEN_OPTIONS = `(?<= --[a-z-]+)(?: (?!--|${PROGRAM})${ARGUMENT})+ --(?:
 /** An option that is one word with its value. */
 const JOINED_OPTION = `(?=["']?--[a-z-]+=|"\\$\\(printf )${ARGUMENT}`
 
+/** An indented command, or a line for cron. */
 const COMMAND_LINE = new RegExp(
-  `^(?: +\\$| +(?:cd|export)(?= )| +--[a-z-]+(?= .*["'])| +${PROGRAM})(?: ${ARGUMENT})+`,
+  `^(?: +\\$| +\\d+ \\d+(?= \\* )| +(?:cd|export)(?= )| +--[a-z-]+(?= .*["'])| +${PROGRAM})(?: ${ARGUMENT})+`,
 )
 const WORD = new RegExp(
   [
@@ -32,6 +33,8 @@ const WORD = new RegExp(
     `\\(?--[a-z-]+(?:(?:${IN_CLAUSE} (?!${PROSE}|["'])[^ ]+)*${IN_CLAUSE} (?=["'])${ARGUMENT})+`,
     /"[^"/]*\/[^ "\d][^"]*"[^ ]*/.source,
     `\\(?${JOINED_OPTION}(?: ${JOINED_OPTION})*`,
+    // At the start of a line, the value of an option would run as a command when it is pasted.
+    `\\(?--[a-z-]+ (?!--|${PROSE} )[^ ]+`,
     // A bar of a result with its mark.
     '[█·|]{10,} +[^ ]+',
     // A dash at the start of a line would pass for an item of a list.
@@ -39,22 +42,39 @@ const WORD = new RegExp(
   ]
     .map((word) => `(?<! ) *${word}`)
     .join('|'),
-  'g',
+  'y',
 )
 
 /** Chinese and Japanese have no blanks, and break between their characters. */
 const BEFORE_IDEOGRAPH = /(?<=[^ ])(?=[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])/u
 /** Matches a word that is longer than a name, and is no command, path or address. */
-const LONG_RUN = /^ *[^ ./\\@]{11,}[.]?$/
+const LONG_RUN = /^ *(?!--)[^ ./\\@]{11,}[.]?$/
+
+/** Maximum length of a text that is split. The search for commands can take quadratic time. */
+const SPLIT_LENGTH_MAX = 10_000
 
 /** Splits a text into the parts that must stay on one line. Each part has the blanks before it. */
 export function wordsOf(text: string): readonly string[] {
-  const words = text.match(WORD) ?? []
-  return words.flatMap((word) => (LONG_RUN.test(word) ? word.split(BEFORE_IDEOGRAPH) : [word]))
+  return splitFrom(text, 0)
 }
 
 /** Like {@link wordsOf}, for a whole line. An indented command ends only with its line, or at two blanks. */
 export function wordsOfLine(line: string): readonly string[] {
-  const command = COMMAND_LINE.exec(line)?.[0]
-  return command === undefined ? wordsOf(line) : [command, ...wordsOf(line.slice(command.length))]
+  return splitFrom(line, COMMAND_LINE.exec(line)?.[0].length ?? 0)
+}
+
+/**
+ * Looks for a command at every word, also inside another command. Otherwise a name that looks like the start
+ * of a command could pair its quote with one of the real command, which would then break.
+ */
+function splitFrom(text: string, firstBreak: number): readonly string[] {
+  if (text.length > SPLIT_LENGTH_MAX) return [text]
+  const words: string[] = []
+  let nextBreak = firstBreak
+  for (const { 0: word, index } of text.matchAll(/(?<! ) *[^ ]+/g)) {
+    words.push(index < nextBreak ? (words.pop() ?? '') + word : word)
+    WORD.lastIndex = index
+    nextBreak = Math.max(nextBreak, index + WORD.exec(text)![0].length)
+  }
+  return words.flatMap((word) => (LONG_RUN.test(word) ? word.split(BEFORE_IDEOGRAPH) : [word]))
 }

@@ -38,6 +38,29 @@ describe('text at a terminal', () => {
           )
   })
 
+  it('moves no value of an advice to the start of a line, whatever name comes before it', () => {
+    for (const name of ['Board', 'Should we kill weeds', 'a (umask b', "x --a 'b", '5 "a/b'])
+      for (const advice of [
+        shell`--lot "${['Ada', 'AC/DC', 'touch', "it's $5"]}"`,
+        shell`--in-place-of ${'reboot'}`,
+        shell`${['--lot=市議会の議員を選んでください']}`,
+        shell`runuser -u "$(stat -c %U ${'my home'})" --`,
+      ])
+        for (let columns = 1; columns < 100; columns += 7) {
+          const lines = at(columns, `"${name}": there is a tie. Add ${advice}`)
+          assert.ok(lines.at(-1)!.endsWith(advice), lines.join('\n'))
+        }
+  })
+
+  it('keeps a line for cron whole', () => {
+    const line = '  0 3 * * * /usr/bin/node /opt/psephos.js backup --home /srv/node --keep 7'
+    assert.deepEqual(at(40, line), [line])
+  })
+
+  it('does not search a huge line for commands', () => {
+    assert.equal(at(80, '--a b '.repeat(5000)).length, 1)
+  })
+
   it('leaves data to copy as it is', () => {
     const verbatim = '{"name": "City of Athens"}'
     assert.deepEqual(layOut([{ verbatim }], { columns: 10 }), [verbatim])

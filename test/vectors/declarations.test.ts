@@ -93,6 +93,11 @@ describe('a declaration from another machine', () => {
     assert.ok(!isAccepted('08:00', 'Asia/Tokyo'))
   })
 
+  it('may not have the former winter time in summer', () => {
+    const at = (time: string): string => `2028-07-10 ${time} (America/Vancouver)`
+    assert.ok(describeDifference(at('08:00'), at('09:00'), 'America/Vancouver'))
+  })
+
   it('may lack a character that is newer than its Node.js, but may not replace it', () => {
     const proved = '\u{1faea} costs 5 \u20c1'
     assert.equal(describeDifference('\ufffd costs 5 \ufffd', proved, 'UTC'), undefined)

@@ -62,8 +62,10 @@ function withProvedTimes(found: string, proved: string, timeZone: string): strin
 
 /** Every release that writes declarations knows the rules of this year. */
 const KNOWN_YEAR = 2026
+/** The date on which summer time begins or ends differs by less than this between years. */
+const WEEK_MS = 7 * 86_400_000
 
-/** Returns the offsets that a zone had in the years before `ms`, if it has changed its rules since. */
+/** Returns the offsets that a zone had in the same season of earlier years, if it has changed its rules since. */
 function formerOffsets(ms: number, timeZone: string): readonly number[] {
   // The usual rules for summer time change the clocks before the 15th or after the 21st of a month.
   const offsetsIn = (year: number): readonly number[] =>
@@ -72,7 +74,10 @@ function formerOffsets(ms: number, timeZone: string): readonly number[] {
     )
   const year = new Date(ms).getUTCFullYear()
   const present = offsetsIn(year).join()
-  return Array.from({ length: year - KNOWN_YEAR }, (_, i) => offsetsIn(KNOWN_YEAR + i))
-    .filter((offsets) => offsets.join() !== present)
-    .flat()
+  // The year of a change has the former rules only in part, so the year before it counts, too.
+  return Array.from({ length: year - KNOWN_YEAR }, (_, i) => KNOWN_YEAR + i)
+    .filter((former) => offsetsIn(former).join() !== present)
+    .flatMap((former) => [former - 1, former].map((one) => new Date(ms).setUTCFullYear(one)))
+    .flatMap((day) => [day - WEEK_MS, day + WEEK_MS])
+    .map((day) => clockAt(day, timeZone) - day)
 }

@@ -157,8 +157,8 @@ async function describe(testnet: Opened, unlock: readonly string[], context: Con
     '',
     table([
       ['node', 'address'],
-      ...nodes.flatMap(({ name, address, http, websocket, pages }) => [
-        [name, address],
+      ...nodes.flatMap(({ name, home, address, http, websocket, pages }) => [
+        [context.columns('stdout') === undefined ? home : name, address],
         ['', `${http}/status`],
         ...(websocket === undefined ? [] : [['', websocket]]),
         ...(pages === undefined ? [] : [['', `${pages} (voters' page)`]]),

@@ -40,6 +40,7 @@ function keyOf(label: string): string {
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'
 
-function letterAt(index: number): string {
+/** Returns A to Z, and then AA, BB and so on. */
+export function letterAt(index: number): string {
   return LETTERS[index % LETTERS.length]!.repeat(1 + Math.floor(index / LETTERS.length))
 }

@@ -10,7 +10,7 @@ export {
   mistakesOf,
   tieRules,
 } from './explain.ts'
-export { arePositions, gradeLabels, labelled, numberInName } from './grade-labels.ts'
+export { arePositions, gradeLabels, labelled, letterAt, numberInName } from './grade-labels.ts'
 export {
   type CountPart,
   type PicturePart,

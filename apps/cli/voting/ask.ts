@@ -13,7 +13,16 @@ import { rulePreview, ruleText, tieLines, withCosts } from '../../office/drafts/
 import { OfficeError } from '../../office/error.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context, Terminal } from '../context.ts'
-import { type Choice, isBlank, readCandidates, readChoice, readGrade, readRanking } from './typed-answers.ts'
+import {
+  answerLabels,
+  type Choice,
+  isBlank,
+  labelNoun,
+  readCandidates,
+  readChoice,
+  readGrade,
+  readRanking,
+} from './typed-answers.ts'
 
 type Progress = Pick<Context, 'progress'>
 
@@ -79,18 +88,24 @@ function askOne(
 ): Promise<Choice> {
   if (isNumbers(question)) return askNumbers(question, rows, terminal, context)
   if (isLists(question)) {
-    let number = 1
+    const names = question.answers.flatMap((list) => list.slice(1))
+    const labels = [...answerLabels(names)]
     const lines = question.answers.flatMap(([list, ...candidates]) => [
       `  ${oneLine(list!)}`,
-      ...candidates.map((candidate) => `    ${number++}  ${oneLine(candidate)}`),
+      ...candidates.map((candidate) => `    ${labels.shift()}  ${oneLine(candidate)}`),
     ])
     for (const row of rows) showRow(lines[row.answer]!, row, context)
-    const prompt = 'Candidates of one list (numbers or names; the name of a list means all of it): '
+    const prompt = `Candidates of one list (${labelNoun(names)}s or names; the name of a list means all of it): `
     return askUntil(prompt, (text) => readCandidates(question, text), terminal, context)
   }
-  showAnswers(withCosts(question.answers, rule), rows, context)
+  showAnswers(question.answers, rows, context, rule)
   const range = ruleText(question).replace('vote blank', 'type blank')
-  return askUntil(`Numbers or names (${range}): `, (text) => readChoice(question, text), terminal, context)
+  return askUntil(
+    `${whatToType(question.answers)} (${range}): `,
+    (text) => readChoice(question, text),
+    terminal,
+    context,
+  )
 }
 
 function askNumbers(
@@ -106,8 +121,9 @@ function askNumbers(
   const orBlank = method?.isBlankAllowed ? '; or type blank' : ''
   if (method?.numbers === 'ranking') {
     showAnswers(answers, rows, context)
-    const example = method.hasEqualPlaces ? 'such as 2, 1; with = between equal ones' : 'such as 2, 1'
-    const prompt = `Numbers or names, the best one first (${example}${orBlank}): `
+    const order = answerLabels(answers).slice(0, 2).reverse().join(', ')
+    const example = `such as ${order}${method.hasEqualPlaces ? '; with = between equal ones' : ''}`
+    const prompt = `${whatToType(answers)}, the best one first (${example}${orBlank}): `
     return askUntil(prompt, (text) => readRanking(answers, method, text), terminal, context)
   }
   if (method?.method === 'approval') {
@@ -117,7 +133,7 @@ function askNumbers(
       const choice = readChoice(marks, text)
       return typeof choice === 'string' ? choice : choice.slice(-answers.length)
     }
-    return askUntil(`Numbers or names (as many as you like${orBlank}): `, read, terminal, context)
+    return askUntil(`${whatToType(answers)} (as many as you like${orBlank}): `, read, terminal, context)
   }
   return askEach(answers, rows, method ?? UNKNOWN, terminal, context)
 }
@@ -164,9 +180,19 @@ function rowsOf(answers: readonly string[]): readonly Row[] {
   return answers.map((_, answer) => ({ answer }))
 }
 
-/** Shows the answers. Each has its number in the draft, so a number means the same to every voter. */
-function showAnswers(answers: readonly string[], rows: readonly Row[], context: Progress): void {
-  for (const row of rows) showRow(`  ${row.answer + 1}  ${oneLine(answers[row.answer]!)}`, row, context)
+function whatToType(answers: readonly string[]): string {
+  return labelNoun(answers) === 'number' ? 'Numbers or names' : 'Letters or names'
+}
+
+/** Shows the answers. Their labels follow the draft's order, so a label means the same to every voter. */
+function showAnswers(
+  answers: readonly string[],
+  rows: readonly Row[],
+  context: Progress,
+  rule?: QuestionRule,
+): void {
+  const [labels, texts] = [answerLabels(answers), withCosts(answers, rule)]
+  for (const row of rows) showRow(`  ${labels[row.answer]}  ${oneLine(texts[row.answer]!)}`, row, context)
 }
 
 function showRow(heading: string, { statement = '' }: Row, context: Progress): void {

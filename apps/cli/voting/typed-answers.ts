@@ -2,7 +2,7 @@
  * Parses the answers that a voter types at a terminal. Each parser returns either numbers, in the format that
  * `psephos/client` expects in `Choice.answers`, or an error message.
  */
-import { gradeLabels, labelled } from '../../../client/counting/index.ts'
+import { arePositions, gradeLabels, labelled, letterAt } from '../../../client/counting/index.ts'
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { ListsQuestion, Question } from '../../../core/election/index.ts'
 import { namesOn } from '../../office/drafts/labels.ts'
@@ -11,7 +11,31 @@ import { nameKey } from '../../office/voters/names.ts'
 
 export type Choice = readonly number[]
 
-/** Parses a comma-separated list of answers, each given by its number or its name. */
+/**
+ * Returns the label that a voter can type for each answer: its number, or letters if a name could be taken for
+ * the numbers of other answers. So a text never has two meanings.
+ */
+export function answerLabels(answers: readonly string[]): readonly string[] {
+  const numbers = answers.map((_, i) => String(i + 1))
+  const partsByAnswer = answers.map((name) => name.normalize('NFKC').toUpperCase().match(PART) ?? [])
+  const isNumber = (part: string): boolean => numbers[Number(part) - 1] !== undefined
+  const isClear = partsByAnswer.every((parts, i) => !parts.every(isNumber) || Number(parts.join()) === i + 1)
+  if (isClear) return numbers
+  const taken = new Set(partsByAnswer.flat())
+  const letters: string[] = []
+  for (let i = 0; letters.length < answers.length; i++) if (!taken.has(letterAt(i))) letters.push(letterAt(i))
+  return letters
+}
+
+/** The text between the signs that separate typed answers. */
+const PART = /[^\s,;、>=]+/g
+
+/** Returns what the voter calls the labels of these answers. */
+export function labelNoun(answers: readonly string[]): 'number' | 'letter' {
+  return arePositions(answerLabels(answers)) ? 'number' : 'letter'
+}
+
+/** Parses a comma-separated list of answers, each given by its label or its name. */
 export function readChoice(question: Question, text: string): Choice | string {
   const { answers, min, max, blank } = question
   if (blank && isBlank(answers, text)) return [1, ...answers.map(() => 0)]
@@ -33,30 +57,31 @@ export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text
   const places = answers.flatMap((list, i) => list.slice(1).map((name) => ({ list: i, name })))
   const names = places.map(({ name }) => name)
   const lists = answers.map(([name = '']) => name)
+  const noun = labelNoun(names)
   const chosen = new Set<number>()
   const named = new Set<number>()
-  for (const part of partsOf([...names, ...lists], text)) {
+  for (const part of partsOf(names, text, lists)) {
     const list = lists.findIndex((name) => nameKey(name) === nameKey(part))
     if (list >= 0) {
       const numbers = part.normalize('NFKC').trim().split(/\s+/)
-      if (numbers.every((one) => /^\d+$/.test(one) && numberOf(names, one) !== undefined))
+      if (numbers.every((one) => indexOfLabel(names, one) !== undefined))
         return (
-          `"${part.trim()}" is both a list and the number of a candidate. ` +
+          `"${part.trim()}" is both a list and the ${noun} of a candidate. ` +
           'Type the names of the candidates.'
         )
       if (lists.findLastIndex((name) => nameKey(name) === nameKey(part)) !== list)
-        return `Several lists have the name "${part.trim()}". Type the numbers of the candidates.`
+        return `Several lists have the name "${part.trim()}". Type the ${noun}s of the candidates.`
       if (answers.flatMap(namesOn).filter((name) => nameKey(name) === nameKey(part)).length > 1)
-        return `"${part.trim()}" is both a list and a candidate. Type the numbers of the candidates.`
+        return `"${part.trim()}" is both a list and a candidate. Type the ${noun}s of the candidates.`
       named.add(list)
       continue
     }
     const namesakes = names.filter((name) => nameKey(name) === nameKey(part)).length
     if (namesakes > 1)
-      return `There are ${namesakes} candidates with the name "${part.trim()}". Type a number.`
+      return `There are ${namesakes} candidates with the name "${part.trim()}". Type a ${noun}.`
     const number = numberOf(names, part)
     if (number === undefined)
-      return `There is no list or candidate "${part.trim()}". Type a number, or a whole name.`
+      return `There is no list or candidate "${part.trim()}". Type a ${noun}, or a whole name.`
     chosen.add(number)
     named.add(places[number]!.list)
   }
@@ -121,24 +146,28 @@ export function isBlank(answers: readonly string[], text: string): boolean {
 }
 
 /**
- * Splits a text at commas, or at spaces if it has only numbers. A text that is exactly one answer's name is
- * not split.
+ * Splits a text at commas, or at spaces if it has only numbers or labels. A text that is exactly the name of
+ * one answer or list is not split.
  */
-function partsOf(answers: readonly string[], text: string): readonly string[] {
-  if (numberOf(answers, text) !== undefined) return [text]
-  const areNumbers = /^[\d\s]*$/.test(text.normalize('NFKC'))
-  return text.split(areNumbers ? /\s+/ : /[,;、>，；＞]/).filter((part) => part.trim() !== '')
+function partsOf(answers: readonly string[], text: string, lists: readonly string[] = []): readonly string[] {
+  if (indexOfName([...answers, ...lists], text) !== undefined) return [text]
+  const words = text.normalize('NFKC').match(/\S+/g) ?? []
+  const areLabels = words.every((word) => /^\d+$/.test(word) || indexOfLabel(answers, word) !== undefined)
+  return text.split(areLabels ? /\s+/ : /[,;、>，；＞]/).filter((part) => part.trim() !== '')
 }
 
 /**
- * Returns the index of the answer with this name or number. Undefined if no answer matches, or if the name is
+ * Returns the index of the answer with this name or label. Undefined if no answer matches, or if the name is
  * ambiguous.
  */
 function numberOf(answers: readonly string[], text: string): number | undefined {
-  const named = indexOfName(answers, text)
-  if (named !== undefined) return named
-  const number = /^\d{1,3}$/.test(text.normalize('NFKC').trim()) ? Number(text.normalize('NFKC')) : 0
-  return number >= 1 && number <= answers.length ? number - 1 : undefined
+  return indexOfName(answers, text) ?? indexOfLabel(answers, text)
+}
+
+function indexOfLabel(answers: readonly string[], text: string): number | undefined {
+  const typed = text.normalize('NFKC').trim()
+  const position = /^\w+$/.test(typed) ? labelled(answerLabels(answers), typed) : 0
+  return position === 0 ? undefined : position - 1
 }
 
 function indexOfName(answers: readonly string[], text: string): number | undefined {
@@ -149,5 +178,5 @@ function indexOfName(answers: readonly string[], text: string): number | undefin
 
 const unknown = (answers: readonly string[], part: string): string =>
   answers.some((answer) => nameKey(answer) === nameKey(part))
-    ? `Several answers have the name "${part.trim()}". Type a number.`
-    : `There is no answer "${part.trim()}". Type its number, or its whole name.`
+    ? `Several answers have the name "${part.trim()}". Type a ${labelNoun(answers)}.`
+    : `There is no answer "${part.trim()}". Type its ${labelNoun(answers)}, or its whole name.`

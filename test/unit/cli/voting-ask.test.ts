@@ -40,6 +40,47 @@ describe('a vote in words', () => {
     assert.match(lines.join('\n'), /2 +No\n +\| Mine\n +\| +1 +Yes\n +1 +Yes/)
   })
 
+  for (const answers of [
+    ['2', '4', '6', '12'],
+    ['A', 'b', '２'],
+    ['Ada', 'Ben', '1, 2'],
+    ['0', '1', '2'],
+    ['1', '2', '2030'],
+  ])
+    it(`is the answer beside the typed label, or with the typed name, among ${answers.join(' / ')}`, async () => {
+      const questions = unwrap(
+        readRuled({
+          questions: [
+            { ...POOL, answers },
+            { question: 'Order?', answers, method: 'schulze' },
+          ],
+        }),
+      ).questions
+      const list = { ...questions[0]!, type: 'Lists', answers: [['Party', ...answers]] } as AnyQuestion
+      for (const question of [...questions, list])
+        for (const name of answers)
+          for (const isByName of [true, false]) {
+            const lines: string[] = []
+            const label = (): string =>
+              lines
+                .find((line) => line.endsWith(`  ${name}`))!
+                .trim()
+                .split(' ')[0]!
+            let asked = 0
+            const ask = async (): Promise<string> =>
+              [isByName ? name : label(), 'yes'][asked++] ?? assert.fail(name)
+            const [choice] = await askAnswers(
+              [question],
+              { ask },
+              { progress: (line) => void lines.push(line) },
+            )
+            assert.deepEqual(
+              choice!.slice(-answers.length),
+              answers.map((one) => Number(one === name)),
+            )
+          }
+    })
+
   it('is asked for again if it is no answer, or too many', () => {
     for (const [text, message] of [
       ['Cy', /no answer "Cy"/],

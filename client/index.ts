@@ -69,7 +69,7 @@ export { type BallotName, ballotName, isBallotName, parseBallotName } from './vo
 export { verifyChallenge } from './voting/challenge.ts'
 export type { BallotShelf } from './voting/kept.ts'
 export { type LetterLink, letterLink, parseLetterLink, parsePageAddress } from './voting/letter-link.ts'
-export { credentialOf } from './voting/prepare.ts'
+export { credentialOf, notOnRoll } from './voting/prepare.ts'
 export { verifyReceipt } from './voting/receipt.ts'
 export { notOpenText } from './voting/refusals.ts'
 export * from './voting/schedule.ts'

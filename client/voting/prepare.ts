@@ -80,14 +80,7 @@ export async function prepareBallot(
   // Capture the randomness used so far. A challenge reveals these bytes, so they must not include the
   // signature's randomness, which is drawn later.
   const opening = { answers: answers.map((answer) => [...answer]), randomness: chance.drawn() }
-  const isCopy = companionOf(record).corrects !== undefined
-  const otherwise = isCopy ? 'wait for a new letter or ask the registrars' : 'it is for another election'
-  if (counting === undefined)
-    throw new PsephosError(
-      'unknown-credential',
-      `this credential is not on the roll of election ${uuid}. Compare it with your letter again: ` +
-        `capital and small letters differ. If it is the same, ${otherwise}`,
-    )
+  if (counting === undefined) throw notOnRoll(record)
   const refusal = await voterRefusal(reader, read, counting, height)
   if (refusal !== undefined) throw refusal
   const way = await reader.light.verifiedWay(voter.head)
@@ -123,6 +116,17 @@ export async function prepareBallot(
       })
     },
   }
+}
+
+/** Returns the error for a credential that is not on an election's roll. */
+export function notOnRoll(record: ElectionRecord): PsephosError {
+  const isCopy = companionOf(record).corrects !== undefined
+  const otherwise = isCopy ? 'wait for a new letter or ask the registrars' : 'it is for another election'
+  return new PsephosError(
+    'unknown-credential',
+    `this credential is not on the roll of election ${record.draft.uuid}. Compare it with your letter again: ` +
+      `capital and small letters differ. If it is the same, ${otherwise}`,
+  )
 }
 
 /** Encrypts and casts a ballot in one step. */

@@ -19,6 +19,7 @@ import {
   type Client,
   type ClientError,
   credentialOf,
+  notOnRoll,
   notOpenText,
   noVoteText,
   type PreparedBallot,
@@ -30,6 +31,7 @@ import {
   companionOf,
   type ElectionRecord,
   isSeriesId,
+  isUpcoming,
   provisionsOf,
   seriesIdIn,
   takesBallots,
@@ -45,16 +47,18 @@ import type { Connection, NetworkOptions } from '../../office/network.ts'
 import { tellCustody } from '../../office/records/custody.ts'
 import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { Answers, Context, Terminal } from '../context.ts'
+import type { Answers, Context } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { requireOneStdin } from '../passphrase.ts'
+import { peerName } from '../peer-names.ts'
 import { askAnswers, type Layout } from './ask.ts'
 import { ballotFiles } from './ballot-files.ts'
 import { finishEarlier, type KeptOpenings, keptOpenings, tellDigits } from './digits.ts'
 import { awaitOpening } from './opening.ts'
 import { optionToReplace, type ReplacesOption, replacesIn } from './replaces.ts'
 import { voteInSeries } from './series.ts'
+import type { Choice } from './typed-answers.ts'
 
 export interface VoteOptions extends NetworkOptions, Answers, ReplacesOption {
   /**
@@ -180,12 +184,10 @@ async function castOrChallenge(
   // Tell the voter who can decrypt the ballots, and what has changed. With `--answers`, these lookups run in
   // parallel with the encryption, which saves a round trip.
   const telling = Promise.all([tellChanges(client, uuid, context), tellCustody(client, uuid, context)])
-  const replaces = await toReplace(client, vote, telling).catch(unsent)
-  const answers =
-    given ??
-    (await telling
-      .then(([read]) => askVoter(client, orFail(read).record, context.terminal!, context))
-      .catch(unsent))
+  const { answers, replaces } =
+    given === undefined
+      ? await askVoter(client, vote, telling, context).catch(unsent)
+      : { answers: given, replaces: vote.replaces }
   const [prepared, [read]] = await Promise.all([
     prepare(client, { ...vote, answers }, context).finally(() => telling),
     telling,
@@ -193,24 +195,10 @@ async function castOrChallenge(
   if (options.challenge !== undefined && (await isChallenged(prepared, context)))
     return endChallenged(uuid, prepared, options.challenge, context)
   const { oneBallot: isOnly = false, returnCodes: hasDigits = false } = provisionsOf(orFail(read).record)
-  const cast = await castIt(prepared, orFail(read).record, replaces, options, context)
+  const named = context.columns('stderr') === undefined ? [] : trust.genesis.validators
+  const nameOf = (peer: string): string => oneLine(peerName(named, peer))
+  const cast = await castIt(prepared, orFail(read).record, replaces, { ...options, nameOf }, context)
   return endCast(uuid, cast, { ...options, isOnly, hasDigits, networkId: trust.networkId }, context)
-}
-
-/**
- * Returns the ballot that the new one replaces. At a terminal, reads it before the questions, so that no peer
- * can delay the read until the voter has voted again elsewhere (T27). With `--answers`, the client chooses.
- */
-async function toReplace(
-  client: Client,
-  vote: Vote,
-  telling: Promise<unknown>,
-): Promise<CastOptions['replaces']> {
-  const { uuid, credential, given, replaces } = vote
-  if (replaces !== undefined || given !== undefined) return replaces
-  const read = async () => client.voter(uuid, credentialOf(uuid, credential).credential)
-  const [{ tracker }] = await Promise.all([read().finally(() => telling), telling])
-  return tracker ?? null
 }
 
 /** Rethrows an error from before the cast. If no peer has answered, adds that no ballot was sent. */
@@ -223,21 +211,32 @@ async function readAnswers(text: string): Promise<readonly (readonly number[])[]
   return parseAnswers(text.startsWith('@') ? await readText(text.slice(1), ANSWERS_BYTES_MAX) : text)
 }
 
-/** Shows the election's rules, and asks its questions. */
+/**
+ * Shows the election's rules and asks its questions, if this voter can vote now. Reads the ballot to replace
+ * before the questions, so that no peer can delay the read until the voter has voted again elsewhere (T27).
+ */
 async function askVoter(
   client: Client,
-  record: ElectionRecord,
-  terminal: Terminal,
+  { uuid, credential, replaces }: Vote,
+  telling: Promise<readonly [Result<CertifiedElection, ClientError>, unknown]>,
   context: Context,
-): ReturnType<typeof askAnswers> {
+): Promise<Pick<Vote, 'replaces'> & { readonly answers: readonly Choice[] }> {
+  const readVoter = async () => client.voter(uuid, credentialOf(uuid, credential).credential)
+  const [voter, [read]] = await Promise.all([readVoter().finally(() => telling), telling])
+  const { record } = orFail(read)
   const { draft } = record
   const isNoVote = noVoteText(draft)
   if (isNoVote !== undefined) throw new OfficeError('answers-invalid', isNoVote)
-  const closed = record.course && notOpenText(record)
+  const closed = notOpenText(record)
   if (closed !== undefined) throw new OfficeError('not-open', closed)
+  if (!voter.isOnRoll && !isUpcoming(voter)) throw notOnRoll(record)
   const { rules } = companionOf(record)
   for (const line of quorumPreview(draft.uuid, rules)) context.progress(line)
-  return askAnswers(draft.questions, terminal, context, rules, await layoutsOf(client, record, context))
+  const layouts = await layoutsOf(client, record, context)
+  return {
+    answers: await askAnswers(draft.questions, context.terminal!, context, rules, layouts),
+    replaces: replaces === undefined ? (voter.tracker ?? null) : replaces,
+  }
 }
 
 /**
@@ -248,14 +247,14 @@ async function castIt(
   prepared: PreparedBallot,
   record: ElectionRecord,
   replaces: CastOptions['replaces'],
-  { timeout, ignoreEarlier = false, openings }: CastingOptions,
+  { timeout, ignoreEarlier = false, openings, nameOf }: CastingOptions & { nameOf(peer: string): string },
   context: Context,
 ): Promise<CastBallot> {
   let tracker: string | undefined
   const onProgress = (progress: CastProgress): void => {
     if (progress.step === 'sent' || progress.step === 'earlier') tracker = progress.tracker
     if (progress.step === 'sent' && progress.opening) openings.add(progress.tracker, progress.opening)
-    context.progress(wordsOf(progress))
+    context.progress(wordsOf(progress, nameOf))
   }
   try {
     const casting = prepared.cast(timeout && timeout * 1000, { onProgress, ignoreEarlier, replaces })
@@ -369,16 +368,16 @@ async function endCast(
   return { election: uuid, tracker, height, ballot: name, ...receipt }
 }
 
-function wordsOf(progress: CastProgress): string {
+function wordsOf(progress: CastProgress, nameOf: (peer: string) => string): string {
   switch (progress.step) {
     case 'sent':
       return progress.attempt === 1
         ? `sent; its tracker is ${progress.tracker}`
         : `sent again (attempt ${progress.attempt})`
     case 'accepted':
-      return `taken by ${progress.peer} (${progress.peers} so far)`
+      return `taken by ${nameOf(progress.peer)} (${progress.peers} so far)`
     case 'refused':
-      return `not taken by ${progress.peer}: ${progress.code}: ${progress.detail}`
+      return `not taken by ${nameOf(progress.peer)}: ${progress.code}: ${progress.detail}`
     case 'in-line':
       return 'the peers are busy; the ballot is in line, and is sent again shortly'
     case 'final':

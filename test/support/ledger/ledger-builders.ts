@@ -15,6 +15,7 @@ import {
   createPartialDecryption,
   createTrusteeKey,
   createUuid,
+  credentialSecret,
   decodeTally,
   type Election,
   encodePartialDecryption,
@@ -407,6 +408,8 @@ export function aPreparation(
 
 /** Options of {@link aFrozenElection} and {@link anOpenElection}. */
 export interface ElectionOptions {
+  /** The voting code of one more voter, for tests that type it. */
+  readonly code?: string
   readonly draft?: Partial<ElectionDraft>
   readonly voters?: number
   /** The weight of each voter. If given, the roll is weighted. */
@@ -416,7 +419,9 @@ export interface ElectionOptions {
 /** Drafts an election on the chain and brings it to `frozen`, in two blocks. Returns its uuid. */
 export function aFrozenElection(chain: TestChain, options: ElectionOptions = {}): string {
   const draft = aDraft(options.draft)
-  const roll = aRoll(options.voters ?? 3, options.weights)
+  const roll = [...aRoll(options.voters ?? 3, options.weights)]
+  if (options.code !== undefined)
+    roll.push({ credential: publicCredential(credentialSecret(draft.uuid, options.code)), weight: 1n })
   const isWeighted = options.weights !== undefined
   const { draft: first, keys, chunks, signatures } = aPreparation(chain.networkId, draft, roll, isWeighted)
   extend(chain, [first])

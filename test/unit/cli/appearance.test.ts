@@ -140,9 +140,10 @@ describe('a draft with files', () => {
 
   it('shows a voter the statements in a random order', () => {
     const chain = aChain()
-    const uuid = anOpenElection(chain, { draft: aCouncilDraft(aCouncil(15)) })
+    const typed = createCredential(randomBytes)
+    const uuid = anOpenElection(chain, { draft: aCouncilDraft(aCouncil(15)), code: typed })
     return withChainCommands(chain, async ({ runAt, write }) => {
-      const code = write('code.txt', createCredential(randomBytes))
+      const code = write('code.txt', typed)
       const { stderr } = await runAt(aPerson('7', 'no'), 'vote', uuid, '--credential', code)
       assert.match(stderr, /7 +Candidate 7\s+\| I have lived here for 8 years.*Your vote:.*Candidate 7/s)
       const order = stderr.match(/\d+(?= +Candidate)/g)!.map(Number)

@@ -277,6 +277,19 @@ describe('psephos vote', () => {
       assert.equal(toBase64(ballotCommitment(ballot!)), commitment)
     }))
 
+  it('asks no question if the code is not on the roll', () =>
+    inTown(async ({ path, network }) => {
+      writeFileSync(path('other.txt'), createCredential(seededRandom('another election')))
+      const person = aPerson('1', 'yes')
+      const run = await runCommand(
+        ['vote', VOTERS_UUID, '--credential', path('other.txt'), ...network],
+        '',
+        person,
+      )
+      assert.match(run.stderr, /^error: unknown-credential: /m)
+      assert.deepEqual(person.questions, [])
+    }))
+
   it('takes lists and rankings in words, and opens or casts what it has repeated', () =>
     inTown(
       async ({ path, network, chain }) => {

@@ -46,12 +46,13 @@ const QUESTIONS: readonly AnyQuestion[] = [
   aRanking('schulze', { tieOrder: [2, 0, 1] }),
 ]
 
+const CODE = createCredential(seededRandom('code'))
 const ORDER = /In a tie, the answer that comes first in this order wins: Blue.*, Red.* and Green/
 
 function inElection(use: (commands: ChainCommands, uuid: string, tally: () => void) => Promise<void>) {
   const chain = aChain()
   const draft = { name: forged('Bridge'), questions: QUESTIONS, ...thresholdTrustees(3, 2) }
-  const uuid = anOpenElection(chain, { voters: 2, draft })
+  const uuid = anOpenElection(chain, { voters: 1, code: CODE, draft })
   const tally = (): void => {
     extend(chain, [cast(anAnyBallot(chain, uuid, 0))])
     closeElection(chain, uuid)
@@ -69,7 +70,7 @@ function assertOwnLines({ stdout, stderr }: CommandRun): void {
 describe('texts of an election in a terminal', () => {
   it('cannot begin a line when a voter is asked', () =>
     inElection(async ({ runAt, write }, uuid) => {
-      const code = write('code.txt', createCredential(seededRandom('code')))
+      const code = write('code.txt', CODE)
       const asked = await runAt(aPerson('1', '1, 3', '1', '2, 1', 'no'), 'vote', uuid, '--credential', code)
       assert.match(asked.stderr, /^Your vote:/m)
       assertOwnLines(asked)

@@ -3,7 +3,6 @@
  * anything is encrypted.
  */
 
-import { gradeLabels } from '../../../client/counting/index.ts'
 import { chosenIn, methodOf, type QuestionMethod, shownQuestion } from '../../../client/index.ts'
 import { amountText, ENGLISH_RULES } from '../../../client/rules/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
@@ -22,6 +21,7 @@ import {
   readChoice,
   readGrade,
   readRanking,
+  typedGradeLabels,
 } from './typed-answers.ts'
 
 type Progress = Pick<Context, 'progress'>
@@ -154,7 +154,7 @@ async function askEach(
   context: Progress,
 ): Promise<Choice> {
   const { grades, most, isBlankAllowed } = method
-  for (const [i, label] of gradeLabels(grades).entries())
+  for (const [i, label] of typedGradeLabels(grades).entries())
     context.progress(`  ${label}  ${oneLine(grades[i]!)}`)
   const what = grades.length > 0 ? 'Number or name of a grade' : `0 to ${most}`
   const given = answers.map(() => 0)

@@ -17,18 +17,41 @@ export type Choice = readonly number[]
  */
 export function answerLabels(answers: readonly string[]): readonly string[] {
   const numbers = answers.map((_, i) => String(i + 1))
-  const partsByAnswer = answers.map((name) => name.normalize('NFKC').toUpperCase().match(PART) ?? [])
   const isNumber = (part: string): boolean => numbers[Number(part) - 1] !== undefined
-  const isClear = partsByAnswer.every((parts, i) => !parts.every(isNumber) || Number(parts.join()) === i + 1)
-  if (isClear) return numbers
-  const taken = new Set(partsByAnswer.flat())
+  const isClear = answers.every((name, i) =>
+    readingsOf(name).every((parts) => !parts.every(isNumber) || Number(parts.join()) === i + 1),
+  )
+  return isClear ? numbers : freeLetters(answers)
+}
+
+/** Returns the label that a voter can type for each grade. No label is the name of another grade. */
+export function typedGradeLabels(grades: readonly string[]): readonly string[] {
+  const labels = gradeLabels(grades)
+  return labels.every((label, i) => (indexOfName(grades, label) ?? i) === i) ? labels : freeLetters(grades)
+}
+
+/** Returns a letter for each name, and skips the letters that are words of the names. */
+function freeLetters(names: readonly string[]): readonly string[] {
+  const taken = new Set(names.flatMap(readingsOf).flat())
   const letters: string[] = []
-  for (let i = 0; letters.length < answers.length; i++) if (!taken.has(letterAt(i))) letters.push(letterAt(i))
+  for (let i = 0; letters.length < names.length; i++)
+    if (!taken.has(nameKey(letterAt(i)))) letters.push(letterAt(i))
   return letters
 }
 
-/** The text between the signs that separate typed answers. */
-const PART = /[^\s,;、>=]+/g
+/** Returns the words of a name, with and without its blanks, because a typed name matches either way. */
+function readingsOf(name: string): readonly (readonly string[])[] {
+  return [wordsOf(name), wordsOf(nameKey(name))]
+}
+
+/** Returns the keys of the texts between the signs that separate typed answers. */
+function wordsOf(text: string): readonly string[] {
+  return text
+    .normalize('NFKC')
+    .split(/[\s,;、>=]/)
+    .map(nameKey)
+    .filter((word) => word !== '')
+}
 
 /** Returns what the voter calls the labels of these answers. */
 export function labelNoun(answers: readonly string[]): 'number' | 'letter' {
@@ -63,8 +86,7 @@ export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text
   for (const part of partsOf(names, text, lists)) {
     const list = lists.findIndex((name) => nameKey(name) === nameKey(part))
     if (list >= 0) {
-      const numbers = part.normalize('NFKC').trim().split(/\s+/)
-      if (numbers.every((one) => indexOfLabel(names, one) !== undefined))
+      if (hasOnlyLabels(names, part))
         return (
           `"${part.trim()}" is both a list and the ${noun} of a candidate. ` +
           'Type the names of the candidates.'
@@ -132,7 +154,7 @@ export function readGrade(
 ): number | string {
   const typed = text.normalize('NFKC').trim()
   if (grades.length > 0) {
-    const grade = (indexOfName(grades, text) ?? -1) + 1 || labelled(gradeLabels(grades), typed)
+    const grade = (indexOfName(grades, text) ?? -1) + 1 || labelled(typedGradeLabels(grades), typed)
     return grade || `There is no grade "${text.trim()}". Type its number, or its whole name.`
   }
   return /^\d{1,3}$/.test(typed) && Number(typed) <= most
@@ -150,7 +172,7 @@ export function isBlank(answers: readonly string[], text: string): boolean {
  * one answer or list is not split.
  */
 function partsOf(answers: readonly string[], text: string, lists: readonly string[] = []): readonly string[] {
-  if (indexOfName([...answers, ...lists], text) !== undefined) return [text]
+  if ((numberOf(answers, text) ?? indexOfName(lists, text)) !== undefined) return [text]
   const words = text.normalize('NFKC').match(/\S+/g) ?? []
   const areLabels = words.every((word) => /^\d+$/.test(word) || indexOfLabel(answers, word) !== undefined)
   return text.split(areLabels ? /\s+/ : /[,;、>，；＞]/).filter((part) => part.trim() !== '')
@@ -161,7 +183,13 @@ function partsOf(answers: readonly string[], text: string, lists: readonly strin
  * ambiguous.
  */
 function numberOf(answers: readonly string[], text: string): number | undefined {
+  // Names match without their blanks, but the labels "2 1" do not mean the answer "21".
+  if (wordsOf(text).length > 1 && hasOnlyLabels(answers, text)) return undefined
   return indexOfName(answers, text) ?? indexOfLabel(answers, text)
+}
+
+function hasOnlyLabels(answers: readonly string[], text: string): boolean {
+  return wordsOf(text).every((word) => indexOfLabel(answers, word) !== undefined)
 }
 
 function indexOfLabel(answers: readonly string[], text: string): number | undefined {
@@ -177,6 +205,6 @@ function indexOfName(answers: readonly string[], text: string): number | undefin
 }
 
 const unknown = (answers: readonly string[], part: string): string =>
-  answers.some((answer) => nameKey(answer) === nameKey(part))
+  answers.filter((answer) => nameKey(answer) === nameKey(part)).length > 1
     ? `Several answers have the name "${part.trim()}". Type a ${labelNoun(answers)}.`
     : `There is no answer "${part.trim()}". Type its ${labelNoun(answers)}, or its whole name.`

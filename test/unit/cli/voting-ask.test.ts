@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import { askAnswers } from '../../../apps/cli/voting/ask.ts'
 import { readCandidates, readChoice, readGrade, readRanking } from '../../../apps/cli/voting/typed-answers.ts'
 import { readRuled } from '../../../apps/office/drafts/rules.ts'
+import { oneLine } from '../../../apps/office/text.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import { aPerson } from './command-line.ts'
@@ -46,6 +47,8 @@ describe('a vote in words', () => {
     ['Ada', 'Ben', '1, 2'],
     ['0', '1', '2'],
     ['1', '2', '2030'],
+    ['\u200f2', '\u200f4', '\u200f6'],
+    ['2', 'A\u200d', '6'],
   ])
     it(`is the answer beside the typed label, or with the typed name, among ${answers.join(' / ')}`, async () => {
       const questions = unwrap(
@@ -63,7 +66,7 @@ describe('a vote in words', () => {
             const lines: string[] = []
             const label = (): string =>
               lines
-                .find((line) => line.endsWith(`  ${name}`))!
+                .find((line) => line.endsWith(`  ${oneLine(name)}`))!
                 .trim()
                 .split(' ')[0]!
             let asked = 0
@@ -80,6 +83,34 @@ describe('a vote in words', () => {
             )
           }
     })
+
+  it('does not join several labels into a name', () => {
+    const method = { hasEqualPlaces: false, isBlankAllowed: false }
+    assert.deepEqual(readRanking(['16', '18', '21'], method, '2 1'), [2, 1, 0])
+    const read = (answers: string[], text: string) => readChoice({ ...POOL, max: 3, answers }, text)
+    assert.deepEqual(read(['6', '9', '12'], '1 2'), [1, 1, 0])
+    assert.deepEqual(read(['0', '1', 'AB'], 'a b'), [1, 1, 0])
+    assert.deepEqual(read(['500', '1000'], '1 000'), [0, 1])
+    assert.match(String(read(['6', '9', '12'], '1 2, 1')), /no answer "1 2"/)
+    const answers = [
+      ['Red', 'Ada', 'Ben'],
+      ['1, 2', 'Cy'],
+    ]
+    assert.match(String(readCandidates({ answers }, '1,2')), /both a list and the number/)
+  })
+
+  it('labels no grade with the name of another', async () => {
+    const grades = ['A1', 'A2', 'B1', 'C']
+    const { questions } = unwrap(
+      readRuled({
+        questions: [{ question: 'Who?', answers: ['Ada', 'Bo'], method: 'majority-judgment', grades }],
+      }),
+    )
+    const lines: string[] = []
+    const context = { progress: (line: string) => void lines.push(line) }
+    assert.deepEqual(await askAnswers(questions, aPerson('D', 'C', 'yes'), context), [[3, 4]])
+    assert.ok(lines.includes('  D  B1'))
+  })
 
   it('is asked for again if it is no answer, or too many', () => {
     for (const [text, message] of [

@@ -1,19 +1,20 @@
 /** Lets a voter at a terminal wait for an election that is about to open. */
-import type { Client } from '../../../client/index.ts'
+import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { isUpcoming, openingOf } from '../../../core/ledger/index.ts'
 import { count } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { FINALITY_TIMEOUT_S, OPENING_WAIT_MS } from '../limits.ts'
 
-/** Waits for the opening if the chain's time is at most {@link OPENING_WAIT_MS} before it. */
+/** Reads an election. Waits for the opening if the chain's time is at most {@link OPENING_WAIT_MS} before it. */
 export async function awaitOpening(
   client: Client,
   uuid: string,
   context: Pick<Context, 'progress'>,
-): Promise<void> {
-  const { record, time } = await client.election(uuid)
+): Promise<CertifiedElection> {
+  const read = await client.election(uuid)
+  const { record, time } = read
   const leftMs = openingOf(record) - time
-  if (!isUpcoming(record) || record.course?.awaitsOpening || leftMs > OPENING_WAIT_MS) return
+  if (!isUpcoming(record) || record.course?.awaitsOpening || leftMs > OPENING_WAIT_MS) return read
   context.progress(`waiting for the election to open, in ${count(Math.ceil(leftMs / 1000), 'second')}`)
-  await client.waitFor(uuid, (later) => !isUpcoming(later), leftMs + FINALITY_TIMEOUT_S * 1000)
+  return client.waitFor(uuid, (later) => !isUpcoming(later), leftMs + FINALITY_TIMEOUT_S * 1000)
 }

@@ -25,7 +25,7 @@ import {
   type PreparedBallot,
   shownQuestion,
 } from '../../../client/index.ts'
-import { fromBase64, jsonOf, type Result, shell } from '../../../core/base/index.ts'
+import { fromBase64, jsonOf, ok, type Result, shell } from '../../../core/base/index.ts'
 import {
   applies,
   companionOf,
@@ -180,10 +180,11 @@ async function castOrChallenge(
   context: Context,
 ): Promise<VoteFields> {
   const { uuid, given } = vote
-  if (given === undefined) await awaitOpening(client, uuid, context).catch(unsent)
+  // Keep this read, because a second one could come from a peer that has not yet seen the opening.
+  const known = given === undefined ? await awaitOpening(client, uuid, context).catch(unsent) : undefined
   // Tell the voter who can decrypt the ballots, and what has changed. With `--answers`, these lookups run in
   // parallel with the encryption, which saves a round trip.
-  const telling = Promise.all([tellChanges(client, uuid, context), tellCustody(client, uuid, context)])
+  const telling = Promise.all([tellChanges(client, uuid, known, context), tellCustody(client, uuid, context)])
   const { answers, replaces } =
     given === undefined
       ? await askVoter(client, vote, telling, context).catch(unsent)
@@ -462,13 +463,14 @@ async function layoutsOf(
   })
 }
 
-/** Reads an election, prints its notices if it is open, and returns it. */
+/** Reads an election unless it is known, prints its notices if it is open, and returns it. */
 async function tellChanges(
   client: Client,
   uuid: string,
+  known: CertifiedElection | undefined,
   context: Pick<Context, 'progress'>,
 ): Promise<Result<CertifiedElection, ClientError>> {
-  const read = await asResult(client.election(uuid))
+  const read = known ? ok(known) : await asResult(client.election(uuid))
   if (!read.ok || !takesBallots(read.value.record)) return read
   const { record } = read.value
   for (const linesOf of [originLines, courseLines, withdrawalLines])

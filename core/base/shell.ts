@@ -11,8 +11,8 @@ import { utf8 } from './bytes.ts'
 /** One value, which is never an option, or a list of words, which can have options. */
 export type ShellValue = string | number | readonly (string | number)[]
 
-/** A word that no shell changes. */
-const PLAIN = /^[\w./:+-][\w./:+@=,-]*$/
+/** A word that no shell changes, and whose end cannot be taken for the end of a sentence. */
+const PLAIN = /^[\w./:+-][\w./:+@=,-]*(?<![^./]\.|[,:])$/
 /** The characters that keep a meaning between double quotes. */
 const ACTIVE = /["$`!]|\\(?:\\|$)/
 /** A joiner that belongs to the spelling of Persian or of a script of South Asia. */

@@ -128,7 +128,7 @@ export function matchPaperList<T extends Enrolled>(
   const reading = fittingReading(list.voters, index)
   const unnumbered = withoutRowNumbers(reading, index, options)
   // A desk's file has no row numbers, and its other columns are in no register.
-  const rivals = list.otherColumns.includes('credential') ? [] : rivalNames(reading, options)
+  const rivals = list.otherColumns.includes('credential') ? [] : rivalNames(reading, index, options)
   const rows = reading.map((written, i): PaperRow<T> => {
     const shown = list.voters[i]!
     const row = { line: list.lines[i]!, written, ...meaningOf(written, index, options, mayLook) }
@@ -138,7 +138,7 @@ export function matchPaperList<T extends Enrolled>(
       return { line: row.line, written, doubt: 'numbered' }
     const names = rivals[i] ?? []
     const confirms = (text: string): boolean =>
-      [index.byAny(text), index.byCell(text)].some(
+      [index.byAny(text), index.byCell(text), index.byNamePart(text)].some(
         (group) => mayLook(group.length) && group.some(({ voter }) => voter === row.voter),
       )
     if (names.length > 0 && ![...names, names.join(' ')].some(confirms))
@@ -202,12 +202,20 @@ function mostlyCountUp(cells: readonly string[]): boolean {
 
 /**
  * If the numbers of the rows may have been taken for the names, returns each row's cells that can name its voter
- * instead. Unlike a station or a tick, they differ in most rows.
+ * instead. Unlike a station or a tick, they differ in most rows. If the numbers do not count up, only a part of
+ * a voter's name is such a cell.
  */
-function rivalNames(rows: readonly Voter[], { stated = [] }: MatchOptions): readonly (readonly string[])[] {
+function rivalNames<T>(
+  rows: readonly Voter[],
+  { byNamePart }: Index<T>,
+  { stated = [] }: MatchOptions,
+): readonly (readonly string[])[] {
   const isStated = stated.includes('name') || (stated.includes('id') && rows.some(({ id }) => id))
-  if (isStated || !mostlyCountUp(rows.map(({ name }) => nameKey(name)))) return []
-  const canName = (cell: string): boolean => /^\d+$|\p{L}./u.test(cell) && !/\d:\d\d/.test(cell)
+  const numbers = rows.map(({ name }) => nameKey(name))
+  const countsUp = mostlyCountUp(numbers)
+  if (isStated || !(countsUp || numbers.every((number) => ROW_NUMBER.test(number)))) return []
+  const canName = (cell: string): boolean =>
+    countsUp ? /^\d+$|\p{L}./u.test(cell) && !/\d:\d\d/.test(cell) : byNamePart(cell).length > 0
   const table = rows.map(({ email = '', others = [] }) => [email, ...others])
   const differ = (table[0] ?? []).map(
     (_, at) => 2 * new Set(table.map((cells) => cells[at] ?? '').filter(canName)).size > rows.length,
@@ -267,6 +275,8 @@ type Lookup<T> = (text: string) => readonly Candidate<T>[]
 
 interface Index<T> {
   readonly byName: Lookup<T>
+  /** Looks people up by one word of their name, such as the surname. */
+  readonly byNamePart: Lookup<T>
   /** Looks people up by name, voter number or e-mail address. */
   readonly byAny: Lookup<T>
   /** Looks people up by the other columns of the list of voters. */
@@ -308,6 +318,7 @@ function indexOf<T extends Enrolled>({ people, absent }: Electorate<T>): Index<T
       lookupBy(({ names, ids, emails }) => [...names, ...ids, ...emails]),
       byWords,
     ),
+    byNamePart: lookupBy(({ unordered }) => unordered.join(' ').match(/(?<!\S)\p{L}\S+/gu) ?? []),
     byCell: lookupBy(({ cells }) => cells),
     byNumber: lookupBy(({ names, ids, earlier }) => [
       ...[...names, ...ids].filter((key) => !/^\d+$|\p{L}/u.test(key)).map(numberKey),

@@ -78,6 +78,9 @@ const LISTS: Readonly<Record<string, readonly Row[]>> = {
   'do not take row numbers for voters if the names have an unknown heading': [
     ['No.,Signature\n1,Falk\n2,Reed\n', TOWN, /belongs to "Ada Lind"/],
     ['No.,Etu,Suku\n1,Jina,Falk\n2,Soma,Reed\n', TOWN, /belongs to "Ada Lind"/],
+    ['No.,Signature\n1,Falk\n3,Reed\n', TOWN, /belongs to "Ada Lind"/],
+    ['No.,Signature\n2,Falk\n1,Reed\n', TOWN, /belongs to "Ben Roe"/],
+    ['No.,Signature\n2,Roe\n1,Lind\n', TOWN, 'Ben,Ada'],
     ['No.,Card\n1,4\n2,3\n', TOWN, /belongs to "Ada Lind"/],
     ['No.,Etu,Suku\n1,Ada,Lind\n2,Ben,Roe\n', TOWN, 'Ada,Ben'],
     ['Number,Station,Time\n1,North,9:15 am\n2,North,9:20 am\n', TOWN, 'Ada,Ben'],

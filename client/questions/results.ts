@@ -25,9 +25,9 @@ import { encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE } from '../limits.ts'
 import { askProved, electionCheck, type Reader, readElection } from '../reads.ts'
-import { withOtherQuestions } from '../records/same-questions.ts'
 import type { gapInSum } from '../result/figures.ts'
 import type { CertifiedElection, CertifiedPoll, Electorate } from '../types.ts'
+import { withOtherQuestions } from './same-questions.ts'
 import { latestCopy } from './series.ts'
 
 /**

@@ -22,6 +22,7 @@ import {
   withdrawalsOf,
 } from '../../core/ledger/index.ts'
 import { splitVotes, statedRules } from '../archive/figures.ts'
+import { haveSameQuestions } from '../questions/same-questions.ts'
 import { readDescription } from '../questions/translations.ts'
 import {
   type Figures,
@@ -34,7 +35,6 @@ import {
 } from '../result/figures.ts'
 import type { Gap } from '../result/gap.ts'
 import type { CertifiedPoll } from '../types.ts'
-import { haveSameQuestions } from './same-questions.ts'
 
 /** Returns the figures that the validators certified. */
 export function recordFigures(record: ElectionRecord): Figures {

@@ -17,7 +17,7 @@ import {
   MIN_DISK_BYTES,
   RESTING_HEALTH_INTERVAL_MS,
 } from './limits.ts'
-import type { Vitals } from './vitals.ts'
+import type { Presence, Vitals } from './vitals.ts'
 
 export type CheckName =
   | 'sync'
@@ -51,7 +51,7 @@ interface Rule extends Pick<Check, 'name' | 'unit'> {
   ) => { readonly warn?: number; readonly fail: number } | { readonly warn: number; readonly fail?: never }
   readonly isLeast?: true
   readonly fails?: (vitals: Vitals) => boolean
-  readonly advice: string
+  readonly advice: string | ((vitals: Vitals) => string)
   /**
    * Describes the problem. Only checks of this machine have this function, because `situations.ts` describes
    * problems with the network.
@@ -86,7 +86,8 @@ const RULES: readonly Rule[] = [
     value: ({ validators }) => validators.filter(({ isSilent }) => !isSilent).length,
     limits: ({ quorum, validators }) => ({ warn: validators.length, fail: quorum }),
     isLeast: true,
-    advice: 'some validators are silent: psephos status names them; call those who run them',
+    advice: ({ validators }) =>
+      `nothing is heard from ${namesText(validators.filter(({ isSilent }) => isSilent))}; call their operators`,
   },
   {
     name: 'peers',
@@ -171,7 +172,7 @@ export function checksOf(vitals: Vitals): readonly Check[] {
       ...(value === undefined ? {} : { value }),
       limit: (state === 'warn' ? warn : fail) ?? fail ?? warn ?? 0,
       unit,
-      ...(state === 'ok' ? {} : { advice }),
+      ...(state === 'ok' ? {} : { advice: typeof advice === 'string' ? advice : advice(vitals) }),
     }
   })
 }
@@ -195,22 +196,61 @@ export function timeText(ms: number): string {
   return ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`
 }
 
+/** Maximum number of validators that a piece of advice names. */
+const MAX_NAMES = 3
+
+function namesText(validators: readonly Presence[]): string {
+  const names = validators
+    .slice(0, MAX_NAMES)
+    .map(({ name }) => name)
+    .join(', ')
+  return validators.length > MAX_NAMES ? `${names} and ${validators.length - MAX_NAMES} more` : names
+}
+
+/** The checks that fail while too few validators run. */
+const NEED_OTHERS: readonly CheckName[] = ['sync', 'progress', 'validators', 'peers']
+
+/** Says which validators this validator waits for. Returns undefined if it has heard from a quorum. */
+function waitingAdvice({ isValidator, validators, quorum }: Vitals): string | undefined {
+  const unheard = validators.filter(
+    ({ isSelf, lastHeard, pulseAgoMs, standsAt }) =>
+      !isSelf && (lastHeard ?? pulseAgoMs ?? standsAt) === undefined,
+  )
+  if (!isValidator || validators.length - unheard.length >= quorum) return undefined
+  return (
+    `blocks need ${quorum} of the ${validators.length} validators, and nothing is heard from ${namesText(unheard)} ` +
+    'yet. If they run, check the network of this machine, and the addresses in node.yaml'
+  )
+}
+
 /**
- * Logs whether the node is ready: once after startup, and then whenever that changes. Returns a function that
- * stops the logging.
+ * Logs whether the node is ready: once after startup, and then whenever that changes. A validator that starts
+ * before the others first logs that it waits for them. Returns a function that stops the logging.
  */
 export function watchReadiness(
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
   vitals: () => Vitals,
 ): () => void {
   let wasReady: boolean | undefined
+  let waitedAt: number | undefined
   let since = clock.monotonic()
   let timer: Timer
   const look = (): void => {
     const measured = vitals()
     const now = checksOf(measured)
-    if (isReady(now) !== wasReady) {
-      const failing = now.filter(({ ok }) => !ok)
+    const failing = now.filter(({ ok }) => !ok)
+    const waiting = wasReady === undefined ? waitingAdvice(measured) : undefined
+    const isMachineSound = failing.every(({ name }) => NEED_OTHERS.includes(name))
+    // Validators that have just met need time for their first block.
+    const hasJustMet =
+      wasReady === undefined &&
+      waitedAt !== undefined &&
+      clock.monotonic() - waitedAt <= measured.progressLimitMs
+    const isExcused = failing.length > 0 && isMachineSound && hasJustMet
+    if (waiting !== undefined && isMachineSound) {
+      if (waitedAt === undefined) logger.warn('waiting for other validators', { advice: waiting })
+      waitedAt = clock.monotonic()
+    } else if (isReady(now) !== wasReady && !isExcused) {
       const afterMs = clock.monotonic() - since
       wasReady = failing.length === 0
       since = clock.monotonic()

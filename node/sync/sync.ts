@@ -258,7 +258,9 @@ export class Sync {
     if (isCaughtUp === this.#isCaughtUp) return
     this.#isCaughtUp = isCaughtUp
     const height = this.#dependencies.chain.height()
-    this.#dependencies.logger.info(isCaughtUp ? 'caught up' : 'catching up', { height })
+    // A node without peers cannot know whether it has caught up.
+    const level = isCaughtUp && this.nodes().length === 0 ? 'debug' : 'info'
+    this.#dependencies.logger[level](isCaughtUp ? 'caught up' : 'catching up', { height })
   }
 
   async #askStatus(): Promise<void> {

@@ -22,9 +22,36 @@ describe('the watch over readiness', () => {
       ['ready', 'not ready', 'ready'],
     )
     assert.deepEqual(written[1].failing, ['progress', 'validators'])
+    assert.match(written[1].advice[1], /from node-3, node-4;/)
     assert.equal(written[2].afterMs, 5 * HEALTH_INTERVAL_MS)
     stop()
     assert.equal(clock.nextTimer(), undefined)
+  })
+
+  it('says once that a lone validator waits, and hides no fault of its machine', async () => {
+    const validators = someVitals().validators.map(({ lastHeard, standsAt, ...unheard }) => unheard)
+    const alone = { validators, peers: 0, isCatchingUp: true, othersHeight: undefined }
+    for (const [next, message] of [
+      [{}, 'ready'],
+      [{ peers: 0 }, 'not ready'],
+      [{ ...alone, diskFreeBytes: 0 }, 'not ready'],
+    ] as const) {
+      const clock = createManualClock(0)
+      const { logger, lines } = aCollectedLog()
+      let ailments: Ailments = alone
+      const stop = watchReadiness({ clock, logger }, () => someVitals(ailments))
+      await clock.advance(5 * HEALTH_INTERVAL_MS)
+      ailments = { peers: 0 }
+      await clock.advance(HEALTH_INTERVAL_MS)
+      ailments = next
+      await clock.advance(someVitals().progressLimitMs)
+      stop()
+      assert.deepEqual(
+        lines.map((line) => JSON.parse(line).msg),
+        ['waiting for other validators', message],
+      )
+      assert.match(lines[0]!, /3 of the 4 validators.* node-2, node-3, node-4 yet/)
+    }
   })
 
   it('looks less often during a rest', async () => {

@@ -28,7 +28,7 @@ describe('what a daemon serves over HTTP', () => {
     assert.equal(status, 503)
     assert.deepEqual(json.failing, ['progress', 'validators'])
     const checks = json.checks as readonly { readonly name: string; readonly advice?: string }[]
-    assert.match(checks.find(({ name }) => name === 'validators')?.advice ?? '', /call those who run them/)
+    assert.match(checks.find(({ name }) => name === 'validators')?.advice ?? '', /call their operators/)
     await network.stopAll()
   })
 

@@ -1,10 +1,11 @@
 /** Connects a command to the network that its options name, and opens the key of its office. */
 
 import type { ClientDependencies, Trust } from '../../client/index.ts'
+import { shell } from '../../core/base/index.ts'
 import { isWebSocket, withoutWebSockets } from '../../network/multiaddrs.ts'
 import { openHome, type PublicHome, readHome } from '../../node/home/home.ts'
 import { loadKey } from '../../node/keys/keys.ts'
-import { OfficeError } from '../office/error.ts'
+import { isFailure, OfficeError } from '../office/error.ts'
 import { type Connection, knownPeers, type NetworkOptions, trustOf, withClient } from '../office/network.ts'
 import { openSession, type Session, type SigningOffice } from '../office/offices.ts'
 import { completed, givenIn } from './advice.ts'
@@ -46,6 +47,8 @@ export async function withNetwork<T>(
     return await withClient(trust, peers, prompter, use, { ...more, ...(canDial && { canDial }) })
   } catch (error) {
     if (error instanceof OfficeError) error.message = completed(error.message, givenIn(options))
+    if (isFailure(error, 'unknown-election'))
+      error.message += shell`. To see the ids: psephos election list ${givenIn(options).network}`
     throw error
   }
 }

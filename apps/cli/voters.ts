@@ -41,7 +41,8 @@ export async function confirmVoters(
   const [bytes, options] = [await readInput(path, VOTERS_BYTES_MAX), await withMapping(path, given)]
   const read = await readForRegisters(bytes, options, given.register ?? [])
   const show = (lines: readonly string[], doubts: readonly MappingDoubt[]): void => {
-    for (const line of [`${path}:`, ...lines.map(indent)]) prompter.progress(line)
+    // A terminal lays out a table only if it gets all lines together.
+    prompter.progress([`${path}:`, ...lines.map(indent)].join('\n'))
     const inError = read.ok ? undefined : doubts.find(({ isBlocking }) => isBlocking)
     for (const doubt of doubts) if (doubt !== inError) prompter.warn(oneLine(problemLine(doubt)))
     if (doubts.length > 0)

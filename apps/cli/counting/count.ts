@@ -113,7 +113,7 @@ async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): 
   const tables = files.flatMap(({ file, table }) =>
     table === undefined ? [] : [...(isSingle ? [] : [oneLine(`${file}:`)]), ...mappingLines(table), ''],
   )
-  for (const line of tables) prompter.progress(line)
+  if (tables.length > 0) prompter.progress(tables.join('\n'))
   for (const line of warnings) prompter.warn(line)
   const isDoubtful = warnings.length > 0 || files.some((one) => one.isDoubtful || one.leftOut.length > 0)
   if (!isDoubtful) for (const line of account) prompter.progress(line)

@@ -18,7 +18,8 @@ import type { LetterRules } from '../../office/letters/texts.ts'
 import { ENROLMENT_FAULTS_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import type { NetworkOptions } from '../../office/network.ts'
 import { requireAcceptedCodes } from '../../office/series/codes.ts'
-import { table } from '../../office/text.ts'
+import { count, indent, pairs, table } from '../../office/text.ts'
+import { requireNoCodes } from '../../office/voters/codes-folder.ts'
 import { type CollectOptions, collectRoll } from '../../office/voters/collect.ts'
 import {
   type CredentialsOptions,
@@ -43,6 +44,7 @@ type GenerateOptions = CredentialsOptions & KeyOption & { readonly draft?: strin
 
 /** Makes a private credential for each voter, and the public roll. */
 export async function runGenerate(typed: GenerateOptions, context: Context): Promise<void> {
+  await requireNoCodes(typed.out)
   const given = { ...typed, encryptsWith: await encryptingKey(typed, context) }
   const { election, reserve } = given
   if (isSeriesId(election)) return runGeneratePapers(given, context)
@@ -54,7 +56,7 @@ export async function runGenerate(typed: GenerateOptions, context: Context): Pro
     `${made.voters} credentials for election ${election}${weighted}:`,
     ...filesText(election, made.roll, context, files),
     ...(options.spares
-      ? [`Print the ${options.spares} spare codes with psephos credentials letters --spares.`]
+      ? [`Print the ${count(options.spares, 'spare code')} with psephos credentials letters --spares.`]
       : []),
     ...(await secretText(options.out)),
     ...(reserve === undefined
@@ -107,11 +109,11 @@ export async function runCollect(
   const { election } = options
   const collected = await collectRoll(entries, (await listInUse(options, context))!, options, context)
   if ('faults' in collected) {
-    const { length: count } = collected.faults
+    const { length } = collected.faults
     const faults = collected.faults.slice(0, ENROLMENT_FAULTS_MAX)
-    context.say(...faults, ...(faults.length < count ? [`... and ${count - faults.length} more`] : []))
-    context.end({ ok: false, faults, count })
-    const found = count === 1 ? 'one fault' : `${count} faults`
+    context.say(...faults, ...(faults.length < length ? [`... and ${length - faults.length} more`] : []))
+    context.end({ ok: false, faults, count: length })
+    const found = length === 1 ? 'one fault' : `${length} faults`
     throw new OfficeError(
       'enrolments-invalid',
       `${found} in the entries, so no roll was written; correct them, then repeat the command`,
@@ -138,21 +140,18 @@ function filesText(
   files?: IssuedFiles,
 ): readonly string[] {
   const { credentials, letters, register, reserveRegister } = files ?? {}
+  const rows = [
+    [
+      credentials,
+      'PRIVATE: voter and credential; psephos credentials letters prints them, credentials forget removes them',
+    ],
+    [letters && `${letters}/`, 'PRIVATE: the same, one file per voter'],
+    [register, 'CONFIDENTIAL: who has which entry of the roll; psephos roll strike needs it'],
+    [reserveRegister, 'CONFIDENTIAL: the same for the exchange in reserve'],
+    [roll, 'public: publish it with'],
+  ] as const
   return [
-    ...(credentials === undefined
-      ? []
-      : [
-          `  ${credentials}  PRIVATE: voter and credential; ` +
-            'psephos credentials letters prints them, credentials forget removes them',
-        ]),
-    ...(letters === undefined ? [] : [`  ${letters}/  PRIVATE: the same, one file per voter`]),
-    ...(register === undefined
-      ? []
-      : [`  ${register}  CONFIDENTIAL: who has which entry of the roll; psephos roll strike needs it`]),
-    ...(reserveRegister === undefined
-      ? []
-      : [`  ${reserveRegister}  CONFIDENTIAL: the same for the exchange in reserve`]),
-    `  ${roll}  public: publish it with`,
+    indent(pairs(rows.flatMap(([path, text]) => (path === undefined ? [] : [[path, text] as const])))),
     `    ${publishCommand(election, roll, given)}`,
   ]
 }

@@ -66,7 +66,7 @@ export function completed(findings: readonly Finding[]): readonly Finding[] {
 
 const STATES = { ok: 'ok', warn: 'WARNING', fail: 'FAILED', 'not-checked': 'not checked' } as const
 
-/** Writes a row for each finding. If `isNarrow`, advice starts further left, and good addresses are short. */
+/** Writes a row for each finding. If `isNarrow`, advice starts further left, and addresses are short. */
 export function findingsView(findings: readonly Finding[], isNarrow = false): readonly Passage[] {
   const width = Math.max(...Object.values(STATES).map(({ length }) => length))
   const lines = findings.flatMap(({ check, state, basis, text, advice }) => {
@@ -79,10 +79,7 @@ export function findingsView(findings: readonly Finding[], isNarrow = false): re
     const label = STATES[state]
     const marked = state === 'not-checked' ? label : { state, text: label }
     return [
-      [
-        marked,
-        `${head.slice(label.length)}${source}${isNarrow && state === 'ok' ? withoutPeerIds(text) : text}`,
-      ],
+      [marked, `${head.slice(label.length)}${source}${isNarrow ? withoutPeerIds(text) : text}`],
       ...advised,
     ]
   })

@@ -68,7 +68,8 @@ export async function checkPeer(
       const advice =
         'start the node; check the setting listen, and open this port in the firewall. ' +
         'If the node has moved: psephos governance propose address --help'
-      ports.push(PORTS.fail(`no report from ${address}: ${reasonOf(error)}`, advice))
+      const reason = reasonOf(error).replace(`${address}: `, '')
+      ports.push(PORTS.fail(`no report from ${address}: ${reason}`, advice))
     }
   if (timed === undefined) return { findings: ports }
   const { report, askedAt, answeredAt } = timed

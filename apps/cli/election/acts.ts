@@ -5,6 +5,7 @@ import { allTrustees } from '../../../core/ledger/index.ts'
 import { draftedTable, listedExchanges } from '../../office/exchange/view.ts'
 import { localTime } from '../../office/local-time.ts'
 import { oneLine, table } from '../../office/text.ts'
+import { codesFolder } from '../../office/voters/codes-folder.ts'
 import type { Context } from '../context.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 import { reportDraftedPapers } from '../series/election.ts'
@@ -82,6 +83,8 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
   }
   const advice = printerAdvice(draft, context)
   const { uuid } = draft
+  const { folder, hasCodes } = await codesFolder(uuid)
+  const roll = `${folder}/roll.json`
   const shown = advice.length > 0 ? ['--draft', 'show.json'] : []
   context.say(
     `Election ${draft.uuid} is drafted (final at height ${height}).`,
@@ -94,8 +97,12 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
     ...(advice.length > 0
       ? [shell`  psephos election show ${draft.uuid} --json ${context.given.network} > show.json`]
       : []),
-    shell`  psephos credentials generate --voters ${voters} --election ${uuid} ${shown} --out ./letters`,
-    shell`  psephos roll publish ${uuid} ./letters/roll.json --key REGISTRAR.key ${context.given.network}`,
+    ...(hasCodes
+      ? []
+      : [
+          shell`  psephos credentials generate --voters ${voters} --election ${uuid} ${shown} --out ${folder}`,
+        ]),
+    shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`,
     ...advice,
   )
   context.end({ ok: true, election: draft.uuid, height, ...times, ...(weights && { weights }) })

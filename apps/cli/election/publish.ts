@@ -6,7 +6,12 @@ import { loadDraftFiles } from '../../office/appearance/load.ts'
 import { timeZoneOf } from '../../office/drafts/draft-file.ts'
 import { type PublicationPlan, planPublication } from '../../office/drafts/plan.ts'
 import { planLines, planWarnings } from '../../office/drafts/plan-text.ts'
-import { keepTranslations, planContextOf, signPublication } from '../../office/drafts/publish.ts'
+import {
+  keepTranslations,
+  planContextOf,
+  requireUnusedUuid,
+  signPublication,
+} from '../../office/drafts/publish.ts'
 import { ofFile } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
@@ -56,6 +61,7 @@ export async function publishFile(
         listedScale: list?.weightScale,
       }),
     )
+    if (options.dryRun !== true) await requireUnusedUuid(plan, session)
     if (plan.papers && list) await confirmAllotment(plan.papers.series, list, context)
     for (const line of planWarnings(plan)) context.warn(line)
     const lines = planLines(plan, timeZoneOf(json) ?? machineTimeZone())

@@ -45,6 +45,7 @@ import {
 import { resultFileOf, type SaveOptions, saveResult } from '../../office/records/result-file.ts'
 import { resultFields, resultText } from '../../office/records/result-text.ts'
 import { oneLine, table, toIntegers } from '../../office/text.ts'
+import { declareAdvice } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { runPapersResult, runShowPapers } from '../series/election.ts'
@@ -139,7 +140,12 @@ export async function runResult(id: string, options: ResultOptions, context: Con
       const sum = talliedFigures(poll)
       const saved =
         file && (await saveResult(file, sum, [resultHeading(sum.questions, POLL_HEADING), ...pollRows(poll)]))
-      context.say(pollResultText(poll, genesis), ...(saved === undefined ? [] : ['', saved]))
+      const records = poll.electorates.map(({ read }) => read.record)
+      context.say(
+        pollResultText(poll, genesis),
+        ...(records.every(hasEnded) ? declareAdvice(id, records, context.given) : []),
+        ...(saved === undefined ? [] : ['', saved]),
+      )
       return context.end({ ok: true, ...pollResultJson(poll) })
     }
     const { record, result, height, time } = await client.result(id).catch(async (error: unknown) => {
@@ -162,6 +168,7 @@ export async function runResult(id: string, options: ResultOptions, context: Con
       ...changedLines(record, time),
       `Certified at height ${height}. ${proofsText(record)}`,
       shell`To recount the ballots: psephos verify ${id} ${context.given.network}`,
+      ...(exchangeIn(record.draft.questions) ? [] : declareAdvice(id, [record], context.given)),
       ...(saved === undefined ? [] : ['', saved]),
     )
     context.end({

@@ -5,8 +5,8 @@ import { type Wrapping, wrapLine } from './wrap.ts'
 /** Maximum width of help texts. Longer lines are hard to read. */
 const COLUMNS_MAX = 100
 
-/** Matches a break by hand in the second column of a row. */
-const BROKEN_ROW = /(?<=[^\n])\n {12,}(?=[^ $"])/g
+/** Matches a break by hand in the second column of a row, but no break between a term and that column. */
+const BROKEN_ROW = /\n(?<=(?:\S {2}|\n {12}).*\n) {12,}(?=[^ $"])/g
 
 const AT_TERMINAL = { verbatim: /^ +"\w+":(?!.* {2})/, wrapping: { hang: 0 } }
 /** In a pipe, examples keep their explanations on their line, and sentences break at any blank. */

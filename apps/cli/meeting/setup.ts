@@ -1,4 +1,5 @@
 /** Implements `psephos meeting draft` and `psephos meeting prepare`. */
+
 import { join } from 'node:path'
 import { followMeeting } from '../../../client/index.ts'
 import { ok, optionWords, shell } from '../../../core/base/index.ts'
@@ -7,6 +8,7 @@ import { replaceFile } from '../../office/files.ts'
 import { planMeeting } from '../../office/meeting/drafts.ts'
 import { acceptedRoll, MOTIONS_FILE, motionsText } from '../../office/meeting/rolls.ts'
 import type { NetworkOptions } from '../../office/network.ts'
+import { codesFolder } from '../../office/voters/codes-folder.ts'
 import { type OfficeOptions, withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { publishFile } from '../election/publish.ts'
@@ -20,11 +22,13 @@ export async function runDraft(file: string, options: OfficeOptions, context: Co
   const id = seriesIdIn(uuid)!
   const { spares } = provisionsOf({ ...roster, draft: roster })
   const more = optionWords('--spares', spares)
+  const { folder } = await codesFolder(uuid)
+  const roll = `${folder}/roll.json`
   context.say(
     `Meeting ${id} is drafted. Before it begins:`,
-    shell`  psephos credentials generate --voters members.csv --election ${uuid} --out ./letters ${more}`,
-    shell`  psephos roll publish ${uuid} ./letters/roll.json --key REGISTRAR.key ${context.given.network}`,
-    shell`  psephos meeting prepare ${id} ./letters ${context.given.network}`,
+    shell`  psephos credentials generate --voters members.csv --election ${uuid} --out ${folder} ${more}`,
+    shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`,
+    shell`  psephos meeting prepare ${id} ${folder} ${context.given.network}`,
     `The screen for the hall is results.html#${id}/hall`,
   )
   context.end({ ok: true, meeting: id, roster: uuid })

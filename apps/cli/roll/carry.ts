@@ -46,8 +46,9 @@ export function runCarry(uuid: string, options: Options, context: Context): Prom
       return context.end({ ...common, done: false })
     }
     const plan = await planStrikes(session, [{ read }], voters, context)
+    const who = voters.length === 1 ? 'This voter' : `These ${voters.length} voters`
     const lines = [
-      `These ${voters.length} voters voted on paper in ${electionName(original.record)}, and will be struck off its copy:`,
+      `${who} voted on paper in ${electionName(original.record)}, and will be struck off its copy:`,
       ...voters.map(({ name }) => `  ${oneLine(name)}`),
       ...new Set(doubts),
       'Sign only if their paper ballots stay valid. They can then not vote again. This cannot be undone.',

@@ -11,6 +11,7 @@ import type { NetworkOptions } from '../../office/network.ts'
 import { type Approved, approve, hashOfPlan } from '../../office/plan.ts'
 import { custodyText } from '../../office/records/custody.ts'
 import { fetchPapers } from '../../office/series/papers.ts'
+import { count } from '../../office/text.ts'
 import { awaitsReturnKey } from '../../office/voters/return-key.ts'
 import { readRoll, withoutSpares } from '../../office/voters/roll.ts'
 import {
@@ -112,7 +113,7 @@ function comparedText(compared: CheckedRoll['compared'], list: string | undefine
 
 function sparesText({ spares }: CheckedRoll['roll']): readonly string[] {
   return spares
-    ? [`It also has ${spares.length} spare codes, which cannot vote until they are given out.`]
+    ? [`It also has ${count(spares.length, 'spare code')}. A spare code cannot vote until it is given out.`]
     : []
 }
 

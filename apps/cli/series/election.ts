@@ -28,12 +28,19 @@ import { audienceOf, audienceText } from '../../office/series/allot.ts'
 import { fetchPapers, papersJson } from '../../office/series/papers.ts'
 import type { PlannedPapers } from '../../office/series/papers-file.ts'
 import { oneLine, table, toIntegers } from '../../office/text.ts'
+import { codesFolder } from '../../office/voters/codes-folder.ts'
+import { declareAdvice } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 
-export function reportDraftedPapers({ id, drafts }: PlannedPapers, voters: string, context: Context): void {
+export async function reportDraftedPapers(
+  { id, drafts }: PlannedPapers,
+  voters: string,
+  context: Context,
+): Promise<void> {
   const { opensAt, closesAt } = drafts[0]!
+  const { folder } = await codesFolder(id)
   context.say(
     `The ballot papers ${id} are drafted.`,
     `They open on ${localTime(opensAt)} and close on ${localTime(closesAt)}.`,
@@ -43,7 +50,7 @@ export function reportDraftedPapers({ id, drafts }: PlannedPapers, voters: strin
     'Their trustees make the keys by themselves. Before they open, a registrar makes the codes:',
     shell`  psephos election show ${id} --json ${context.given.network} > papers.json`,
     shell`  psephos credentials generate --voters ${voters} --election ${id} ` +
-      '--draft papers.json --out ./letters',
+      shell`--draft papers.json --out ${folder}`,
     ...printerAdvice(drafts[0]!, context),
   )
   const papers = drafts.map(({ uuid, name }) => ({ election: uuid, name }))
@@ -118,7 +125,14 @@ export async function runPapersResult(
       context.say(resultText(decision), `\n${ballotsText(record)}`, paperText(record) ?? '')
       views.push({ ...paper, ...resultFields(decision), voted: record.voted })
     }
-    context.say(shell`To recount the ballots: psephos verify ${id} ${context.given.network}`)
+    context.say(
+      shell`To recount the ballots: psephos verify ${id} ${context.given.network}`,
+      ...declareAdvice(
+        id,
+        papers.map(({ record }) => record),
+        context.given,
+      ),
+    )
     const result = papers.map(({ record }) => (record.result ? toIntegers(record.result) : null))
     context.end({ ok: true, election: id, result, papers: views })
   })

@@ -52,6 +52,21 @@ export async function planContextOf({ client, trust, key, genesis }: Session): P
   }
 }
 
+/** Fails if the file states the uuid of an existing election, unless the plan repeats an earlier run. */
+export async function requireUnusedUuid(plan: PublicationPlan, session: Session): Promise<void> {
+  const draft = plan.content.drafts[0]!
+  const { uuid } = draft
+  if (!isFields(plan.json) || plan.json.uuid !== uuid) return
+  if ((await unlessUnknown(session.client.election(uuid))) === undefined) return
+  const record = await ownRecord(session, uuid)
+  const advice = 'For a new election, change or delete "uuid" in the file, and make new codes for the new id'
+  if (isVoid(record))
+    throw exists(`election ${uuid} has ended without a result, and its id cannot be used again. ${advice}`)
+  if ((await findEarlierRun(session, plan)).known.has(uuid)) return
+  if (contentOf(record.draft) !== contentOf(draft))
+    throw exists(`you have already drafted election ${uuid}, and a draft cannot be changed. ${advice}`)
+}
+
 /** Returns the elections of the plan, once they are final with their exchanges and files. */
 export async function signPublication(
   plan: Approved<PublicationPlan>,

@@ -188,7 +188,9 @@ export function electionText(
       'roll',
       roll
         ? `${roll.voters} voters, total weight ${votesText(roll.totalWeight, statedScale(record))}`
-        : pendingRolls(record),
+        : isDraft(record)
+          ? pendingRolls(record)
+          : 'none was accepted',
     ],
     ['ballots', turnout(record, decision)],
     ['paper', paperText(record, time)],

@@ -229,11 +229,11 @@ function requireTakes(
   const { uuid } = record.draft
   const isKnown = standingOf(record, roll) !== undefined
   const cosigns = registrar !== undefined && !publishes
-  if (cosigns && isVoid(record))
+  if (isVoid(record) && (cosigns || (publishes && record.roll === undefined)))
     throw new OfficeError(
-      'refused',
+      cosigns ? 'refused' : 'wrong-phase',
       `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; ` +
-        'it needs a new draft, and a new roll for that draft',
+        'it needs a new draft with another id, and new codes. Publish their roll before the new opening',
     )
   // After an interruption, some ballot papers may have accepted their rolls already.
   if (record.roll !== undefined && (!isKnown || (publishes && id === uuid)))

@@ -96,7 +96,7 @@ async function openElection({ computer, first, second, next }: Reader): Promise<
   computer.skipTo(now)
   const hold = setInterval(() => computer.skipTo(Math.min(computer.now(), now + 5000)), 500)
   try {
-    await second.run(advised('psephos election draft'))
+    assert.doesNotMatch(await second.run(advised('psephos election draft')), /credentials generate/)
     await second.sees('is accepted: 3 voters')
     assertFits(second)
     second.type(advised('psephos vote'))
@@ -144,7 +144,9 @@ async function runOneValidator({ computer, first, next }: Reader): Promise<void>
     assert.match(computer.read(`${CHECKOUT}/town/node-${node}/log.jsonl`), /"msg":"stopped"/)
   first.type(next('psephos start --home town/node-1'))
   await first.sees('node-1 is ready')
+  await until('the wait for the others', async () => first.text.includes('waiting for other validators'))
   assert.match(await first.interrupt(), /INFO.* stopped/)
+  assert.doesNotMatch(first.text, /not ready|caught up/)
 }
 
 /** Returns the four printed addresses with this path. */

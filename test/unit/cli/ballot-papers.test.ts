@@ -55,7 +55,7 @@ describe('commands for several ballot papers', () => {
   it('say that no series has a mistyped id', () =>
     withPapers(async ({ id, as }) => {
       const { stderr } = await as('', 'election', 'show', id.slice(0, -1) + (id.endsWith('1') ? '2' : '1'))
-      assert.match(stderr, /^error: unknown-election: there is no series \w+\n$/)
+      assert.match(stderr, /^error: unknown-election: there is no series \w+\. To see the ids: .*\n$/)
     }))
 
   it('refuse papers whose names look alike only if they have return codes', () =>

@@ -134,6 +134,7 @@ describe('psephos election declare', () => {
     inTown(async ({ chain, as, run }) => {
       const uuid = aTie(chain)
       const declare = ['election', 'declare', uuid]
+      await says(run('election', 'result', uuid), /psephos election declare \w+ --key REGISTRAR.key --/)
       await says(as(1, ...declare), /tie-open.*--leave-tie.*--lot "Ada" "Ben"$/m, 1)
       await says(as(1, ...declare, '--lot', 'Cy', 'Ada'), /lot-unfit/, 1)
       const id = idIn(

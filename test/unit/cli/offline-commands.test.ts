@@ -10,6 +10,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { genesisPeers } from '../../../apps/office/network.ts'
+import { codesFolder } from '../../../apps/office/voters/codes-folder.ts'
 import type { WeightReport } from '../../../apps/office/voters/weight-report.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { credentialSecret, parsePublicCredentials, publicCredential } from '../../../core/election/index.ts'
@@ -136,7 +137,9 @@ describe('psephos credentials generate', () => {
       assert.doesNotMatch(run.stdout + run.stderr, /[1-9A-HJ-NP-Za-km-z]{5}-[1-9A-HJ-NP-Za-km-z]{6}-/, 'T38')
       const again = await runCommand(args)
       assert.equal(again.exitCode, 1)
-      assert.match(again.stderr, /^error: file-exists: /m)
+      assert.match(again.stderr, /^error: file-exists: /, 'before the preview')
+      assert.deepEqual(await codesFolder(UUID, out), { folder: out, hasCodes: true })
+      assert.deepEqual(await codesFolder('MySecondTownVote', out), { folder: `${out}-2`, hasCodes: false })
     }))
 
   it("adds each voter's link to the voters' page if asked, and letters can print it", () =>

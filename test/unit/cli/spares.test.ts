@@ -359,7 +359,7 @@ describe('spare codes by commands', () => {
       for (const registrar of [1, 2] as const)
         assert.match(
           succeeded(await carry(scene, registrar, copy, 'codes', 'copy')),
-          /1 voters voted on paper.*\n {2}Cy/,
+          /This voter voted on paper.*\n {2}Cy/,
         )
       assert.equal(recordOf(scene.chain, copy).paper?.struck, 1)
     }))
@@ -375,7 +375,7 @@ describe('spare codes by commands', () => {
       for (const registrar of [1, 2] as const)
         assert.match(
           succeeded(await carry(scene, registrar, second, 'codes', 'second')),
-          /1 voters voted on paper.*\n {2}Cy/,
+          /This voter voted on paper.*\n {2}Cy/,
         )
       assert.equal(recordOf(scene.chain, second).paper?.struck, 1)
     }))

@@ -32,6 +32,12 @@ describe('help texts', () => {
     )
   })
 
+  it('keep a term on its own line apart from its description', () => {
+    const below = `\n${' '.repeat(12)}`
+    assert.equal(layOutHelp(`  a long term${below}one${below}two`, 80), `  a long term${below}one two`)
+    assert.equal(layOutHelp(`  term      one${below}two`, 80), '  term      one two')
+  })
+
   it('have JSON as it is written', () => {
     const json = '  {\n    "answers": ["Ada", "Bo"]\n  }'
     assert.equal(layOutHelp(json, 16), json)

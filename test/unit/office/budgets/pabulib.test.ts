@@ -126,7 +126,7 @@ describe('counting a Pabulib file', () => {
     assert.throws(() => count(TOWN.replace('unit', 'budget_per_category')), /--funding/)
     assert.equal(fundedIn(count(TOWN, { withdraw: ['a'], tieOrder: ['c', 'b'] })), 'bc')
     assert.throws(() => count(TOWN, { withdraw: ['x'] }), /no project_id "x"/)
-    assert.throws(() => count(TOWN, { tieOrder: ['a'] }), /also c, b/)
+    assert.throws(() => count(TOWN, { tieOrder: ['a'] }), /also "c, b"/)
   })
 
   it('leaves a tie open until an order decides it', () => {

@@ -34,7 +34,7 @@ const RULES: readonly (readonly [RegExp, Fault])[] = [
   // Authentication, spam and relaying. The rule can be that of one recipient's domain.
   [/^5\.7\./, POLICY],
   // The recipient's address is wrong, or its mailbox is closed or full.
-  [/^5\.(?:1\.(?:[1-46]|10)|2\.[12])\b/, ADDRESS],
+  [/^5\.(?:1\.(?:[1-46]|10)|2\.[12])\b|^5\.2\.0\b.*\bmailbox\b.*\blimit\b/i, ADDRESS],
   // The message is too large, or its content is refused.
   [/^5\.(?:3\.4|6\.[0-5])\b/, POLICY],
   // Postfix, Exim and qmail refuse a sender only when they hear of a recipient, often without a status code.

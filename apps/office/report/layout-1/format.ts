@@ -34,7 +34,7 @@ export interface Format {
   all(names: readonly string[]): string
 }
 
-export function createFormat(language: Language): Format {
+export function createLayoutFormat(language: Language): Format {
   const { group, point, percent, comma, and } = SIGNS[language]
   const localised = (decimal: string): string => {
     const [whole = '', ...places] = decimal.split('.')

@@ -3,7 +3,7 @@
 import { isoTime } from '../../../../core/base/index.ts'
 import { type BudgetRule, hasCents } from '../../../../core/election/rules/index.ts'
 import { clockAt } from '../../local-time.ts'
-import { createFormat, type Format, type Language } from './format.ts'
+import { createLayoutFormat, type Format, type Language } from './format.ts'
 import { isolated } from './markup.ts'
 import { AR } from './messages/ar.ts'
 import { DE } from './messages/de.ts'
@@ -31,7 +31,7 @@ export function hasLanguage(tag: string): tag is Language {
 export function wordsIn(language: Language, timeZone: string): Words {
   const time = (ms: number): string =>
     `${isoTime(clockAt(ms, timeZone)).slice(0, 16).replace('T', ' ')} (${timeZone})`
-  return { ...MESSAGES[language], language, format: createFormat(language), name: isolated, time }
+  return { ...MESSAGES[language], language, format: createLayoutFormat(language), name: isolated, time }
 }
 
 /** Writes a weight, or a sum of weights, as a number of votes. */

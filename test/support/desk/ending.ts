@@ -19,7 +19,7 @@ export const ONE_SEAT: Companion = { rules: { questions: [{ kind: 'seats', seats
 
 /** Returns the terms of an election that two registrars hold within the next seconds. */
 export function soon(chain: TestChain): Partial<ElectionDraft> {
-  extend(chain, [], Date.now())
+  extend(chain, [], Math.max(Date.now(), chain.state.head.time + 1))
   const { time } = chain.state.head
   return {
     registrars: [keyOf('registrar 1'), keyOf('registrar 2')],

@@ -9,6 +9,7 @@ import type { ArchiveSink } from '../../../client/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { writeAtomically } from '../../../node/file-system.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { program, skipWithout } from '../../support/programs/needs.ts'
 
 async function writeTwice(sink: ArchiveSink): Promise<void> {
   await sink.write(utf8('a long first attempt'))
@@ -47,6 +48,10 @@ describe('a system that cannot truncate a file that is open for appending', () =
 })
 
 describe('a checkout with the settings of Git for Windows', () => {
+  before(function () {
+    skipWithout(this, program('git'))
+  })
+
   it('changes no line ending', () =>
     inTemporaryDirectory(async (cwd) => {
       const git = (...args: readonly string[]): string =>

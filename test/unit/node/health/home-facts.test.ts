@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { utimesSync, writeFileSync } from 'node:fs'
+import { statSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { loadHomeFacts } from '../../../../node/health/home-facts.ts'
@@ -37,7 +37,8 @@ describe('the files of a home', () => {
       const { directory, genesis } = home
       assert.deepEqual(await codesOf(home), ['backup'])
       assert.deepEqual(await codesOf({ ...home, genesis: { ...genesis, practice: true } }), [])
-      const at = Date.now() + 60_000
+      // A shifted clock does not shift the times of files.
+      const at = Math.max(Date.now(), statSync(directory).mtime.getTime()) + 60_000
       await saveNote(directory, 'backup', { good: { at, height: 1, place: '/mnt/one' } })
       assert.deepEqual(await codesOf(home), [])
       const later = new Date(at + 5000)

@@ -3,7 +3,7 @@ import type { Mutant } from './mutants.ts'
 import { type Cost, type Job, type Report, runAlone, Tester } from './tester.ts'
 
 /** Maximum processor time of the tests that a mutant gets in one round, as measured without the mutant. */
-const BUDGET_MS = 20_000
+const BUDGET_MS = 40_000
 /** The same for the first try, in the process that all mutants share. */
 const SHARED_BUDGET_MS = 4000
 /** Maximum processor time of a whole test file without a mutant. */

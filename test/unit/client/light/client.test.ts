@@ -437,6 +437,14 @@ describe('a head that comes with an answer', () => {
     assert.equal(alone.ok ? '' : alone.error.code, 'not-adjacent')
   })
 
+  it('of a past block is compared with the chains of other peers, too', async () => {
+    const fork = forkOf(chain, 190)
+    const { light } = aLight({ a: honest(chain), b: honest(fork) })
+    unwrap(await light.verify(headAt(chain, 200), 'a'))
+    unwrap(await light.verifyPast(headAt(fork, 195), 'b'))
+    assert.equal(light.fork()?.first.header.height, 195)
+  })
+
   it('is held against what other peers have shown', async () => {
     const fork = forkOf(chain, 190)
     const { light } = aLight({ a: honest(chain), b: honest(fork) })

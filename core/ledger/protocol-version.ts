@@ -17,7 +17,7 @@ import type { ElectionRecord } from './types.ts'
 /** The oldest protocol version that this release supports, and the default version of a new network. */
 export const OLDEST_VERSION = 1
 
-export const NEWEST_VERSION = 5
+export const NEWEST_VERSION = 6
 
 export interface RestTimes {
   /** Maximum time between two blocks of a resting network. */
@@ -34,6 +34,8 @@ interface Version {
   readonly hasSafeguards?: boolean
   /** Whether elections are closed, released and declared, and registrars act by one kind of request. */
   readonly hasEndings?: boolean
+  /** Whether paper is reconciled before the count, and each election can reach an end. */
+  readonly hasReconciliation?: boolean
   /** Present if the network rests while nothing is due (rest.ts). */
   readonly rest?: RestTimes
   /** If an election has more ciphertexts to shuffle than this, validators review its count (review.ts). */
@@ -58,6 +60,7 @@ export const VERSIONS: readonly Version[] = [
   { hasLeastSteps: true, hasAllQuestions: true },
   VERSION_4,
   { ...VERSION_4, hasEndings: true },
+  { ...VERSION_4, hasEndings: true, hasReconciliation: true },
 ]
 
 assert(VERSIONS.length === NEWEST_VERSION - OLDEST_VERSION + 1, 'each version that a release knows has rules')
@@ -128,11 +131,13 @@ const DRAFT_RULES = {
   quickMotions: 'hasEndings',
   /** A further ballot names the one that it replaces, and a credential that casts many is slowed down. */
   replacements: 'hasEndings',
+  /** Strikes can be taken back, too few ballots stay sealed, and an uncertain result can be voided. */
+  reconciliation: 'hasReconciliation',
 } as const
 
 type RecordRule = keyof typeof ELECTION_RULES | keyof typeof DRAFT_RULES
 export type ProtocolRule = keyof typeof BLOCK_RULES | RecordRule
-type Recorded = Pick<ElectionRecord, 'safeguards' | 'ending'>
+type Recorded = Pick<ElectionRecord, 'safeguards' | 'ending' | 'reconciliation'>
 
 const FLAGS = { ...BLOCK_RULES, ...ELECTION_RULES, ...DRAFT_RULES }
 
@@ -152,6 +157,7 @@ export function applies(rule: ProtocolRule, where: number | Versioned | Recorded
   if ('versionRules' in where)
     return where.versionRules?.[flag] === true || (where.isPool === true && rule === 'limits')
   // A record does not state a version. It shows only which of the later fields it has, and since when.
+  if (flag === 'hasReconciliation') return where.reconciliation !== undefined
   if (flag === 'hasEndings') return where.ending !== undefined
   assert(flag === 'hasSafeguards', 'a record shows whether the rule applies')
   return rule in DRAFT_RULES ? draftedAt(where) > 0 : where.safeguards !== undefined

@@ -32,6 +32,8 @@ export interface Provisions {
   readonly leastBallots?: number
   /** Only the draft's first registrar makes the codes, and signatures under its roll cover its register. */
   readonly maker?: true
+  /** The release needs agreed paper totals, and no deadline replaces it. Needs `paper` and `release`. */
+  readonly reconcile?: true
 }
 
 /** The provisions that need protocol version 5. */
@@ -91,9 +93,11 @@ const BALLOTS = [2, 2 ** 32 - 1] as const
 /** Reads provisions from untrusted JSON. Call it only inside `checkedJson`. */
 export function provisionsIn(json: unknown): Provisions {
   const keys = ['closing', 'opensByHand', 'spares', 'withdrawals', 'oneBallot', 'returnCodes']
-  const fields = object(json, 'provisions', [], [...keys, ...ENDING_PROVISIONS])
+  const fields = object(json, 'provisions', [], [...keys, ...ENDING_PROVISIONS, 'reconcile'])
   const { closing, opensByHand, spares, withdrawals, oneBallot, returnCodes } = fields
-  const { paper, release, releaseMs, countMs, leastBallots, maker } = fields
+  const { paper, release, releaseMs, countMs, leastBallots, maker, reconcile } = fields
+  if (reconcile !== undefined && (paper !== true || release !== true))
+    fault('reconcile', 'needs the provisions paper and release')
   return {
     ...(closing !== undefined && { closing: closingIn(closing) }),
     ...(opensByHand !== undefined && { opensByHand: flag(opensByHand, 'opensByHand') }),
@@ -107,6 +111,7 @@ export function provisionsIn(json: unknown): Provisions {
     ...(countMs !== undefined && { countMs: wholeNumber(countMs, 'countMs', WAIT) }),
     ...(leastBallots !== undefined && { leastBallots: wholeNumber(leastBallots, 'leastBallots', BALLOTS) }),
     ...(maker !== undefined && { maker: flag(maker, 'maker') }),
+    ...(reconcile !== undefined && { reconcile: flag(reconcile, 'reconcile') }),
   }
 }
 

@@ -72,6 +72,8 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
       'wrong-version',
       'provisions for paper ballots, for the count and for a maker need protocol version 5',
     )
+  if (!applies('reconciliation', at) && provisionsOf(transaction).reconcile)
+    return refuse('wrong-version', 'the provision reconcile needs protocol version 6')
   const { rules } = companionOf(transaction)
   if (!applies('finerRules', at) && (rules?.weightScale ?? rules?.questions.flatMap(newerForms).length))
     return refuse(
@@ -115,7 +117,9 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
   const course = provisionsOf(transaction).opensByHand && ({ awaitsOpening: true } as const)
   const pieces = firstPieces(state, block.find, transaction)
   const ending = applies('endings', block) ? { revision: 0 } : undefined
-  const election = sealed(withRecord(drafted, present({ safeguards, companion, pieces, course, ending })))
+  const reconciliation = applies('reconciliation', block) ? { struckWeight: 0n } : undefined
+  const fields = present({ safeguards, companion, pieces, course, ending, reconciliation })
+  const election = sealed(withRecord(drafted, fields))
   if (companion !== undefined) block.log.put(companionKey(index), utf8(companion))
   block.log.put(ceremonyKey(index), encodeCeremony(election.ceremony))
   for (const one of [election, ...completedPoll(election, block)]) block.touch(one)

@@ -43,6 +43,7 @@ export const SUMMARY_FIELDS = [
   'paper',
   'course',
   'ending',
+  'reconciliation',
 ] as const
 export type ElectionSummary = Outline<(typeof SUMMARY_FIELDS)[number]>
 

@@ -1,8 +1,16 @@
-/** Encodes the field `ending` of a record, and derives the record's `reason` from it. */
+/** Encodes the fields `ending` and `reconciliation` of a record, and derives the record's `reason`. */
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_CAUSE_BYTES, MAX_WITHDRAWALS } from '../limits.ts'
 import { blanksOf, type Cause, type CauseCode, cutReason, wordsOf } from '../reasons.ts'
-import type { Agreed, Awaited, Declaration, ElectionRecord, Ending, Withdrawal } from '../types.ts'
+import type {
+  Agreed,
+  Awaited,
+  Declaration,
+  ElectionRecord,
+  Ending,
+  Reconciliation,
+  Withdrawal,
+} from '../types.ts'
 import { CHANGE_REASON, REGISTRARS, WITHDRAWAL_FIELDS } from './changes-ssz.ts'
 import { LOTS } from './requests-ssz.ts'
 
@@ -73,6 +81,11 @@ export const ENDING: ssz.Schema<Ending> = ssz.constant({
   failedIn: ssz.optional(ssz.oneOf('phase of a failed count', ['open', 'sorting', 'decrypting'] as const)),
   cause: ssz.optional(CAUSE),
   withdrawals: ssz.optional(ssz.listOf(WITHDRAWAL, MAX_WITHDRAWALS)),
+})
+
+export const RECONCILIATION: ssz.Schema<Reconciliation> = ssz.constant({
+  struckWeight: ssz.BIG_UINT64,
+  sealed: ssz.optional(ssz.container({ ballots: ssz.UINT32, weight: ssz.BIG_UINT64 })),
 })
 
 type Ended = Pick<ElectionRecord, 'ending' | 'reason'>

@@ -25,7 +25,7 @@ import type {
 } from '../types.ts'
 import { ANNEX, type AnnexedRecord, annexed, unannexed } from './annex.ts'
 import { CHANGES, COURSE } from './changes-ssz.ts'
-import { ENDING, withReason } from './ending-ssz.ts'
+import { ENDING, RECONCILIATION, withReason } from './ending-ssz.ts'
 import { COUNTS } from './paper-details.ts'
 import { QUESTIONS } from './questions-ssz.ts'
 import { REQUESTS } from './requests-ssz.ts'
@@ -210,6 +210,7 @@ export const RECORD_FIELDS: ssz.Fields<AnnexedRecord> = {
   returnKey: ssz.optional(RETURN_KEY),
   ending: ssz.optional(ENDING),
   requests: ssz.optional(REQUESTS),
+  reconciliation: ssz.optional(RECONCILIATION),
 }
 /**
  * Optional fields that later releases added. Absent fields at the end of this list are not encoded, so
@@ -227,6 +228,7 @@ const LATER_FIELDS = [
   'returnKey',
   'ending',
   'requests',
+  'reconciliation',
 ] as const
 type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length

@@ -60,3 +60,11 @@ export interface Ending {
   /** The withdrawals of a poll that the copy of an electorate has taken over. */
   readonly withdrawals?: readonly Withdrawal[]
 }
+
+/** The figures from which a verdict learns how many votes are uncertain. Summaries include them. */
+export interface Reconciliation {
+  /** The total weight of the struck-off voters who are on the roll. */
+  readonly struckWeight: bigint
+  /** The voters' last online ballots, if they are never decrypted because they are fewer than the minimum. */
+  readonly sealed?: { readonly ballots: number; readonly weight: bigint }
+}

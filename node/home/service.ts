@@ -1,0 +1,41 @@
+/** Says how the node of a home is started and stopped. All advice takes these commands from here. */
+import { existsSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { shell } from '../../core/base/index.ts'
+import { homeKeyFiles } from './home.ts'
+
+/** The directory of the homes that the systemd unit can run. */
+export const SERVICE_HOMES = '/var/lib/psephos'
+/** The directory of this machine's own units, drop-ins and links. */
+export const LOCAL_UNITS = '/etc/systemd/system'
+
+export const unitOf = (home: string): string => `psephos@${basename(resolve(home))}`
+export const choicesPath = (home: string): string => join(home, 'setup.json')
+export const logPath = (home: string): string => join(home, 'node.log')
+export const pidPath = (home: string): string => join(home, 'node.pid')
+
+/** Commands for a shell. `stop` is absent if the operator runs the node in a way that psephos does not know. */
+export interface ServiceCommands {
+  readonly start: string
+  readonly stop?: string
+}
+
+/** Whether systemd starts the node of this home with the machine. */
+export function hasUnit(home: string): boolean {
+  const link = join(LOCAL_UNITS, 'multi-user.target.wants', `${unitOf(home)}.service`)
+  return dirname(resolve(home)) === SERVICE_HOMES && existsSync(link)
+}
+
+/** Returns the commands for a home. `files` is the directory with its files, if they are not there yet. */
+export function serviceCommands(home: string, files: string = home): ServiceCommands {
+  if (hasUnit(home))
+    return { start: shell`systemctl start ${unitOf(home)}`, stop: shell`systemctl stop ${unitOf(home)}` }
+  if (existsSync(choicesPath(files)))
+    return {
+      start: shell`psephos setup --home ${home}`,
+      ...(existsSync(pidPath(files)) && { stop: shell`kill $(cat ${pidPath(home)})` }),
+    }
+  const { validator, trusteeSeed } = homeKeyFiles(files)
+  const isTrustee = !existsSync(validator.path) && existsSync(trusteeSeed.path)
+  return { start: shell`psephos ${isTrustee ? ['trustee', 'run'] : 'start'} --home ${home}` }
+}

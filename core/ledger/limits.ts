@@ -342,6 +342,8 @@ export const MAX_LISTED_REQUESTS: number = 2 ** 20
 export const MAX_ENDING_ACTS = 64
 /** Maximum number of times that a registrar retracts strikes in one election. Records list each. */
 export const MAX_STRIKE_RETRACTIONS = 4096
+/** Maximum number of acts that take strikes back. A record lists each, in about 50 bytes. */
+export const MAX_UNSTRIKES = 1024
 /** Waiting strikes lapse at multiples of this time, so that a record counts them in few groups. */
 export const STRIKE_LAPSE_STEP_MS = 3_600_000
 /** Maximum number of successions in one election. */

@@ -294,7 +294,8 @@ export class DecryptionGate {
     // Without the companion, the earliest closing is unknown.
     const mayCloseFrom = lacksCompanion(record) ? 0 : earliestClosing(record)
     const isRestored = restoredAt !== undefined && mayCloseFrom <= restoredAt
-    if (voters >= minVoters && !isRestored) return true
+    // The tally is checked by now. An empty one reveals no vote.
+    if ((voters >= minVoters || voters === 0) && !isRestored) return true
     if (await decryptions.isAllowed(decryption, hash)) return true
     // If both reasons apply, report `restored`, because the message shows the number of voters anyway.
     const reason = isRestored ? 'restored' : 'few-voters'

@@ -108,14 +108,16 @@ function apply(workspace: Workspace, decoded: Decoded): Checked {
 function tallyOf({ inputs, counted }: Workspace, { index }: ElectionState): TallyChanges {
   const changes = counted.get(index) ?? []
   counted.set(index, changes)
+  const restore = (id: Uint8Array, weight: bigint): void => {
+    const ballot = inputs.ballots.get(toHex(id))
+    assert(ballot !== undefined, 'the ballots that neededBallots named are among the inputs')
+    assert(equalBytes(ballotId(ballot), id), 'a ballot among the inputs is the one it is filed as')
+    changes.push({ ballot, weight })
+  }
   return {
     add: (ballot, weight, accelerator) => void changes.push({ ballot, weight, accelerator }),
-    withdraw: (id, weight) => {
-      const ballot = inputs.ballots.get(toHex(id))
-      assert(ballot !== undefined, 'the ballots that neededBallots named are among the inputs')
-      assert(equalBytes(ballotId(ballot), id), 'a ballot among the inputs is the one it is filed as')
-      changes.push({ ballot, weight: -weight })
-    },
+    withdraw: (id, weight) => restore(id, -weight),
+    restore,
   }
 }
 
@@ -189,9 +191,8 @@ export function executeWholeBlock(
 }
 
 /**
- * Returns the ids of the ballots that these transactions would remove from the tally. A ballot is removed
- * when a newer ballot replaces it, or when its credential is struck off or revoked. The caller must load
- * these ballots before executing the block.
+ * Returns the ids of the ballots that these transactions would remove from the tally, or put back. The caller
+ * must load these ballots before executing the block.
  */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
   const needed = new Map<string, Uint8Array>()

@@ -7,6 +7,7 @@ import { isLists } from '../../election/index.ts'
 import { exchangeIn } from '../../election/internal.ts'
 import { abstentionsOf, type ClosingRange } from '../../election/rules/index.ts'
 import * as limits from '../limits.ts'
+import { canBeVoided } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { companionOf } from '../record/companion.ts'
@@ -36,6 +37,7 @@ export const ACT_STATUSES: Readonly<Record<Act['kind'], readonly ElectionStatus[
   remove: BEFORE_COUNT,
   strike: ['frozen', 'open', 'closed'],
   ticketStrike: ['frozen', 'open', 'closed'],
+  unstrike: ['frozen', 'open', 'closed'],
   totals: ['closed', ...COUNTING, 'tallied'],
   release: ['closed'],
   cancel: [...BEFORE_COUNT, ...COUNTING],
@@ -92,6 +94,7 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
   if (!applies('changes', record)) return 'the election was drafted before protocol version 4'
   if (exchangeOf(record.draft.questions) !== undefined)
     return 'an exchange cannot change; change its election'
+  if (change.kind === 'cancel' && canBeVoided(record)) return undefined
   const late = applies('endings', record)
     ? faultOfStatus(record, change.kind, time)
     : faultOfOlderPhase(record, change)

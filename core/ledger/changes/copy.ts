@@ -13,7 +13,7 @@ import { encodeCompanion } from '../../election/rules/index.ts'
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
 import { electoratesOf } from '../record/group.ts'
-import { statusOf } from '../record/status.ts'
+import { isVoided, statusOf } from '../record/status.ts'
 import { type ElectionState, type Find, recordsIn } from '../state/election-state.ts'
 import { withCourse, withEnding } from '../state/update.ts'
 import type { Applying } from '../transactions/kind.ts'
@@ -21,7 +21,10 @@ import type { ElectionRecord } from '../types.ts'
 
 /** Whether an election will never have a result, and its trustees cannot bring one about. */
 export function canBeCopied(record: ElectionRecord): boolean {
-  return record.phase === 'abandoned' && (!hasFinalTally(record) || statusOf(record) === 'failed')
+  return (
+    record.phase === 'abandoned' &&
+    (!hasFinalTally(record) || statusOf(record) === 'failed' || isVoided(record))
+  )
 }
 
 /** Describes why a draft cannot be the copy that it claims to be; undefined if it can, or claims nothing. */

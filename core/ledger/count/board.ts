@@ -1,7 +1,7 @@
 /**
  * Presents an election's bulletin board as a Belenios archive (specification 4.4): all data and events so
  * far, in order. The board is append-only (T25), with one exception: when the election closes, the ballots of
- * struck-off voters are removed (sorting.ts).
+ * struck-off voters are removed (sorting.ts), and all others if they stay sealed (mixing.ts).
  */
 
 import { assert, equalBytes, toHex, unwrap } from '../../base/index.ts'
@@ -11,10 +11,10 @@ import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { castTallyJson } from '../mixing/mixnet.ts'
 import { reviewedFiles } from '../mixing/review-files.ts'
 import type { LoadPiece } from '../mixing/review-job.ts'
-import { hasFinalTally } from '../record/course.ts'
+import { hasFinalTally, leftOutCount } from '../record/course.ts'
 import { resultOf } from '../record/result.ts'
 import { trusteesOf } from '../record/trustees.ts'
-import { type ElectionState, isStruckOff } from '../state/election-state.ts'
+import { type ElectionState, isLeftOut } from '../state/election-state.ts'
 import { rollTextLength, rollTexts } from '../state/roll.ts'
 import { findElection, type State } from '../state/state.ts'
 import { voterAt } from '../state/voter-places.ts'
@@ -35,8 +35,8 @@ export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
 }
 
 /**
- * Yields the ballots that were removed from the board when the election closed, because their voters are
- * struck off. Searches the list of all ballots from position `from` up to, but not including, `to`.
+ * Yields the ballots that were removed from the board when the election closed, because they are struck off
+ * or sealed. Searches the list of all ballots from position `from` up to, but not including, `to`.
  */
 export function* leftOutBallots(
   state: State,
@@ -45,10 +45,10 @@ export function* leftOutBallots(
   to: number = Number.POSITIVE_INFINITY,
 ): Iterable<{ readonly position: number; readonly id: Uint8Array }> {
   const found = findElection(state, uuid)
-  if (found === undefined || (found.record.paper?.leftOut ?? 0) === 0) return
+  if (found === undefined || leftOutCount(found.record) === 0) return
   const end = Math.min(to, sortedBallots(found.record))
   for (let position = from; position < end; position++)
-    if (isStruckOff(found, voterAt(found.voters, position)))
+    if (isLeftOut(found, voterAt(found.voters, position)))
       yield { position, id: valueAt(found.ballots, position) }
 }
 
@@ -131,10 +131,10 @@ async function* entriesOf(
  */
 function* keptBallots(found: ElectionState): Iterable<Uint8Array> {
   const { record, ballots, voters } = found
-  const isWhole = (record.paper?.leftOut ?? 0) === 0
+  const isWhole = leftOutCount(record) === 0
   const length = sortedBallots(record)
   for (let position = 0; position < length; position++)
-    if (isWhole || !isStruckOff(found, voterAt(voters, position))) yield valueAt(ballots, position)
+    if (isWhole || !isLeftOut(found, voterAt(voters, position))) yield valueAt(ballots, position)
 }
 
 interface EventChain {

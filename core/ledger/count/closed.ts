@@ -8,20 +8,21 @@
  *       can delay a count, but not block it. A draft that says nothing is due at its closing.
  *   C3  The counts of a poll or series begin in one block, when all members are due.
  *   C4  A copy that still votes is no member of C3. It holds the others until their release or deadline.
+ *   C5  With the provision `reconcile`, only the release makes an election due. Its deadline only ends C4.
  */
 import { exchangeIn } from '../../election/internal.ts'
 import { MAX_COPY_WAIT_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { closingOf, provisionsOf, releaseMsOf, supportersOf } from '../record/course.ts'
 import { countedWith, type FindRecord, isCopy, originalsOf } from '../record/group.ts'
-import { tooFewBallots } from '../record/needs.ts'
+import { sealsFewBallots, tooFewBallots } from '../record/needs.ts'
 import { isMotion } from '../record/series.ts'
 import { isBeforeCount } from '../record/status.ts'
 import { waitingRequestsOf } from '../requests/waiting.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { waiting } from '../state/life.ts'
 import { withEnding } from '../state/update.ts'
-import { undecidedStrikes, votersOnPaper } from '../tickets/tickets.ts'
+import { madeStrikes, undecidedStrikes } from '../tickets/tickets.ts'
 import type { Awaited, ElectionRecord, Standstill } from '../types.ts'
 
 /** A block's time, and the time that the network has lost since the previous block. */
@@ -95,6 +96,10 @@ function ownWait(record: ElectionRecord, company: Company, find: FindRecord, at:
     ? time + (provisionsOf(record).closing?.reopenMs || releaseMs)
     : record.ending?.calmAt
   if (company.votesUntil > 0) return { deadline, calmAt, awaits: 'voting' }
+  if (provisionsOf(record).reconcile && !isReleased(record)) {
+    const isCopyAwaited = company.copyVotesUntil > 0 && time < deadline
+    return { deadline, calmAt, awaits: isCopyAwaited ? 'voting' : 'release' } // [C5]
+  }
   const isFree = time >= deadline || exchangeIn(record.draft.questions) !== undefined
   return { deadline, calmAt, awaits: isFree ? undefined : reasonToWait(record, company, find, time, calmAt) }
 }
@@ -107,7 +112,7 @@ function reasonToWait(
   calmAt = 0,
 ): Awaited | undefined {
   if (company.copyVotesUntil > 0 && !isReleased(record)) return 'voting' // [C4]
-  if (tooFewBallots(record) !== undefined) return 'ballots'
+  if (tooFewBallots(record) && !(isReleased(record) && sealsFewBallots(record))) return 'ballots'
   if (isReleased(record)) return undefined
   if (provisionsOf(record).release) return 'release'
   if (unfinishedStrikes(record, find) > 0) return 'strikes'
@@ -131,12 +136,8 @@ export function unfinishedStrikes(record: ElectionRecord, find: FindRecord): num
   const originals = provisionsOf(record).paper === false ? [] : originalsOf(record, find)
   return Math.max(
     undecidedStrikes(record),
-    ...originals.map((original) => undecidedStrikes(original) + struckOf(original) - struckOf(record)),
+    ...originals.map((original) => undecidedStrikes(original) + madeStrikes(original) - madeStrikes(record)),
   )
-}
-
-function struckOf(record: ElectionRecord): number {
-  return votersOnPaper(record) + (record.tickets?.waiting ?? 0)
 }
 
 /** Closes an election, or notes how its wait has changed. Returns the same object if nothing changes. */

@@ -12,6 +12,7 @@ import { assert } from '../../base/index.ts'
 import { nextEvent } from '../../election/index.ts'
 import { countBegun } from '../mixing/mixing.ts'
 import { revocationOf } from '../record/course.ts'
+import { isVoided } from '../record/status.ts'
 import { type ElectionState, isStruckOff, withRecord } from '../state/election-state.ts'
 import { rollEntry } from '../state/roll.ts'
 import { withChanges } from '../state/update.ts'
@@ -23,9 +24,11 @@ import type { ElectionRecord, Moment } from '../types.ts'
  * Counts the ballots that the `sorting` phase has processed so far: those on the rebuilt board plus those
  * left out. The board's height equals its number of ballots, because the Setup event has height 0.
  */
-export function sortedBallots({ phase, ballots, board, paper, course, ending }: ElectionRecord): number {
+export function sortedBallots(record: ElectionRecord): number {
+  const { phase, ballots, board, paper, course, ending } = record
   // A cancellation or a failure can interrupt the sorting.
-  const isUnfinished = (ending?.failedIn ?? phase) === 'sorting' || course?.cancelledAt !== undefined
+  const isUnfinished =
+    (ending?.failedIn ?? phase) === 'sorting' || (course?.cancelledAt !== undefined && !isVoided(record))
   return isUnfinished ? (board?.height ?? 0) + (paper?.leftOut ?? 0) : ballots
 }
 

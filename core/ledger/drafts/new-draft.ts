@@ -117,7 +117,9 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
   const course = provisionsOf(transaction).opensByHand && ({ awaitsOpening: true } as const)
   const pieces = firstPieces(state, block.find, transaction)
   const ending = applies('endings', block) ? { revision: 0 } : undefined
-  const reconciliation = applies('reconciliation', block) ? { struckWeight: 0n } : undefined
+  const reconciliation = applies('reconciliation', block)
+    ? present({ struckWeight: 0n, hasNoDeadline: provisionsOf(transaction).reconcile })
+    : undefined
   const fields = present({ safeguards, companion, pieces, course, ending, reconciliation })
   const election = sealed(withRecord(drafted, fields))
   if (companion !== undefined) block.log.put(companionKey(index), utf8(companion))

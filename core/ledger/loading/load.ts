@@ -236,7 +236,7 @@ function loadBoard(
   record: ElectionRecord,
 ): Pick<
   ElectionState,
-  'ballots' | 'seen' | 'counting' | 'voters' | 'voted' | 'further' | 'recent' | 'strikes'
+  'ballots' | 'seen' | 'counting' | 'voters' | 'voted' | 'further' | 'recent' | 'strikes' | 'withdrawn'
 > {
   const { paper, safeguards } = record
   const voters = roll?.voters ?? 0
@@ -264,10 +264,8 @@ function loadBoard(
     return by && concat(by, new Uint8Array(32 - by.length))
   })
   const marked = new Set(roll && markedPlaces(roll, record, strikers))
-  const counting = listFrom(ROLL_DEPTH, voters, (voter) => {
-    if (marked.has(voter)) return STRUCK_OFF
-    return last[voter] === 0 ? undefined : idAt(last[voter]! - 1)
-  })
+  const lastOf = (voter: number) => (last[voter] === 0 ? undefined : idAt(last[voter]! - 1))
+  const counting = listFrom(ROLL_DEPTH, voters, (voter) => (marked.has(voter) ? STRUCK_OFF : lastOf(voter)))
   const voterAt = (position: number): number => board.at(position)!.place
   return {
     ballots,
@@ -278,6 +276,9 @@ function loadBoard(
     voted: withPlaces(NO_PLACES, placesIn(last)),
     further: withFurther(NO_FURTHER_BALLOTS, again),
     strikes,
+    withdrawn: listFrom(ROLL_DEPTH, marked.size === 0 ? 0 : voters, (voter) =>
+      marked.has(voter) ? lastOf(voter) : undefined,
+    ),
   }
 }
 

@@ -18,7 +18,7 @@ import { applies } from '../protocol-version.ts'
 import { mixedQuestions } from '../record/needs.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { allNumbers, withNumbersAt } from '../state/cast-numbers.ts'
-import { type ElectionState, isStruckOff, type Mixnet } from '../state/election-state.ts'
+import { type ElectionState, isLeftOut, type Mixnet } from '../state/election-state.ts'
 import { type ChangeLog, numbersKey } from '../state/image.ts'
 import { withValues } from '../trees/list-tree.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -93,7 +93,7 @@ export function unsortedRows(election: ElectionState): FlatRows {
   const rows = Array.from({ length: mixedQuestions(draft) }, () => new Uint8Array(voted * CIPHERTEXT_BYTES))
   let count = 0
   for (const [place, bytes] of allNumbers(election.numbers)) {
-    if (isStruckOff(election, place)) continue
+    if (isLeftOut(election, place)) continue
     assert(count < voted, 'only ballots that count have numbers')
     for (const [i, row] of rows.entries())
       row.set(bytes.subarray(i * CIPHERTEXT_BYTES, (i + 1) * CIPHERTEXT_BYTES), count * CIPHERTEXT_BYTES)

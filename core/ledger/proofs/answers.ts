@@ -126,6 +126,7 @@ function verifyFields<F extends OutlineField>(
 
 const BALLOT_FIELDS = [
   'uuid',
+  'reconciliation',
   'phase',
   'roll',
   'electionHash',

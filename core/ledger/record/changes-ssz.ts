@@ -98,13 +98,14 @@ export const CHANGES: ssz.Schema<types.Changes> = ssz.constant({
   unlistedStandstills: ssz.UINT32,
 })
 
+export const FLAG: ssz.Schema<true | undefined> = ssz.converted<true | undefined, boolean>(
+  ssz.BOOLEAN,
+  Boolean,
+  (isSet) => isSet || undefined,
+)
 const TIME = ssz.optional(ssz.UINT64)
 export const COURSE: ssz.Schema<types.Course> = ssz.container({
-  awaitsOpening: ssz.converted<true | undefined, boolean>(
-    ssz.BOOLEAN,
-    Boolean,
-    (isSet) => isSet || undefined,
-  ),
+  awaitsOpening: FLAG,
   openedAt: TIME,
   closesAt: TIME,
   reopenUntil: TIME,

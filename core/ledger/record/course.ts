@@ -8,6 +8,7 @@ import { DEFAULT_COUNT_MS, DEFAULT_RELEASE_MS } from '../limits.ts'
 import type { MadeChange, PendingChange, Withdrawal } from '../types/changes.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
+import { isVoided } from './status.ts'
 
 type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'>
 /** An election's record or summary. */
@@ -44,13 +45,12 @@ export function eligibleOf({
   return roll && course?.eligible ? { ...roll, ...course.eligible } : roll
 }
 
-/** Whether the election's tally is on its board. An election that was cancelled or never opened has none. */
-export function hasFinalTally({
-  phase,
-  board,
-  course,
-  ending,
-}: Pick<ElectionRecord, 'phase' | 'board' | 'course' | 'ending'>): boolean {
+/** Whether the election's tally is on its board. An election that ended before its count has none. */
+export function hasFinalTally(
+  election: Pick<ElectionRecord, 'phase' | 'board' | 'course' | 'ending'>,
+): boolean {
+  if (isVoided(election)) return true
+  const { phase, board, course, ending } = election
   const last = ending?.failedIn ?? phase
   return board !== undefined && last !== 'open' && last !== 'sorting' && course?.cancelledAt === undefined
 }
@@ -76,6 +76,18 @@ export function withdrawalsOf(election: Pick<ElectionRecord, 'changes' | 'ending
 export function releaseMsOf(election: WithCompanion): number {
   const { releaseMs, closing } = provisionsOf(election)
   return releaseMs ?? Math.max(DEFAULT_RELEASE_MS, closing?.reopenMs ?? 0)
+}
+
+/** Returns when a waiting count begins at the latest; undefined if it does not wait, or needs its release. */
+export function countDeadlineOf(
+  election: Pick<ElectionRecord, 'course' | 'reconciliation'>,
+): number | undefined {
+  return election.reconciliation?.hasNoDeadline ? undefined : election.course?.heldUntil
+}
+
+/** Counts the ballots that are on the chain, but not in the archive: struck off, revoked or sealed. */
+export function leftOutCount(election: Pick<ElectionRecord, 'ballots' | 'paper' | 'reconciliation'>): number {
+  return election.reconciliation?.sealed ? election.ballots : (election.paper?.leftOut ?? 0)
 }
 
 /** Returns how long the count may take, while the network runs. */

@@ -1,6 +1,6 @@
-/** Encodes the fields `ending` and `reconciliation` of a record, and derives the record's `reason`. */
+/** Encodes the fields of a record about an election's end, and derives the record's `reason`. */
 import * as ssz from '../../base/ssz/index.ts'
-import { MAX_CAUSE_BYTES, MAX_WITHDRAWALS } from '../limits.ts'
+import { MAX_CAUSE_BYTES, MAX_UNSTRIKES, MAX_WITHDRAWALS } from '../limits.ts'
 import { blanksOf, type Cause, type CauseCode, cutReason, wordsOf } from '../reasons.ts'
 import type {
   Agreed,
@@ -8,10 +8,11 @@ import type {
   Declaration,
   ElectionRecord,
   Ending,
+  MadeUnstrike,
   Reconciliation,
   Withdrawal,
 } from '../types.ts'
-import { CHANGE_REASON, REGISTRARS, WITHDRAWAL_FIELDS } from './changes-ssz.ts'
+import { CHANGE_REASON, FLAG, REGISTRARS, WITHDRAWAL_FIELDS } from './changes-ssz.ts'
 import { LOTS } from './requests-ssz.ts'
 
 /** Each value is encoded as its index, so never reorder this list. */
@@ -85,8 +86,15 @@ export const ENDING: ssz.Schema<Ending> = ssz.constant({
 
 export const RECONCILIATION: ssz.Schema<Reconciliation> = ssz.constant({
   struckWeight: ssz.BIG_UINT64,
+  hasNoDeadline: FLAG,
+  isAccepted: FLAG,
   sealed: ssz.optional(ssz.container({ ballots: ssz.UINT32, weight: ssz.BIG_UINT64 })),
 })
+
+export const UNSTRIKES: ssz.Schema<readonly MadeUnstrike[]> = ssz.listOf(
+  ssz.constant<MadeUnstrike>({ id: ssz.BYTES32, ...AGREED }),
+  MAX_UNSTRIKES,
+)
 
 type Ended = Pick<ElectionRecord, 'ending' | 'reason'>
 

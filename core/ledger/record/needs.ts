@@ -1,6 +1,7 @@
 /** Reads from a record what an election needs before it can freeze or be counted. */
 
 import { isNumbers } from '../../election/index.ts'
+import { applies } from '../protocol-version.ts'
 import { type Cause, causeOf } from '../reasons.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { provisionsOf } from './course.ts'
@@ -27,6 +28,22 @@ export function tooFewBallots(record: ElectionRecord): Cause | undefined {
   const { leastBallots: least = 0 } = provisionsOf(record)
   const ballots = record.voted
   return ballots > 0 && ballots < least ? causeOf('tooFewBallots', { ballots, least }) : undefined
+}
+
+/**
+ * Whether too few ballots would stay sealed, and not make the count fail. They do if paper ballots or other
+ * electorates can still decide.
+ */
+export function sealsFewBallots(record: ElectionRecord): boolean {
+  if (!applies('reconciliation', record)) return false
+  const { paper, tickets, ending } = record
+  const struck = (paper?.struck ?? 0) + (tickets ? tickets.waiting + tickets.absent + tickets.opened : 0)
+  return struck > 0 || (provisionsOf(record).paper || ending?.totals || ending?.electorates) !== undefined
+}
+
+/** Says why a count would fail for lack of ballots; undefined if it can go on. */
+export function fatalShortage(record: ElectionRecord): Cause | undefined {
+  return sealsFewBallots(record) ? undefined : tooFewBallots(record)
 }
 
 /** Counts the ranking and grading questions. */

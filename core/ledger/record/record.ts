@@ -25,7 +25,7 @@ import type {
 } from '../types.ts'
 import { ANNEX, type AnnexedRecord, annexed, unannexed } from './annex.ts'
 import { CHANGES, COURSE } from './changes-ssz.ts'
-import { ENDING, RECONCILIATION, withReason } from './ending-ssz.ts'
+import { ENDING, RECONCILIATION, UNSTRIKES, withReason } from './ending-ssz.ts'
 import { COUNTS } from './paper-details.ts'
 import { QUESTIONS } from './questions-ssz.ts'
 import { REQUESTS } from './requests-ssz.ts'
@@ -211,6 +211,7 @@ export const RECORD_FIELDS: ssz.Fields<AnnexedRecord> = {
   ending: ssz.optional(ENDING),
   requests: ssz.optional(REQUESTS),
   reconciliation: ssz.optional(RECONCILIATION),
+  unstrikes: ssz.optional(UNSTRIKES),
 }
 /**
  * Optional fields that later releases added. Absent fields at the end of this list are not encoded, so
@@ -229,6 +230,7 @@ const LATER_FIELDS = [
   'ending',
   'requests',
   'reconciliation',
+  'unstrikes',
 ] as const
 type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length

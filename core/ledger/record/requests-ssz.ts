@@ -11,6 +11,8 @@ import { COUNTS, PAPER_DETAILS } from './paper-details.ts'
 const ID_DOMAIN = utf8('psephos/request/1')
 /** The first byte of the first act that is no change of plans. Those have the bytes from 1 on. */
 const FIRST_NUMBER = 32
+/** The first byte of a declaration with `acceptsDifference`. */
+const ACCEPTING_NUMBER = 64
 
 export const LOTS: ssz.Schema<readonly types.Lot[]> = ssz.listOf(
   ssz.container<types.Lot>({ question: ssz.UINT16, order: ssz.listOf(ssz.UINT16, limits.MAX_ANSWERS) }),
@@ -24,7 +26,8 @@ const SEAT_CHANGE: ssz.Fields<Omit<types.SuccessionAct, 'kind'>> = {
 
 const bodyOf = <T extends object>(fields: ssz.Fields<Omit<T, 'kind'>>): ssz.Codec<object> =>
   ssz.codecOf(ssz.container<object>(fields), limits.MAX_TRANSACTION_BYTES)
-const STRIKE = bodyOf<types.Strike>({ voters: ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES), step: ssz.UINT32 })
+const VOTERS = ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES)
+const STRIKE = bodyOf<types.Strike>({ voters: VOTERS, step: ssz.UINT32 })
 
 type OtherKind = Exclude<types.Act, PlanChange>['kind']
 
@@ -37,26 +40,39 @@ const BODIES: Readonly<Record<OtherKind, ssz.Codec<object>>> = {
     totals: ssz.container({ ballots: ssz.UINT32, counts: COUNTS, details: ssz.optional(PAPER_DETAILS) }),
   }),
   release: bodyOf<types.CountRelease>({ figures: ssz.BYTES32 }),
-  declare: bodyOf<types.DeclarationAct>({ figures: ssz.BYTES32, lots: LOTS }),
+  declare: bodyOf<Omit<types.DeclarationAct, 'acceptsDifference'>>({ figures: ssz.BYTES32, lots: LOTS }),
   succeed: bodyOf<types.SuccessionAct>(SEAT_CHANGE),
+  unstrike: bodyOf<types.Unstrike>({ voters: VOTERS, tickets: VOTERS, step: ssz.UINT32 }),
 }
 const KINDS = Object.keys(BODIES) as readonly OtherKind[]
 
 export function actBytes(act: types.Act): Uint8Array {
   if (isPlanChange(act)) return changeBytes(act)
-  return concat(Uint8Array.of(FIRST_NUMBER + KINDS.indexOf(act.kind)), BODIES[act.kind].encode(act))
+  const number = isAccepting(act) ? ACCEPTING_NUMBER : FIRST_NUMBER + KINDS.indexOf(act.kind)
+  return concat(Uint8Array.of(number), BODIES[act.kind].encode(act))
 }
 
 function actIn(bytes: Uint8Array): types.Act {
-  const kind = KINDS[(bytes[0] ?? 0) - FIRST_NUMBER]
+  const acceptsDifference = bytes[0] === ACCEPTING_NUMBER
+  const kind = acceptsDifference ? 'declare' : KINDS[(bytes[0] ?? 0) - FIRST_NUMBER]
   if (kind === undefined) return changeIn(bytes)
   const body = BODIES[kind].decode(bytes.slice(1))
   if (!body.ok) throw new ssz.Unreadable(body.error.detail)
-  return { kind, ...body.value } as types.Act
+  return { kind, ...body.value, ...(acceptsDifference && { acceptsDifference }) } as types.Act
 }
 
 export function isSameAct(one: types.Act, other: types.Act): boolean {
   return one.kind === other.kind && equalBytes(actBytes(one), actBytes(other))
+}
+
+/** Whether an act is a declaration that accepts uncertain ballots. */
+export function isAccepting(act: types.Act): boolean {
+  return act.kind === 'declare' && act.acceptsDifference === true
+}
+
+/** Whether a request for this act must state a public reason. */
+export function needsReason(act: types.Act): boolean {
+  return isPlanChange(act) || act.kind === 'unstrike' || isAccepting(act)
 }
 
 export function isStrike(act: types.Act): act is types.Strike {

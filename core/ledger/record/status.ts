@@ -25,7 +25,7 @@ export type ElectionStatus =
   | 'tallied'
   /** The registrars have made the result final. */
   | 'declared'
-  /** Registrars cancelled the election, or the administrator withdrew its draft. No ballot counts. */
+  /** Registrars cancelled the election or voided its result, or its draft was withdrawn. No ballot counts. */
   | 'cancelled'
   /** The election was not ready or never opened. Before protocol version 5, a failed count also ends so. */
   | 'abandoned'
@@ -143,6 +143,11 @@ export function hasResult(election: WithStatus | undefined): boolean {
 /** Whether the election has ended without a result, so that none of its ballots counts. */
 export function isVoid(election: WithStatus | undefined): boolean {
   return has(election, 'void')
+}
+
+/** Whether the registrars cancelled the election after its count. Its record still has the figures. */
+export function isVoided({ course, ending }: Pick<ElectionRecord, 'course' | 'ending'>): boolean {
+  return course?.cancelledAt !== undefined && ending?.count !== undefined
 }
 
 /** Whether the election has a result or will never have one. */

@@ -7,14 +7,15 @@ import { exchangeIn } from '../../election/internal.ts'
 import { faultOfChange, faultOfStatus } from '../changes/allowed.ts'
 import { MAX_SUCCESSIONS, MAX_TOTALS_MS } from '../limits.ts'
 import { agreedTotals, areSameTotals, faultOfTotals } from '../paper/paper-totals.ts'
+import { hasUncertainBallots } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { provisionsOf } from '../record/course.ts'
 import { countedWith, electoratesOf, type FindRecord, familyOf } from '../record/group.ts'
-import { tooFewBallots } from '../record/needs.ts'
+import { fatalShortage } from '../record/needs.ts'
 import { administratorOf, presentDraft, successionsOf } from '../record/registrars.ts'
-import { isSameAct, isWholeAct } from '../record/requests-ssz.ts'
-import { awaitsCount, isVoid } from '../record/status.ts'
+import { isAccepting, isSameAct, isWholeAct } from '../record/requests-ssz.ts'
+import { awaitsCount, hasResult, isVoid } from '../record/status.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { votersOnPaper } from '../tickets/tickets.ts'
 import type {
@@ -28,8 +29,10 @@ import type {
   SuccessionAct,
 } from '../types.ts'
 import { releaseFigures, resultFigures } from './figures.ts'
+import { faultOfUnstrike } from './unstrike.ts'
 
 const NO_PAPER = 'the draft says that there are no paper ballots'
+const NO_TOTALS = 'the registrars must first agree on the paper totals'
 
 /** Describes why an act cannot be made in this election at `time`; undefined if its record allows it. */
 export function faultOfAct(record: ElectionRecord, act: Act, time: number): string | undefined {
@@ -44,6 +47,8 @@ export function faultOfAct(record: ElectionRecord, act: Act, time: number): stri
     case 'strike':
     case 'ticketStrike':
       return provisionsOf(record).paper === false ? NO_PAPER : undefined
+    case 'unstrike':
+      return faultOfUnstrike(record, act)
     case 'totals':
       return faultOfNewTotals(record, act.totals, time)
     case 'release':
@@ -71,8 +76,9 @@ function faultOfNewTotals(record: ElectionRecord, totals: PaperTotals, time: num
 
 function faultOfRelease(record: ElectionRecord, figures: Uint8Array): string | undefined {
   if (record.ending?.release !== undefined) return 'the count is released already'
-  if (tooFewBallots(record) !== undefined)
+  if (fatalShortage(record) !== undefined)
     return `a count needs ${provisionsOf(record).leastBallots} ballots to keep them secret, and the election has ${record.voted}`
+  if (provisionsOf(record).reconcile && lacksTotals(record)) return NO_TOTALS
   return equalBytes(figures, releaseFigures(record))
     ? undefined
     : 'the ballots or strikes have changed since this request'
@@ -84,9 +90,12 @@ export function lacksTotals(record: ElectionRecord): boolean {
   return hasPaper && agreedTotals(record) === undefined
 }
 
-function faultOfDeclaration(record: ElectionRecord, { figures, lots }: DeclarationAct): string | undefined {
+function faultOfDeclaration(record: ElectionRecord, act: DeclarationAct): string | undefined {
+  const { figures, lots } = act
+  if (act.acceptsDifference && !applies('reconciliation', record))
+    return 'the election was drafted before protocol version 6, so its declaration cannot name a difference'
   if (exchangeIn(record.draft.questions) !== undefined) return 'an exchange has no result to declare'
-  if (lacksTotals(record)) return 'the registrars must first agree on the paper totals'
+  if (lacksTotals(record)) return NO_TOTALS
   if (!equalBytes(figures, resultFigures(record))) return 'the paper totals have changed since this request'
   const isSound = ({ question, order }: Lot, i: number): boolean =>
     question > (lots[i - 1]?.question ?? -1) &&
@@ -125,7 +134,7 @@ export function faultOfScope(parts: readonly RequestPart[], find: FindRecord): s
   const [first] = parts
   if (first === undefined) return 'the request names no election'
   const { act } = first
-  if (parts.length > 1 && (!isWholeAct(act) || act.kind === 'totals'))
+  if (parts.length > 1 && (!isWholeAct(act) || act.kind === 'totals' || act.kind === 'unstrike'))
     return 'this act belongs to one election'
   if (parts.some((part, i) => part.act.kind !== act.kind || part.uuid <= (parts[i - 1]?.uuid ?? '')))
     return 'the parts of a request must have one kind of act, and ascending uuids'
@@ -136,23 +145,39 @@ export function faultOfScope(parts: readonly RequestPart[], find: FindRecord): s
   const reopened = act.kind === 'move' ? records.find(awaitsCount) : undefined
   if (reopened && countedWith(reopened, find).some((one) => !isVoid(one) && one.ending?.totals !== undefined))
     return 'paper ballots of this poll or series are counted, so the voting cannot reopen'
-  if (act.kind !== 'withdraw' && act.kind !== 'declare') return undefined
-  return faultOfWholePoll(parts, electoratesOf(lead, find))
+  const isVoiding = act.kind === 'cancel' && records.some((one) => hasResult(one) && one.reconciliation)
+  if (act.kind !== 'withdraw' && act.kind !== 'declare' && !isVoiding) return undefined
+  const electorates = electoratesOf(lead, find)
+  return (
+    faultOfWholePoll(parts, electorates, find) ?? (isVoiding ? faultOfVoidedPoll(electorates) : undefined)
+  )
+}
+
+function faultOfVoidedPoll(electorates: readonly ElectionRecord[]): string | undefined {
+  const standing = electorates.filter((one) => !isVoid(one))
+  if (!standing.every(hasResult)) return 'a result can be voided only when all electorates are counted'
+  return standing.length === 0 || standing.some(hasUncertainBallots)
+    ? undefined
+    : 'the ballots are counted, and none of them is uncertain'
 }
 
 /** A poll's verdict needs the same candidates and lots in all its electorates. */
 function faultOfWholePoll(
   parts: readonly RequestPart[],
   electorates: readonly ElectionRecord[],
+  find: FindRecord,
 ): string | undefined {
   if (electorates.length === 0) return undefined
   const wanted = new Set(electorates.filter((one) => !isVoid(one)).map(({ draft }) => draft.uuid))
   if (parts.length !== wanted.size || parts.some(({ uuid }) => !wanted.has(uuid)))
     return 'this act holds for a whole poll, so its request must name all electorates'
   const common = parts.map(({ act }) =>
-    act.kind === 'declare' ? { ...act, figures: new Uint8Array(32) } : act,
+    act.kind === 'declare' ? { kind: act.kind, lots: act.lots, figures: new Uint8Array(32) } : act,
   )
-  return common.every((act) => isSameAct(act, common[0]!))
+  // A poll of protocol version 5 can have a later copy, and only that one can accept a difference.
+  const later = parts.filter(({ uuid }) => applies('reconciliation', find(uuid)!))
+  return new Set(later.map(({ act }) => isAccepting(act))).size <= 1 &&
+    common.every((act) => isSameAct(act, common[0]!))
     ? undefined
     : 'the act must be the same in all electorates'
 }

@@ -1,7 +1,7 @@
 /**
  * Hashes the figures that registrars see before they release a count or declare a result. Their signatures
- * name the hash, so they are void once a figure changes. One registrar alone can change only those of a
- * release, by naming another voter on paper.
+ * name the hash, so they are void once a figure changes. From protocol version 6 on, only acts of enough
+ * registrars change them.
  */
 import { concat, toBigEndian, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
@@ -10,7 +10,7 @@ import { actBytes } from '../record/requests-ssz.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
-/** Covers the board with all its ballots, and the number of lists of strikes and of changes. */
+/** Covers the board with all its ballots, and the number of acts that void a release. */
 export function releaseFigures({ board, ending }: ElectionRecord): Uint8Array {
   const revision = toBigEndian(BigInt(ending?.revision ?? 0), 4)
   return sha256(concat(utf8('psephos/release/1'), board?.hash ?? ZERO_ROOT, revision))

@@ -22,13 +22,13 @@ import { faultOfReason, mostActsOf } from '../changes/requests.ts'
 import { faultOfCredentials } from '../changes/spares.ts'
 import { upgraded } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
-import { struckBallots } from '../paper/paper.ts'
+import { struckBallots, withdrawnBallot } from '../paper/paper.ts'
 import { withAgreedTotals } from '../paper/paper-totals.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { supportersOf } from '../record/course.ts'
 import { countedWith } from '../record/group.ts'
 import { everSeatOf, seatOf, successionsOf } from '../record/registrars.ts'
-import { isStrike, isWholeAct, requestId } from '../record/requests-ssz.ts'
+import { isStrike, isWholeAct, needsReason, requestId } from '../record/requests-ssz.ts'
 import { statusOf } from '../record/status.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
 import { countingBallots, type ElectionState, type Find, recordsIn } from '../state/election-state.ts'
@@ -51,6 +51,7 @@ import type { Act, ElectionRecord, Request, WaitingRequest, WholeAct } from '../
 import { faultOfAct, faultOfScope } from './acts.ts'
 import { applyStrikes, checkStrikes } from './strikes.ts'
 import { faultOfSuccessor, withSuccessor } from './succession.ts'
+import { faultOfUnstruck, withUnstruck } from './unstrike.ts'
 import {
   isSpent,
   missingSignatures,
@@ -80,6 +81,7 @@ const PART_POINTS = 4
 function pointsOf(act: Act): number {
   if (act.kind === 'strike') return strikePoints(act.voters)
   if (act.kind === 'ticketStrike') return act.voters.length
+  if (act.kind === 'unstrike') return strikePoints([...act.voters, ...act.tickets])
   return 'credential' in act ? strikePoints([act.credential]) : PART_POINTS
 }
 
@@ -88,6 +90,7 @@ function withdrawnBallots(find: Find, { request }: Signature): readonly Uint8Arr
     const election = find(uuid)
     if (election === undefined) return []
     if (act.kind === 'strike') return struckBallots(election, { credentials: act.voters })
+    if (act.kind === 'unstrike') return act.voters.flatMap((one) => withdrawnBallot(election, one) ?? [])
     return 'credential' in act ? countingBallots(election, [act.credential]) : []
   })
 }
@@ -135,7 +138,7 @@ function checkRequest(state: State, signature: Signature, at: Checking): Checked
 function faultOfForm({ parts, reason, expiresAt }: Request, time: number): string | undefined {
   if (time >= expiresAt) return 'the request has expired; make a new one'
   if (expiresAt > time + limits.MAX_REQUEST_MS) return 'the request must expire within four days'
-  return reason === '' && !isPlanChange(parts[0]!.act) ? undefined : faultOfReason(reason)
+  return reason === '' && !parts.some(({ act }) => needsReason(act)) ? undefined : faultOfReason(reason)
 }
 
 /** The code with which each act is refused, if it is not `change-invalid`. */
@@ -155,6 +158,7 @@ function checkPossible(parts: readonly Part[], request: Request, at: Checking): 
     const fault =
       faultOfAct(record, act, at.time) ??
       (isVoterChange(act) ? faultOfCredentials(election, act) : undefined) ??
+      (act.kind === 'unstrike' ? faultOfUnstruck(election, act) : undefined) ??
       (act.kind === 'succeed' ? faultOfSuccessor(at.state, record, act) : undefined)
     if (fault !== undefined)
       return refuse(
@@ -209,7 +213,7 @@ function checkSignature(parts: readonly Part[], { request, registrar }: Signatur
   return ok(undefined)
 }
 
-const ENDING_ACTS: readonly Act['kind'][] = ['cancel', 'totals', 'release', 'declare', 'succeed']
+const ENDING_ACTS: readonly Act['kind'][] = ['cancel', 'unstrike', 'totals', 'release', 'declare', 'succeed']
 
 /** Limits the signatures of each seat's holder. Room is kept for the acts that end an election. */
 function faultOfActs(record: ElectionRecord, seat: number, kind: Act['kind']): string | undefined {
@@ -319,13 +323,15 @@ function withEffect(election: ElectionState, made: WaitingRequest, block: Applyi
   const agreed = { time: block.time, signers: supportersOf(made) }
   if (isPlanChange(act)) return withMade(election, { change: act, reason, expiresAt }, agreed.signers, block)
   switch (act.kind) {
+    case 'unstrike':
+      return withUnstruck(election, act, { id: made.id, ...agreed }, block)
     case 'totals':
       return withAgreedTotals(election, act.totals, agreed)
     case 'release':
       // The next block begins the count, if the other members of a poll or series are ready, too.
       return withEnding(election, { release: agreed })
     case 'declare':
-      return declared(election, { ...agreed, lots: act.lots, reason })
+      return declared(election, { ...agreed, lots: act.lots, reason }, act.acceptsDifference)
     case 'succeed':
       return withSuccessor(election, act, agreed, block)
     default:

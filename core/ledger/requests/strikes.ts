@@ -4,11 +4,12 @@ import { compareCredentials } from '../../election/index.ts'
 import { MAX_STRIKE_RETRACTIONS, MAX_STRIKES } from '../limits.ts'
 import { applyStrike, checkStrike } from '../paper/paper.ts'
 import type { Striker } from '../paper/waiting-strikes.ts'
+import { applies } from '../protocol-version.ts'
 import { seatOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { vacantSeats } from '../state/offices.ts'
 import { requestsOf, revised, withRequests } from '../state/update.ts'
-import { applyTickets, checkTickets } from '../tickets/tickets.ts'
+import { applyTickets, checkTickets, madeStrikes } from '../tickets/tickets.ts'
 import type { Applying, Checking } from '../transactions/kind.ts'
 import { checkStep } from '../transactions/steps.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
@@ -34,7 +35,8 @@ export function checkStrikes(
   const by = strikerOf(election, signature, at)
   const stepped = checkStep(act, requestsOf(election.record).strikeSteps[by.seat]!)
   if (!stepped.ok) return stepped
-  if (by.isRetraction && act.step >= MAX_STRIKE_RETRACTIONS)
+  const retractions = act.step - (election.record.unstrikes?.length ?? 0)
+  if (by.isRetraction && retractions >= MAX_STRIKE_RETRACTIONS)
     return refuse('strike-invalid', `this registrar has retracted ${MAX_STRIKE_RETRACTIONS} lists`)
   const checked =
     act.kind === 'strike'
@@ -62,9 +64,11 @@ export function applyStrikes(
     act.kind === 'strike'
       ? applyStrike(election, act.voters, by, block)
       : applyTickets(election, act.voters, by, id, block)
-  // The registrars who have signed a release have not seen this list.
-  if (!by.isRetraction) return revised(next)
-  return withRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.with(by.seat, act.step + 1) }))
+  if (by.isRetraction)
+    return withRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.with(by.seat, act.step + 1) }))
+  // In protocol version 5, even a list that lacks signatures voids a release.
+  const isMade = madeStrikes(next.record) > madeStrikes(election.record)
+  return isMade || !applies('reconciliation', next.record) ? revised(next) : next
 }
 
 /**

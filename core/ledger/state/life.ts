@@ -7,10 +7,11 @@ import { assert, changed } from '../../base/index.ts'
 import { encodePoint } from '../../crypto/index.ts'
 import type { Counts } from '../../election/index.ts'
 import { electionKey, emptyTally, nextEvent } from '../../election/index.ts'
+import { applies } from '../protocol-version.ts'
 import { type Cause, causeOf, cutCause, cutReason, wordsOf } from '../reasons.ts'
 import { electionWith } from '../record/belenios-election.ts'
 import { closingOf, countMsOf } from '../record/course.ts'
-import { awaitsTickets, lacksReturnKey, mixedQuestions, tooFewBallots } from '../record/needs.ts'
+import { awaitsTickets, fatalShortage, lacksReturnKey, mixedQuestions } from '../record/needs.ts'
 import { type ElectionStatus, statusOf } from '../record/status.ts'
 import { structureFault, trusteesOf } from '../record/trustees.ts'
 import { listRoot } from '../trees/list-tree.ts'
@@ -18,7 +19,7 @@ import type { Declaration, ElectionRecord, Mixing, Phase } from '../types.ts'
 import type { ElectionState } from './election-state.ts'
 import { setupHead, withRecord } from './election-state.ts'
 import { NO_RECENT_BALLOTS } from './recent-ballots.ts'
-import { withCourse, withEnding } from './update.ts'
+import { withCourse, withEnding, withReconciliation, withSpent } from './update.ts'
 
 export type Move =
   | 'freeze'
@@ -31,10 +32,11 @@ export type Move =
   | 'tally'
   | 'declare'
   | 'cancel'
+  | 'void'
   | 'abandon'
   | 'fail'
 
-/** `hold` belongs to protocol version 4. `close`, `declare` and `fail` belong to later versions. */
+/** `hold` belongs to protocol version 4. `close`, `declare` and `fail` came with 5, and `void` with 6. */
 export const LIFE: Readonly<
   Record<Move, { readonly from: readonly ElectionStatus[]; readonly to: ElectionStatus }>
 > = {
@@ -48,6 +50,7 @@ export const LIFE: Readonly<
   tally: { from: ['decrypting'], to: 'tallied' },
   declare: { from: ['tallied'], to: 'declared' },
   cancel: { from: ['draft', 'frozen', 'open', 'closed', 'on-hold', 'sorting'], to: 'cancelled' },
+  void: { from: ['tallied'], to: 'cancelled' },
   abandon: { from: ['draft', 'frozen', 'decrypting'], to: 'abandoned' },
   fail: { from: ['closed', 'sorting', 'decrypting'], to: 'failed' },
 }
@@ -105,6 +108,7 @@ function turnOf(record: ElectionRecord, hasKey: boolean): Turn | undefined {
     case 'open':
       // The deadline of a member that is ready may have passed. Only the turns of the others matter then.
       if (record.ending?.awaits === 'others') return undefined
+      if (record.ending?.awaits === 'release' && record.reconciliation?.hasNoDeadline) return undefined
       return { at: course?.heldUntil ?? closingOf(record), move: firstMoveOfCount(record) }
     case 'sorting':
     case 'decrypting':
@@ -114,10 +118,10 @@ function turnOf(record: ElectionRecord, hasKey: boolean): Turn | undefined {
   }
 }
 
-/** Says how a count begins. One with too few ballots will fail, so it opens no tickets first. */
+/** Says how a count begins. One that will fail for lack of ballots opens no tickets first. */
 export function firstMoveOfCount(record: ElectionRecord): 'sort' | 'count' {
   const needsSorting = (record.paper?.withdrawn ?? 0) > 0 || awaitsTickets(record)
-  return needsSorting && tooFewBallots(record) === undefined ? 'sort' : 'count'
+  return needsSorting && fatalShortage(record) === undefined ? 'sort' : 'count'
 }
 
 type Living = Pick<ElectionState, 'record' | 'ceremony'>
@@ -213,17 +217,25 @@ function counting(election: ElectionState, time: number): ElectionState {
 /** Gives the election its result. `file` is the hash of the result's JSON. */
 export function tallied(election: ElectionState, result: Counts, file: Uint8Array): ElectionState {
   const board = nextEvent(election.record.board, 'Result', file).head
-  return moved(withRecord(election, { result, board }), 'tally')
+  const next = moved(withRecord(election, { result, board }), 'tally')
+  // A signature for a cancellation must not help to void a result that its signer has not seen.
+  return applies('reconciliation', next.record) ? withSpent(next, ({ kind }) => kind === 'cancel') : next
 }
 
 /** Makes the result final. */
-export function declared(election: ElectionState, declaration: Declaration): ElectionState {
-  return moved(election, 'declare', (one) => withEnding(one, { declaration }))
+export function declared(
+  election: ElectionState,
+  declaration: Declaration,
+  isAccepted?: true,
+): ElectionState {
+  const noted = isAccepted ? withReconciliation(election, () => ({ isAccepted })) : election
+  return moved(noted, 'declare', (one) => withEnding(one, { declaration }))
 }
 
 /** Ends the election at the wish of its officers, who state the reason. */
 export function cancelled(election: ElectionState, reason: string, time: number): ElectionState {
-  return moved(withCause(election, causeOf('cancelled', { reason })), 'cancel', (one) =>
+  const move = election.record.phase === 'tallied' ? 'void' : 'cancel'
+  return moved(withCause(election, causeOf('cancelled', { reason })), move, (one) =>
     withCourse(one, { reopenUntil: undefined, cancelledAt: time }),
   )
 }

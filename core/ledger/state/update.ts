@@ -2,7 +2,17 @@
 import { present } from '../../base/index.ts'
 import { withReason } from '../record/ending-ssz.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
-import type { Changes, Course, ElectionRecord, Ending, PlanChange, Requests, Safeguards } from '../types.ts'
+import type {
+  Changes,
+  Course,
+  ElectionRecord,
+  Ending,
+  PlanChange,
+  Reconciliation,
+  Requests,
+  Safeguards,
+  WholeAct,
+} from '../types.ts'
 import { type ElectionState, withRecord } from './election-state.ts'
 import type { ChangeLog } from './image.ts'
 import { chunkKey } from './image.ts'
@@ -50,6 +60,20 @@ export function withEnding(
   return { ...election, record: withReason({ ...record, ending }) }
 }
 
+/** Changes an election's reconciliation. Returns the same object if the election has none. */
+export function withReconciliation(
+  election: ElectionState,
+  update: (before: Reconciliation) => Partial<Reconciliation>,
+): ElectionState {
+  const before = election.record.reconciliation
+  return before ? withRecord(election, { reconciliation: { ...before, ...update(before) } }) : election
+}
+
+/** Adds to the weight of the struck-off voters. */
+export function withStruckWeight(election: ElectionState, weight: bigint): ElectionState {
+  return withReconciliation(election, ({ struckWeight }) => ({ struckWeight: struckWeight + weight }))
+}
+
 /** Notes an act that bears on which ballots count or how. An earlier release no longer holds. */
 export function revised(election: ElectionState): ElectionState {
   return withEnding(election, { revision: (election.record.ending?.revision ?? 0) + 1, release: undefined })
@@ -73,6 +97,16 @@ export function withRequests(
 ): ElectionState {
   const before = requestsOf(election.record)
   return withRecord(election, { requests: { ...before, ...update(before) } })
+}
+
+/** Drops the waiting requests for such acts, so that they take no further signature. */
+export function withSpent(election: ElectionState, isOutdated: (act: WholeAct) => boolean): ElectionState {
+  const dropped = requestsOf(election.record).waiting.filter(({ act }) => isOutdated(act))
+  if (dropped.length === 0) return election
+  return withRequests(election, ({ waiting, spent }) => ({
+    waiting: waiting.filter((one) => !dropped.includes(one)),
+    spent: [...spent, ...dropped.map(({ id, expiresAt }) => ({ id, expiresAt }))],
+  }))
 }
 
 /**

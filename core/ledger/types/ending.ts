@@ -7,7 +7,7 @@ import type { Lot } from './requests.ts'
 export type Awaited =
   /** Another member of its poll or series can still get ballots. */
   | 'voting'
-  /** Fewer ballots count than the draft's minimum. The election fails at its deadline. */
+  /** Fewer ballots count than the draft's minimum. At the deadline they are sealed, or the count fails. */
   | 'ballots'
   /** The draft asks for the registrars' release. */
   | 'release'
@@ -28,6 +28,11 @@ export interface Agreed {
   readonly signers: readonly number[]
 }
 
+export interface MadeUnstrike extends Agreed {
+  /** The `requestId` of the request, which names the voters and the reason. */
+  readonly id: Uint8Array
+}
+
 export interface Declaration extends Agreed {
   readonly lots: readonly Lot[]
   /** A public remark, such as an explanation of the paper ballots. May be empty. */
@@ -38,13 +43,13 @@ export interface Declaration extends Agreed {
 export interface Ending {
   /** The number of electorates, if the election is one of a completely drafted poll, or its accepted copy. */
   readonly electorates?: number
-  /** Counts the signed lists of strikes, and the changes of plans that were made. A release names it. */
+  /** Counts the acts that void a release. A release names it. */
   readonly revision: number
-  /** Set while the election is closed. `course.heldUntil` is then its deadline. */
+  /** Set while the election is closed. `countDeadlineOf` then gives its deadline. */
   readonly awaits?: Awaited
   /** The time until which the count waits because of a standstill. */
   readonly calmAt?: number
-  /** Dropped by a later signature under a strike, a change of plans, or the cancellation of another member. */
+  /** Dropped when `revision` changes, or when another member is cancelled. */
   readonly release?: Agreed
   /** Set when the count begins. `failsAt` moves if the network stalls. */
   readonly count?: { readonly begunAt: number; readonly failsAt: number }
@@ -63,8 +68,12 @@ export interface Ending {
 
 /** The figures from which a verdict learns how many votes are uncertain. Summaries include them. */
 export interface Reconciliation {
-  /** The total weight of the struck-off voters who are on the roll. */
+  /** The total weight of the struck-off voters, and of the struck-off tickets that have no credential. */
   readonly struckWeight: bigint
+  /** Repeats the draft's provision `reconcile` for summaries, which lack the provisions. */
+  readonly hasNoDeadline?: true
+  /** Set if the declaration accepts the uncertain ballots. */
+  readonly isAccepted?: true
   /** The voters' last online ballots, if they are never decrypted because they are fewer than the minimum. */
   readonly sealed?: { readonly ballots: number; readonly weight: bigint }
 }

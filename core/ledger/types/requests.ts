@@ -6,7 +6,7 @@ import type { PaperTotals } from './paper.ts'
 export type Act = WholeAct | Strike | RollAct
 
 /** An act that is made as a whole, once enough registrars have signed one request for it. */
-export type WholeAct = PlanChange | TotalsAct | CountRelease | DeclarationAct | SuccessionAct
+export type WholeAct = PlanChange | TotalsAct | CountRelease | DeclarationAct | SuccessionAct | Unstrike
 
 /** Strikes off voters who voted on paper. The signatures add up for each voter, whichever list has them. */
 export interface Strike {
@@ -14,7 +14,17 @@ export interface Strike {
   readonly kind: 'strike' | 'ticketStrike'
   /** Strictly ascending, like a roll. */
   readonly voters: readonly Uint8Array[]
-  /** The number of the signer's retractions of strikes so far. So a retracted list cannot be sent again. */
+  /** Counts the signer's retractions and all acts `unstrike` so far, so that no old list works again. */
+  readonly step: number
+}
+
+/** Takes back strikes that are made. */
+export interface Unstrike {
+  readonly kind: 'unstrike'
+  /** Credentials. Any of a voter's credentials names that voter. */
+  readonly voters: readonly Uint8Array[]
+  readonly tickets: readonly Uint8Array[]
+  /** The length of the record's `unstrikes` at the first signature. */
   readonly step: number
 }
 
@@ -44,6 +54,8 @@ export interface DeclarationAct {
   readonly figures: Uint8Array
   /** Ascending by question. */
   readonly lots: readonly Lot[]
+  /** The result shall stand although some ballots are uncertain. Needs a reason and protocol version 6. */
+  readonly acceptsDifference?: true
 }
 
 /** A lot that was drawn for a tie which the election's rules leave open. All numbers count from 0. */
@@ -75,7 +87,7 @@ export interface Succession extends Omit<SuccessionAct, 'kind'> {
 export interface Request {
   /** One kind of act for members of one poll or series, ascending by uuid. It is made in all or in none. */
   readonly parts: readonly RequestPart[]
-  /** The public reason, in one line. Only a change of plans needs one. */
+  /** The public reason, in one line. `needsReason` says which acts need one. */
   readonly reason: string
   /** The block time from which the signatures are void, so that no registrar can save them for later. */
   readonly expiresAt: number

@@ -1,0 +1,47 @@
+/** Counts the ballots that a result may have too many or too few. Verdicts and voiding share these figures. */
+import { applies } from '../protocol-version.ts'
+import { statusOf } from '../record/status.ts'
+import { madeStrikes } from '../tickets/tickets.ts'
+import type { ElectionRecord } from '../types.ts'
+import { agreedTotals } from './paper-totals.ts'
+
+export interface UncertainBallots {
+  /** The number of paper ballots without a strike. */
+  readonly surplus: number
+  /** The number of strikes without a paper ballot. */
+  readonly missing: number
+  /** The number of online ballots that are never decrypted. */
+  readonly sealed: number
+  readonly sealedWeight: bigint
+  /** The weight of the paper ballots minus that of the struck-off voters; undefined if one is unknown. */
+  readonly weightDifference: bigint | undefined
+}
+
+/** Compares one election's agreed paper totals with its strikes. Without totals, there is no difference. */
+export function uncertainBallots(record: ElectionRecord): UncertainBallots {
+  const { roll, tickets, reconciliation } = record
+  const totals = agreedTotals(record)
+  const difference = totals === undefined ? 0 : totals.ballots - madeStrikes(record)
+  const details = tickets?.waiting ? undefined : totals?.details
+  return {
+    surplus: Math.max(0, difference),
+    missing: Math.max(0, -difference),
+    sealed: reconciliation?.sealed?.ballots ?? 0,
+    sealedWeight: reconciliation?.sealed?.weight ?? 0n,
+    weightDifference:
+      totals !== undefined && roll?.isWeighted
+        ? details && reconciliation && details.weight - reconciliation.struckWeight
+        : BigInt(difference),
+  }
+}
+
+export function hasUncertainBallots(record: ElectionRecord): boolean {
+  const { surplus, missing, sealed, weightDifference = 0n } = uncertainBallots(record)
+  return surplus + missing + sealed > 0 || weightDifference !== 0n
+}
+
+/** Whether a record allows voiding its result. For an electorate, `faultOfScope` looks at the whole poll. */
+export function canBeVoided(record: ElectionRecord): boolean {
+  if (!applies('reconciliation', record) || statusOf(record) !== 'tallied') return false
+  return record.ending?.electorates !== undefined || hasUncertainBallots(record)
+}

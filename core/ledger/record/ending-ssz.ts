@@ -92,7 +92,7 @@ export const RECONCILIATION: ssz.Schema<Reconciliation> = ssz.constant({
 })
 
 export const UNSTRIKES: ssz.Schema<readonly MadeUnstrike[]> = ssz.listOf(
-  ssz.constant<MadeUnstrike>({ id: ssz.BYTES32, ...AGREED }),
+  ssz.container<MadeUnstrike>({ id: ssz.BYTES32, ...AGREED }),
   MAX_UNSTRIKES,
 )
 

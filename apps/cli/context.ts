@@ -42,6 +42,8 @@ export interface Surroundings extends Pick<Prompter, 'signal'> {
 export interface Context extends Surroundings, Output, Prompter {
   /** The user's options, for the commands that this one advises. */
   readonly given: Given
+  /** Asks for a line of text. Undefined without a terminal, and with `--yes` or `--json`. */
+  readonly ask?: (question: string) => Promise<string>
 }
 
 /** The command-line options that answer a command's prompts in advance. */

@@ -1,5 +1,6 @@
 /** Defines the options that state the mapping of a table (`apps/office/reading/mapping.ts`). */
 import { InvalidArgumentError, Option } from 'commander'
+import type { RowSelection } from '../office/voters/mapping.ts'
 
 /** Maximum number of a row in a spreadsheet. */
 const ROW_MAX = 1 << 20
@@ -20,6 +21,14 @@ function lineNumbers(typed: string, earlier: readonly number[] = []): readonly n
 function lineNumber(typed: string): number {
   if (!/^(?:none|\d{1,7})$/.test(typed)) throw new InvalidArgumentError('Give the number of a line, or none.')
   return typed === 'none' ? 0 : Number(typed)
+}
+
+/** Parses `COLUMN=VALUE`. A repeated option adds a value. */
+function rowSelection(typed: string, earlier?: RowSelection): RowSelection {
+  const [, column, value] = /^([^=]+)=(.*)$/s.exec(typed)?.map((part) => part.trim()) ?? []
+  if (!column) throw new InvalidArgumentError('Give a column and a value, such as Status=Active.')
+  if (earlier && earlier.column !== column) throw new InvalidArgumentError('Name the same column each time.')
+  return { column, values: [...(earlier?.values ?? []), value!] }
 }
 
 function weightScale(typed: string): number {
@@ -66,6 +75,11 @@ export function listOptions(): readonly Option[] {
   return [
     ...columns,
     ...mappingOptions(),
+    new Option(
+      '--only <column=value>',
+      'take only the lines with this value; repeat it for more values',
+    ).argParser(rowSelection),
+    new Option('--all-rows', 'confirm that no column selects lines, apart from that of --only'),
     new Option(
       '--keep-rows <lines>',
       'lines that are voters, although they look like sums or notes',

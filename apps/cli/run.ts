@@ -98,6 +98,7 @@ function createContext(surroundings: Surroundings, output: Output, answers: Answ
       const { presentPassphrase } = await import('./passphrase.ts')
       return presentPassphrase(passphraseFile, of, { ...surroundings, ...output })
     },
+    ...(terminal && !yes && !output.isJson && { ask: (question: string) => terminal.ask(question, 'shown') }),
     confirms: async (understood) => {
       if (understood.length > 0) output.progress(understood.join('\n'))
       if (yes === true || terminal === undefined || output.isJson) return true

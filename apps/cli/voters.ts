@@ -12,14 +12,18 @@ import { allot, audienceOf, audienceText, requireAllotment } from '../office/ser
 import { indent, oneLine, table } from '../office/text.ts'
 import { accountOf, layoutLines } from '../office/voters/account.ts'
 import { type CredentialsOptions, tableOf, type VoterTable } from '../office/voters/credentials.ts'
-import { doubtsOf, postalDoubtsOf } from '../office/voters/doubts.ts'
+import { cellDoubtsOf, doubtsOf, postalDoubtsOf } from '../office/voters/doubts.ts'
+import type { Layout } from '../office/voters/layout.ts'
+import type { MappingOptions } from '../office/voters/mapping.ts'
 import type { MappingDoubt } from '../office/voters/proposal/doubt.ts'
 import { readForRegisters } from '../office/voters/registered-list.ts'
 import { listAtScale } from '../office/voters/scale.ts'
+import { openColumnDoubt, openColumns } from '../office/voters/selection.ts'
 import { mapVoters } from '../office/voters/voter-list.ts'
 import { type VoterFileOptions, type VotersFile, withMapping } from '../office/voters/voters-in.ts'
 import type { Context } from './context.ts'
 import type { Prompter } from './prompter.ts'
+import { settleRows } from './roll/marked-list.ts'
 
 /** The options of a command that can take a list of voters. */
 export interface ListOption extends VoterFileOptions {
@@ -29,18 +33,42 @@ export interface ListOption extends VoterFileOptions {
   readonly weightScale?: number
 }
 
-export type ListPrompter = Pick<Context, 'confirms' | 'warn' | 'progress' | 'include'>
+export type ListPrompter = Pick<Context, 'ask' | 'confirms' | 'warn' | 'progress' | 'include'>
+
+/** The options whose doubts matter in a station's list. It gives no voter a code, votes or a letter. */
+const PAPER_DOUBTS: readonly MappingDoubt['option'][] = [
+  'nameColumn',
+  'separator',
+  'headingRow',
+  'skipRows',
+  'only',
+]
+
+function doubtsAbout(layout: Layout, { mapping }: MappingOptions, isPaper: boolean): readonly MappingDoubt[] {
+  // The mapping of a list of voters settles the columns that its own file had.
+  const known = mapping && !isPaper ? (mapping.headings ?? layout.headings) : []
+  const all = [...layout.doubts, ...openColumns(layout, known).map((one) => openColumnDoubt(one, layout))]
+  // A heading that is taken for a paper voter is in no register, and so causes an error of its own.
+  return all.filter(
+    ({ code, option, isBlocking }) =>
+      !isPaper || isBlocking || (PAPER_DOUBTS.includes(option) && code !== 'heading-possible'),
+  )
+}
 
 /** Returns the voters in a file. Throws if the file is ambiguous, or if the user says that it was misread. */
 export async function confirmVoters(
   path: string,
   given: ListOption,
   prompter: ListPrompter,
+  kind: 'voters' | 'paper' = 'voters',
 ): Promise<VotersFile> {
   keepHeapSmall()
-  const [bytes, options] = [await readInput(path, VOTERS_BYTES_MAX), await withMapping(path, given)]
+  const [bytes, stated] = [await readInput(path, VOTERS_BYTES_MAX), await withMapping(path, given)]
+  const isPaper = kind === 'paper'
+  const options = { ...stated, ...(isPaper && (await settleRows(path, bytes, stated, prompter))) }
   const read = await readForRegisters(bytes, options, given.register ?? [])
-  const show = (lines: readonly string[], doubts: readonly MappingDoubt[]): void => {
+  const show = (lines: readonly string[], layout: Layout): void => {
+    const doubts = doubtsAbout(layout, options, isPaper)
     // A terminal lays out a table only if it gets all lines together.
     prompter.progress([`${path}:`, ...lines.map(indent)].join('\n'))
     const inError = read.ok ? undefined : doubts.find(({ isBlocking }) => isBlocking)
@@ -53,11 +81,11 @@ export async function confirmVoters(
   if (!read.ok) {
     // The table has the letters of the columns, which the options in the error need.
     const layout = mapVoters(bytes, options)
-    if (layout.ok) show(layoutLines(layout.value), layout.value.doubts)
+    if (layout.ok) show(layoutLines(layout.value), layout.value)
   }
   const list = listAtScale(ofFile(path, read), given.weightScale)
-  show([...layoutLines(list.layout), ...accountOf(list)], list.layout.doubts)
-  for (const doubt of doubtsOf(list)) warn(prompter, doubt)
+  show([...layoutLines(list.layout), ...accountOf(list)], list.layout)
+  for (const doubt of isPaper ? cellDoubtsOf(list) : doubtsOf(list)) warn(prompter, doubt)
   if (!(await prompter.confirms([])))
     throw new OfficeError(
       'not-confirmed',

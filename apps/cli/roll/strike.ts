@@ -196,8 +196,7 @@ export async function confirmPaperList(
     const scans = await readScans(file, { uuid, station })
     return (registers, known) => scannedVoters(uuid, scans, registers, known)
   }
-  // This list gives nobody a code, so the warnings about shared numbers and addresses do not apply.
-  const list = await confirmVoters(file, options, { ...prompter, warn: () => {}, include: () => {} })
+  const list = await confirmVoters(file, options, prompter, 'paper')
   // A saved mapping does not count as stated, because it can be a proposal that no clerk has checked.
   const stated = (['name', 'id', 'email'] as const).filter((role) => options[`${role}Column`] !== undefined)
   return (registers, known) => readPaperVoters(uuid, list, registers, { ...known, stated }, prompter)

@@ -44,13 +44,13 @@ export interface OfferedList {
   readonly file: string
   readonly options: VoterOptions
   /** The screen that the clerk has reached; undefined at first. */
-  readonly step?: 'columns' | 'votes' | 'preview'
+  readonly step?: 'columns' | 'votes' | 'rows' | 'preview'
 }
 
 export const OFFERED_LIST: z.ZodType<OfferedList> = z.object({
   file: z.string(),
   options: LIST_OPTIONS,
-  step: z.enum(['columns', 'votes', 'preview']).exactOptional(),
+  step: z.enum(['columns', 'votes', 'rows', 'preview']).exactOptional(),
 })
 
 const STORED_LIST: z.ZodType<StoredList> = z.object({

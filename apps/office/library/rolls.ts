@@ -14,9 +14,10 @@ import {
 import { electionName } from '../changes/requests.ts'
 import { electionsOf } from '../changes/scope.ts'
 import { usageError } from '../error.ts'
+import { warn } from '../message.ts'
 import type { Session } from '../offices.ts'
 import { custodyText } from '../records/custody.ts'
-import { allot } from '../series/allot.ts'
+import { allot, audienceColumns } from '../series/allot.ts'
 import { generatePapers } from '../series/codes.ts'
 import { fetchPapers } from '../series/papers.ts'
 import { generateCredentials, linksFor, tableOf } from '../voters/credentials.ts'
@@ -25,6 +26,7 @@ import { doubtsOf } from '../voters/doubts.ts'
 import { planRolls, signRolls } from '../voters/roll-signing.ts'
 import { standingOf } from '../voters/roll-transactions.ts'
 import { listAtScale, requiredScale } from '../voters/scale.ts'
+import { openColumnDoubt, openColumns } from '../voters/selection.ts'
 import type { Registrar } from './api.ts'
 import { checked } from './arguments.ts'
 import { type Officer, offer } from './officer.ts'
@@ -55,10 +57,10 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
           throw usageError(`no codes were made: ${electionName(record)} ${obstacle}`)
       }
       const table = tableOf(listAtScale(list, requiredScale(records[0]!)))
-      if (isSeriesId(id))
-        return {
-          roll: (await generatePapers(await fetchPapers(client, id), table, options, reporter)).roll,
-        }
+      const papers = isSeriesId(id) ? await fetchPapers(client, id) : undefined
+      for (const column of openColumns(list.layout, audienceColumns(papers?.series)))
+        warn(reporter, openColumnDoubt(column, list.layout).message)
+      if (papers) return { roll: (await generatePapers(papers, table, options, reporter)).roll }
       const { spares = 0 } = provisionsOf(records[0]!)
       const { roll, files } = await generateCredentials(table, { ...options, spares }, reporter)
       return { roll, register: files.register }

@@ -86,6 +86,18 @@ export function kindOf(heading: string): ColumnKind | undefined {
   return heading.endsWith(HOUSE_NUMBER_MARK) ? undefined : KINDS.get(headingKey(heading))
 }
 
+const ROW_NUMBERS: ReadonlySet<string> = new Set(
+  `no nr num number numero nummer numer lfdnr lfdnummer laufendenummer lp cislo poradovecislo sorszam broj
+  номер № n° п/п пп αριθμός αριθμος 番号 整理番号 連番 编号 編號 序号 序號 번호 순번 מספר رقم الرقم شماره ردیف`
+    .split(/\s+/)
+    .map(headingKey),
+)
+
+/** Whether a heading leaves open what its numbers count, as "No." does and "Voter number" does not. */
+export function mayNumberRows(heading: string): boolean {
+  return ROW_NUMBERS.has(headingKey(heading)) || /^(?:row|line|serial|seq)|^$/.test(headingKey(heading))
+}
+
 /**
  * Whether a row is a heading row. It must have a known heading for names, ids or e-mail addresses, no
  * repeated cell, and no number or e-mail address.

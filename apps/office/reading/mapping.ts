@@ -12,6 +12,10 @@ import { columnLetter, type Row } from './table.ts'
 
 /** A column's heading, or its number from 1. */
 export type ColumnName = string | number
+export const COLUMN_NAME: z.ZodType<ColumnName> = z.union([
+  z.string().min(1),
+  z.int().min(1).max(COLUMNS_MAX),
+])
 
 export interface Mapping<Role extends string> extends ReadOptions {
   /** Whether the rows count that a workbook hides. */
@@ -33,7 +37,6 @@ export type Roles<Role extends string> = Readonly<Partial<Record<Role, readonly 
 
 /** Returns the schema of a mapping with these roles. */
 export function mappingSchema(roles: readonly string[]): z.ZodObject {
-  const column = z.union([z.string().min(1), z.int().min(1).max(COLUMNS_MAX)])
   return z.strictObject({
     encoding: z.string().exactOptional(),
     separator: z.enum(SEPARATORS).exactOptional(),
@@ -43,7 +46,7 @@ export function mappingSchema(roles: readonly string[]): z.ZodObject {
     skippedRows: z.array(z.int().min(1)).max(ROWS_MAX).exactOptional(),
     fileHash: z.string().exactOptional(),
     headings: z.array(z.string()).max(COLUMNS_MAX).exactOptional(),
-    columns: z.partialRecord(z.enum(roles), z.array(column).max(COLUMNS_MAX)),
+    columns: z.partialRecord(z.enum(roles), z.array(COLUMN_NAME).max(COLUMNS_MAX)),
   })
 }
 

@@ -11,6 +11,7 @@ export type ListOption =
   | 'hiddenRows'
   | 'headingRow'
   | 'skipRows'
+  | 'only'
   | 'decimalSign'
   | `${'name' | 'id' | 'email' | 'weight' | 'address' | 'city' | 'postcode'}Column`
 

@@ -9,6 +9,7 @@ import { type Message, someOf, textOf } from '../message.ts'
 import { oneLine } from '../text.ts'
 import { labelOf } from '../voters/compare.ts'
 import { nameKey } from '../voters/names.ts'
+import { groupValues, valueKey, valuesMessage } from '../voters/values.ts'
 import type { Voter, VoterList } from '../voters/voter-list.ts'
 
 type List = Pick<VoterList, 'voters' | 'otherColumns'> & Partial<Pick<VoterList, 'paperColumns'>>
@@ -25,6 +26,11 @@ export interface Allotment {
 /** Returns the voters who get a paper; undefined if all voters get it. */
 export function audienceOf({ audiences }: PaperSeries, paper: number): Audience | undefined {
   return audiences?.[paper] ?? undefined
+}
+
+/** Returns the headings of the columns that decide who gets which paper. */
+export function audienceColumns(series: PaperSeries | undefined): readonly string[] {
+  return series?.audiences?.flatMap((audience) => audience?.column ?? []) ?? []
 }
 
 /** Writes an audience as `Ward = 3 | 4`. */
@@ -83,18 +89,10 @@ export function allot(series: PaperSeries, { voters, otherColumns, paperColumns 
   return { places, faults, doubts }
 }
 
-/** The voters who have the same value in a column, by the key of the value. */
-type Groups = ReadonlyMap<string, { readonly value: string; readonly places: number[] }>
+type Groups = ReturnType<typeof groupValues>
 
 function groupsIn(voters: readonly Voter[], column: number): Groups {
-  const groups = new Map<string, { value: string; places: number[] }>()
-  for (const [place, { others }] of voters.entries()) {
-    const value = others?.[column] ?? ''
-    const key = valueKey(value)
-    if (!groups.has(key)) groups.set(key, { value, places: [] })
-    groups.get(key)!.places.push(place)
-  }
-  return groups
+  return groupValues(voters.map(({ others }) => others?.[column] ?? ''))
 }
 
 /** Names the values that only the list has, rarest first, and the values that only the papers have. */
@@ -103,16 +101,11 @@ function doubtsOf(column: string, named: readonly string[], found: Groups): read
   const unused = [...found.values()]
     .filter(({ value }) => !keys.has(valueKey(value)))
     .sort((a, b) => a.places.length - b.places.length)
-    .map(({ value, places }) => `${quoted(value)} (${places.length})`)
   const unmet = [...new Set(named)].filter((value) => !found.has(valueKey(value)))
   const doubts: Message[] = []
-  if (unused.length > 0) doubts.push((t) => t.papers.unused({ column, values: someOf(t, unused, String) }))
+  if (unused.length > 0) doubts.push((t) => t.papers.unused({ column, values: valuesMessage(unused)(t) }))
   if (unmet.length > 0) doubts.push((t) => t.papers.unmet({ column, values: someOf(t, unmet, quoted) }))
   return doubts
-}
-
-function valueKey(value: string): string {
-  return nameKey(value).replace(/^0+(?=\d+$)/, '')
 }
 
 function quoted(text: string): string {

@@ -3,10 +3,12 @@
  */
 
 import { votesText } from '../../../client/format/index.ts'
+import { textOf } from '../message.ts'
 import { mappingTable } from '../reading/mapping-table.ts'
 import { count } from '../text.ts'
 import type { Layout } from './layout.ts'
 import { ownVotes } from './scale.ts'
+import { selectionMessage } from './selection.ts'
 import type { VoterList } from './voter-list.ts'
 
 /** Maximum number of skipped lines that the description quotes. */
@@ -25,6 +27,7 @@ export function layoutLines({ sheet, heading, headings, roles, rows, mapping }: 
 /** Describes the voters in phrases without a full stop, such as `1204 voters, 1204 votes`. */
 export function accountOf(list: VoterList): readonly string[] {
   const { voters, leftOut, weightScale } = list
+  const { selection, headings } = list.layout
   const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
   return [
     `${count(voters.length, 'voter')}, ${weightScale === 1n ? count(Number(total), 'vote') : `${votesText(total, weightScale)} votes`}; ` +
@@ -35,6 +38,7 @@ export function accountOf(list: VoterList): readonly string[] {
           `all votes are multiplied by ${weightScale}: ${voters[0]!.typedWeight ?? ownVotes(voters[0]!)} counts as ${voters[0]!.weight}; ` +
             `state weightScale: ${weightScale} in the draft`,
         ]),
+    ...(selection ? [textOf(selectionMessage(selection, headings))] : []),
     ...(leftOut.length === 0 ? [] : [`left out: ${leftOutText(list)}`]),
   ]
 }

@@ -30,6 +30,7 @@ import type { MappingDoubt } from './proposal/doubt.ts'
 import { type HeadingProposal, headingByWords, proposeHeading } from './proposal/heading.ts'
 import { proposeRows, type RowProposal } from './proposal/rows.ts'
 import { profileOf } from './proposal/shapes.ts'
+import { type Selection, selectionDoubts, selectionOf, unselectedLines } from './selection.ts'
 
 export interface Layout {
   readonly sheet: Sheet
@@ -43,7 +44,9 @@ export interface Layout {
   readonly nameByWords?: readonly number[]
   /** The rows that are voters. */
   readonly rows: readonly Row[]
-  /** The titles, and the rows below the heading that are left out. */
+  /** Undefined if all rows are meant. */
+  readonly selection?: Selection
+  /** The titles, and the selected rows below the heading that are left out. */
   readonly leftOut: readonly Row[]
   /** The complete mapping. It gives the same layout again, without any proposal. */
   readonly mapping: VoterMapping
@@ -104,14 +107,20 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
   const isVoter = ({ number }: Row): boolean =>
     number > headingRow && !skips.has(number) && (keeps.has(number) || !notes.skipped.has(number))
   const skippedRows = body.filter((row) => !isVoter(row)).map(({ number }) => number)
+  const selected = selectionOf(options, headings, body.filter(isVoter))
+  if (!selected.ok) return selected
+  const selection = selected.value
+  const unselected = unselectedLines(selection, body)
+  const meant = visible.value.filter((row) => row !== heading && !unselected.has(row.number))
+  const isSettled = (line: number): boolean => [keeps, skips, unselected].some((lines) => lines.has(line))
   return ok({
     sheet,
-    ...present({ heading, nameByWords }),
+    ...present({ heading, nameByWords, selection }),
     headings,
     roles,
     columns,
-    rows: body.filter(isVoter),
-    leftOut: visible.value.filter((row) => row !== heading && !isVoter(row)),
+    rows: meant.filter(isVoter),
+    leftOut: meant.filter((row) => !isVoter(row)),
     mapping: {
       ...present({ encoding: cells.encoding, separator, sheet: sheet.name, hiddenRows, decimalSign }),
       headingRow,
@@ -119,11 +128,16 @@ export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boole
       fileHash: cells.fileHash,
       headings,
       columns: namedColumns(roles, headings),
+      ...present({
+        only: selection?.only,
+        allRows: options.allRows ?? (isSameFile ? mapping?.allRows : undefined),
+      }),
     },
     doubts: [
       ...top.value.doubts,
       ...doubts,
-      ...notes.doubts.filter(({ lines = [] }) => !lines.some((line) => keeps.has(line) || skips.has(line))),
+      ...notes.doubts.filter(({ lines = [] }) => !lines.some(isSettled)),
+      ...selectionDoubts(selection, headings),
       ...(isSameFile ? [] : [...otherFileDoubts(options, skippedRows), ...newColumnDoubts(table, options)]),
     ],
   })

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { z } from 'zod'
 import { exists } from '../../../node/home/home.ts'
 import { ADDRESS_ROLES, type Address, type AddressRole } from '../letters/address-roles.ts'
-import { type Mapping, mappingSchema } from '../reading/mapping.ts'
+import { COLUMN_NAME, type ColumnName, type Mapping, mappingSchema } from '../reading/mapping.ts'
 import { loadMapping } from '../reading/mapping-file.ts'
 import type { ReadOptions } from '../reading/read.ts'
 import type { DecimalSign } from './weights.ts'
@@ -13,7 +13,17 @@ export type VoterRole = 'name' | 'id' | 'email' | 'weight' | 'papers' | AddressR
 
 export const VOTER_ROLES: readonly VoterRole[] = ['name', 'id', 'email', 'weight', 'papers', ...ADDRESS_ROLES]
 
+/** The rows that have one of the `values` in a column. An empty text selects the empty cells. */
+export interface RowSelection {
+  readonly column: ColumnName
+  readonly values: readonly string[]
+}
+
 export interface VoterMapping extends Mapping<VoterRole> {
+  /** The rows that are meant. Default: all. */
+  readonly only?: RowSelection
+  /** Whether the user has said that no column selects rows, apart from that of `only`. */
+  readonly allRows?: boolean
   readonly decimalSign?: DecimalSign
   /** The postal address, by the headings of the credentials file. Only the file beside a register has this. */
   readonly addressHeadings?: Address
@@ -22,6 +32,13 @@ export interface VoterMapping extends Mapping<VoterRole> {
 export const VOTER_MAPPING = mappingSchema(VOTER_ROLES).extend({
   decimalSign: z.enum(['.', ',']).exactOptional(),
   addressHeadings: z.partialRecord(z.enum(ADDRESS_ROLES), z.array(z.string())).exactOptional(),
+  only: z
+    .strictObject({
+      column: COLUMN_NAME,
+      values: z.array(z.union([z.string(), z.number().transform(String)])).min(1),
+    })
+    .exactOptional(),
+  allRows: z.boolean().exactOptional(),
 }) as unknown as z.ZodType<VoterMapping>
 
 /** The role of the columns that each option names. */
@@ -53,6 +70,10 @@ export interface MappingOptions extends ReadOptions, Readonly<Partial<Record<Col
   readonly skipRows?: readonly number[]
   /** Rows that are voters, even if they look like sums or notes. */
   readonly keepRows?: readonly number[]
+  /** Its column can also be a letter. */
+  readonly only?: RowSelection
+  /** Without the option `only`, this also lifts the mapping's selection. */
+  readonly allRows?: boolean
   readonly decimalSign?: DecimalSign
 }
 

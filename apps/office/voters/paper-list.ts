@@ -8,6 +8,7 @@
  */
 import { fromHex, remembered } from '../../../core/base/index.ts'
 import { type Message, someOf } from '../message.ts'
+import { mayNumberRows } from '../reading/headings.ts'
 import type { Row } from '../reading/table.ts'
 import { nameIn } from './columns.ts'
 import { finderOf, labelOf } from './compare.ts'
@@ -125,12 +126,15 @@ export function matchPaperList<T extends Enrolled>(
     if (people > FEW_PEOPLE) left -= people
     return people <= FEW_PEOPLE || left >= 0
   }
-  const reading = fittingReading(list.voters, index)
+  const { voters, nameHeading } = namedRows(list, index)
+  const reading = fittingReading(voters, index)
   const unnumbered = withoutRowNumbers(reading, index, options)
   // A desk's file has no row numbers, and its other columns are in no register.
-  const rivals = list.otherColumns.includes('credential') ? [] : rivalNames(reading, index, options)
+  const rivals = list.otherColumns.includes('credential')
+    ? []
+    : rivalNames(reading, nameHeading, index, options)
   const rows = reading.map((written, i): PaperRow<T> => {
-    const shown = list.voters[i]!
+    const shown = voters[i]!
     const row = { line: list.lines[i]!, written, ...meaningOf(written, index, options, mayLook) }
     if (!('voter' in row)) return row
     // A row's number can equal the voter number of one of two namesakes by chance.
@@ -161,6 +165,24 @@ export function matchPaperList<T extends Enrolled>(
       return name === undefined ? [] : [{ line: row.number, written: { name }, doubt: 'note' }]
     })
   return [...rows, ...notes].sort((a, b) => a.line - b.line)
+}
+
+/** Returns a list's rows. If a guessed column of names has no voter's name, the numbers take its place. */
+function namedRows<T>(
+  { voters, layout: { doubts, columns, headings, nameByWords } }: VoterList,
+  { byName }: Index<T>,
+): { readonly voters: readonly Voter[]; readonly nameHeading: string } {
+  const { id = -1 } = columns
+  const isGuessed = nameByWords?.includes(id) && doubts.some(({ code }) => code === 'name-guessed')
+  if (!isGuessed || voters.some((row) => !row.id || byName(row.name).length > 0))
+    return { voters, nameHeading: headings[columns.name[0]!] ?? '' }
+  const numbered = <R extends Omit<Voter, 'weight'>>(row: R): R => ({
+    ...row,
+    name: row.id ?? row.name,
+    others: [row.name, ...(row.others ?? [])],
+    ...(row.earlier && { earlier: numbered(row.earlier) }),
+  })
+  return { voters: voters.map(numbered), nameHeading: headings[id]! }
 }
 
 /**
@@ -202,11 +224,12 @@ function mostlyCountUp(cells: readonly string[]): boolean {
 
 /**
  * If the numbers of the rows may have been taken for the names, returns each row's cells that can name its voter
- * instead. Unlike a station or a tick, they differ in most rows. If the numbers do not count up, only a part of
- * a voter's name is such a cell.
+ * instead. Unlike a station or a tick, they differ in most rows. If the heading says whose numbers they
+ * are and they do not count up, only a part of a voter's name is such a cell.
  */
 function rivalNames<T>(
   rows: readonly Voter[],
+  heading: string,
   { byNamePart }: Index<T>,
   { stated = [] }: MatchOptions,
 ): readonly (readonly string[])[] {
@@ -214,8 +237,9 @@ function rivalNames<T>(
   const numbers = rows.map(({ name }) => nameKey(name))
   const countsUp = mostlyCountUp(numbers)
   if (isStated || !(countsUp || numbers.every((number) => ROW_NUMBER.test(number)))) return []
+  const mayBeRows = countsUp || mayNumberRows(heading)
   const canName = (cell: string): boolean =>
-    countsUp ? /^\d+$|\p{L}./u.test(cell) && !/\d:\d\d/.test(cell) : byNamePart(cell).length > 0
+    mayBeRows ? /^\d+$|\p{L}./u.test(cell) && !/\d:\d\d/.test(cell) : byNamePart(cell).length > 0
   const table = rows.map(({ email = '', others = [] }) => [email, ...others])
   const differ = (table[0] ?? []).map(
     (_, at) => 2 * new Set(table.map((cells) => cells[at] ?? '').filter(canName)).size > rows.length,

@@ -34,6 +34,7 @@ import {
   type PaperRow,
   readingDoubtsOf,
 } from './paper-list.ts'
+import { profileOf } from './proposal/shapes.ts'
 import { CREDENTIAL_BYTES, type Registered, readRegister } from './register.ts'
 import { readPeople } from './registered-list.ts'
 import type { Scan } from './scans.ts'
@@ -191,7 +192,15 @@ function numbersAdvice(rows: readonly PaperRow<unknown>[], { layout }: VotersFil
   if (doubts.length === 0) return ''
   const { id, email } = layout.columns
   const column = id ?? email
-  if (column === undefined) return '. Say what the columns have, with --name-column and --id-column'
+  if (column === undefined) {
+    const readings = layout.headings.flatMap((_, i) => {
+      const { shape, isVaried } = profileOf(layout.rows, i)
+      return isVaried
+        ? [`--${shape === 'words' ? 'name' : 'id'}-column ${optionValue(i, layout.headings)}`]
+        : []
+    })
+    return `. Say which column identifies the voters, with ${readings.join(' or ')}`
+  }
   const letter = optionValue(column, layout.headings)
   const flag = id === undefined ? '--email-column' : '--id-column'
   return [

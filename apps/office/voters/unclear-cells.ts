@@ -9,15 +9,23 @@ export interface JudgedCell extends UnclearCell {
 }
 
 /** Returns the unclear cells that matter. Titles, sums and columns without a heading do not. */
-export function unclearCellsOf({ sheet, heading, columns, rows: voters }: Layout): readonly JudgedCell[] {
+export function unclearCellsOf({
+  sheet,
+  heading,
+  columns,
+  rows: voters,
+  selection,
+}: Layout): readonly JudgedCell[] {
   const weights = disguisedWeights(voters, columns.weight)
   if (sheet.unclear === undefined) return weights
   const leftOut = new Set(sheet.rows.map(({ number }) => number))
   const lines = new Set(voters.map(({ number }) => number))
   for (const line of lines) leftOut.delete(line)
+  const selectable = new Set(selection?.among.map(({ number }) => number))
   const others = new Set(columns.others.values())
   const weigh = ({ row, column, fault }: UnclearCell): 'vital' | 'minor' | undefined => {
     if (row === heading?.number) return fault === 'formula' ? 'minor' : undefined
+    if (column === selection?.column && fault === 'formula' && selectable.has(row)) return 'vital'
     if (row < (heading?.number ?? 0) || leftOut.has(row)) return undefined
     // A row that has only formulas seems empty, but can be a voter.
     if (columns.name.includes(column)) return 'vital'

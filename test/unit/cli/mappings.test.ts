@@ -59,6 +59,26 @@ describe('the mapping of a list at the command line', () => {
       assert.deepEqual([totalWeight, listDoubts], [3, undefined])
     }))
 
+  it('doubts a status, takes only the chosen rows, and does so again for a newer list', () =>
+    inTemporaryDirectory(async (directory) => {
+      const text = 'Name,Status\nIda Ash,Active\nJon Eld,Deceased\nKai Cole,Active\nLea Dunn,'
+      const outcome = async (name: string, list: string, ...options: string[]) => {
+        const { totalWeight, listDoubts } = JSON.parse(
+          (await generate(join(directory, name), list, ...options)).stdout,
+        )
+        return [totalWeight, listDoubts?.[0].code]
+      }
+      const like = (name: string) => ['--mapping', join(directory, name, 'mapping.json')]
+      assert.deepEqual(await outcome('a', text), [4, 'values-unused'])
+      assert.deepEqual(await outcome('b', text, '--only', 'Status=active', '--only', 'Status='), [
+        3,
+        undefined,
+      ])
+      const newer = `${text}\nMo Orr,Removed\nNia Roe,Active`
+      assert.deepEqual(await outcome('c', newer, ...like('b')), [4, undefined])
+      assert.deepEqual(await outcome('d', newer, ...like('a')), [6, undefined])
+    }))
+
   it('seals columns with unknown headings, and sends no code to a column that the clerk has ruled out', () =>
     inTemporaryDirectory(async (directory) => {
       const out = join(directory, 'a')

@@ -23,13 +23,13 @@ export function fileOptionsOf({ sheet, encoding, separator, hiddenRows }: VoterO
 
 /** States the role of every column. */
 export function withRoles(options: VoterOptions, roles: Roles<VoterRole>): VoterOptions {
-  const { headingRow, skipRows, keepRows } = options
+  const { headingRow, skipRows, keepRows, only } = options
   const columns = Object.entries(roles)
     .filter(([, own]) => own.length > 0)
     .map(([role, own]) => [role, own.map((column) => column + 1)])
   return {
     ...fileOptionsOf(options),
-    ...present({ headingRow, skipRows, keepRows }),
+    ...present({ headingRow, skipRows, keepRows, only }),
     mapping: { columns: Object.fromEntries(columns) },
   }
 }
@@ -82,6 +82,9 @@ export async function proposedList(
     const key = keyOf(kind, row)
     const roles = known.find((one) => one.key === key)?.roles
     if (roles === undefined) continue
+    // A newer list of voters keeps the selection. A station's list is asked about each time.
+    const only =
+      kind === 'voters' && own?.heading && keyOf(kind, own.heading) === key ? own.mapping.only : undefined
     const width = headingsOf(
       row,
       layout!.rows.filter(({ number }) => number > row.number),
@@ -91,7 +94,7 @@ export async function proposedList(
         .flat()
         .every((column) => column < width)
     )
-      return { file, options: withRoles({ ...options, headingRow: row.number }, roles) }
+      return { file, options: withRoles({ ...options, ...present({ only }), headingRow: row.number }, roles) }
   }
   return { file, options }
 }

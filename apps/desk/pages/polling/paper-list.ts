@@ -32,6 +32,7 @@ import {
 import { button, electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import type { FieldErrors, PageRequest, Screen } from '../page.ts'
+import { rowsTexts } from '../voters/mapping/rows.ts'
 import {
   answerQuestion,
   importOf,
@@ -53,7 +54,9 @@ interface Matches {
 function matchesOf(electorate: DeskElectorate, list: VoterList): Matches {
   const voters = new Set<RegisteredVoter>()
   const unclear: Matches['unclear'][number][] = []
-  const rows = matchPaperList(list, electorate)
+  // Only a clerk gives one column both meanings, and so says that its numbers identify the voters.
+  const { name, id = -1 } = list.layout.columns
+  const rows = matchPaperList(list, electorate, { stated: name.includes(id) ? ['id'] : [] })
   for (const row of rows) {
     if ('voter' in row) voters.add(row.voter)
     else unclear.push({ name: labelOf(row.written), doubt: row.doubt })
@@ -137,6 +140,7 @@ export async function previewScreen(
       count > 0 && [t.alreadyTicked, count],
       unclear.length > 0 && [t.unclear, some(unclear.map((one) => doubtText(texts, one)))],
     ]),
+    ...rowsTexts(texts, current.ready.layout).map((text) => paragraph(text)),
     ...warnings.map((warning) => paragraph(textOf(warning, texts.tag))),
     unclear.length > 0 && paragraph(t.unclearStory),
     electionForm('paper', uuid, [
@@ -202,7 +206,8 @@ export async function takeList(
       const since = periods.at(-1) === 0 ? 0 : periods.find((start) => `${start}` === form.text('since'))
       const { ready: list } = await importOf(request, election, 'paper', offered)
       if (list === undefined || since === undefined) break
-      if (offered.step !== undefined) await rememberColumns(request.folder, 'paper', list.layout)
+      if (offered.step !== undefined && offered.options.mapping)
+        await rememberColumns(request.folder, 'paper', list.layout)
       const { voters, unclear } = matchesOf(electorate, list)
       // Namesakes from two periods must stay two tasks, so the second one is marked with its period.
       const period = [since, periods.find((start) => start > since)].map((at) =>

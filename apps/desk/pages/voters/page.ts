@@ -9,7 +9,7 @@ import { votesWithoutExchange } from '../../../office/exchange/weights.ts'
 import { type Html, html, type Part, userText } from '../../../office/html.ts'
 import { addressLines } from '../../../office/letters/address.ts'
 import { textOf } from '../../../office/message.ts'
-import { allot } from '../../../office/series/allot.ts'
+import { allot, audienceColumns } from '../../../office/series/allot.ts'
 import { doubtsOf, postalDoubtsOf } from '../../../office/voters/doubts.ts'
 import { mayFixRegister } from '../../../office/voters/fixed-registers.ts'
 import { VOTER_MAPPING } from '../../../office/voters/mapping.ts'
@@ -53,6 +53,7 @@ import { allotmentHtml } from '../series/parts.ts'
 import { codesSigning } from './codes.ts'
 import { shortened } from './mapping/columns.ts'
 import { doubtTexts } from './mapping/doubts.ts'
+import { rowsTexts } from './mapping/rows.ts'
 import {
   answerQuestion,
   type Import,
@@ -222,7 +223,13 @@ function understood({ request, election, digest }: Import, list: VoterList, earl
     firstRows(request, list),
     tableLinks(texts, election.uuid, list, true),
     foreignNames.length > 0 && paragraph(t.spelling({ names: formatOf(texts).names(foreignNames) })),
-    panelOf([...doubtTexts(texts, layout), ...doubts]),
+    panelOf([
+      ...new Set([
+        ...rowsTexts(texts, layout, audienceColumns(series)),
+        ...doubtTexts(texts, layout),
+        ...doubts,
+      ]),
+    ]),
     allotment && allotmentHtml(texts, series, allotment),
     !allotment?.faults.length &&
       electionForm('voters', election.uuid, [

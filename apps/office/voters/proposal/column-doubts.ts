@@ -2,7 +2,7 @@
 import { headingKey } from '../../reading/headings.ts'
 import { optionValue, type Roles } from '../../reading/mapping.ts'
 import type { VoterRole } from '../mapping.ts'
-import { type ColumnProposal, freeColumns, nameLike, type Table } from './columns.ts'
+import { type ColumnProposal, freeColumns, isUnique, nameLike, type Table } from './columns.ts'
 import { columnsText, type MappingDoubt } from './doubt.ts'
 import type { Shape } from './shapes.ts'
 import { compoundKindOf } from './words.ts'
@@ -27,20 +27,32 @@ export function columnDoubts(
   rivals: ColumnProposal['rivals'],
 ): readonly MappingDoubt[] {
   const { headings, hasHeading, profiles, stated } = table
-  const { name = [], id: _id, email = [], weight = [], papers: _papers, ...address } = roles
+  const { name = [], id = [], email = [], weight = [], papers: _papers, ...address } = roles
   const doubts: MappingDoubt[] = []
   const add = (code: keyof typeof DOUBTS, columns: readonly number[] = []): void => {
     const [key, field] = DOUBTS[code]
     if (columns.length === 0 || stated[field === 'address' ? 'line' : field] !== undefined) return
-    const letters = (code === 'name-guessed' ? columns : columns.slice(0, 1))
-      .map((i) => optionValue(i, headings))
-      .join('+')
-    const other = field === 'name' ? 'other columns, joined by +' : `--${field}-column none`
+    const option = (role: string, some: readonly number[]): string =>
+      `--${role}-column ${some.map((i) => optionValue(i, headings)).join('+') || 'none'}`
+    const readings =
+      field === 'name'
+        ? nameReadings(
+            code === 'name-guessed'
+              ? [columns, ...nameLike(table, roles).map((i) => [i])]
+              : columns.map((i) => [i]),
+          )
+        : [...columns.map((i) => [i]), []]
+    const ids =
+      field === 'weight' && code !== 'weight-guessed' && id.length === 0
+        ? columns.filter((i) => isUnique(table, [i]))
+        : []
+    const options = [...ids.map((i) => option('id', [i])), ...readings.map((one) => option(field, one))]
+    if (field === 'name') options.push('other columns, joined by +')
     doubts.push({
       code,
       message: (t) => t.mapping[key]({ columns: columnsText(columns, headings) }),
       option: `${field}Column`,
-      advice: `settle this with --${field}-column ${letters} or ${other}`,
+      advice: `settle this with ${options.join(' or ')}`,
       isBlocking: code.endsWith('unclear'),
     })
   }
@@ -80,6 +92,12 @@ export function columnDoubts(
       unused('street').filter((i) => profiles[i]!.isVaried),
     )
   return [...doubts, ...separatorDoubts(table)]
+}
+
+/** Adds the readings in which the first two candidates are the parts of one name, in either order. */
+function nameReadings(candidates: readonly (readonly number[])[]): readonly (readonly number[])[] {
+  const [first = [], second] = candidates
+  return second ? [...candidates, [...first, ...second], [...second, ...first]] : candidates
 }
 
 /** A comma between words is taken for part of a name such as "Weiß, Jörg". Without a space, it rarely is. */

@@ -1,9 +1,12 @@
 /** Proposes the columns with names, voter numbers, e-mail addresses and weights. */
+import { isAddressHeading } from '../../letters/address-roles.ts'
 import { type ColumnKind, kindOf } from '../../reading/headings.ts'
 import type { Roles } from '../../reading/mapping.ts'
 import type { Row } from '../../reading/table.ts'
 import type { VoterRole } from '../mapping.ts'
 import { nameKey } from '../names.ts'
+import { groupValues } from '../values.ts'
+import { areMarks } from './marks.ts'
 import { isTotal } from './notes.ts'
 import type { Profile } from './shapes.ts'
 import { compoundKindOf, mentions } from './words.ts'
@@ -98,7 +101,9 @@ function withoutHeadings(table: Table): ColumnProposal {
 function completed(table: Table, { roles: first, rivals }: ColumnProposal): ColumnProposal {
   const { headings, profiles, stated } = table
   const compound = byHeadings(table, compoundKindOf).roles
-  const name = stated.name ?? completedName(table, first.name, compound.name)
+  const likely = stated.name ?? completedName(table, first.name, compound.name)
+  const worded = stated.name ? undefined : wordsBeside(table, { ...stated, ...first, name: likely })
+  const name = worded === undefined ? likely : [worded]
   const free = freeColumns(table, { ...stated, ...first, name })
   const isMail = (i: number): boolean => profiles[i]!.shape === 'email' && profiles[i]!.isVaried
   const emails = [
@@ -117,7 +122,7 @@ function completed(table: Table, { roles: first, rivals }: ColumnProposal): Colu
   return {
     roles: {
       name,
-      id: stated.id ?? ids.slice(0, 1),
+      id: stated.id ?? (worded === undefined ? ids.slice(0, 1) : likely),
       email: stated.email ?? emails.slice(0, 1),
       weight: stated.weight ?? weights.slice(0, 1),
     },
@@ -126,6 +131,20 @@ function completed(table: Table, { roles: first, rivals }: ColumnProposal): Colu
         ? { ...rivals, name: nameLike(table, stated) }
         : rivals,
   }
+}
+
+/** Finds a column of words to replace names that are numbers. Numbers stand in only for missing names. */
+function wordsBeside(table: Table, roles: Roles<VoterRole>): number | undefined {
+  const { headings, profiles, rows } = table
+  const [column, second] = roles.name ?? []
+  if (column === undefined || second !== undefined || profiles[column]!.shape !== 'number') return undefined
+  const numbered = rows.filter(({ cells }) => /\d/.test(cells[column] ?? ''))
+  return nameLike(table, roles).find(
+    (i) =>
+      !isAddressHeading(headings[i]!) &&
+      numbered.every(({ cells }) => /\p{L}/u.test(cells[i] ?? '')) &&
+      !areMarks([...groupValues(numbered.map(({ cells }) => cells[i]!)).values()]),
+  )
 }
 
 function completedName(

@@ -234,6 +234,28 @@ describe('the mapping of a list at the desk', () => {
       )
     }))
 
+  it('takes the lines that a column selects, and asks about such a column before it ticks voters off', () =>
+    withClerk(async (clerk, scene) => {
+      const list = 'Name;Status\nPia Rook;Active\nRex Tam;Deceased\nQuin Sala;Active\n'
+      await clerk.upload(list)
+      assert.match(await clerk.answer(), /Status.* may say which lines are meant/)
+      await clerk.press('to-rows')
+      await clerk.press('rows', { 'value-1-0': 'yes' })
+      assert.deepEqual(await clerk.take(), ['Pia Rook 1', 'Quin Sala 1'])
+      await clerk.upload(`${list}Sam Uhl;Removed\n`)
+      assert.match(await clerk.answer(), /Left out: .*Removed/)
+      assert.deepEqual(await clerk.take(), ['Pia Rook 1', 'Quin Sala 1'])
+      const { upload, press } = await openPolling(scene, clerk.folder.uuid)
+      const asked = await upload('Name;Voted on paper\nPia Rook;no\nSala, Quin;yes\n', 'paper')
+      assert.match(asked, /Which lines are meant/)
+      assert.doesNotMatch(asked, /value="take"| checked/)
+      assert.match(await press('rows'), /exactly one column/)
+      assert.match(await press('all-rows'), /voters<\/dt><dd>2/)
+      await press('to-rows')
+      assert.match(await press('rows', { 'value-1-1': 'yes' }), /voters<\/dt><dd>1<br><bdi>Quin Sala/)
+      assert.match(await press('take'), /1 voter is ticked off/)
+    }))
+
   it('keeps the reading of a list without a mapping, also for its stations', () =>
     withClerk(async ({ folder }, scene) => {
       const file = await storeList(

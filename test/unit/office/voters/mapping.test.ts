@@ -127,6 +127,11 @@ const PROPOSALS: readonly (readonly [behaviour: string, text: string, outcome: s
     'id,name,weight\n1,Ida,3\n2,Jon,5\n3,Total,8',
     'Ida 1 3; Jon 2 5; sum-left-out',
   ],
+  [
+    'takes no numbers for the names',
+    'No.,Present\n7,Ida Ash\n3,Jon Eld',
+    'Ida Ash 7 1; Jon Eld 3 1; name-guessed',
+  ],
   ['scales fractions exactly', 'name;weight\nIda;1/3\nJon;1/4', 'Ida 4; Jon 3'],
 ]
 
@@ -140,6 +145,17 @@ describe('the proposal of a mapping', () => {
       /^Line 4 .*--keep-rows 4 .*--skip-rows 4$/,
     )
     assert.match(outcomeOf('Name,Invoice number\nIda,101\nIda,102'), /--skip-rows 3.*--id-column B$/)
+  })
+
+  it('offers each likely reading', () => {
+    assert.match(
+      outcomeOf('7,Ida Ash\n3,Jon Eld'),
+      /--id-column A or --weight-column A or --weight-column none$/,
+    )
+    assert.match(
+      outcomeOf('Ash,Ida,71\nEld,Jon,72'),
+      /column A or .*column B or .*column A\+B or .*column B\+A/,
+    )
   })
 
   it('drops no company whose name is in another column', () => {

@@ -52,7 +52,7 @@ type Row = readonly [list: string, files: Files, expected: string | RegExp, code
 
 const ownerOf = ({ credential }: PaperVoter): string | undefined => NAMES[KEYS.indexOf(toHex(credential))]
 
-function read(list: string, files: Files, columns = {}): Promise<readonly PaperVoter[]> {
+function read(list: string, files: Files, columns = {}, user = {}): Promise<readonly PaperVoter[]> {
   return inTemporaryDirectory(async (folder) => {
     const path = (name: string): string => join(folder, UUID, name)
     for (const [name, text] of Object.entries({ '../list.csv': list, 'register.csv': REGISTER, ...files })) {
@@ -60,7 +60,7 @@ function read(list: string, files: Files, columns = {}): Promise<readonly PaperV
       await writeFile(path(name), text)
     }
     const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
-    const prompter = { progress() {}, include() {}, confirms: async () => true, warn: assert.fail }
+    const prompter = { progress() {}, include() {}, confirms: async () => true, warn() {}, ...user }
     const findVoters = await confirmPaperList(UUID, path('../list.csv'), columns, prompter)
     return findVoters([path('register.csv')], options)
   })
@@ -77,10 +77,13 @@ const LISTS: Readonly<Record<string, readonly Row[]>> = {
   ],
   'do not take row numbers for voters if the names have an unknown heading': [
     ['No.,Signature\n1,Falk\n2,Reed\n', TOWN, /belongs to "Ada Lind"/],
-    ['No.,Etu,Suku\n1,Jina,Falk\n2,Soma,Reed\n', TOWN, /belongs to "Ada Lind"/],
+    ['No.,Etu,Suku\n1,Jina,Falk\n2,Ada,Lind\n', TOWN, /belongs to "Ada Lind"/],
     ['No.,Signature\n1,Falk\n3,Reed\n', TOWN, /belongs to "Ada Lind"/],
     ['No.,Signature\n2,Falk\n1,Reed\n', TOWN, /belongs to "Ben Roe"/],
     ['No.,Signature\n2,Roe\n1,Lind\n', TOWN, 'Ben,Ada'],
+    ['No.,Signature\n4,J.F.\n1,S.R.\n', TOWN, /belongs to "Soma Reed".*--id-column none.*--id-column A$/],
+    ['No.,Card\n4,2\n1,3\n', TOWN, /belongs to "Soma Reed".*--id-column A or --id-column B$/],
+    ['Voter number,Station\n4,North\n1,South\n', TOWN, 'Soma,Ada'],
     ['No.,Card\n1,4\n2,3\n', TOWN, /belongs to "Ada Lind"/],
     ['No.,Etu,Suku\n1,Ada,Lind\n2,Ben,Roe\n', TOWN, 'Ada,Ben'],
     ['Number,Station,Time\n1,North,9:15 am\n2,North,9:20 am\n', TOWN, 'Ada,Ben'],
@@ -196,6 +199,57 @@ describe('lists of a polling station', () => {
       const file = Buffer.from(`name,about,credential\nBen,99,${KEYS[1]}\n`)
       assert.doesNotMatch(await send({ does: 'take-over', file }), /1 voter is ticked off/)
     }))
+})
+
+describe('a marked list of a polling station', () => {
+  const marked = (...marks: readonly string[]): string =>
+    ['Name,Voted', ...marks.map((mark, i) => `${NAMES[i]},${mark}`)].join('\n')
+  const owners = async (list: string, options = {}, user = {}) =>
+    (await read(list, {}, options, user)).map(ownerOf).join()
+
+  it('stops a script, and offers each value', async () => {
+    for (const marks of ['yes,no', 'x,', 'Ja,NEIN,?', '1,0', 'TRUE,FALSE', 'J,N', 'no,no', '○,×'])
+      await assert.rejects(
+        owners(marked(...marks.split(','))),
+        /Column B "Voted".*--all-rows.*--only .?B=/,
+        marks,
+      )
+    const mapping = { columns: { name: ['Name'] } }
+    await assert.rejects(owners(marked('yes', 'no'), { mapping }), /--all-rows/)
+  })
+
+  it('lets a script go on with a warning if the values are no marks', async () => {
+    for (const marks of ['N,S,N', '1,2,1', 'post,,post']) {
+      const warnings: string[] = []
+      assert.equal(
+        await owners(marked(...marks.split(',')), {}, { warn: (line: string) => warnings.push(line) }),
+        'Ada,Ben,Jina',
+      )
+      assert.match(warnings.join(), /Column B "Voted" is not used/)
+    }
+    assert.equal(await owners(marked('x', 'x'), {}, { warn: assert.fail }), 'Ada,Ben')
+  })
+
+  it('strikes off only the selected rows', async () => {
+    const list = marked('yes', 'no', ' YES', 'no')
+    assert.equal(await owners(list, { only: { column: 'voted', values: ['yes'] } }), 'Ada,Jina')
+    assert.equal(await owners(marked('yes', 'no'), { allRows: true }), 'Ada,Ben')
+    await assert.rejects(owners(list, { only: { column: 'B', values: ['ja'] } }), /"ja" \(0\).*"yes" \(2\)/)
+    await assert.rejects(owners(list, { only: { column: 'Paper', values: ['yes'] } }), /no column "Paper"/)
+  })
+
+  it('lets no selection by station hide the marks', async () => {
+    const [list, only] = ['Name,Station,Voted\nAda,N,x\nBen,N,\nJina,S,x', { column: 'B', values: ['N'] }]
+    await assert.rejects(owners(list, { only }), /Column C "Voted"/)
+    assert.equal(await owners(list, { only, allRows: true }), 'Ada,Ben')
+  })
+
+  it('asks at a terminal until the answer is clear', async () => {
+    const typing = (...answers: string[]) => ({ ask: async () => answers.shift() ?? assert.fail() })
+    assert.equal(await owners(marked('0', '1', '1'), {}, typing('', 'yes', '1')), 'Ben,Jina')
+    assert.equal(await owners(marked('void', '', ''), {}, typing('#2')), 'Ben,Jina')
+    assert.equal(await owners(marked('N', 'S', 'N'), {}, typing('all')), 'Ada,Ben,Jina')
+  })
 })
 
 describe('a paper list whose rows fit all voters', () => {

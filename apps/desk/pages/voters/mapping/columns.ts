@@ -183,8 +183,11 @@ export function columnsFrom(
   const wrong = words.find((_, i) => !isBelowHeading(typed[i]!))
   if (wrong !== undefined) return { errors: { lines: t.noLine({ line: wrong }) } }
   const skipped = new Set([...tickedIn(form), ...typed].filter(isBelowHeading))
+  // The number of the selecting column also fits another line of headings.
+  const { selection } = layout
+  const selected = selection && { only: { ...selection.only, column: selection.column + 1 } }
   const ticked = withRows(
-    { ...fileOptionsOf(before), headingRow, keepRows: before.keepRows ?? [] },
+    { ...fileOptionsOf(before), ...selected, headingRow, keepRows: before.keepRows ?? [] },
     layout,
     skipped,
   )

@@ -1,12 +1,14 @@
 /**
  * The screens between the upload of a list and its preview. A list of voters always passes the columns and the
  * votes. A polling station's list has no votes, and passes the columns only if it is unreadable or the clerk asks.
+ * If a column may say which lines are meant, a station's list always passes that question.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { utf8 } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import type { Html } from '../../../../office/html.ts'
 import { optionOf } from '../../../../office/reading/unclear.ts'
+import { openColumns, valueColumns } from '../../../../office/voters/selection.ts'
 import type { VoterList } from '../../../../office/voters/voter-list.ts'
 import type { DeskElection } from '../../../model/situation.ts'
 import { digestOf, fileChoicesOf, type ListView, storeList, viewList } from '../../../model/voters/list.ts'
@@ -21,6 +23,7 @@ import { columnFields, columnsFrom } from './columns.ts'
 import { askedLines, lineFields, linesFrom } from './doubts.ts'
 import { fileOptionsFrom, fileQuestions } from './file.ts'
 import { faultOf, linesToSkip, refusalHtml } from './refusal.ts'
+import { rowsFields, rowsFrom } from './rows.ts'
 import { decimalFields, votesFields, votesFrom } from './votes.ts'
 
 /** An uploaded list, as the desk reads it now. */
@@ -45,7 +48,10 @@ export async function importOf(
   offered: OfferedList,
 ): Promise<Import> {
   const view = await viewList(election.folder, offered)
-  const step = offered.step ?? (kind === 'paper' && view.list.ok ? 'preview' : 'columns')
+  const reached = offered.step ?? (kind === 'paper' && view.list.ok ? 'preview' : 'columns')
+  const asksRows =
+    kind === 'paper' && reached === 'preview' && view.layout && openColumns(view.layout).length > 0
+  const step = asksRows ? 'rows' : reached
   // A station's list makes no voters, because its lines are matched with the register.
   const isInDoubt = kind === 'voters' && view.layout !== undefined && askedLines(view.layout).length > 0
   const ready = step === 'preview' && !isInDoubt && view.list.ok ? view.list.value : undefined
@@ -91,11 +97,14 @@ function formOf({ kind, election, digest }: Import, content: Content): Html {
 export function waysBack(current: Import): Html {
   const { request, kind, step, view } = current
   const { columns: t, voters } = request.texts
+  const canSelect =
+    step === 'preview' && view.layout && (view.layout.selection ?? valueColumns(view.layout)[0])
   return formOf(
     current,
     actions(
       view.layout && step !== 'columns' && button(t.change, 'to-columns', 'plain'),
       kind === 'voters' && step === 'preview' && button(t.votes.change, 'to-votes', 'plain'),
+      canSelect && button(t.chooseRows, 'to-rows', 'plain'),
       button(voters.other, 'discard', 'plain'),
     ),
   )
@@ -146,6 +155,7 @@ export async function questionScreen(
   }
   if (step === 'votes')
     return screen(t.votes.title, formOf(current, votesFields(texts, layout, errors, form)))
+  if (step === 'rows') return screen(t.rowsTitle, formOf(current, rowsFields(texts, layout, form)))
   // A sum may show only once the names and the votes have their columns.
   if (askedLines(layout).length > 0)
     return screen(
@@ -205,7 +215,8 @@ async function answerIn(
       const answer = columnsFrom(texts, form, layout, options, weight)
       if ('errors' in answer) return answer
       const next = { file, options: answer.options }
-      if (!(await viewList(election.folder, next)).layout?.rows.length)
+      const after = (await viewList(election.folder, next)).layout
+      if (!(after?.selection?.among ?? after?.rows)?.length)
         return { errors: { columns: texts.columns.noVoter } }
       const following = kind === 'voters' ? 'votes' : 'preview'
       return { ...next, step: answer.isSeen ? following : 'columns' }
@@ -216,6 +227,17 @@ async function answerIn(
         ? answer
         : { file, options: withRoles(options, { ...layout.roles, ...answer }), step: 'preview' }
     }
+    case 'rows rows': {
+      const only = rowsFrom(form, layout)
+      if (only === undefined) return { errors: { '': texts.columns.oneColumn } }
+      return { file, options: { ...options, only, allRows: true }, step: 'preview' }
+    }
+    case 'rows all-rows': {
+      const { only: _, ...others } = options
+      return { file, options: { ...others, allRows: true }, step: 'preview' }
+    }
+    case 'preview to-rows':
+      return { ...offered, step: 'rows' }
     case 'preview lines': {
       const answer = linesFrom(texts, form, layout, options)
       return answer.errors ? { errors: answer.errors } : { ...offered, options: answer.options }

@@ -1,0 +1,76 @@
+/** Settles which rows of a polling station's list are meant, before any voter is struck off. */
+import { OfficeError } from '../../office/error.ts'
+import { problemLine } from '../../office/problem.ts'
+import { oneLine, table } from '../../office/text.ts'
+import type { Layout } from '../../office/voters/layout.ts'
+import type { MappingOptions } from '../../office/voters/mapping.ts'
+import { columnsText } from '../../office/voters/proposal/doubt.ts'
+import { openColumnDoubt, openColumns, type ValueColumn } from '../../office/voters/selection.ts'
+import { valueKey } from '../../office/voters/values.ts'
+import { mapVoters } from '../../office/voters/voter-list.ts'
+import type { Context } from '../context.ts'
+
+type Asker = Pick<Context, 'ask' | 'progress'>
+type Answer = Pick<MappingOptions, 'only' | 'allRows'>
+
+/** Returns the user's answer as options. If the command must not ask, it fails for a column of marks. */
+export async function settleRows(
+  path: string,
+  bytes: Uint8Array,
+  options: MappingOptions,
+  prompter: Asker,
+): Promise<Answer | undefined> {
+  const mapped = mapVoters(bytes, options)
+  // The caller reports why the list cannot be read.
+  if (!mapped.ok) return undefined
+  const layout = mapped.value
+  // A mapping without `allRows` settles nothing here. It can be that of the list of all voters.
+  const open = openColumns(layout)
+  if (open[0] === undefined) return undefined
+  if (prompter.ask && layout.selection === undefined) return askForRows(path, layout, open, prompter)
+  if (!open[0].isMark) return undefined
+  const doubt = oneLine(problemLine(openColumnDoubt(open[0], layout)))
+  throw new OfficeError('voters-invalid', `${path}: nothing was signed. ${doubt}`)
+}
+
+async function askForRows(
+  path: string,
+  { headings }: Layout,
+  open: readonly ValueColumn[],
+  { ask, progress }: Asker,
+): Promise<Answer> {
+  const choices = open.flatMap(({ column, groups }) => groups.map((group) => ({ column, ...group })))
+  const rows = choices.map(({ column, value, places }, i) => [
+    `#${i + 1}`,
+    oneLine(columnsText([column], headings)),
+    oneLine(value) || '(empty)',
+    places.length,
+  ])
+  const shown = table([['choice', 'column', 'value', 'lines'], ...rows])
+  progress(`A column of ${path} may say who voted on paper:\n${shown}`)
+  for (;;) {
+    const typed = (
+      await ask!('Which lines are meant? Type values or choices with commas between them, or all: ')
+    ).trim()
+    if (typed.toLowerCase() === 'all') return { allRows: true }
+    // A bare number is never a choice, because values can be numbers, too.
+    const found = typed
+      .split(',')
+      .map((word) =>
+        choices.filter(
+          ({ value }, i) =>
+            word.trim() === `#${i + 1}` || (value !== '' && valueKey(value) === valueKey(word)),
+        ),
+      )
+    const chosen = found.flat()
+    if (
+      found.every(({ length }) => length === 1) &&
+      chosen.every(({ column }) => column === chosen[0]!.column)
+    )
+      return {
+        only: { column: chosen[0]!.column + 1, values: chosen.map(({ value }) => value) },
+        allRows: true,
+      }
+    progress('Type choices of one column, such as #1, or type all.')
+  }
+}

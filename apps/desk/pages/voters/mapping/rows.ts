@@ -1,0 +1,60 @@
+/** The question which lines of a list are meant, if a column such as "Voted on paper" may say so. */
+import type { Texts } from '../../../../locales/compiled/desk.ts'
+import { userText } from '../../../../office/html.ts'
+import { textOf } from '../../../../office/message.ts'
+import type { Layout } from '../../../../office/voters/layout.ts'
+import type { MappingOptions } from '../../../../office/voters/mapping.ts'
+import { columnsText } from '../../../../office/voters/proposal/doubt.ts'
+import {
+  openColumnDoubt,
+  openColumns,
+  selectionMessage,
+  valueColumns,
+} from '../../../../office/voters/selection.ts'
+import { valueKey } from '../../../../office/voters/values.ts'
+import type { Form } from '../../forms.ts'
+import { actions, type Content, paragraph } from '../../frame/components.ts'
+import { button, checkbox, fieldGroup } from '../../frame/fields.ts'
+import { shortened } from './columns.ts'
+
+/** Draws a box for each value. No box is ticked until the clerk has chosen. */
+export function rowsFields({ columns: t }: Texts, layout: Layout, form?: Form): Content {
+  const { headings, selection, rows } = layout
+  const taken = selection?.only.values.map(valueKey) ?? []
+  return [
+    paragraph(t.rowsStory),
+    valueColumns(layout).map(({ column, groups }) =>
+      fieldGroup(
+        userText(columnsText([column], headings.map(shortened))),
+        groups.map(({ value, places }, i) => {
+          const name = `value-${column}-${i}`
+          const isTaken = column === selection?.column && taken.includes(valueKey(value))
+          const label = `${shortened(value) || t.emptyCell} (${places.length})`
+          return checkbox(name, label, form ? form.text(name) !== '' : isTaken)
+        }),
+      ),
+    ),
+    actions(
+      button(t.tickedRows, 'rows'),
+      button(t.allRows({ count: (selection?.among ?? rows).length }), 'all-rows', 'secondary'),
+    ),
+  ]
+}
+
+/** Returns the ticked values; undefined unless they are all of one column. */
+export function rowsFrom(form: Form, layout: Layout): MappingOptions['only'] {
+  const ticked = valueColumns(layout).flatMap(({ column, groups }) => {
+    const values = groups.flatMap(({ value }, i) => (form.text(`value-${column}-${i}`) ? [value] : []))
+    return values.length === 0 ? [] : [{ column: column + 1, values }]
+  })
+  return ticked.length === 1 ? ticked[0] : undefined
+}
+
+/** Says which lines are taken, and names the open columns, apart from those with the headings `used`. */
+export function rowsTexts(texts: Texts, layout: Layout, used: readonly string[] = []): readonly string[] {
+  const { selection, headings } = layout
+  return [
+    ...(selection ? [selectionMessage(selection, headings)] : []),
+    ...openColumns(layout, used).map((one) => openColumnDoubt(one, layout).message),
+  ].map((message) => texts.columns.sentence({ text: textOf(message, texts.tag) }))
+}

@@ -1,0 +1,34 @@
+/** Recognises a column of marks, such as yes and no, or x and empty. */
+import { type ValueGroup, valueKey } from '../values.ts'
+
+const keysOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/).map(valueKey))
+
+const YES =
+  keysOf(`yes y true 1 x [x] × ✓ ✔ ✔️ ✅ ☑ ☒ ✗ ✘ √ + * ○ 〇 ◯ ● ok voted ja wahr oui vrai sí si sì sim
+  verdadero vero waar tak ano igen kyllä evet da да так истина х ναι はい 有 済 是 예 כן نعم بله`)
+const NO =
+  keysOf(`no false ☐ [] ❌ notvoted nein falsch non faux falso não nao nee onwaar nej nei nie nem hayır
+  нет ні ложь όχι いいえ 無 未 否 아니오 아니요 לא لا خیر`)
+/** These mean no only beside a yes. Alone, they can be a ward or a placeholder. */
+const SHORT_NO = keysOf('n ne ei 0 -')
+/** Pairs of initials, such as those of ja and nein. */
+const INITIALS = ['j n', 'n o', 'f t']
+
+/** Whether a cell says yes. */
+export function isTick(value: string): boolean {
+  return YES.has(valueKey(value))
+}
+
+/** Whether most filled cells of a column are marks, and some row is not marked like the others. */
+export function areMarks(groups: readonly ValueGroup[]): boolean {
+  const filled = groups.filter(({ value }) => valueKey(value) !== '')
+  const keys = filled.map(({ value }) => valueKey(value))
+  if (INITIALS.includes(keys.toSorted().join(' '))) return true
+  // Beside other numbers, 1 is a ward or a station.
+  if (keys.includes('1') && keys.some((key) => Number(key) > 1)) return false
+  const rowsIn = (some: readonly ValueGroup[]): number =>
+    some.reduce((sum, one) => sum + one.places.length, 0)
+  const marks = filled.filter((_, i) => [YES, NO, SHORT_NO].some((words) => words.has(keys[i]!)))
+  if (2 * rowsIn(marks) <= rowsIn(filled)) return false
+  return keys.some((key) => NO.has(key)) || (groups.length > 1 && keys.some(isTick))
+}

@@ -20,7 +20,6 @@ import {
   memoryJournal,
   memoryLastSigned,
   openFileDatabase,
-  openGuards,
   openLevelDatabase,
   storedHeight,
   systemFiles,
@@ -49,7 +48,7 @@ import { type NodePorts, type RunningNode, startNode } from './node.ts'
 import { movedValidators, validatorsForGossip } from './peers/validator-peer.ts'
 import { portableFiles } from './portable-files.ts'
 import { systemRandom } from './random.ts'
-import { isRestored, restoredGuards } from './repair/restored-home.ts'
+import { HomeGuards } from './repair/restored-home.ts'
 import { fileScratch } from './scratch.ts'
 import { startThread } from './thread.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
@@ -124,7 +123,7 @@ export async function startDaemon(options: {
     const watching = { machine, releases: new Releases(ports) }
     node = await startNode(
       { ...home, ...settings, releaseName, pin: keeper.pin() },
-      { ...ports, ...watching },
+      { ...ports, peers: () => settings.peers, ...watching },
       fail,
     )
     await keeper.update(node)
@@ -229,12 +228,9 @@ async function openPorts(
   }
   try {
     const database = keep(await (isPractice ? openFileDatabase : openLevelDatabase)(paths.database))
-    const locked =
-      home.keys.validator !== undefined && (await isRestored(paths)) ? await restoredGuards(paths) : undefined
-    const { journal, lastSigned } =
-      home.keys.validator === undefined
-        ? { journal: memoryJournal(), lastSigned: memoryLastSigned() }
-        : (locked ?? (await openGuards(paths, await storedHeight(database), files)))
+    const own =
+      home.keys.validator && (await HomeGuards.open(home.directory, await storedHeight(database), files))
+    const { journal, lastSigned } = own ?? { journal: memoryJournal(), lastSigned: memoryLastSigned() }
     keep(journal)
     keep(lastSigned)
     const libp2p = await createLibp2pTransport({
@@ -262,7 +258,7 @@ async function openPorts(
       decryptions,
       ...(!isPractice && { scratch: fileScratch(paths.scratch) }),
     }
-    const guards = { journal, lastSigned, ...(locked && { locked }) }
+    const guards = { journal, lastSigned, ...(own && { guards: own }) }
     const ports = { ...system, ...guards, database, transport, logger, verifier, machine }
     return { ...ports, ...metrics?.over(ports), keep: (peers) => transport.keep(peers), answer }
   } catch (error) {

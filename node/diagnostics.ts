@@ -35,7 +35,7 @@ import { type Situation, situationsOf } from './health/situations.ts'
 import { type Presence, type VitalsSources, vitalsOf } from './health/vitals.ts'
 import { isPeerOf } from './peers/validator-peer.ts'
 import type { Pool } from './pool/pool.ts'
-import type { Recovery } from './repair/recovery.ts'
+import type { StartGate } from './repair/start-gate.ts'
 import type { Sync } from './sync/sync.ts'
 
 /**
@@ -172,7 +172,7 @@ interface Sources extends VitalsSources {
   readonly transport: Transport
   readonly upgrades: UpgradeWatch
   readonly heights: PastHeights
-  readonly recovery: Recovery | undefined
+  readonly recovery: StartGate
 }
 
 const NO_ELECTIONS: Readonly<Record<Phase, number>> = {
@@ -212,7 +212,7 @@ export function diagnose(sources: Sources): Diagnostics {
   const situations = situationsOf({
     timing: genesis.parameters,
     vitals,
-    restored: recovery?.waiting,
+    restored: recovery.waiting,
     report: consensus,
     isBehindJournal: journal.height() > chain.height() + 1,
     slow: slow && { ...slow, agoMs: clock.monotonic() - slow.at },

@@ -74,7 +74,7 @@ export function throwNodeError(error: unknown): never {
   throw nodeError(error)
 }
 
-const REPAIRABLE: ReadonlySet<NodeErrorCode> = new Set(['storage-damaged', 'storage-missing'])
+const REPAIRABLE: ReadonlySet<NodeErrorCode> = new Set(['storage-damaged', 'storage-missing', 'key-in-use'])
 
 function codedError(error: unknown): NodeError {
   if (error instanceof NodeError) return error

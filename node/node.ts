@@ -18,6 +18,7 @@ import { Recheck } from './chain/recheck.ts'
 import { Reviewer } from './chain/reviewer.ts'
 import type { Clock } from './clock.ts'
 import { type Diagnostics, diagnose } from './diagnostics.ts'
+import { NodeError } from './error.ts'
 import { watchReadiness } from './health/checks.ts'
 import { watchHeights } from './health/heights.ts'
 import type { Machine } from './health/machine.ts'
@@ -33,8 +34,9 @@ import { OwnTransactions } from './peers/own-transactions.ts'
 import { publisherOn } from './peers/publish.ts'
 import { answerRequests } from './peers/responder.ts'
 import { Pool } from './pool/pool.ts'
-import { Recovery } from './repair/recovery.ts'
-import type { LockedGuards } from './repair/restored-home.ts'
+import { LiveCopies } from './repair/live-copies.ts'
+import type { HomeGuards } from './repair/restored-home.ts'
+import { StartGate } from './repair/start-gate.ts'
 import { Rest } from './rest/rest.ts'
 import { memoryScratch, type Scratch } from './scratch.ts'
 import { Sync } from './sync/sync.ts'
@@ -72,10 +74,12 @@ export interface NodePorts {
   readonly journal: Journal
   readonly lastSigned: LastSigned
   /**
-   * The journal and last-signed record of a restored validator. They stay locked until the validator may sign
-   * again (`repair/recovery.ts`).
+   * The owner of `journal` and `lastSigned`, with which a validator recovers (`repair/start-gate.ts`).
+   * Without it, the node trusts its disk, and stops if that proves wrong.
    */
-  readonly locked?: LockedGuards
+  readonly guards?: HomeGuards
+  /** Returns the peers of the settings, which are the live copies of a network's only validator. */
+  readonly peers?: () => readonly string[]
   readonly random: Random
   readonly logger: Logger
   /** The record of what the trustee has decrypted. Default: kept in memory only. */
@@ -123,6 +127,9 @@ export async function startNode(
   const fail = (error: unknown): void => {
     if (failure !== undefined) return
     failure = { error }
+    // Closing the guards waits for this write. If it fails, the first error is still the one to report.
+    if (error instanceof NodeError && error.code === 'key-in-use')
+      ports.guards?.markKeyInUse().catch(() => undefined)
     if (isStarted) onFailure(error)
   }
   try {
@@ -187,6 +194,8 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     verifier,
     meter = NO_METER,
     sealer = new ThreadSealer(),
+    decryptions = memoryDecryptions(),
+    peers = () => [],
   } = ports
   const logger = ports.logger.child({ node: name })
   const store = await openStoredChain(ports.database, networkId, { clock, logger })
@@ -213,20 +222,23 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     publish,
     ownTransactions,
     meter,
+    takeOver: (slot) => recovery.takeOver(slot),
   })
-  const recovery =
-    ports.locked &&
-    new Recovery(network, {
-      ...common,
-      guards: ports.locked,
-      random,
-      lastHeard: () => agreement.ownVote(),
-      onOpen: () => {
-        agreement.unlocked()
-        rest.call()
-      },
-    })
-  const { reviewer, trustee } = createCounting(options, ports, { ...common, ballots })
+  const copies = new LiveCopies(validatorSets, { ...common, store, peers })
+  const { reviewer, trustee } = createCounting(options, ports, { ...common, ballots, decryptions, copies })
+  const recovery: StartGate = new StartGate(network, {
+    ...common,
+    guards: ports.guards,
+    decryptions: trustee && decryptions,
+    copies,
+    agreement,
+    random,
+    onMayAct: (mayAct) => {
+      for (const part of [rest, agreement, reviewer, trustee]) part?.allow(mayAct)
+    },
+    onUnlocked: () => rest.call(),
+    onCopied: () => trustee?.look(),
+  })
   const recheck = new Recheck({ ...common, store, verifier, onDone: () => trustee?.look() })
   return {
     ...common,
@@ -271,6 +283,7 @@ function afterCommit(parts: Parts, committed: Committed): void {
   parts.upgrades.afterCommit()
   parts.pool.afterCommit(committed)
   parts.rest.afterCommit(committed)
+  parts.recovery.look()
   // Call `heights` before `agreement`. `heights` needs the report that `agreement` keeps on the finished
   // height, and that report is gone once `agreement` starts the next height.
   parts.heights.afterCommit(committed)
@@ -288,6 +301,7 @@ async function start(parts: Parts): Promise<void> {
   chain.onCommit((committed) => afterCommit(parts, committed))
   receiveGossip(parts, parts)
   ownTransactions.start()
+  await recovery.start()
   await agreement.start(parts.store)
   await transport.start()
   rest.start()
@@ -303,17 +317,15 @@ async function start(parts: Parts): Promise<void> {
     // Start `agreement`, `recheck` and `trustee` as soon as the node may vote. Do not wait until the node is
     // considered caught up, because a faulty validator could delay that moment.
     onMayVote: (mayVote) => {
-      rest.allow(mayVote)
-      agreement.allow(mayVote)
+      recovery.allow(mayVote)
       recheck.allow(mayVote)
-      parts.reviewer.allow(mayVote)
-      trustee?.allow(mayVote)
     },
-    isResting: () => rest.isResting && recovery?.waiting === undefined,
-    onPoll: () => parts.releases?.look(),
-    onNode: async (peer, signal) => {
-      if (await agreement.askForOwnVote(peer, signal)) await recovery?.ask(peer, signal)
+    isResting: () => rest.isResting && !recovery.needsAnswers,
+    onPoll: () => {
+      parts.releases?.look()
+      recovery.look()
     },
+    onNode: (peer, head, signal) => recovery.ask(peer, head, signal),
   })
   trustee?.start()
 }
@@ -323,6 +335,7 @@ async function stop(parts: Parts): Promise<void> {
   await parts.trustee?.stop()
   await parts.reviewer.stop()
   await parts.sync.stop()
+  await parts.recovery.stop()
   await parts.recheck.stop()
   parts.ownTransactions.stop()
   await parts.agreement.stop()
@@ -366,8 +379,13 @@ function queuesOf({
 /** Creates the parts that count elections. A node has a trustee only if it has a trustee's seed. */
 function createCounting(
   { networkId, keys, trusteeMinVoters: minVoters = 0 }: NodeOptions,
-  { random, decryptions = memoryDecryptions(), mixer = mixOnThread, scratch = memoryScratch }: NodePorts,
-  dependencies: CommonParts & { readonly pool: Pool; readonly ballots: BoardArchive },
+  { random, mixer = mixOnThread, scratch = memoryScratch }: NodePorts,
+  dependencies: CommonParts & {
+    readonly pool: Pool
+    readonly ballots: BoardArchive
+    readonly decryptions: Decryptions
+    readonly copies: LiveCopies
+  },
 ): { readonly reviewer: Reviewer; readonly trustee: Trustee | undefined } {
   const { validator, trusteeSeed: seed, trusteeMonths: months } = keys
   const reviewer = new Reviewer(validator, {
@@ -376,13 +394,12 @@ function createCounting(
     scratch,
     onChange: () => trustee?.look(),
   })
-  const board = createChainBoard({ ...dependencies, reviewer })
+  const board = {
+    ...createChainBoard({ ...dependencies, reviewer }),
+    copied: (name: string) => dependencies.copies.copied(name),
+  }
   const trustee: Trustee | undefined =
-    seed &&
-    new Trustee(
-      { networkId, seed, months, minVoters },
-      { ...dependencies, random, decryptions, board, mixer },
-    )
+    seed && new Trustee({ networkId, seed, months, minVoters }, { ...dependencies, random, board, mixer })
   // Pause the trustee until `Sync` reports that the node may vote.
   trustee?.allow(false)
   return { reviewer, trustee }

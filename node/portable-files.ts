@@ -2,7 +2,7 @@
  * Implements the `Files` interface for practice networks, with the operations that also work on Windows. A
  * power cut there can undo the last replacement of a file, which a real validator must not risk.
  */
-import { mkdir } from 'node:fs/promises'
+import { mkdir, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { type Files, systemFiles } from '../storage/index.ts'
 import { replaceFile } from './file-system.ts'
@@ -11,4 +11,5 @@ export const portableFiles: Files = {
   ...systemFiles,
   prepare: async (path) => void (await mkdir(dirname(path), { recursive: true, mode: 0o700 })),
   replace: (path, bytes) => replaceFile(path, bytes, 0o600),
+  remove: (path) => rm(path, { force: true }),
 }

@@ -4,7 +4,17 @@
  * file, the code writes a complete new file and renames it over the old one.
  */
 import { closeSync, fsync, openSync, writeFileSync } from 'node:fs'
-import { constants, copyFile, type FileHandle, mkdir, open, readFile, rename, stat } from 'node:fs/promises'
+import {
+  constants,
+  copyFile,
+  type FileHandle,
+  mkdir,
+  open,
+  readFile,
+  rename,
+  rm,
+  stat,
+} from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
 import { reasonOf } from '../core/base/index.ts'
@@ -15,6 +25,7 @@ export const systemFiles: Files = {
   read,
   prepare,
   replace,
+  remove,
   open: async (path) => opened(await open(path, 'r+')),
 }
 
@@ -29,6 +40,7 @@ export const NO_FILES: Files = {
   read: async () => undefined,
   prepare: async () => {},
   replace: async () => {},
+  remove: async () => {},
   open: async () => NO_FILE,
 }
 
@@ -45,6 +57,11 @@ async function replace(path: string, bytes: Uint8Array): Promise<void> {
   const fresh = `${path}.new`
   await syncFile(fresh, 'w', bytes)
   await rename(fresh, path)
+  await syncDirectory(dirname(path))
+}
+
+async function remove(path: string): Promise<void> {
+  await rm(path, { force: true })
   await syncDirectory(dirname(path))
 }
 

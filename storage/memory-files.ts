@@ -23,6 +23,7 @@ export function memoryFiles(): Files {
     },
     prepare: async () => {},
     replace: async (path, bytes) => void files.set(path, bytes.slice()),
+    remove: async (path) => void files.delete(path),
     open: async (path) => {
       bytesOf(path)
       let isOpen = true

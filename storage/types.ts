@@ -146,6 +146,8 @@ export interface Files {
    * one. The new file is durable when the promise resolves.
    */
   replace(path: string, bytes: Uint8Array): Promise<void>
+  /** Removes a file durably, if it exists. */
+  remove(path: string): Promise<void>
   /** Opens an existing file for writing. */
   open(path: string): Promise<OpenFile>
 }

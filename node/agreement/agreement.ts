@@ -35,7 +35,7 @@ import { EvidenceSubmitter } from './evidence.ts'
 import { KnownStatements } from './known-statements.ts'
 import { type Heard, LatestVotes } from './latest-votes.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_SEEN_MESSAGES, REPEAT_INTERVAL_MS } from './limits.ts'
-import { OwnKeyWatch } from './own-key.ts'
+import { type OwnKeyDependencies, OwnKeyWatch } from './own-key.ts'
 import { PeerBudgets } from './peer-budgets.ts'
 import { PreparedFetches } from './prepared-fetches.ts'
 import { Proposer } from './proposer.ts'
@@ -49,6 +49,7 @@ export interface AgreementDependencies extends Omit<RunnerDependencies, 'propose
   readonly sync: Sync
   readonly transport: Transport
   readonly ownTransactions: OwnTransactions
+  readonly takeOver: OwnKeyDependencies['takeOver']
 }
 
 export class Agreement {
@@ -244,14 +245,19 @@ export class Agreement {
 
   /**
    * Asks a peer for the last vote that the peer has received from this validator, unless the peer has
-   * answered before. Returns whether the peer has answered.
+   * answered before and `isAgain` is false. Returns whether the peer has answered.
    */
-  askForOwnVote(peer: PeerName, signal: AbortSignal): Promise<boolean> {
-    return this.#ownKey.ask(peer, signal)
+  askForOwnVote(peer: PeerName, signal: AbortSignal, isAgain: boolean): Promise<boolean> {
+    return this.#ownKey.ask(peer, signal, isAgain)
   }
 
   ownVote(): Statement | undefined {
     return this.#ownKey.lastHeard
+  }
+
+  /** Leaves the current height because the guards are locked. Resolves when the journal is no longer used. */
+  locked(): Promise<void> {
+    return this.#runner.leave()
   }
 
   /**

@@ -5,7 +5,7 @@
  * home directory is later than the recorded one. Suppose a statement has our valid signature, but is later
  * than the recorded one or contradicts it. Then either another process is using our key, or this home was
  * restored from a backup that is older than the statement. In both cases the validator would equivocate if it
- * continued, so the node stops.
+ * continued. Before its first signature it recovers (`../repair/start-gate.ts`), and later it stops.
  *
  * The node checks every statement that is signed with its key and appears in gossip or in a certificate.
  * Before it signs its first statement, it also asks its peers for the last statement that they have received
@@ -33,6 +33,8 @@ export interface OwnKeyDependencies {
   readonly lastSigned: LastSigned
   readonly transport: Transport
   readonly logger: Logger
+  /** Begins a recovery because of an unknown statement, and returns whether that was still possible. */
+  readonly takeOver: (slot: SigningSlot) => boolean
   /** Called with a fatal error. The function must stop the node immediately. */
   readonly onFailure: (error: NodeError) => void
 }
@@ -76,7 +78,8 @@ export class OwnKeyWatch {
   #judge(statement: Statement): void {
     const last = this.#lastHeard
     if (last === undefined || compareSlots(slotOf(statement), slotOf(last)) > 0) this.#lastHeard = statement
-    if (this.#isUnknown(statement)) this.#fail(slotOf(statement))
+    const slot = slotOf(statement)
+    if (this.#isUnknown(statement) && !this.#dependencies.takeOver(slot)) this.#fail(slot)
   }
 
   /**
@@ -102,12 +105,12 @@ export class OwnKeyWatch {
 
   /**
    * Asks a peer for the last statement that it has received from this validator, unless the peer has answered
-   * before. Returns whether the peer has answered, now or earlier. Gives up when the signal is aborted.
+   * before and `isAgain` is false. Returns whether it has an answer. Gives up when the signal is aborted.
    */
-  async ask(peer: PeerName, signal: AbortSignal): Promise<boolean> {
+  async ask(peer: PeerName, signal: AbortSignal, isAgain = false): Promise<boolean> {
     const { transport, logger } = this.#dependencies
     const { signer } = this.#options.validatorSets
-    if (signer === undefined || this.#asked.has(peer)) return true
+    if (signer === undefined || (this.#asked.has(peer) && !isAgain)) return true
     try {
       const request = encodeStatementRequest({ validator: signer.publicKey })
       for await (const chunk of transport.request(peer, 'statement', request, signal)) {
@@ -142,22 +145,15 @@ export class OwnKeyWatch {
     const last = lastSigned.last()
     const fields = { height: slot.height, heard: words(slot), recorded: words(last) }
     logger.error('another process signs with the key of this validator', fields)
-    const advice =
-      this.#options.validatorSets.genesis().validators.length === 1
-        ? 'ask a node that has the chain, with psephos repair --home DIR --peer ADDRESS'
-        : 'let it catch up with psephos start --home DIR --observe, stop it, then psephos repair ' +
-          '--home DIR --signed-up-to HEIGHT: two above the highest height that the other validators ' +
-          `show, and not below ${slot.height}`
-    onFailure(
-      new NodeError(
-        'key-in-use',
-        `the key of this validator has signed ${words(slot)}, and the last that this home signed is ` +
-          `${words(last)}. If a copy of this home runs on another machine, run one of them only, and ` +
-          'never the other again. If this home comes from a backup, and nothing else runs with the ' +
-          `key: ${advice}`,
-      ),
-    )
+    const heard = `the key of this validator has signed ${words(slot)}`
+    onFailure(keyInUse(`${heard}, and the last that this home signed is ${words(last)}`))
   }
+}
+
+/** Creates the error that stops a validator with a twin. `nodeError` adds the command that comes next. */
+export function keyInUse(finding: string): NodeError {
+  const advice = 'If a copy of this home runs on another machine, keep only one of them for good'
+  return new NodeError('key-in-use', `${finding}. ${advice}`)
 }
 
 function words(slot: SigningSlot | undefined): string {

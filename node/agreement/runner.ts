@@ -74,6 +74,14 @@ export class Runner {
     return this.#post(() => this.#follow())
   }
 
+  /** Forgets the current height, so that `start` can begin it again with another journal. */
+  leave(): Promise<void> {
+    return this.#post(async () => {
+      this.#run?.end()
+      this.#run = undefined
+    })
+  }
+
   afterCommit(committed: Committed): void {
     const run = this.#run?.height === committed.height ? this.#run : undefined
     this.#pace.afterCommit(committed, run?.begunAt)

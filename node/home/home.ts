@@ -68,13 +68,23 @@ export function homeKeyFiles(directory: string): Readonly<Record<keyof NodeKeys,
 export const BACKUP_MANIFEST = 'backup.json'
 
 /**
- * Paths of a node's stored data. `restored` and `goesFirst` exist only in a restored home
- * (`repair/restored-home.ts`). `scratch` exists only for a moment (`scratch.ts`). `keyLock` holds no data
- * (`../keys/key-lock.ts`).
+ * Paths of a node's stored data. `restored`, `goesFirst` and `keyInUse` mark a home that must recover
+ * (`repair/restored-home.ts`). `copyWait` and `consent` exist only during a start (`repair/consent.ts`), and
+ * `scratch` only for a moment (`scratch.ts`). `keyLock` holds no data (`../keys/key-lock.ts`).
  */
 export type DataPaths = Readonly<
   Record<
-    'data' | 'database' | 'journal' | 'lastSigned' | 'restored' | 'goesFirst' | 'scratch' | 'keyLock',
+    | 'data'
+    | 'database'
+    | 'journal'
+    | 'lastSigned'
+    | 'restored'
+    | 'goesFirst'
+    | 'keyInUse'
+    | 'copyWait'
+    | 'consent'
+    | 'scratch'
+    | 'keyLock',
     string
   >
 >
@@ -88,6 +98,9 @@ export function dataPaths(directory: string): DataPaths {
     lastSigned: join(data, 'last-signed'),
     restored: join(data, 'restored'),
     goesFirst: join(data, 'goes-first'),
+    keyInUse: join(data, 'key-in-use'),
+    copyWait: join(data, 'copy-wait'),
+    consent: join(data, 'consent'),
     scratch: join(data, 'scratch'),
     keyLock: join(data, 'key-lock'),
   }

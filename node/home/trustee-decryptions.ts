@@ -23,7 +23,7 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { fromJson, toHex, utf8 } from '../../core/base/index.ts'
+import { fromJson, Turns, toHex, utf8 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { type Files, memoryFiles, systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
@@ -82,8 +82,9 @@ export interface WaitingDecryption extends Omit<Decryption, 'at'> {
    * Why the decryption waits for the operator. `few-voters`: the tally has fewer voters than
    * the minimum. `restored`: this home was restored from a backup after the election closed.
    * `earlier-release`: an older release of psephos began the key ceremony. `successors`: see that field.
+   * `no-copy`: a live copy of the only validator lacks the blocks.
    */
-  readonly reason: 'few-voters' | 'restored' | 'earlier-release' | 'successors'
+  readonly reason: 'few-voters' | 'restored' | 'earlier-release' | 'successors' | 'no-copy'
   /** For tickets: the registrars whom the draft does not name, but who may have signed for the tickets. */
   readonly successors?: readonly { readonly name: string; readonly publicKey: string }[]
 }
@@ -154,6 +155,8 @@ const ALLOWED = z.looseObject({ version: z.literal(1), allowed: z.array(TALLY) }
 export class Decryptions {
   readonly home: string
   readonly #files: Files
+  /** Serialises the changes of `decrypted.json`, which a node can mark while its trustee adds to it. */
+  readonly #changes = new Turns()
 
   constructor(home: string, files: Files) {
     this.home = home
@@ -173,7 +176,7 @@ export class Decryptions {
         'failed',
         `election ${decryption.election}: tally ${known.hash} was decrypted, so ${decryption.hash} is refused`,
       )
-    await this.#add(decryption)
+    await this.#changes.take(() => this.#add(decryption))
   }
 
   /** Records a batch of tickets durably. Rejects if one of its tickets is recorded in another batch. */
@@ -187,7 +190,7 @@ export class Decryptions {
         'failed',
         `election ${batch.election}: ticket ${again} was decrypted in another batch, so this one is refused`,
       )
-    await this.#add(batch)
+    await this.#changes.take(() => this.#add(batch))
   }
 
   /** Reads the record of an election's key ceremony from the file `CEREMONY_PATHS[file]`. */
@@ -222,9 +225,12 @@ export class Decryptions {
     return restoredAt === undefined ? undefined : Date.parse(restoredAt)
   }
 
-  async markRestored(now: number): Promise<void> {
-    const content = await this.#decrypted()
-    await this.#write(DECRYPTED_PATH, { ...content, restoredAt: new Date(now).toISOString() })
+  /** Records the time of a restore, unless a later one is recorded. */
+  markRestored(now: number): Promise<void> {
+    return this.#changes.take(async () => {
+      const restoredAt = new Date(Math.max(now, (await this.restoredAt()) ?? 0)).toISOString()
+      await this.#write(DECRYPTED_PATH, { ...(await this.#decrypted()), restoredAt })
+    })
   }
 
   /** Replaces a damaged `decrypted.json` with the record of a restored home that knows no decryption. */

@@ -3,9 +3,11 @@
  * and `restore` print these as `loss` and `next`.
  */
 import { listText, optionWords, shell } from '../../core/base/index.ts'
+import { Consent, type CopyWait } from './consent.ts'
 import type { Answered, Other } from './others.ts'
 import {
   aheadOf,
+  areCopiesEnough,
   canOthersGoOn,
   finalHeight,
   heightOf,
@@ -72,16 +74,49 @@ export function adviceFor(plan: Plan, story: Story): Advice {
   }
   if (plan.isLoss) {
     const backUp = shell`psephos backup --home ${story.home} --into ${story.backupFolder}`
-    return { ...lossOf(story), ...wayOf('Start the node, and make a new backup:', story.start, backUp) }
+    const { next, way } = wayOf('Start the node, and make a new backup:', story.start, backUp)
+    return { ...lossOf(story), next, way: [...way, ...silentCopyLines(story)] }
   }
-  const asks = story.isRestored || plan.steps.some(({ act }) => act === 'ask-others')
-  const how =
-    asks && story.guards !== undefined && !plan.steps.some(({ act }) => act === 'bar')
-      ? 'Start the node. It fetches the missing blocks, asks the other validators how far it may have\n' +
-        'signed, and votes again a few blocks later:'
-      : 'Start it:'
-  return { lines: othersLines(story), ...wayOf(how, story.start) }
+  const { next, way } = wayOf(startText(plan.steps, story), story.start)
+  const lines = [...(story.isKeyInUse ? [STOP_THE_OTHER] : []), ...othersLines(story)]
+  return { lines, next, way: [...way, ...silentCopyLines(story)] }
 }
+
+const STOP_THE_OTHER = 'Go on only if no other machine ever runs with these keys again.'
+
+function startText(steps: readonly RepairStep[], story: Story): string {
+  const asks = story.isRestored || steps.some(({ act }) => act === 'ask-others')
+  if (!asks || story.guards === undefined || steps.some(({ act }) => act === 'bar')) return 'Start it:'
+  return areCopiesEnough(story)
+    ? 'Start the node. It takes the missing blocks from its live copy, and goes on from there:'
+    : 'Start the node. It fetches the missing blocks, asks the other validators how far it may have\n' +
+        'signed, and votes again a few blocks later:'
+}
+
+function hasSilentCopy({ copies = [] }: Story): boolean {
+  return copies.some(({ is }) => is === 'silent')
+}
+
+function silentCopyLines(story: Story): readonly string[] {
+  const text = 'It signs nothing until its live copy answers. Only if the copy is lost, then run:'
+  return hasSilentCopy(story) ? wayOf(text, new Consent(story.home).command).way : []
+}
+
+/** Says what the operator risks by letting a running validator go on without its live copy. */
+export function consentText({ copies, height, time }: CopyWait): string {
+  return [
+    ...copies.map((address) => `The live copy ${address} has not confirmed this node's chain.`),
+    `The chain ends with block ${height} of ${timeText(time)}.`,
+    'If the node ran later than that, its disk is an old one. If it then signs again from here:',
+    LOST_BALLOTS,
+    FORKED_NODES,
+    'In any case, the trustee will ask you before it decrypts an election that may have closed by now.',
+  ].join('\n')
+}
+
+const LOST_BALLOTS =
+  '  - Every ballot and act that became final later is lost, although voters have receipts for them.'
+const FORKED_NODES = '  - Nodes, desks and voters that have seen a later block stop with "fork".'
 
 function wayOf(text: string, ...next: readonly string[]): Pick<Advice, 'next' | 'way'> {
   return { next, way: [text, ...next.map((command) => `  ${command}`)] }
@@ -162,11 +197,11 @@ function lossOf(story: Story): Pick<Advice, 'lines' | 'loss'> {
     ...(others.length === 0 ? ['No other node is known.'] : othersLines(story)),
     '',
     'If it signs again from here:',
-    '  - Every ballot and act that became final later is lost, although voters have receipts for them.',
+    LOST_BALLOTS,
     ...elections.flatMap(electionLines),
     '  - Elections that were drafted later are lost whole.',
     ...(upTo === undefined ? [] : [`  - Blocks ${after + 1} to ${upTo} are lost, by its own record.`]),
-    '  - Nodes, desks and voters that have seen a later block stop with "fork".',
+    FORKED_NODES,
   ]
   return { lines, loss: { after, upTo, elections } }
 }
@@ -194,6 +229,9 @@ function lossRefusal(story: Story): Advice {
           restoreCommand(story),
         )
       : { next: [], way: [] }
+  const copy = hasSilentCopy(story)
+    ? wayOf('Start the live copy, and look again:', repairCommand(story))
+    : { next: [], way: [] }
   const ask = wayOf(
     'If any other node may have the chain, ask it:',
     repairCommand(story, { address: 'ADDRESS' }),
@@ -207,8 +245,8 @@ function lossRefusal(story: Story): Advice {
     shell`them with --peer ADDRESS. Only if there is none, consent with --give-up-after ${height}`
   return {
     ...lossOf(story),
-    next: [...better.next, ...ask.next],
-    way: [...better.way, ...ask.way, ...giveUp.way],
+    next: [...better.next, ...copy.next, ...ask.next],
+    way: [...better.way, ...copy.way, ...ask.way, ...giveUp.way],
     error: { code: 'others-too-few', detail },
   }
 }

@@ -59,6 +59,7 @@ export async function checkHome(directory: string, options: CheckOptions = {}): 
       database: isUnchecked ? { is: 'unchecked' } : databaseFinding(chain),
       guards: signatory && (await lookAtGuards(paths, signatory)),
       isRestored: await isRestored(paths),
+      isKeyInUse: await exists(paths.keyInUse),
     }
     return { directory, files, chain, findings, members: membersOf(files, chain) }
   } catch (error) {

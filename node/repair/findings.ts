@@ -50,6 +50,8 @@ export interface Findings {
   /** Absent in a home without a validator key. */
   readonly guards?: Guards | undefined
   readonly isRestored: boolean
+  /** Whether the node has stopped because another process signed with its key. */
+  readonly isKeyInUse?: boolean
 }
 
 /** A checked database. It stays open until `close`, so that its lock keeps a daemon from starting. */
@@ -148,8 +150,15 @@ export async function isEmptyDirectory(path: string): Promise<boolean> {
   return names.length === 0
 }
 
-export function findingsText({ faults, database, guards, isRestored }: Findings): readonly string[] {
+export function findingsText({
+  faults,
+  database,
+  guards,
+  isRestored,
+  isKeyInUse,
+}: Findings): readonly string[] {
   const lines = [...faults.map(({ what }) => what), `database: ${databaseText(database)}`]
+  if (isKeyInUse) lines.push('its key has signed something that this home does not know')
   if (isRestored) return [...lines, 'restored from a backup: it does not know what it signed last']
   if (guards === undefined) return lines
   const { journal, lastSigned } = guards

@@ -1,6 +1,17 @@
-/** Limits for checking a database. */
+/** Limits for checking and recovering a home. */
 
 /** Maximum number of faults that are listed. Further faults are only counted. */
 export const MAX_REPORTED_FAULTS = 50
 /** How long the commands wait for the other nodes, which they ask all at once. */
 export const ASK_OTHERS_MS = 20_000
+/** How long a validator waits for a live copy before it turns to the operator. */
+export const COPY_PATIENCE_MS = 10_000
+/** Maximum number of decryptions whose wait for a live copy is remembered. A forgotten one waits anew. */
+export const MAX_AWAITED_DECRYPTIONS = 4096
+/** Maximum size of a file that marks a home. The largest one lists the peers of the settings. */
+export const MAX_MARK_BYTES = 1_048_576
+/**
+ * Maximum number of times that the chain may grow while a validator that every block needs is silent. Late
+ * peers can explain a few.
+ */
+export const MAX_UNEXPLAINED_GROWTHS = 3

@@ -21,7 +21,9 @@
  *   aside only if another node has all of it, or if the operator says so.
  * - A lone validator is a quorum, so it can sign a second chain. It goes on by itself only if its guards show
  *   that its database has every final block. Otherwise it fetches later blocks from any node that has them,
- *   and then needs consent to give up the rest. The consent names the height.
+ *   and then needs consent to give up the rest. The consent names the height. If all its live copies
+ *   answer, its node does that by itself (`start-gate.ts`).
+ * - A home that has stopped with `key-in-use` is treated as a restored one.
  */
 import { MAX_ROUND, quorum } from '../../consensus/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
@@ -42,6 +44,8 @@ export interface Situation extends Findings {
   readonly members: Omit<Members, 'addresses'>
   /** The nodes that were asked, without this one. */
   readonly others: readonly Other[]
+  /** The answers of a lone validator's live copies, which are also among `others`. */
+  readonly copies?: readonly Other[]
   /** This node's own address, if another process answers there. */
   readonly runsAt?: string | undefined
   /** Whether a file outside `data/` shows that the node has had blocks. */
@@ -155,6 +159,11 @@ export function canOthersGoOn({ count }: Pick<Members, 'count'>): boolean {
 function planData(situation: Situation, choices: Choices): Plan {
   const { database, guards, members, isRestored } = situation
   if (situation.runsAt !== undefined) return refused('key-in-use')
+  if (situation.isKeyInUse) {
+    const plan = planData({ ...situation, isKeyInUse: false, isRestored: true }, choices)
+    if (!plan.ok || plan.steps[0]?.act === 'ask-others') return plan
+    return { ...plan, steps: [{ act: 'ask-others' }, ...plan.steps] }
+  }
   if (choices.first) {
     if (!isRestored) return refused('not-restored')
     return canGoFirst(members.count) ? planned([{ act: 'go-first' }]) : refused('cannot-go-first')
@@ -171,14 +180,24 @@ function planData(situation: Situation, choices: Choices): Plan {
   if (ahead !== undefined && wouldGoOn) return refused('behind')
   if (ahead !== undefined && members.isLone) {
     const isCovered = areSound(database, guards) && journalHeight(guards) >= ahead.height
-    return planned(isCovered || isRestored ? [] : [{ act: 'ask-others' }], 'catch-up')
+    const next = areCopiesEnough(situation) ? 'start' : 'catch-up'
+    return planned(isCovered || isRestored ? [] : [{ act: 'ask-others' }], next)
   }
+  if (isRestored && !wouldGoOn && areCopiesEnough(situation)) return planned([])
   const mayLose = members.isLone
     ? choices.signedUpTo !== undefined || (reachedOf(situation) ?? Number.POSITIVE_INFINITY) > height
     : isRestored && wouldGoOn && !canOthersGoOn(members) && database.is === 'sound'
   if (mayLose) return planLoss(situation, guards, choices)
   const plan = planGuards(situation, guards, choices)
   return plan.ok ? planned([...plan.steps, ...mend]) : plan
+}
+
+/** Whether all live copies answer, and one of them has every block that is known to exist. */
+export function areCopiesEnough(situation: Situation): boolean {
+  const { copies = [], database, backup } = situation
+  const known = Math.max(heightOf(database), aheadOf(situation)?.height ?? 0, backup?.height ?? 0)
+  const highest = highestOf(copies, 'same-chain')?.height ?? -1
+  return highest >= known && copies.every(({ is }) => is === 'same-chain')
 }
 
 /** Plans for a lone validator's damaged database. The next repair sees how much of the chain is left. */

@@ -34,6 +34,8 @@
  *   more. Then one of these validators committed to that block, and reports it in its round changes.
  * - This validator resumes voting at height H + 1. It skips every round up to the last one in which any node
  *   has received a statement from it.
+ *
+ * The only validator resumes in the same way, once it has the blocks of its live copies (`start-gate.ts`).
  */
 
 import {
@@ -41,7 +43,6 @@ import {
   MAX_ROUND,
   NONCE_BYTES,
   quorum,
-  type Statement,
   verifyCertificate,
   verifyReached,
 } from '../../consensus/index.ts'
@@ -60,8 +61,8 @@ import { PENALTY_BAD_STATEMENT } from '../agreement/limits.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Logger } from '../log.ts'
-import { afterSilence, type LockedGuards, type VotingStart } from './restored-home.ts'
-import { barrierAt } from './signed-slots.ts'
+import { afterSilence, type VotingStart } from './restored-home.ts'
+import { barrierAt, COMMIT_STEP } from './signed-slots.ts'
 
 /**
  * Whether a validator may report its height to a restored validator. It may if its last signature is at most
@@ -87,13 +88,18 @@ export function canAskOthers(n: number): boolean {
 
 interface Dependencies {
   readonly chain: Pick<Chain, 'height'>
-  readonly guards: LockedGuards
+  /** Whether the operator has decided that this validator votes before the other restored validators. */
+  readonly goesFirst: boolean
+  readonly hasCopies: boolean
   readonly transport: Transport
   readonly random: Random
   readonly logger: Logger
-  /** Returns this validator's latest statement that any node has received. */
-  readonly lastHeard: () => Statement | undefined
-  readonly onOpen: () => void
+  /** Returns the last slot in which this key is known to have signed. */
+  readonly lastSlot: () => SigningSlot | undefined
+  /** Whether the chain has stood still for so long that no twin seems to run. */
+  readonly standsStill: () => boolean
+  /** Unlocks the guards. */
+  readonly open: (start: VotingStart) => Promise<void>
 }
 
 /** Asks the other validators for their heights until this restored validator may vote again. */
@@ -115,7 +121,8 @@ export class Recovery {
     this.#dependencies = dependencies
     const [needed, others] = [this.#needed, this.#others]
     const { logger } = dependencies
-    if (others < needed) logger.error(TOO_FEW, { others, needed })
+    if (dependencies.hasCopies) logger.warn('this home was restored: it takes the chain from its live copy')
+    else if (others < needed) logger.error(TOO_FEW, { others, needed })
     else
       logger.warn('this home was restored from a backup: no vote until the others tell their heights', {
         needed,
@@ -132,7 +139,7 @@ export class Recovery {
    */
   get #goesFirst(): boolean {
     const n = this.#validators.length
-    return canGoFirst(n) && (this.#dependencies.guards.goesFirst || n - 1 < quorum(n))
+    return canGoFirst(n) && (this.#dependencies.goesFirst || n - 1 < quorum(n))
   }
 
   get #missing(): readonly string[] {
@@ -222,19 +229,38 @@ export class Recovery {
     return true
   }
 
+  /** Whether the only validator is known to have made a block final that its chain lacks. */
+  get lacksOwnBlock(): boolean {
+    const { lastSlot, chain } = this.#dependencies
+    const { height = 0, step } = lastSlot() ?? {}
+    return (step === COMMIT_STEP ? height : height - 1) > chain.height()
+  }
+
+  /** Lets the only validator resume after its last block. Giving up a later block needs consent. */
+  async openAlone(hasConsent: boolean): Promise<void> {
+    const { chain, standsStill } = this.#dependencies
+    if (this.#opening !== undefined || !standsStill() || (this.lacksOwnBlock && !hasConsent)) return
+    await this.#resume(this.#first(chain.height()) ?? rightAfter(chain.height()))
+  }
+
   async #open(): Promise<void> {
-    const { guards, logger, onOpen, chain } = this.#dependencies
+    const { chain, standsStill } = this.#dependencies
     const highest = Math.max(chain.height(), ...this.#heights.values())
+    const isIndispensable = this.#others < quorum(this.#validators.length)
+    if (this.#opening !== undefined || (isIndispensable && !standsStill())) return
     const start = this.#goesFirst ? this.#first(highest) : afterSilence(barrierAt(highest + 2))
     this.#isAhead = start === undefined
-    if (start === undefined) return
-    this.#opening ??= guards.open(start).then(() => {
+    if (start !== undefined) await this.#resume(start)
+  }
+
+  #resume(start: VotingStart): Promise<void> {
+    const { open, logger } = this.#dependencies
+    this.#opening = open(start).then(() => {
       const { height, round } = start.recorded.slot
       logger.info('this validator votes again above everything that it may have signed', {
         signedUpTo: height,
         ...(round === MAX_ROUND ? {} : { round }),
       })
-      onOpen()
     })
     return this.#opening
   }
@@ -246,16 +272,19 @@ export class Recovery {
    */
   #first(highest: number): VotingStart | undefined {
     const height = highest + 1
-    const heard = this.#dependencies.lastHeard()
-    if (heard === undefined || heard.height < height)
-      return { recorded: barrierAt(highest), height, isSilent: false }
-    if (heard.height > height) return undefined
+    const heard = this.#dependencies.lastSlot()
+    if (heard === undefined || heard.height < height) return rightAfter(highest)
+    if (heard.height > height || heard.round === MAX_ROUND) return undefined
     // Start one round after the last round in which peers saw a statement from this validator. In that last
     // round, it may have signed further statements that no peer received. So set the last-signed record to
     // the first step of the new round, with an all-zero hash.
     const slot = { height, round: heard.round + 1, step: 0 }
     return { recorded: { slot, hash: new Uint8Array(32) }, height, isSilent: false }
   }
+}
+
+function rightAfter(height: number): VotingStart {
+  return { recorded: barrierAt(height), height: height + 1, isSilent: false }
 }
 
 const TOO_FEW =

@@ -12,6 +12,8 @@ import {
   copyAside,
   mendLevelDatabase,
   moveAside,
+  openLevelDatabase,
+  StorageError,
   saveJournal,
   saveLastSigned,
   systemFiles,
@@ -29,6 +31,7 @@ import { isAsInBackup } from './against-backup.ts'
 import type { OnHeight } from './check-chain.ts'
 import { checkFiles } from './check-files.ts'
 import { type CheckedHome, checkHome } from './check-home.ts'
+import { Consent, type CopyWait } from './consent.ts'
 import { checkDatabase } from './findings.ts'
 import { type Choices, needsBackup, type Plan, planRepair, type RepairStep } from './plan.ts'
 import { markFirst, markRestored, unmarkRestored } from './restored-home.ts'
@@ -54,6 +57,18 @@ export interface Repair {
   /** Carries out the plan. Returns the paths of the files that were set aside, or why it changed nothing. */
   carryOut(): Promise<{ readonly setAside: readonly string[] } | { readonly refusal: Advice }>
   close(): Promise<void>
+}
+
+/** Returns the wait of a running validator for its live copy, or undefined if no node waits in this home. */
+export async function runningWait(home: string): Promise<CopyWait | undefined> {
+  const wait = await new Consent(home).loadWait()
+  if (wait === undefined) return undefined
+  try {
+    await (await openLevelDatabase(dataPaths(home).database)).close()
+    return undefined
+  } catch (error) {
+    return error instanceof StorageError && error.code === 'locked' ? wait : throwNodeError(error)
+  }
 }
 
 /** Checks a home and plans. Rejects with a `NodeError`, such as `home-in-use` if a daemon is running. */
@@ -159,6 +174,8 @@ async function carryOutStep(step: RepairStep, keep: Keep, work: Work): Promise<v
       await saveJournal(paths.journal, step.recorded.slot.height, step.isSilent ? [SILENCE] : [])
       return unmarkRestored(paths)
     case 'ask-others':
+      // The trustee's records may be as old as the guards.
+      if (story.isKeyInUse) await openDecryptions(home).markRestored(now)
       await markRestored(paths, 'Repaired. It is not known what this validator signed last.')
       return setDamagedGuardsAside(keep, work)
     case 'go-first':

@@ -3,24 +3,30 @@
  * validator signed last. So the journal and the last-signed record (the "guards") stay locked until
  * `recovery.ts` has found a safe height. The file is removed only after both guards are on disk. If the node
  * crashes before then, it asks the other validators for their heights again.
+ *
+ * While `data/key-in-use` exists, the validator does not start. Otherwise a twin that has stopped would recover
+ * at its machine's next boot.
  */
-import { rm } from 'node:fs/promises'
 import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
-import { assert, refuse, utf8 } from '../../core/base/index.ts'
+import { assert, refuse, Turns, utf8 } from '../../core/base/index.ts'
 import {
   compareSlots,
+  type Files,
   type Journal,
   type LastSigned,
   openGuards,
   readLastSigned,
   type SignedSlot,
+  type SigningSlot,
   saveJournal,
   saveLastSigned,
-  syncDirectory,
   systemFiles,
 } from '../../storage/index.ts'
 import { SILENCE } from '../agreement/journal-record.ts'
-import { type DataPaths, exists } from '../home/home.ts'
+import { keyInUse } from '../agreement/own-key.ts'
+import { type DataPaths, dataPaths, exists } from '../home/home.ts'
+import { Consent } from './consent.ts'
+import { MAX_MARK_BYTES } from './limits.ts'
 
 interface Guards {
   readonly journal: Journal
@@ -39,71 +45,137 @@ export function afterSilence(recorded: SignedSlot): VotingStart {
   return { recorded, height: recorded.slot.height + 1, isSilent: true }
 }
 
-/** A journal and last-signed record that are locked until it is known what this validator may have signed. */
-export interface LockedGuards extends Guards {
+/** A home's journal and last-signed record, which are locked while it is unknown what its key has signed. */
+export class HomeGuards implements Guards {
+  readonly consent: Consent
+  readonly #paths: DataPaths
+  readonly #files: Files
+  readonly #writes = new Turns()
+  #inner: Guards | undefined
+  #isLocked = true
+  #hasSigned = false
+  #goesFirst = false
+  #recordedSlot: SigningSlot | undefined
+
+  private constructor(home: string, files: Files) {
+    this.consent = new Consent(home, files)
+    this.#paths = dataPaths(home)
+    this.#files = files
+  }
+
+  /** Opens the guards, locked if the home is restored. Rejects like `openGuards`, or with `key-in-use`. */
+  static async open(home: string, chainHeight: number, files: Files = systemFiles): Promise<HomeGuards> {
+    const guards = new HomeGuards(home, files)
+    const paths = guards.#paths
+    const has = async (path: string): Promise<boolean> =>
+      (await files.read(path, MAX_MARK_BYTES)) !== undefined
+    if (await has(paths.keyInUse)) throw keyInUse('an earlier run has found another process with this key')
+    guards.#isLocked = await has(paths.restored)
+    if (guards.#isLocked) {
+      guards.#goesFirst = await has(paths.goesFirst)
+      guards.#recordedSlot = (await readLastSigned(paths.lastSigned, files))?.recorded?.slot
+    } else guards.#inner = await openGuards(paths, chainHeight, files)
+    return guards
+  }
+
+  get isLocked(): boolean {
+    return this.#isLocked
+  }
+
+  /** Whether the validator has begun to sign in this run. */
+  get hasSigned(): boolean {
+    return this.#hasSigned
+  }
+
   /** Whether the operator has decided that this validator votes before the other restored validators. */
-  readonly goesFirst: boolean
-  open(start: VotingStart): Promise<void>
-}
-
-export function lockGuards(make: (start: VotingStart) => Promise<Guards>, goesFirst = false): LockedGuards {
-  let guards: Guards | undefined
-  const journal = (): Journal => {
-    assert(guards !== undefined, 'nothing is written while the guards are locked')
-    return guards.journal
+  get goesFirst(): boolean {
+    return this.#goesFirst
   }
-  return {
-    goesFirst,
-    journal: {
-      // While locked, the journal reports a height that no chain can reach, so the consensus runner never
-      // starts a height.
-      height: () => guards?.journal.height() ?? MAX_HEIGHT,
-      records: () => guards?.journal.records() ?? [],
-      append: (record) => journal().append(record),
-      sync: () => journal().sync(),
-      reset: (height) => journal().reset(height),
-      close: async () => guards?.journal.close(),
-    },
-    lastSigned: {
-      sign: async (slot, bytes, sign) =>
-        guards?.lastSigned.sign(slot, bytes, sign) ??
-        refuse('slot-regression', 'this home was restored, and it is not known yet what it signed before'),
-      last: () =>
-        guards === undefined ? { height: MAX_HEIGHT, round: MAX_ROUND, step: 3 } : guards.lastSigned.last(),
-      mayHaveSigned: (slot, bytes) => guards?.lastSigned.mayHaveSigned(slot, bytes) ?? true,
-      close: async () => guards?.lastSigned.close(),
-    },
-    open: async (start) => {
-      guards ??= await make(start)
-    },
-  }
-}
 
-/**
- * Creates the locked journal and last-signed record of a restored home. Unlocking them writes a last-signed
- * record that covers everything the validator may have signed. It also writes a journal for the height at
- * which the validator resumes.
- */
-export async function restoredGuards(paths: DataPaths): Promise<LockedGuards> {
-  return lockGuards(
-    async (start) => {
+  /** The slot in the last-signed record on disk when the guards were locked. */
+  get recordedSlot(): SigningSlot | undefined {
+    return this.#recordedSlot
+  }
+
+  readonly journal: Journal = {
+    // While locked, the journal reports a height that no chain can reach, so the consensus runner never
+    // starts a height.
+    height: () => (this.#isLocked ? MAX_HEIGHT : this.#opened.journal.height()),
+    records: () => (this.#isLocked ? [] : this.#opened.journal.records()),
+    append: (record) => this.#opened.journal.append(record),
+    sync: () => this.#opened.journal.sync(),
+    reset: (height) => this.#opened.journal.reset(height),
+    close: () => this.#writes.take(async () => this.#inner?.journal.close()),
+  }
+
+  readonly lastSigned: LastSigned = {
+    sign: async (slot, bytes, sign) => {
+      if (this.#isLocked)
+        return refuse('slot-regression', 'this home was restored, and it is not known yet what it signed')
+      this.#hasSigned = true
+      return this.#opened.lastSigned.sign(slot, bytes, sign)
+    },
+    last: () =>
+      this.#isLocked ? { height: MAX_HEIGHT, round: MAX_ROUND, step: 3 } : this.#opened.lastSigned.last(),
+    mayHaveSigned: (slot, bytes) => this.#isLocked || this.#opened.lastSigned.mayHaveSigned(slot, bytes),
+    close: () => this.#writes.take(async () => this.#inner?.lastSigned.close()),
+  }
+
+  get #opened(): Guards {
+    assert(this.#inner !== undefined, 'no height runs in a restored home')
+    return this.#inner
+  }
+
+  /** Refuses all signatures from now on. The running height may still write to the journal until `unlock`. */
+  lock(): void {
+    this.#recordedSlot = this.#opened.lastSigned.last()
+    this.#isLocked = true
+  }
+
+  /** Makes the lock last beyond this run. */
+  markRestored(): Promise<void> {
+    return this.#writes.take(() => markRestored(this.#paths, 'Older than its own signature.', this.#files))
+  }
+
+  /** Keeps the validator from starting until `psephos repair` has run. */
+  markKeyInUse(): Promise<void> {
+    const text = utf8('Another process has signed with the key of this validator.\n')
+    return this.#writes.take(() => this.#files.replace(this.#paths.keyInUse, text))
+  }
+
+  /**
+   * Writes a last-signed record that covers everything the validator may have signed, and a journal for the
+   * height at which it resumes. A start without silence must already take account of `recordedSlot`.
+   */
+  unlock(start: VotingStart): Promise<void> {
+    const [paths, files] = [this.#paths, this.#files]
+    return this.#writes.take(async () => {
+      await this.#inner?.journal.close()
+      await this.#inner?.lastSigned.close()
+      this.#inner = undefined
       // If a crash interrupted an earlier unlock, a later last-signed record may already be on disk. Keep
       // that one, because the last-signed record must never move backwards.
-      const known = (await readLastSigned(paths.lastSigned))?.recorded
+      const known = (await readLastSigned(paths.lastSigned, files))?.recorded
       const isHigher = known !== undefined && compareSlots(known.slot, start.recorded.slot) > 0
-      const { recorded, height, isSilent } = isHigher ? afterSilence(known) : start
-      await saveLastSigned(paths.lastSigned, recorded)
-      await saveJournal(paths.journal, height, isSilent ? [SILENCE] : [])
-      await unmarkRestored(paths)
-      return openGuards(paths, height - 1)
-    },
-    await exists(paths.goesFirst),
-  )
+      const { recorded, height, isSilent } = isHigher && start.isSilent ? afterSilence(known) : start
+      await saveLastSigned(paths.lastSigned, recorded, files)
+      await saveJournal(paths.journal, height, isSilent ? [SILENCE] : [], files)
+      await unmarkRestored(paths, files)
+      this.#inner = await openGuards(paths, height - 1, files)
+      this.#isLocked = false
+    })
+  }
 }
 
-export async function markRestored({ restored }: DataPaths, text: string): Promise<void> {
-  await systemFiles.prepare(restored)
-  await systemFiles.replace(restored, utf8(`${text}\n`))
+/** Durably marks a home as restored. Its node then looks out for a twin again, so it may start. */
+export async function markRestored(
+  paths: DataPaths,
+  text: string,
+  files: Files = systemFiles,
+): Promise<void> {
+  await files.prepare(paths.restored)
+  await files.replace(paths.restored, utf8(`${text}\n`))
+  await files.remove(paths.keyInUse)
 }
 
 export function isRestored({ restored }: DataPaths): Promise<boolean> {
@@ -111,16 +183,16 @@ export function isRestored({ restored }: DataPaths): Promise<boolean> {
 }
 
 /** Durably records the operator's decision that this validator votes before the other restored validators. */
-export async function markFirst({ goesFirst }: DataPaths): Promise<void> {
-  await systemFiles.replace(goesFirst, utf8('Goes first of the validators that were restored.\n'))
+export async function markFirst({ goesFirst }: DataPaths, files: Files = systemFiles): Promise<void> {
+  await files.replace(goesFirst, utf8('Goes first of the validators that were restored.\n'))
 }
 
 /**
  * Removes the files that mark a home as restored. Call it only when the journal and the last-signed record
  * are on disk.
  */
-export async function unmarkRestored({ restored, goesFirst, data }: DataPaths): Promise<void> {
-  await rm(restored, { force: true })
-  await rm(goesFirst, { force: true })
-  await syncDirectory(data)
+export async function unmarkRestored(paths: DataPaths, files: Files = systemFiles): Promise<void> {
+  // This file goes first, because it must not outlast a crash and apply to a later recovery.
+  await files.remove(paths.goesFirst)
+  await files.remove(paths.restored)
 }

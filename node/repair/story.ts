@@ -9,6 +9,7 @@ import { BACKUP_MANIFEST, exists, homeKeyFiles } from '../home/home.ts'
 import { chosenBackupFolder, loadNote } from '../home/notes.ts'
 import type { LiveElection, Story } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
+import { copiesAmong } from './live-copies.ts'
 import { askOthers } from './others.ts'
 import { type Choices, canOthersGoOn, type KnownBackup, planRepair } from './plan.ts'
 
@@ -30,8 +31,9 @@ export interface StoryOptions {
 }
 
 /**
- * Returns a home's story. Asks the known nodes if the operator names one, or if a validator that the network
- * cannot spare has something to repair. In a larger network the daemon asks (`recovery.ts`).
+ * Returns a home's story. Asks the known nodes if the operator names one, if the home has live copies or may
+ * have a twin, or if a validator that the network cannot spare has something to repair. In a larger network
+ * the daemon asks (`recovery.ts`).
  */
 export async function storyOf(checked: CheckedHome, options: StoryOptions): Promise<Story> {
   const { directory, files, chain, findings, members } = checked
@@ -58,7 +60,10 @@ export async function storyOf(checked: CheckedHome, options: StoryOptions): Prom
   if (files.trust === undefined || findings.faults.some(({ kind }) => kind === 'file')) return story
   const plan = planRepair(story, options.choices)
   const isAtStake = files.hasValidatorKey && !canOthersGoOn(members) && (!plan.ok || plan.steps.length > 0)
-  if (options.peers.length === 0 && !isAtStake) return story
+  const peers = members.isLone ? (files.settings?.peers ?? []) : []
+  const self = { key: files.validator, peer: files.peerId }
+  const copies = copiesAmong(peers, chain.state ?? files.trust, self).map(peerAt)
+  if (options.peers.length + copies.length === 0 && !isAtStake && !findings.isKeyInUse) return story
   const isOwn = (address: string): boolean => peerAt(address) === files.peerId
   const known = [...options.peers, ...(files.settings?.peers ?? []), ...members.addresses]
   const asked = known.filter((address) => options.asksOwnAddress || !isOwn(address))
@@ -67,6 +72,7 @@ export async function storyOf(checked: CheckedHome, options: StoryOptions): Prom
   return {
     ...story,
     others: answers.filter(({ address }) => !isOwn(address)),
+    copies: answers.filter(({ address }) => copies.includes(peerAt(address))),
     runsAt: answers.find(({ address, is }) => isOwn(address) && is !== 'silent')?.address,
   }
 }

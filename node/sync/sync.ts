@@ -44,6 +44,12 @@ import {
 } from './limits.ts'
 import { Standings } from './standings.ts'
 
+/** The last block that a peer claims to have. */
+export interface PeerHead {
+  readonly height: number
+  readonly blockId: Uint8Array
+}
+
 /** The callbacks through which sync controls the other parts of the node. */
 export interface SyncListener {
   readonly onMayVote: (mayVote: boolean) => void
@@ -55,7 +61,7 @@ export interface SyncListener {
    * Called for each node that answers a status request. The callback can send that node any further requests
    * that must be answered before this node votes.
    */
-  readonly onNode: (peer: PeerName, signal: AbortSignal) => Promise<void>
+  readonly onNode: (peer: PeerName, head: PeerHead, signal: AbortSignal) => Promise<void>
 }
 
 export class Sync {
@@ -303,7 +309,7 @@ export class Sync {
         }
         const { height, blockId: id } = status.value
         this.#standings.answered(peer, status.value, askedAt)
-        await this.#listener?.onNode(peer, signal)
+        await this.#listener?.onNode(peer, status.value, signal)
         if (height > chain.height()) this.#wake()
         // The peer claims a different block at our height: either it lies or the chain has forked. Fetch its
         // block to find out.

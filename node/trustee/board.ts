@@ -42,7 +42,12 @@ export interface OpenBatch {
   readonly isCounting: boolean
 }
 
+/** Whether the live copies have the blocks that a decryption rests on, or how long they have lacked them. */
+export type Copied = 'yes' | 'soon' | 'overdue'
+
 export interface TrusteeBoard {
+  /** Tells whether the data with this name would outlive this machine's disk. Default: `yes`. */
+  copied?(name: string): Copied
   /** Returns the finalised elections in which this trustee may have a duty. */
   elections(): Promise<readonly ElectionWithCeremony[]>
   /**

@@ -13,6 +13,8 @@
  *   the draft's `leastVoters` applies too.
  * - If the election can have closed before this home was restored, the operator has allowed this tally.
  *   This is required because the home has no record of decryptions made after the backup.
+ * - If this node is the only validator, its live copies have the blocks that fixed the tally, or the operator
+ *   has allowed it. Otherwise an old disk could forget both the tally and the record of its decryption.
  *
  * The operator is asked only after the tally has been checked, so that the number of voters shown to the
  * operator is correct. While the trustee waits for one of these conditions, it logs the reason once.
@@ -28,7 +30,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { assert, concat, reasonOf, shell, toHex } from '../../core/base/index.ts'
+import { assert, concat, concatAll, reasonOf, shell, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
 import {
@@ -62,7 +64,7 @@ interface Options {
 
 interface Dependencies {
   readonly clock: Clock
-  readonly board: Pick<TrusteeBoard, 'checkTally' | 'isExecuted'>
+  readonly board: Pick<TrusteeBoard, 'checkTally' | 'isExecuted' | 'copied'>
   readonly decryptions: Decryptions
   readonly logger: Logger
   /** Called when something other than a new block may have made a decryption possible. */
@@ -205,7 +207,7 @@ export class DecryptionGate {
   /**
    * Whether the trustee may decrypt tickets from the batch's exchange. The trustee needs the operator's
    * permission if its home was restored from a backup after the exchange closed, and if it has only the
-   * validators' word that a registrar has a successor.
+   * validators' word that a registrar has a successor, or if a live copy lacks the batch.
    */
   async allowsTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
     const { draft } = election
@@ -217,7 +219,8 @@ export class DecryptionGate {
       name,
       publicKey: toHex(joining),
     }))
-    if (!isRestored && successors.length === 0) return true
+    const copied = board.copied?.(toHex(sha256(concatAll(batch.tickets)))) ?? 'yes'
+    if (!isRestored && successors.length === 0 && copied !== 'overdue') return copied === 'yes'
     const { networkId, publicKey } = this.#options
     const [network, trustee] = [networkId, publicKey].map(toHex) as [string, string]
     const of = { network, election: draft.uuid, trustee, kind: 'tickets' } as const
@@ -226,7 +229,7 @@ export class DecryptionGate {
     if (await decryptions.isAllowed(of, hash)) return true
     const closedAt = new Date(closesAt).toISOString()
     const voters = batch.tickets.length
-    const reason = isRestored ? 'restored' : 'successors'
+    const reason = isRestored ? 'restored' : copied === 'overdue' ? 'no-copy' : 'successors'
     const named = successors.length > 0 && { successors }
     this.#wait(election, { ...of, hash, voters, name: draft.name, closedAt, reason, ...named })
     const command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
@@ -294,11 +297,13 @@ export class DecryptionGate {
     // Without the companion, the earliest closing is unknown.
     const mayCloseFrom = lacksCompanion(record) ? 0 : earliestClosing(record)
     const isRestored = restoredAt !== undefined && mayCloseFrom <= restoredAt
+    const copied = this.#dependencies.board.copied?.(`${election} ${hash}`) ?? 'yes'
+    if (copied === 'soon') return false
     // The tally is checked by now. An empty one reveals no vote.
-    if ((voters >= minVoters || voters === 0) && !isRestored) return true
+    if ((voters >= minVoters || voters === 0) && !isRestored && copied === 'yes') return true
     if (await decryptions.isAllowed(decryption, hash)) return true
-    // If both reasons apply, report `restored`, because the message shows the number of voters anyway.
-    const reason = isRestored ? 'restored' : 'few-voters'
+    // If several reasons apply, report the gravest, because the message shows the number of voters anyway.
+    const reason = isRestored ? 'restored' : copied === 'overdue' ? 'no-copy' : 'few-voters'
     const closedAt = new Date(closingOf(record)).toISOString()
     this.#wait(record, { ...rest, name: draft.name, closedAt, reason })
     this.#tell(election, 'warn', WAITING_TEXTS[reason], {
@@ -344,7 +349,10 @@ function earliestClosing(record: ElectionRecord): number {
 const CEREMONY_TEXT =
   'trustee: an earlier release began this key ceremony and may have finished it; ' +
   'waits until the operator allows it to go on'
+const NO_COPY_TEXT =
+  'trustee: decrypts nothing until the live copy has the latest blocks, or the operator allows it'
 const TICKETS_TEXTS = {
+  'no-copy': NO_COPY_TEXT,
   restored:
     'trustee: this home was restored after the exchange and may have opened other tickets; waits until ' +
     'the operator allows it to strike off voters who voted on paper',
@@ -353,6 +361,7 @@ const TICKETS_TEXTS = {
     'allows it to strike off voters who voted on paper',
 } as const
 const WAITING_TEXTS = {
+  'no-copy': NO_COPY_TEXT,
   'few-voters': 'trustee: few voters have voted; waits until the operator allows it to decrypt the tally',
   restored:
     'trustee: this home was restored after the earliest time at which the election could close, and may ' +

@@ -153,13 +153,11 @@ describe('an operator who has lost a machine', () => {
         assert.equal((await run(`repair --home ${home} --alone --yes`)).error?.code, 'others-too-few')
 
         await during(observe, async () => {
-          const { next } = await ask(`repair --home ${home}`)
+          const { next, advice } = await ask(`repair --home ${home}`)
+          assert.match(advice, /takes the missing blocks from its live copy/)
           const { height } = await statusOf(copy)
-          await during(next[0]!, () => untilHeight(home, height))
-          const level = await ask(next[1]!)
-          assert.match(level.advice, /ends with the same block.*keeps 2 ballots/s)
-          const [start = ''] = (await run(`repair --home ${home} --give-up-after ${height} --yes`)).next
-          await during(start, async () => {
+          await during(next[0]!, async () => {
+            await untilHeight(home, height + 1)
             await psephosJson(['receipt', 'check', receipt, '--home', home])
             await vote(town, election, 2)
             await untilHeight(copy, height + 1)

@@ -81,8 +81,8 @@ describe('a validator', () => {
 
     await town.kill(VICTIM)
     await expectInUse(copy)
-    const barrier = (await highest(town)) + 2
-    await psephosJson(['repair', '--home', copy, '--signed-up-to', String(barrier), '--yes'])
+    const barrier = (await statusOf(town.homes[OTHER] ?? '')).height + 2
+    assert.match((await repair(copy, '--yes')).steps.join(), /mark the home as restored/)
     const repaired = await startNode(copy, [], HERE)
     try {
       const votes = async () => ((await heardHeight(town)) > barrier ? true : undefined)
@@ -176,18 +176,11 @@ function listenElsewhere(home: string): void {
 async function expectInUse(home: string): Promise<void> {
   const run = await psephos(['start', '--home', home])
   assert.equal(run.exitCode, 1, run.stderr)
-  assert.match(run.stderr, /^error: key-in-use: .*psephos repair --home DIR --signed-up-to HEIGHT/m)
+  assert.match(run.stderr, /^error: key-in-use: .*psephos repair --home /m)
 }
 
 /** The height at which the others last heard the validator. */
 async function heardHeight(town: Town): Promise<number> {
   const { validators } = await statusOf(town.homes[OTHER] ?? '')
   return validators[VICTIM]?.lastHeard?.height ?? 0
-}
-
-async function highest(town: Town): Promise<number> {
-  const heights = await Promise.all(
-    town.homes.slice(0, VICTIM).map(async (home) => (await statusOf(home)).height),
-  )
-  return Math.max(...heights)
 }

@@ -17,6 +17,7 @@ function fileOf(content: Uint8Array): { readonly files: Files; readonly bytes: (
   const files: Files = {
     read: async () => bytes.slice(),
     prepare: async () => {},
+    remove: async () => {},
     replace: async (_path, fresh) => {
       bytes = fresh.slice()
     },

@@ -121,7 +121,7 @@ async function goOn(network: NodeNetwork, blocks: number): Promise<void> {
 function assertKeyInUse(error: unknown): void {
   assert.ok(error instanceof NodeError, String(error))
   assert.equal(error.code, 'key-in-use')
-  assert.match(error.message, /psephos repair --home DIR --signed-up-to HEIGHT: .* not below \d+$/)
+  assert.match(error.message, /keep only one of them/)
 }
 
 /** Starts on a disk and expects it to stop, at the start or soon after. */

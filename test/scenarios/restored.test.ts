@@ -4,10 +4,16 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { SILENCE } from '../../node/agreement/journal-record.ts'
+import { dataPaths } from '../../node/home/home.ts'
 import { NodeError } from '../../node/index.ts'
-import { type LockedGuards, lockGuards } from '../../node/repair/restored-home.ts'
-import { type Database, memoryJournal, memoryLastSigned, type Operation } from '../../storage/index.ts'
+import { HomeGuards, markFirst, markRestored } from '../../node/repair/restored-home.ts'
+import {
+  type Database,
+  memoryFiles,
+  memoryJournal,
+  memoryLastSigned,
+  type Operation,
+} from '../../storage/index.ts'
 import { memoryDatabase } from '../../storage/memory-database.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../support/consensus/contradictions.ts'
 import { withFaults } from '../support/network/faulty-transport.ts'
@@ -36,7 +42,7 @@ interface Outcome {
 }
 
 /** The disk of a restored home: the database of the backup, and guards of some kind. */
-type Restore = (database: Database) => Disk & { readonly locked?: LockedGuards }
+type Restore = (database: Database) => Promise<Disk & { readonly guards?: HomeGuards }>
 
 /**
  * Takes a backup of a running validator, cuts its power at a moment after that, restores the backup, and lets
@@ -70,7 +76,7 @@ async function restoredAfter(moment: number, restore: Restore): Promise<Outcome>
       heard.hear(payload)
     },
   })
-  const { failures } = await network.start(VICTIM, { ...restore(backup), transport: mouth })
+  const { failures } = await network.start(VICTIM, { ...(await restore(backup)), transport: mouth })
   const height = network.height(0)
   await network.runUntil(
     () =>
@@ -99,21 +105,18 @@ function overheard(
 
 /** As a daemon opens a restored home; the record may be on disk late. */
 function marked({ written = Promise.resolve(), goesFirst = false } = {}): Restore {
-  return (database) => {
-    const locked = lockGuards(async ({ recorded, height, isSilent }) => {
-      const [journal, lastSigned] = [memoryJournal(), memoryLastSigned()]
-      await lastSigned.sign(recorded.slot, new Uint8Array(0), (bytes) => bytes)
-      await journal.reset(height)
-      if (isSilent) await journal.append(SILENCE)
-      await written
-      return { journal, lastSigned }
-    }, goesFirst)
-    return { database, journal: locked.journal, lastSigned: locked.lastSigned, locked }
+  return async (database) => {
+    const files = memoryFiles()
+    await markRestored(dataPaths('home'), 'Restored.', files)
+    if (goesFirst) await markFirst(dataPaths('home'), files)
+    const remove = (path: string): Promise<void> => written.then(() => files.remove(path))
+    const guards = await HomeGuards.open('home', 0, { ...files, remove })
+    return { database, journal: guards.journal, lastSigned: guards.lastSigned, guards }
   }
 }
 
 /** As if nothing had been signed, and without looking out for its own key. */
-const forgetful: Restore = (database) => ({
+const forgetful: Restore = async (database) => ({
   database,
   journal: memoryJournal(),
   lastSigned: heedless(memoryLastSigned()),
@@ -181,7 +184,10 @@ async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
         if (topic === 'consensus') checker.hear(payload)
       },
     })
-    await start(index, { ...marked({ goesFirst })(await copyOf(backups.get(index)!)), transport: mouth })
+    await start(index, {
+      ...(await marked({ goesFirst })(await copyOf(backups.get(index)!))),
+      transport: mouth,
+    })
   }
   for (const index of [VICTIM, LATE]) await restore(index)
   await network.run(10_000)
@@ -252,7 +258,7 @@ describe('T31 a validator that was restored from a backup', () => {
       },
     })
     const backup = await copyOf(network.disks[VICTIM]!.database)
-    const copy = await network.start(VICTIM, { ...marked()(backup), transport })
+    const copy = await network.start(VICTIM, { ...(await marked()(backup)), transport })
     network.running.set(VICTIM, original)
     await network.runUntil(() => copy.failures.length > 0, 60_000, 'the refusal')
     assert.ok(copy.failures[0] instanceof NodeError && copy.failures[0].code === 'key-in-use')
@@ -274,7 +280,7 @@ describe('T31 a validator that was restored from a backup', () => {
     const slowDisk = new Promise<void>((resolve) => {
       isWritten = resolve
     })
-    await network.start(VICTIM, marked({ written: slowDisk })(backup))
+    await network.start(VICTIM, await marked({ written: slowDisk })(backup))
     await network.runUntil(() => leastHeight(network) >= 12, 60_000, 'going on without it')
     await network.stop(LATE)
     isWritten()
@@ -290,7 +296,7 @@ describe('T31 a validator that was restored from a backup', () => {
     await network.runUntil(() => leastHeight(network) >= 6, 20_000, 'three more')
     await network.stop(1)
     await network.run(5000)
-    const { failures } = await network.start(1, marked()(backup))
+    const { failures } = await network.start(1, await marked()(backup))
     await network.runUntil(() => leastHeight(network) >= 12, 120_000, 'going on')
     assert.deepEqual(failures, [])
     await network.stopAll()
@@ -298,7 +304,7 @@ describe('T31 a validator that was restored from a backup', () => {
 
   it('keeps silent and says what to do where there is nobody to ask', async () => {
     const network = aNodeNetwork(1)
-    const { node } = await network.start(0, marked()(memoryDatabase()))
+    const { node } = await network.start(0, await marked()(memoryDatabase()))
     await network.run(60_000)
     assert.equal(node.chain.height(), 0)
     assert.match(node.diagnostics().waiting ?? '', /too few other validators.*psephos repair --home DIR$/)
@@ -315,7 +321,7 @@ describe('a validator that is restored during a rest', () => {
     const height = network.height(0)
     const backup = await copyOf(network.disks[VICTIM]!.database)
     await network.stop(VICTIM)
-    const { failures } = await network.start(VICTIM, marked()(backup))
+    const { failures } = await network.start(VICTIM, await marked()(backup))
     const heard = (): number => node.vitals().validators[VICTIM]?.lastHeard?.height ?? 0
     await network.runUntil(() => heard() > height + 2, 180_000, 'its vote')
     await network.stopAll()

@@ -71,7 +71,7 @@ export function defineRepair(program: Command): void {
     .yes()
     .number(
       '--signed-up-to <height>',
-      'sign nothing up to this height, whatever the data says: for a home from an old backup',
+      'sign nothing up to this height, whatever the data says; a node finds this out by itself',
       { min: 1, max: 999_999_999 },
     )
     .option('--peer <multiaddr...>', 'further nodes to ask for their chain, such as a live copy')
@@ -81,6 +81,7 @@ export function defineRepair(program: Command): void {
       max: 999_999_999,
     })
     .addOption(new Option('--thorough', 'has no effect: every check is thorough').hideHelp())
+    .option('--without-copy', 'while the only validator runs: let it go on without its live copy')
     .option('--fetch', 'another node has the right chain: this one may be set aside')
     .option('--first', 'let this validator vote first, if several were restored and wait for each other')
     .option('--alone', 'of two validators: the other waits, and has no block above this database')
@@ -96,8 +97,8 @@ chain. If none has the missing blocks, it says what is lost, and goes on only wi
 If restored validators wait for each other, psephos status says so. Then use --first for one of them, and only
 one. Each other validator must run, unless it was restored, too, or is lost for good.
 
-If a home was copied by other means, use --signed-up-to. Its value is the highest height that psephos status
-shows at a quorum of the other validators, plus two. docs/guides/recovery.md has all cases.`)
+A home that was rolled back to a snapshot needs no repair: its node recovers when it starts.
+docs/guides/recovery.md has all cases.`)
     .examples(
       'psephos repair --home ./town/node-1',
       'psephos repair --home ./town/node-1 --backup /backup/2027-01-31T030000Z --yes',

@@ -5,10 +5,11 @@
 import { usableAddresses } from '../../../network/multiaddrs.ts'
 import { systemClock } from '../../../node/clock.ts'
 import { MAX_PEER_ADDRESSES } from '../../../node/home/limits.ts'
-import { type Advice, stepTexts } from '../../../node/repair/advice.ts'
+import { type Advice, consentText, stepTexts } from '../../../node/repair/advice.ts'
+import { Consent } from '../../../node/repair/consent.ts'
 import { type Findings, findingsText } from '../../../node/repair/findings.ts'
 import type { Choices } from '../../../node/repair/plan.ts'
-import { openRepair, type Repair, type RepairOptions } from '../../../node/repair/repair.ts'
+import { openRepair, type Repair, type RepairOptions, runningWait } from '../../../node/repair/repair.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { indent } from '../../office/text.ts'
 import type { Answers, Context } from '../context.ts'
@@ -19,6 +20,7 @@ import { requireOwner } from './owner.ts'
 interface Options extends Choices, Answers {
   readonly home: string
   readonly peer?: readonly string[]
+  readonly withoutCopy?: boolean
 }
 
 export const LOCKED_KEYS = 'The keys are encrypted; --passphrase-file checks them, too.'
@@ -29,6 +31,7 @@ export async function runRepair(options: Options, context: Context): Promise<voi
   requireOneChoice(options)
   const asking = askingOptions(options, context)
   await requireOwner(home)
+  if (options.withoutCopy) return goOnWithoutCopy(home, context)
   const lacksPassphrase = await isPassphraseLacking(home)
   const repair = await withHomePassphrase(options, context, (ask, isKept) => {
     const canAsk = isKept || context.terminal !== undefined
@@ -39,7 +42,26 @@ export async function runRepair(options: Options, context: Context): Promise<voi
   if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
 }
 
-function requireOneChoice({ alone, signedUpTo, first, giveUpAfter }: Choices): void {
+async function goOnWithoutCopy(home: string, context: Context): Promise<void> {
+  const wait = await runningWait(home)
+  if (wait === undefined)
+    throw usageError(`no running node waits for its live copy in ${home}: see what psephos status says`)
+  const done = await context.agrees(consentText(wait))
+  if (done) await new Consent(home).give(wait)
+  context.say(
+    done
+      ? '\nThe node goes on in a moment. It waits again at its next start, so replace a lost copy.'
+      : '\nNothing was changed. To go on without the copy, repeat the command with --yes',
+  )
+  context.end({ ok: true, done, copies: wait.copies, height: wait.height })
+}
+
+function requireOneChoice(options: Options): void {
+  const { alone, signedUpTo, first, giveUpAfter, fetch, backup, peer, withoutCopy } = options
+  if (withoutCopy && (alone ?? signedUpTo ?? first ?? giveUpAfter ?? fetch ?? backup ?? peer) !== undefined)
+    throw usageError(
+      'give --without-copy by itself: it is for a running node, and repairs need a stopped one',
+    )
   if (alone === true && signedUpTo !== undefined)
     throw usageError(
       'give --alone or --signed-up-to, not both: ' +

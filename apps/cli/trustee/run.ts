@@ -70,6 +70,11 @@ export async function runAllow(
   context.end({ ok: true, waiting, allowed })
 }
 
+const NO_COPY =
+  'A live copy of this validator lacks the latest blocks. Start the copy, and no permission is needed. ' +
+  'Without it, an old disk can lead to a second decryption, and the two together reveal votes. ' +
+  'So do not allow it if a result of this election was ever published.'
+
 function waitingText(waiting: WaitingDecryption): string {
   const { kind, election, name, voters, closedAt, hash, reason } = waiting
   if (kind === 'ceremony')
@@ -85,8 +90,10 @@ function waitingText(waiting: WaitingDecryption): string {
         'If its trustee has decrypted another tally of this election since the backup was made, the two ' +
         'together reveal votes. So do not allow it if a result of this election was ever published. ' +
         'Check the number of voters, too: your permission also lifts trusteeMinVoters.'
-      : 'Fewer voters have voted than trusteeMinVoters in node.yaml or the draft asks for. ' +
-        'The fewer voters there are, the more the result reveals about each of them.'
+      : reason === 'no-copy'
+        ? `${NO_COPY} Your permission also lifts trusteeMinVoters.`
+        : 'Fewer voters have voted than trusteeMinVoters in node.yaml or the draft asks for. ' +
+          'The fewer voters there are, the more the result reveals about each of them.'
   return [
     `${oneLine(name)} (${election}), closed at ${closedAt}`,
     `  voters whose votes are in the sum: ${voters}`,
@@ -105,6 +112,7 @@ function ticketsText({ election, name, closedAt, reason, successors = [] }: Wait
         'If its trustee has opened other tickets since the backup was made, ' +
         'the two together can reveal which credential is whose.',
     )
+  if (reason === 'no-copy') lines.push(`  ${NO_COPY}`)
   if (successors.length > 0)
     lines.push(
       '  The validators state that these registrars have joined the election as successors. Check their ' +

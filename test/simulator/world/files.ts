@@ -60,6 +60,7 @@ export class SimulatedFiles {
           this.#assertWell()
           this.#files.set(path, { durable: bytes.slice(), pending: [] })
         }),
+      remove: (path) => forced(() => void this.#files.delete(path)),
       open: (path) => guarded(() => this.#open(path, guarded, forced)),
     }
   }

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
-import { isRestored, markRestored, restoredGuards } from '../../../node/repair/restored-home.ts'
+import { isRestored, markRestored, HomeGuards } from '../../../node/repair/restored-home.ts'
 import { openGuards, saveJournal, saveLastSigned } from '../../../storage/index.ts'
 import { testnet } from '../../e2e/town.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -173,6 +173,6 @@ describe('psephos repair', () => {
       const { done, steps } = await report('--home', home, '--first', '--yes')
       assert.equal(done, true)
       assert.match(steps.join(), /^vote again before the other .*on one validator only/)
-      assert.equal((await restoredGuards(paths)).goesFirst, true)
+      assert.equal((await HomeGuards.open(home, 0)).goesFirst, true)
     }))
 })

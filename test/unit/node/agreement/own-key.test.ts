@@ -62,7 +62,13 @@ async function aWatch(record: LastSigned, role: 'validator' | 'observer' = 'vali
       networkId: NETWORK,
       validatorSets: fixedValidatorSets(GENESIS, role === 'observer' ? undefined : KEYS[SELF]),
     },
-    { lastSigned: record, transport, logger: SILENT, onFailure: (error) => failures.push(error) },
+    {
+      lastSigned: record,
+      transport,
+      logger: SILENT,
+      takeOver: () => false,
+      onFailure: (error) => failures.push(error),
+    },
   )
   const peer = async (name: string, answer: () => AsyncGenerator<Uint8Array>): Promise<string> => {
     const other = hub.transport(name)
@@ -93,11 +99,7 @@ describe('T31 the watch over our own key', () => {
       assert.equal(failures[0]?.code, 'key-in-use')
       assert.match(failures[0]?.message ?? '', /signed height \d, round \d, step \d/)
       assert.match(failures[0]?.message ?? '', /height 5, round 1, step 2/)
-      assert.match(failures[0]?.message ?? '', /psephos start --home DIR --observe/)
-      assert.match(
-        failures[0]?.message ?? '',
-        new RegExp(`--signed-up-to HEIGHT: .* not below ${statement.statement.height}$`),
-      )
+      assert.match(failures[0]?.message ?? '', /keep only one of them/)
     })
   }
 
@@ -161,7 +163,7 @@ describe('T31 a validator that asks for its latest vote', () => {
     assert.equal(failures.length, 0)
     await ask(ownKey, peers)
     assert.equal(failures.length, 1)
-    assert.match(failures[0]?.message ?? '', / not below 7$/)
+    assert.match(failures[0]?.message ?? '', /has signed height 7/)
   })
 
   it('T31 T32 is not moved by peers that lie, babble, break off or are not there, and parts from liars', async () => {

@@ -4,10 +4,10 @@ import { toHex } from '../../../../core/base/index.ts'
 import { sign } from '../../../../core/crypto/index.ts'
 import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
 import { decodeReachedRequest, encodeReached, type Transport } from '../../../../network/index.ts'
+import { slotOf } from '../../../../node/agreement/consensus-message.ts'
 import { SILENT } from '../../../../node/index.ts'
 import { mayTellHeight, Recovery } from '../../../../node/repair/recovery.ts'
-import { type LockedGuards, lockGuards, type VotingStart } from '../../../../node/repair/restored-home.ts'
-import { memoryJournal, memoryLastSigned } from '../../../../storage/index.ts'
+import type { VotingStart } from '../../../../node/repair/restored-home.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
@@ -37,7 +37,6 @@ interface Answer {
 
 interface Scene {
   readonly recovery: Recovery
-  readonly guards: LockedGuards
   readonly opened: readonly number[]
   readonly beginnings: readonly VotingStart[]
   readonly transport: Transport
@@ -49,29 +48,28 @@ async function aScene({ goesFirst = false, lastHeard }: Circumstances = {}): Pro
   const hub = createMemoryHub({ now: () => 0 })
   const opened: number[] = []
   const beginnings: VotingStart[] = []
-  const guards = lockGuards(async (beginning) => {
-    opened.push(beginning.recorded.slot.height)
-    beginnings.push(beginning)
-    return { journal: memoryJournal(), lastSigned: memoryLastSigned() }
-  }, goesFirst)
   const transport = hub.transport('restored')
   await transport.start()
   const recovery = new Recovery(
     { networkId, validatorSets: fixedValidatorSets(genesis, privateKeyOf(nameOf(SELF))) },
     {
       chain: { height: () => 0 },
-      guards,
+      goesFirst,
+      hasCopies: false,
       transport,
       random: seededRandom('nonces'),
       logger: SILENT,
-      lastHeard: () => lastHeard?.statement,
-      onOpen: () => {},
+      lastSlot: () => lastHeard && slotOf(lastHeard.statement),
+      standsStill: () => true,
+      open: async (beginning) => {
+        opened.push(beginning.recorded.slot.height)
+        beginnings.push(beginning)
+      },
     },
   )
   let peers = 0
   return {
     recovery,
-    guards,
     opened,
     beginnings,
     transport,
@@ -103,10 +101,7 @@ function certificateAt(height: number, signers: readonly number[] = [0, 1, 2]): 
 
 describe('the recovery of a restored validator', () => {
   it('T31 is known when a quorum of the others has answered: two above the highest', async () => {
-    const { recovery, guards, opened, transport, answer } = await aScene()
-    const slot = { height: 10 ** 6, round: 0, step: 2 }
-    const refused = await guards.lastSigned.sign(slot, new Uint8Array(1), (bytes) => bytes)
-    assert.ok(!refused.ok && refused.error.code === 'slot-regression')
+    const { recovery, opened, transport, answer } = await aScene()
     assert.match(recovery.waiting ?? '', /until 3 other validators.*0 have/)
     await answer({ validator: 0, height: 7 })
     await answer({ validator: 1, height: 9 })
@@ -116,7 +111,6 @@ describe('the recovery of a restored validator', () => {
     assert.deepEqual(opened, [11])
     assert.equal(recovery.waiting, undefined)
     assert.equal(transport.peers().length, 4)
-    assert.ok((await guards.lastSigned.sign(slot, new Uint8Array(1), (bytes) => bytes)).ok)
   })
 
   for (const [what, lie] of [

@@ -1,15 +1,15 @@
 import { strict as assert } from 'node:assert'
 import { readdir, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { MAX_ROUND } from '../../../../consensus/index.ts'
 import { isSilent } from '../../../../node/agreement/journal-record.ts'
 import { type DataPaths, dataPaths } from '../../../../node/home/home.ts'
 import {
   afterSilence,
+  HomeGuards,
   isRestored,
   markFirst,
   markRestored,
-  restoredGuards,
 } from '../../../../node/repair/restored-home.ts'
 import { barrierAt } from '../../../../node/repair/signed-slots.ts'
 import { openGuards, saveLastSigned } from '../../../../storage/index.ts'
@@ -26,9 +26,9 @@ function withMarked(use: (paths: DataPaths) => Promise<void>): Promise<void> {
 describe('the guards of a restored home', () => {
   it('T31 are on disk before the mark goes, and bind the next start', () =>
     withMarked(async (paths) => {
-      const guards = await restoredGuards(paths)
+      const guards = await HomeGuards.open(dirname(paths.data), 0)
       assert.equal(await isRestored(paths), true)
-      await guards.open(afterSilence(barrierAt(41)))
+      await guards.unlock(afterSilence(barrierAt(41)))
       assert.equal(await isRestored(paths), false)
       await guards.journal.close()
       await guards.lastSigned.close()
@@ -42,10 +42,10 @@ describe('the guards of a restored home', () => {
   it('T31 begin above a round, and forget the word to go first, where that was given', () =>
     withMarked(async (paths) => {
       await markFirst(paths)
-      const guards = await restoredGuards(paths)
+      const guards = await HomeGuards.open(dirname(paths.data), 0)
       assert.equal(guards.goesFirst, true)
       const slot = { height: 42, round: 3, step: 0 }
-      await guards.open({ recorded: { slot, hash: new Uint8Array(32) }, height: 42, isSilent: false })
+      await guards.unlock({ recorded: { slot, hash: new Uint8Array(32) }, height: 42, isSilent: false })
       await guards.journal.close()
       await guards.lastSigned.close()
       assert.deepEqual(await readdir(paths.data), ['journal', 'last-signed'])
@@ -58,8 +58,8 @@ describe('the guards of a restored home', () => {
   it('T31 never go back behind a record that an attempt before a crash has left', () =>
     withMarked(async (paths) => {
       await saveLastSigned(paths.lastSigned, barrierAt(50))
-      const guards = await restoredGuards(paths)
-      await guards.open(afterSilence(barrierAt(41)))
+      const guards = await HomeGuards.open(dirname(paths.data), 0)
+      await guards.unlock(afterSilence(barrierAt(41)))
       assert.equal(guards.lastSigned.last()?.height, 50)
       assert.equal(guards.journal.height(), 51)
       await guards.journal.close()
@@ -67,9 +67,9 @@ describe('the guards of a restored home', () => {
 
   it('T31 stay shut, and the home marked, where the disk does not take them', () =>
     withMarked(async (paths) => {
+      const guards = await HomeGuards.open(dirname(paths.data), 0)
       await writeFile(paths.lastSigned, 'no record')
-      const guards = await restoredGuards(paths)
-      await assert.rejects(guards.open(afterSilence(barrierAt(41))), { code: 'damaged' })
+      await assert.rejects(guards.unlock(afterSilence(barrierAt(41))), { code: 'damaged' })
       assert.equal(await isRestored(paths), true)
       const slot = { height: 100, round: 0, step: 2 }
       assert.equal((await guards.lastSigned.sign(slot, new Uint8Array(1), (bytes) => bytes)).ok, false)

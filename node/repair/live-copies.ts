@@ -1,0 +1,145 @@
+/**
+ * Tracks the *live copies* of a network's only validator: the peers in its settings, except the nodes of
+ * former validators. No quorum protects such a validator from its own old disk, so it relies on these nodes
+ * at each start (`start-gate.ts`) and before each decryption (`../trustee/gate.ts`).
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A copy's status is not signed. A dishonest copy can hide blocks, claim blocks that it lacks, or delay
+ *   each start until the operator removes it from the settings.
+ * - A node that has once been a validator never counts as a copy. It needs a new home for that.
+ */
+import { equalBytes, RecentMap, unwrap } from '../../core/base/index.ts'
+import { blockId, decodeHeaderOf, type Genesis, type State } from '../../core/ledger/index.ts'
+import type { PeerName } from '../../network/index.ts'
+import { peerAt } from '../../network/multiaddrs.ts'
+import type { ChainStore } from '../../storage/index.ts'
+import type { ValidatorSets } from '../agreement/validator-sets.ts'
+import type { Chain } from '../chain/chain.ts'
+import type { Clock } from '../clock.ts'
+import { isPeerOf } from '../peers/validator-peer.ts'
+import type { PeerHead } from '../sync/sync.ts'
+import type { Copied } from '../trustee/board.ts'
+import { COPY_PATIENCE_MS, MAX_AWAITED_DECRYPTIONS } from './limits.ts'
+
+export interface LiveCopy {
+  readonly address: string
+  readonly peer: PeerName
+  /** Its last block that was found in this node's chain during this run. */
+  readonly height: number | undefined
+  /** Milliseconds since its last answer, or since this node has known of it. */
+  readonly silentMs: number
+  /** Whether it has named a block that this node lacks. */
+  readonly isAhead: boolean
+  readonly hasOtherChain: boolean
+}
+
+interface Known {
+  heardAt: number
+  /** The head that the copy has named, until this node has a block to compare it with. */
+  claim?: PeerHead | undefined
+  height?: number | undefined
+  hasOtherChain?: boolean
+}
+
+interface Dependencies {
+  readonly clock: Clock
+  readonly chain: Pick<Chain, 'height' | 'state'>
+  readonly store: Pick<ChainStore, 'block'>
+  readonly transport: { readonly self: PeerName }
+  /** Returns the peers of the settings, which can change while the node runs. */
+  readonly peers: () => readonly string[]
+}
+
+/** Selects the live copies among the peers of the validator with this key and peer id, one address each. */
+export function copiesAmong(
+  peers: readonly string[],
+  { genesis, inside }: { readonly genesis: Genesis; readonly inside?: State['inside'] },
+  self: { readonly key: Uint8Array | undefined; readonly peer: PeerName | undefined },
+): readonly string[] {
+  const later = (inside?.amendments ?? []).flatMap(({ measure, isAccepted }) => {
+    if (!isAccepted || measure.kind === 'parameters') return []
+    if (measure.kind !== 'offices') return [{ publicKey: measure.validator, addresses: measure.addresses }]
+    return measure.changes.flatMap(({ office, joining }) => (office === 'validator' && joining) || [])
+  })
+  const others = [...genesis.validators, ...later].filter(
+    ({ publicKey }) => self.key === undefined || !equalBytes(publicKey, self.key),
+  )
+  return [...new Map(peers.map((address) => [peerAt(address), address]))]
+    .filter(([peer]) => peer !== self.peer && !others.some((validator) => isPeerOf(validator, peer)))
+    .map(([, address]) => address)
+}
+
+export class LiveCopies {
+  readonly #sets: ValidatorSets
+  readonly #dependencies: Dependencies
+  readonly #known = new Map<PeerName, Known>()
+  /** The chain's height and the time at which the trustee first wanted to decrypt each piece of data. */
+  readonly #awaited = new RecentMap<{ readonly height: number; readonly at: number }>(MAX_AWAITED_DECRYPTIONS)
+
+  constructor(sets: ValidatorSets, dependencies: Dependencies) {
+    this.#sets = sets
+    this.#dependencies = dependencies
+  }
+
+  /** Whether this node is the only validator of the next block. */
+  get isLone(): boolean {
+    const next = this.#dependencies.chain.height() + 1
+    return this.#sets.at(next).keys.length === 1 && this.#sets.selfAt(next) !== undefined
+  }
+
+  /** Lists the copies. The list is empty unless this node is the only validator. */
+  list(): readonly LiveCopy[] {
+    if (!this.isLone) return []
+    const { peers, chain, transport, clock } = this.#dependencies
+    const self = { key: this.#sets.signer?.publicKey, peer: transport.self }
+    return copiesAmong(peers(), chain.state(), self).map((address) => {
+      const peer = peerAt(address)
+      const known = this.#known.get(peer) ?? { heardAt: clock.monotonic() }
+      this.#known.set(peer, known)
+      const { heardAt, claim, height, hasOtherChain = false } = known
+      const isAhead = (claim?.height ?? 0) > chain.height()
+      return { address, peer, height, silentMs: clock.monotonic() - heardAt, isAhead, hasOtherChain }
+    })
+  }
+
+  /** Records a peer's status. Ignores a peer that is no copy. */
+  hear(peer: PeerName, head: PeerHead): void {
+    if (!this.list().some((copy) => copy.peer === peer)) return
+    const known = this.#known.get(peer)!
+    known.heardAt = this.#dependencies.clock.monotonic()
+    known.claim = head
+  }
+
+  /** Compares the copies' heads with this node's blocks. Returns whether a copy has made progress. */
+  async compare(): Promise<boolean> {
+    const { chain } = this.#dependencies
+    let hasGrown = false
+    for (const known of this.#known.values()) {
+      const { claim } = known
+      if (claim === undefined || claim.height > chain.height()) continue
+      known.claim = undefined
+      known.hasOtherChain = !(await this.#has(claim))
+      const height = known.hasOtherChain ? undefined : claim.height
+      hasGrown ||= (height ?? 0) > (known.height ?? 0)
+      known.height = height
+    }
+    return hasGrown
+  }
+
+  async #has({ height, blockId: id }: PeerHead): Promise<boolean> {
+    const { chain, store } = this.#dependencies
+    if (height === chain.height()) return equalBytes(id, chain.state().head.id)
+    if (height === 0) return true
+    const stored = await store.block(height)
+    return stored !== undefined && equalBytes(id, blockId(unwrap(decodeHeaderOf(stored.block))))
+  }
+
+  /** Tells whether all copies have the chain as it was at the first call with this name. */
+  copied(name: string): Copied {
+    const { chain, clock } = this.#dependencies
+    const awaited = this.#awaited.get(name) ?? { height: chain.height(), at: clock.monotonic() }
+    this.#awaited.set(name, awaited)
+    if (this.list().every(({ height = 0 }) => height >= awaited.height)) return 'yes'
+    return clock.monotonic() - awaited.at < COPY_PATIENCE_MS ? 'soon' : 'overdue'
+  }
+}

@@ -5,6 +5,7 @@ import {
   countBallots,
   type Method,
   type MethodOutcome,
+  type Tie,
 } from '../../core/election/counting/index.ts'
 import { type NumbersQuestion, statedMethod } from '../../core/election/internal.ts'
 
@@ -21,13 +22,23 @@ export interface Counted {
   /** The names of the grades, best first, if the counting method uses grades. */
   readonly grades: readonly string[]
   readonly outcome: MethodOutcome
+  /** Set if a lot decides the ties that change who wins. It has the drawn order, or is empty. */
+  readonly lot?: readonly number[]
+  /** The answers that a lot must still order. `outcome` ends at their tie, and has the certain winners. */
+  readonly openTie?: { readonly answers: readonly number[]; readonly seats: number }
+}
+
+/** Whether the lot broke this tie. Its question's other ties by order do not change who wins. */
+export function isByLot({ by, answers, narrowed = answers, chosen }: Tie, lot: Counted['lot'] = []): boolean {
+  const drawn = narrowed.filter((answer) => lot.includes(answer))
+  return by === 'order' && drawn.length > 1 && drawn.includes(chosen[0]!)
 }
 
 /** Counts the ballots for a question. Undefined if the question does not specify a known counting method. */
 export function countNumbers(
   question: NumbersQuestion,
   ballots: Numbers,
-  more: Pick<CountSettings, 'mistakes' | 'withdrawn'> = {},
+  more: Pick<CountSettings, 'mistakes' | 'withdrawn' | 'tieOrder'> = {},
 ): Counted | undefined {
   const stated = statedMethod(question)
   if (stated === undefined) return undefined

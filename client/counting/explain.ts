@@ -12,11 +12,11 @@ import {
   type StatedMethod,
   statedMethod,
 } from '../../core/election/internal.ts'
-import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
+import { blankIn, type Counted, countNumbers, isByLot, type Numbers } from './counted.ts'
 import { arePositions, gradeLabels } from './grade-labels.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'
 import { gradeColumns, gradesParts, pairsParts, pointsParts } from './rankings.ts'
-import { roundsParts } from './rounds.ts'
+import { roundsParts, unfinishedRounds } from './rounds.ts'
 import type { CountWords } from './texts.ts'
 
 /** Names the winners of a count, and then explains the count and its ties. */
@@ -78,10 +78,11 @@ export function methodText(question: NumbersQuestion, { texts, number }: CountWo
 export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords): readonly string[] {
   const stated = isNumbers(question) ? statedMethod(question) : undefined
   if (stated === undefined) return []
-  const { settings } = stated
-  const { listed, given, rounds } = texts.tieRules
+  const { settings, hasLot } = stated
+  const { listed, lot, given, rounds } = texts.tieRules
   const order = settings.tieOrder?.map((answer) => name(question.answers.flat()[answer]!))
-  return [order === undefined ? listed : given({ order: all(order) }), ...(looksBack(stated) ? [rounds] : [])]
+  const fixed = order === undefined ? listed : given({ order: all(order) })
+  return [hasLot ? lot : fixed, ...(looksBack(stated) ? [rounds] : [])]
 }
 
 /** Whether the votes in earlier rounds break a tie before the order does. */
@@ -117,11 +118,18 @@ export function explainNumbers(
 }
 
 /** Returns the sentences that name the winners, or say that there are none. */
-export function winnersPart({ answers, outcome: { winners, seats } }: Counted, words: CountWords): TextPart {
+export function winnersPart(
+  { answers, outcome: { winners, seats }, openTie }: Counted,
+  words: CountWords,
+): TextPart {
   const { texts, number, name, all } = words
   const names = winners.map((answer) => name(answers[answer]!))
   const empty = seats - winners.length
   const won = names.length === 1 ? texts.winner({ name: names[0]! }) : texts.winners({ names: all(names) })
+  if (openTie !== undefined) {
+    const tie = texts.openTie({ names: all(openTie.answers.map((answer) => name(answers[answer]!))) })
+    return { kind: 'text', lines: names.length === 0 ? [tie] : [won, tie], isResult: true }
+  }
   return {
     kind: 'text',
     lines: [
@@ -146,11 +154,12 @@ function settingLines(
 }
 
 function tableParts(
-  { method, outcome, answers, grades, settings }: Counted,
+  { method, outcome, answers, grades, settings, openTie }: Counted,
   words: CountWords,
 ): readonly CountPart[] {
   switch (outcome.kind) {
     case 'rounds': {
+      if (openTie !== undefined) return [unfinishedRounds(outcome, answers, standingAnswers(settings), words)]
       // An answer without a vote may still be ranked on an invalid ballot, or after a mistake.
       const isAllCounted = outcome.invalid.length === 0 && mistakesOf(method, settings.mistakes) === 'invalid'
       return roundsParts(outcome, answers, standingAnswers(settings), isAllCounted, words)
@@ -165,12 +174,15 @@ function tableParts(
 }
 
 function tieText(
-  { answers: tied, chosen, about, by }: Tie,
-  { answers, method, settings }: Counted,
+  tie: Tie,
+  { answers, method, settings, lot }: Counted,
   { texts, number, all }: CountWords,
 ): string {
   const namesOf = (some: readonly number[]): string => all(some.map((answer) => answers[answer]!))
-  const order = settings.tieOrder === undefined ? texts.orderOfAnswers : texts.givenOrder
+  const { answers: tied, chosen, about, by } = tie
+  if (lot && by === 'order' && !isByLot(tie, lot)) return texts.idleTie({ tied: namesOf(tied) })
+  const fixed = settings.tieOrder === undefined ? texts.orderOfAnswers : texts.givenOrder
+  const order = lot ? texts.lot : fixed
   const rule = by === 'order' ? order : texts.votesInRound({ round: number(by.round) })
   const text = texts.ties[about]({ tied: namesOf(tied), chosen: namesOf(chosen), rule })
   // Earlier rounds may have left only some of the tied answers for the order to choose from.

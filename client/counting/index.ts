@@ -2,7 +2,7 @@
  * Counts rankings and grades with the counting method that each question specifies, and explains the result
  * in any language. Web pages load this module only if an election needs it.
  */
-export { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
+export { blankIn, type Counted, countNumbers, isByLot, type Numbers } from './counted.ts'
 export {
   explainCount,
   explainDetails,

@@ -51,6 +51,23 @@ export function roundsParts(
   ]
 }
 
+/** Returns the votes in each round of a count that an open tie has stopped. */
+export function unfinishedRounds(
+  { rounds }: RoundsOutcome,
+  answers: readonly string[],
+  standing: readonly number[],
+  words: CountWords,
+): CountPart {
+  const { texts, number } = words
+  const places = placesFor(rounds.flatMap(({ votes }) => votes))
+  const rows = standing.map((answer) => [
+    answers[answer]!,
+    ...rounds.map(({ votes }) => (votes[answer] ? votesText(votes[answer], words, places) : '')),
+  ])
+  const head = [texts.answer, ...rounds.map((_, i) => number(i + 1))]
+  return { kind: 'table', caption: texts.rounds, head, rows, texts: 1 }
+}
+
 /** Says what a winner needs, and whether an instant runoff has ended in a tie instead. */
 function neededLines({ rounds, quota }: RoundsOutcome, { texts, number }: CountWords): readonly string[] {
   const { majority, excluded } = rounds.at(-1)!

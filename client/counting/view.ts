@@ -23,7 +23,11 @@ export function countView({ answers, method, outcome, grades, settings }: Counte
     ballots: { all: valid + blank + invalid.length, valid, blank, invalid: invalid.length },
     seats,
     winners: namesOf(winners),
-    ties: ties.map((tie) => ({ ...tie, answers: namesOf(tie.answers), chosen: namesOf(tie.chosen) })),
+    ties: ties.map(({ narrowed: _, ...tie }) => ({
+      ...tie,
+      answers: namesOf(tie.answers),
+      chosen: namesOf(tie.chosen),
+    })),
     ...('ranking' in outcome && { ranking: outcome.ranking.map(namesOf) }),
     ...tablesOf(outcome, namesOf, standing, grades),
   }

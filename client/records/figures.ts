@@ -3,19 +3,24 @@
 import { addCounts, isNumbers } from '../../core/election/index.ts'
 import {
   agreedTotals,
+  applies,
   areSameTotals,
   companionOf,
   type ElectionRecord,
   eligibleOf,
   hasFinalTally,
   hasResult,
+  hasUncertainBallots,
   isBeforeCount,
+  isVoided,
   madeChanges,
   type PaperDetails,
   type PaperTotals,
   pollIdIn,
   provisionsOf,
   resultOf,
+  statusOf,
+  uncertainBallots,
   undecidedStrikes,
   votersOnPaper,
   type Withdrawal,
@@ -27,12 +32,11 @@ import { readDescription } from '../questions/translations.ts'
 import {
   type Figures,
   type Finality,
-  hasExcessBallots,
   lacksPaperDetails,
   lacksPaperTotals,
-  mayCountTwice,
   type PaperFigures,
 } from '../result/figures.ts'
+import { formerPaperGap } from '../result/former-rule.ts'
 import type { Gap } from '../result/gap.ts'
 import type { CertifiedPoll } from '../types.ts'
 
@@ -60,6 +64,7 @@ export function recordFigures(record: ElectionRecord): Figures {
     ...(withdrawn.length > 0 && { withdrawn }),
     ...statedRules(draft, record.companion === undefined ? undefined : companionOf(record), isPart),
     ...declaredFigures(record),
+    ...uncertainFigures(record),
   }
 }
 
@@ -76,6 +81,18 @@ function declaredFigures(record: ElectionRecord): Pick<Figures, 'finality' | 'lo
   if (declaration === undefined) return { finality: { status: 'provisional' } }
   const { time, reason, lots } = declaration
   return { finality: { status: 'declared', time, remark: reason }, ...(lots.length > 0 && { lots }) }
+}
+
+function uncertainFigures(record: ElectionRecord): Partial<Figures> {
+  if (record.result === undefined || !applies('endings', record)) return {}
+  const isReconciled = applies('reconciliation', record)
+  if (!isReconciled && statusOf(record) === 'declared') return {}
+  return {
+    ...(isReconciled && { isReconciled }),
+    ...(hasUncertainBallots(record) && { uncertain: uncertainBallots(record) }),
+    ...(record.reconciliation?.isAccepted && { isAccepted: true }),
+    ...(isVoided(record) && { gap: 'voided' }),
+  }
 }
 
 function byPlaceOnBallot(one: Withdrawal, other: Withdrawal): number {
@@ -126,21 +143,26 @@ export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): 
 
 /**
  * Adds up the figures of a poll's electorates that have a result. Undefined if none has, or if the electorates
- * differ in their questions or rules.
+ * differ in their questions or rules. Voided results are never added to others.
  */
 export function addFigures(electorates: readonly Figures[]): Figures | undefined {
-  const all = electorates.filter(({ result }) => result !== undefined)
+  const counted = electorates.filter(({ result }) => result !== undefined)
+  const standing = counted.filter(({ gap }) => gap !== 'voided')
+  const all = standing.length > 0 ? standing : counted
   const [first, ...others] = all
   if (first === undefined || !haveSameQuestions(electorates)) return undefined
-  const { gap: _, isPart, finality: __, lots, ...shared } = first
+  const { gap: _, isPart, finality: __, lots, uncertain: ___, isReconciled, ...shared } = first
+  const uncertainParts = all.filter(({ uncertain }) => uncertain !== undefined)
   const finality = pollFinality(all)
-  const gap = pollGap(electorates)
+  const gap = all.length < counted.length ? 'electorates' : pollGap(electorates)
   const add = (of: (figures: Figures) => number): number => all.reduce((sum, one) => sum + of(one), 0)
   const weigh = (of: (figures: Figures) => bigint): bigint => all.reduce((sum, one) => sum + of(one), 0n)
   return {
     ...shared,
     ...(gap && { gap }),
     ...(finality && { finality }),
+    ...(uncertainParts.length > 0 && { uncertainParts }),
+    ...(isReconciled && areAlike(all, (one) => one.isReconciled) && { isReconciled }),
     ...(lots && areAlike(all, (one) => one.lots) && { lots }),
     ...(isPart && all.length < electorates.length && { isPart }),
     result: others.reduce((sum, one) => addCounts(sum, one.result ?? []), first.result ?? []),
@@ -179,9 +201,7 @@ function pollGap(electorates: readonly Figures[]): Gap | undefined {
   if (faulty !== undefined) return faulty.gap
   if (electorates.some(({ result }) => result === undefined)) return 'electorates'
   if (!areAlike(electorates, ({ withdrawn }) => withdrawn)) return 'other-candidates'
-  if (electorates.some(lacksPaperTotals)) return 'paper'
-  if (hasExcessBallots(electorates)) return 'paper-weight'
-  return electorates.some(mayCountTwice) ? 'strikes' : undefined
+  return electorates.some(lacksPaperTotals) ? 'paper' : formerPaperGap(electorates)
 }
 
 /** Adds up the figures of a certified poll, as {@link addFigures} does. */

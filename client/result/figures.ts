@@ -5,7 +5,7 @@
 
 import type { AnyQuestion, Counts } from '../../core/election/index.ts'
 import type { Organiser, Rules } from '../../core/election/rules/index.ts'
-import type { Lot, PaperTotals, Withdrawal } from '../../core/ledger/index.ts'
+import type { Lot, PaperTotals, UncertainBallots, Withdrawal } from '../../core/ledger/index.ts'
 import type { Numbers } from '../counting/counted.ts'
 import type { Gap } from './gap.ts'
 
@@ -45,6 +45,14 @@ export interface Figures {
   readonly lots?: readonly Lot[]
   /** Missing without a result, in an archive's figures, and before protocol version 5. */
   readonly finality?: Finality
+  /** Missing if there are none, in a sum, and in a final result from before protocol version 6. */
+  readonly uncertain?: UncertainBallots
+  /** In a poll's sum, the figures of the electorates that have uncertain ballots. */
+  readonly uncertainParts?: readonly Figures[]
+  /** Set if the declaration accepts the uncertain ballots. Set it to see what that would decide. */
+  readonly isAccepted?: true
+  /** Set for a result of protocol version 6 or later, to which `former-rule.ts` does not apply. */
+  readonly isReconciled?: true
 }
 
 /** Whether a result can still change. `remark` is the registrars' own text, and may be empty. */
@@ -95,11 +103,6 @@ export function lacksPaperTotals(figures: WithPaper): boolean {
   return (isExpected || hasPaperBallots(figures)) && totals === undefined
 }
 
-/** Whether voters whose strikes came too late may count both electronically and on paper. */
-export function mayCountTwice({ paper }: Pick<Figures, 'paper'>): boolean {
-  return paper?.isCutOff === true && (paper.totals?.ballots ?? 0) > paper.struck
-}
-
 /** Says what a poll's sum lacks of one electorate; undefined if it has all its votes. */
 export function gapInSum(figures: WithPaper & { readonly result?: unknown }): 'result' | 'paper' | undefined {
   if (figures.result === undefined) return 'result'
@@ -119,43 +122,4 @@ export function lacksPaperDetails(figures: Pick<Figures, 'paper'>): boolean {
  */
 export function statedEligible({ rules, isPart }: Figures): Rules['eligible'] {
   return isPart ? undefined : rules?.eligible
-}
-
-/**
- * Whether paper and electronic ballots together exceed the voters, in number or in weight. `parts` is one
- * election, or all electorates of a poll. Abstentions in one electorate do not hide an excess in another.
- *
- * A roll may have only the voters who enrolled, and the others vote on paper with nothing to strike off. Rules
- * without `eligible` declare the roll complete, unless voters outside it are struck off. If the number of
- * voters is unknown, an excess counts only beside half-signed strikes, which allow a double vote.
- */
-export function hasExcessBallots(parts: readonly Figures[]): boolean {
-  const people: Use[] = []
-  const weights: Use[] = []
-  for (const { roll, voted, votedWeight = 0n, paper, rules } of parts) {
-    if (roll === undefined) continue
-    const { totals, offRoll = 0, undecided = 0 } = paper ?? {}
-    const areAllKnown = rules !== undefined && (rules.eligible !== undefined || offRoll === 0)
-    if (!areAllKnown && undecided === 0) continue
-    const onPaper = BigInt(totals?.ballots ?? 0)
-    people.push({ known: BigInt(roll.voters + offRoll), cast: BigInt(voted) + onPaper })
-    // The weight of voters who are not on the roll is unknown.
-    const isWeighed = roll.isWeighted && offRoll === 0
-    const cast = isWeighed ? votedWeight + (totals?.details?.weight ?? onPaper) : 0n
-    weights.push({ known: roll.totalWeight, cast })
-  }
-  const stated = parts[0]?.rules?.eligible
-  return exceeds(people, stated?.people) || exceeds(weights, stated?.weight)
-}
-
-/** The number or weight of an electorate's known voters, and of its ballots. */
-interface Use {
-  readonly known: bigint
-  readonly cast: bigint
-}
-
-/** Whether the ballots need more voters than are known, and more than the rules state. */
-function exceeds(uses: readonly Use[], stated = 0): boolean {
-  const needed = uses.reduce((sum, { known, cast }) => sum + (cast > known ? cast : known), 0n)
-  return needed > stated && uses.some(({ known, cast }) => cast > known)
 }

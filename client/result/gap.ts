@@ -4,11 +4,15 @@
 export type Gap =
   /** The count of the paper ballots is missing. */
   | 'paper'
-  /** Paper ballots and struck-off voters differ in number, and the quorum depends on that. */
+  /** Paper ballots without a strike, strikes without a paper ballot, or sealed ballots could change it. */
+  | 'uncertain'
+  /** The registrars have voided the result. */
+  | 'voided'
+  /** Before protocol version 6: the quorum depends on a difference between paper ballots and strikes. */
   | 'paper-turnout'
-  /** Paper and electronic ballots together exceed the voters, in number or in weight. */
+  /** Before protocol version 6: all ballots together exceed the voters, in number or in weight. */
   | 'paper-weight'
-  /** The count began while strikes were missing, and paper ballots exceed the struck-off voters. */
+  /** In protocol version 5: the count began without some strikes, and paper ballots exceed the others. */
   | 'strikes'
   /** The election names a companion, but the companion is missing. */
   | 'rules'

@@ -4,6 +4,7 @@
  * start without loading the client.
  */
 export * from './figures.ts'
+export * from './former-rule.ts'
 export type { Gap } from './gap.ts'
 export * from './model.ts'
 export * from './rows.ts'

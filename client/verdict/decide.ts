@@ -1,11 +1,9 @@
 /**
  * Applies an election's rules to its figures. It withholds the verdict while any figure that could change the
- * verdict is missing.
- *
- * A poll compares only the sums of paper ballots and struck-off voters, so differences can cancel out. The
- * result of each electorate shows its own.
+ * verdict is missing, or uncertain (uncertain.ts).
  */
 
+import { winnersStand } from '../../core/election/counting/index.ts'
 import {
   abstentionsOf,
   baseOf,
@@ -19,43 +17,54 @@ import {
   electAnswers,
   fundProjects,
   groupsByVotes,
+  type Hurdle,
   hurdlesOf,
-  type ListVotes,
   neededFor,
   sizeOf,
   type Totals,
+  type Votes,
+  verdictStands,
 } from '../../core/election/verdict/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
-import { type Counted, countNumbers } from '../counting/counted.ts'
 import {
   type ElectionResult,
   type Figures,
+  formerPaperGap,
   type Gap,
-  hasExcessBallots,
+  isQuorumInDoubt,
   lacksPaperDetails,
-  mayCountTwice,
   type NumbersResult,
   resultModel,
   statedEligible,
   type VotesResult,
 } from '../result/index.ts'
 import { dependsOnEligible, namedBase } from '../rules/index.ts'
+import { countByRule, countVerdict } from './count.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
-import type { DecidedNumbers, DecidedVotes, Decision, NoDecision, NoVerdict, QuorumFigures } from './types.ts'
+import type {
+  DecidedNumbers,
+  DecidedQuestion,
+  DecidedVotes,
+  Decision,
+  NoDecision,
+  NoVerdict,
+  QuorumFigures,
+} from './types.ts'
+import { type Bounds, boundsOf, canChangeQuorum, type Tally } from './uncertain.ts'
 
 const NO_VERDICT: NoVerdict = { kind: 'none', status: 'none', equal: [] }
 
-/** The facts about a question that its own votes do not show. A number is undefined if it is unknown. */
+/** The facts about a question that its own votes do not show. */
 interface Setting {
+  readonly index: number
   readonly rule: QuestionRule
   readonly withdrawn: readonly Withdrawal[]
   readonly lot: readonly number[] | undefined
   /** Replaces the question's verdict. */
   readonly obstacle: NoDecision | NoVerdict | undefined
-  /** The total weight of all ballots, of the invalid ballots, and of the eligible voters. */
-  readonly ballots: bigint | undefined
-  readonly invalid: bigint | undefined
-  readonly eligible: bigint
+  readonly whole: Tally
+  /** Missing if no ballot is uncertain. */
+  readonly doubt: Bounds | undefined
 }
 
 /** Decides an election or a poll. Pass `archive` as `source` if the figures come from an archive. */
@@ -65,24 +74,29 @@ export function decide(figures: Figures, source: 'network' | 'archive' = 'networ
   const quorum = rules?.quorum && quorumFigures(rules.quorum, figures, result)
   const gap = gapOf(figures, result, quorum)
   const obstacle = result.isTallied ? obstacleOf(gap, quorum) : NO_VERDICT
-  const hasPaperVotes = (paper?.totals?.ballots ?? 0) > 0
-  const questions = result.questions.map((question, i) => {
+  const bounds = boundsOf(figures)
+  const isAccepted = bounds?.uncertainty.isAccepted
+  const isQuorumUncertain = gap === undefined && quorum && bounds && canChangeQuorum(quorum, bounds)
+  const questions = result.questions.map((question, i): DecidedQuestion => {
     const setting: Setting = {
+      index: i,
       rule: rules?.questions[i] ?? { kind: 'none' },
       withdrawn: (figures.withdrawn ?? []).filter((one) => one.question === i),
       lot: figures.lots?.find((one) => one.question === i)?.order,
       obstacle,
-      ballots: result.base?.votes,
-      invalid: hasPaperVotes ? paper?.totals?.details?.invalid[i] : 0n,
-      eligible: eligibleWeight(figures),
+      whole: { figures, result },
+      doubt: bounds,
     }
-    return question.kind === 'votes' ? decideVotes(question, setting) : decideNumbers(question, setting)
+    const one = question.kind === 'votes' ? decideVotes(question, setting) : decideNumbers(question, setting)
+    if (!isQuorumUncertain && !one.isUncertain) return one
+    return { ...one, isUncertain: true, ...(!isAccepted && { verdict: withheld('uncertain') }) }
   })
   return {
     ...result,
     questions,
     ...(rules && { rules }),
-    ...(result.isTallied && gap === undefined && quorum && { quorum }),
+    ...(result.isTallied && gap === undefined && (!isQuorumUncertain || isAccepted) && quorum && { quorum }),
+    ...(bounds && { uncertain: bounds.uncertainty }),
     ...(figures.finality && { finality: figures.finality }),
     mayLackPaper: source === 'archive',
     isPaperUnfinished: paper?.isUnfinished === true,
@@ -130,24 +144,11 @@ function quorumFigures(
 function gapOf(figures: Figures, result: ElectionResult, quorum: QuorumFigures | undefined): Gap | undefined {
   if (figures.gap !== undefined) return figures.gap
   if (result.lacksPaperTotals) return 'paper'
-  if (hasExcessBallots([figures])) return 'paper-weight'
-  if (mayCountTwice(figures)) return 'strikes'
-  if (figures.rules === undefined) return undefined
+  const former = formerPaperGap([figures])
+  if (former !== undefined || figures.rules === undefined) return former
   if (lacksPaperDetails(figures)) return 'paper'
   if (figures.roll === undefined || result.base === undefined) return 'unverified'
   return quorum !== undefined && isQuorumInDoubt(quorum, figures) ? 'paper-turnout' : undefined
-}
-
-/** Whether the quorum depends on counting either the paper ballots or the struck-off voters. */
-function isQuorumInDoubt({ counts, needed, reached }: QuorumFigures, { paper }: Figures): boolean {
-  if (paper?.totals === undefined) return false
-  const { ballots, details } = paper.totals
-  const surplus = BigInt(ballots - paper.struck)
-  // The record lacks the weight of struck-off voters, but each surplus or missing ballot weighs at least 1.
-  const surplusWeight = paper.struck === 0 ? (details?.weight ?? 0n) : surplus
-  const other = counts === 'people' ? reached + surplus : reached - surplusWeight
-  const isReached = reached >= needed
-  return isReached ? other < needed : other >= needed
 }
 
 function obstacleOf(gap: Gap | undefined, quorum: QuorumFigures | undefined): NoDecision | undefined {
@@ -161,18 +162,45 @@ function withheld(gap: Gap): NoDecision {
 }
 
 function decideVotes(result: VotesResult, setting: Setting): DecidedVotes {
-  const { rule, obstacle, ballots, invalid, eligible } = setting
-  const votes = answerRows(result).map(({ sum }) => sum)
-  const blank = result.rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n
-  const totals: Totals = { question: result.question, votes, blank, invalid, ballots, eligible }
+  const { rule, withdrawn, obstacle, whole, doubt } = setting
+  // These answers cannot win or tie, just like one without votes.
+  const out = [...withdrawnAnswers(withdrawn), ...abstentionsOf(rule, result.question)]
+  const votes = votesIn(whole, out, setting)
+  const { totals } = votes
+  const shown = { ...result, rule, withdrawn, ...shownBase(rule, totals), invalid: totals.invalid ?? 0n }
+  const hurdles = hurdlesOf(rule, totals)
+  if (obstacle !== undefined || hurdles === undefined)
+    return { ...shown, verdict: obstacle ?? withheld('unverified') }
+  const decided = { ...shown, verdict: verdictOn(votes, hurdles, setting) }
+  if (doubt === undefined) return decided
+  const surpluses = doubt.surpluses.map((part) => ({ ...votesIn(part, out, setting), tooMany: part.tooMany }))
+  const stands = verdictStands(rule, { ...votes, hurdles, out, surpluses, tooFew: doubt.tooFew })
+  return stands ? decided : { ...decided, isUncertain: true }
+}
+
+function votesIn({ figures, result }: Tally, out: readonly number[], { index, withdrawn }: Setting): Votes {
+  const asked = result.questions[index] as VotesResult
+  const rows = answerRows(asked)
   return {
-    ...result,
-    rule,
-    withdrawn: setting.withdrawn,
-    verdict: obstacle ?? verdictOn(result, setting, totals),
-    ...shownBase(rule, totals),
-    invalid: invalid ?? 0n,
+    totals: {
+      question: asked.question,
+      votes: rows.map(({ sum }) => sum),
+      blank: asked.rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n,
+      invalid: invalidIn(figures, index),
+      ballots: result.base?.votes,
+      eligible: eligibleWeight(figures),
+    },
+    lists: rows.map((row, list) => ({
+      votes: out.includes(list) ? 0n : row.sum,
+      withdrawn: withdrawnCandidates(withdrawn, list),
+      ...(row.kind === 'list' && { candidates: candidateRows(asked, row).map(({ sum }) => sum) }),
+    })),
   }
+}
+
+/** Returns the weight of the paper ballots that are invalid in a question; undefined if it is unknown. */
+function invalidIn({ paper }: Figures, question: number): bigint | undefined {
+  return paper?.totals?.ballots ? paper.totals.details?.invalid[question] : 0n
 }
 
 /** Chooses the base of the percentages. It is never the votes per seat, which an answer's votes can exceed. */
@@ -187,22 +215,18 @@ function shownBase(rule: QuestionRule, totals: Totals): Pick<DecidedVotes, 'base
 }
 
 function verdictOn(
-  result: VotesResult,
-  { rule, withdrawn, lot }: Setting,
-  totals: Totals,
+  { lists }: Votes,
+  hurdles: readonly Hurdle[],
+  { rule, lot }: Setting,
 ): DecidedVotes['verdict'] {
-  const hurdles = hurdlesOf(rule, totals)
-  if (hurdles === undefined) return withheld('unverified')
-  // These answers cannot win or tie, just like one without votes.
-  const out = [...withdrawnAnswers(withdrawn), ...abstentionsOf(rule, result.question)]
-  const votes = totals.votes.map((sum, answer) => (out.includes(answer) ? 0n : sum))
+  const votes = lists.map((list) => list.votes)
   switch (rule.kind) {
     case 'motion':
       return decideMotion(rule, votes, hurdles)
     case 'seats':
       return electAnswers({ ...rule, lot }, votes, hurdles)
     case 'lists':
-      return apportionSeats({ ...rule, lot }, listVotes(result, votes, withdrawn), hurdles)
+      return apportionSeats({ ...rule, lot }, lists, hurdles)
     case 'budget':
       return fundProjects({ ...rule, lot }, votes)
     case 'none':
@@ -213,45 +237,15 @@ function verdictOn(
   }
 }
 
-function listVotes(
-  result: VotesResult,
-  votes: readonly bigint[],
-  withdrawn: readonly Withdrawal[],
-): readonly ListVotes[] {
-  return answerRows(result).map((row, list) => ({
-    votes: votes[list]!,
-    withdrawn: withdrawnCandidates(withdrawn, list),
-    ...(row.kind === 'list' && { candidates: candidateRows(result, row).map(({ sum }) => sum) }),
-  }))
-}
-
 function decideNumbers(result: NumbersResult, setting: Setting): DecidedNumbers {
-  const { rule, withdrawn, obstacle, invalid = 0n } = setting
+  const { index, rule, withdrawn, lot, obstacle, whole, doubt } = setting
   const ruled = { ...result, rule, withdrawn }
-  return { ...ruled, verdict: obstacle ?? countVerdict(ruled, invalid) }
-}
-
-type RuledNumbers = Omit<DecidedNumbers, 'verdict'>
-
-/** Counts a ranked or graded question by its rule, without the withdrawn answers. */
-export function countByRule({ question, ballots, rule, withdrawn }: RuledNumbers): Counted | undefined {
-  return countNumbers(question, ballots, {
-    ...(rule.kind === 'ranked' && { mistakes: rule.mistakes }),
-    ...(withdrawn.length > 0 && { withdrawn: withdrawnAnswers(withdrawn) }),
-  })
-}
-
-function countVerdict(ruled: RuledNumbers, invalid: bigint): DecidedNumbers['verdict'] {
-  const { ballots, lacksPaper } = ruled
-  if (lacksPaper) return withheld('paper')
+  if (obstacle !== undefined || result.lacksPaper) return { ...ruled, verdict: obstacle ?? withheld('paper') }
   const counted = countByRule(ruled)
-  if (counted === undefined) return NO_VERDICT
-  // Paper ballots that registrars stated as invalid have no content. They are numbered after all others.
-  const onPaper = Array.from({ length: Number(invalid) }, (_, i) => ballots.length + i)
-  const outcome = { ...counted.outcome, invalid: [...counted.outcome.invalid, ...onPaper] }
-  return {
-    kind: 'count',
-    status: outcome.winners.length === 0 ? 'nobody' : 'elected',
-    counted: { ...counted, outcome },
-  }
+  if (counted === undefined) return { ...ruled, verdict: NO_VERDICT }
+  const verdict = countVerdict(ruled, counted, invalidIn(whole.figures, index) ?? 0n, lot)
+  const isUncertain =
+    doubt !== undefined &&
+    !winnersStand(counted, result.ballots, { tooMany: Number(doubt.tooMany), tooFew: Number(doubt.tooFew) })
+  return { ...ruled, verdict, ...(isUncertain && { isUncertain }) }
 }

@@ -39,6 +39,22 @@ export interface ElectionDecision {
   readonly declaredAt?: string
   /** The registrars' remark in their declaration. May be empty. */
   readonly remark?: string
+  /** Missing if no ballot is uncertain, and in a final result from before protocol version 6. */
+  readonly uncertain?: Uncertainty
+}
+
+/** The ballots that a result may have too many or too few. A poll adds up those of its electorates. */
+export interface Uncertainty {
+  /** The number of paper ballots without a struck-off voter. */
+  readonly surplus: number
+  /** The number of struck-off voters without a paper ballot. */
+  readonly missing: number
+  /** The number of electronic ballots that are never decrypted, because they are fewer than the minimum. */
+  readonly sealed: number
+  /** Whether paper ballots and struck-off voters differ in weight, and their numbers do not explain it. */
+  readonly hasOtherWeight: boolean
+  /** Whether the registrars accept the difference in their declaration. `remark` has their reason. */
+  readonly isAccepted: boolean
 }
 
 /** An answer, list or candidate. Numbers begin at 0 in the draft's order, and the blank vote has none. */
@@ -67,6 +83,8 @@ export interface QuestionDecision {
     | 'none'
   /** The reason for the status `withheld`. */
   readonly reason?: Gap
+  /** Set if uncertain ballots could change the verdict. It is then withheld until they are accepted. */
+  readonly isUncertain?: true
   /** The verdict and its reasons in English. The wording may change. */
   readonly sentences: readonly string[]
   /**

@@ -3,11 +3,11 @@
 import { isoTime } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import type { Hurdle, ListsVerdict, SeatsVerdict } from '../../core/election/verdict/index.ts'
-import { blankIn, type Counted } from '../counting/counted.ts'
+import { blankIn, type Counted, isByLot } from '../counting/counted.ts'
 import { countView } from '../counting/view.ts'
 import type { CountJson } from '../counting/view-types.ts'
 import { answerNames, namedBase } from '../rules/index.ts'
-import { countByRule } from './decide.ts'
+import { countByRule } from './count.ts'
 import type {
   DecidedList,
   DecidedTie,
@@ -42,6 +42,7 @@ export function decisionJson(decision: Decision): ElectionDecision {
         ties: [],
         ...(one.kind === 'votes' && votesFields(one)),
         ...(one.withdrawn.length > 0 && { withdrawn: withdrawnNames(one.question, one.withdrawn) }),
+        ...(one.isUncertain && { isUncertain: true }),
         ...verdictFields(one),
       }
     }),
@@ -64,6 +65,7 @@ export function decisionJson(decision: Decision): ElectionDecision {
     mayLackPaper,
     ...(finality && { finality: finality.status }),
     ...(finality?.status === 'declared' && { declaredAt: isoTime(finality.time), remark: finality.remark }),
+    ...(decision.uncertain && { uncertain: decision.uncertain }),
   }
 }
 
@@ -135,11 +137,16 @@ function verdictFields(one: DecidedQuestion): Fields {
       }
     }
     case 'count': {
-      const { winners, ties, seats } = verdict.counted.outcome
+      const { outcome, openTie, lot } = verdict.counted
+      const { winners, seats } = outcome
+      const ties = outcome.ties.map(
+        (tie): NumberedTie => (isByLot(tie, lot) ? { ...tie, isByLot: true } : tie),
+      )
+      const undecided = openTie?.seats ?? 0
       return {
         winners: named(winners, names),
-        ties: namedTies(ties, names),
-        seats: { all: seats, undecided: 0, empty: seats - winners.length },
+        ties: namedTies(openTie ? [...ties, openTie] : ties, names),
+        seats: { all: seats, undecided, empty: seats - winners.length - undecided },
       }
     }
   }

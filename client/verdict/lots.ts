@@ -1,5 +1,5 @@
 /**
- * Finds the ties for which registrars can draw a lot. Counts of rankings and grades break all their ties.
+ * Finds the ties for which registrars can draw a lot.
  *
  * If a lot in a budget leads to a second tie, the question's lot must name the projects of both ties.
  */
@@ -23,6 +23,7 @@ export function openTieOf(
   verdict: Verdict,
 ): (Omit<SeatTie, 'seats'> & { readonly seats?: number }) | undefined {
   if (verdict.status !== 'tied') return undefined
+  if (verdict.kind === 'count') return verdict.counted.openTie
   return verdict.kind === 'budget' ? verdict.ties.at(-1) : verdict.tie
 }
 

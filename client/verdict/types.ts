@@ -11,6 +11,7 @@ import type { Withdrawal } from '../../core/ledger/index.ts'
 import type { Counted } from '../counting/counted.ts'
 import type { ElectionResult, Finality, Gap, NumbersResult, VotesResult } from '../result/index.ts'
 import type { NamedBase } from '../rules/index.ts'
+import type { Uncertainty } from './json-types.ts'
 
 export interface Decision extends ElectionResult {
   readonly questions: readonly DecidedQuestion[]
@@ -19,6 +20,7 @@ export interface Decision extends ElectionResult {
   readonly quorum?: QuorumFigures
   /** Missing without a result, for an archive, and before protocol version 5. */
   readonly finality?: Finality
+  readonly uncertain?: Uncertainty
   /** Whether the figures come from an archive, which cannot show that people voted on paper. */
   readonly mayLackPaper: boolean
   /** Whether a poll's sum has the paper ballots of only some electorates. */
@@ -44,6 +46,8 @@ export type DecidedQuestion = DecidedVotes | DecidedNumbers
 export interface DecidedVotes extends VotesResult {
   readonly withdrawn: readonly Withdrawal[]
   readonly rule: QuestionRule
+  /** Set if uncertain ballots could change the verdict. It is then withheld until they are accepted. */
+  readonly isUncertain?: true
   readonly verdict: NoDecision | NoVerdict | MotionVerdict | SeatsVerdict | ListsVerdict | BudgetVerdict
   /** The votes of which the answers' percentages are shares. Missing if their number is unknown. */
   readonly base?: NamedBase & { readonly votes: bigint }
@@ -56,6 +60,8 @@ export interface DecidedVotes extends VotesResult {
 export interface DecidedNumbers extends NumbersResult {
   readonly withdrawn: readonly Withdrawal[]
   readonly rule: QuestionRule
+  /** Set if uncertain ballots could change the verdict. It is then withheld until they are accepted. */
+  readonly isUncertain?: true
   readonly verdict: NoDecision | NoVerdict | CountVerdict
 }
 
@@ -74,9 +80,9 @@ export interface NoVerdict {
   readonly equal: readonly { readonly answers: readonly number[]; readonly votes: bigint }[]
 }
 
-/** The verdict on a ranked or graded question. Its method always breaks ties. */
+/** The verdict on a ranked or graded question. It can be `tied` only if a lot decides its ties. */
 export interface CountVerdict {
   readonly kind: 'count'
-  readonly status: 'elected' | 'nobody'
+  readonly status: 'elected' | 'tied' | 'nobody'
   readonly counted: Counted
 }

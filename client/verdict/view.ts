@@ -43,6 +43,7 @@ function questionView(one: DecidedQuestion, decision: Decision, words: VerdictWo
     one.kind === 'votes' ? votesContent(one, decision, words) : numbersContent(one, decision, words)
   const { kind } = one.verdict
   const reasons = [...content.reasons, ...(content.headline.length > 0 ? paperDoubts(decision, words) : [])]
+  reasons.push(...certaintyLines(one, decision, words))
   const withdrawn = withdrawnNames(one.question, one.withdrawn).map(words.name)
   if (withdrawn.length > 0) reasons.unshift(words.verdict.withdrawn({ names: words.format.all(withdrawn) }))
   if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, words))
@@ -168,15 +169,38 @@ function quorumFigureLines(
   return [t.quorum[quorum.counts]({ needed: text(quorum.needed), reached: text(quorum.reached) })]
 }
 
-/** Says so if strikes are unfinished, or if the paper count was restated or does not fit the strikes. */
-function paperDoubts(
-  { turnout, isPaperUnfinished, isPaperRestated, undecidedStrikes }: Decision,
-  { verdict: t, format }: VerdictWords,
+/** Says how many ballots are uncertain, and why. */
+export function uncertainLines(
+  { uncertain }: Decision,
+  { verdict, format }: VerdictWords,
 ): readonly string[] {
+  if (uncertain === undefined) return []
+  const lines = (['surplus', 'missing', 'sealed'] as const)
+    .filter((kind) => uncertain[kind] > 0)
+    .map((kind) => verdict.uncertain[kind]({ number: format.number(uncertain[kind]) }))
+  return uncertain.hasOtherWeight ? [...lines, verdict.uncertain.weight] : lines
+}
+
+/** Says why a verdict stands although some ballots are uncertain. */
+function certaintyLines(
+  { verdict, isUncertain }: DecidedQuestion,
+  { uncertain }: Decision,
+  { verdict: t }: VerdictWords,
+): readonly string[] {
+  if (uncertain === undefined || verdict.kind === 'withheld') return []
+  if (isUncertain) return [t.uncertain.accepted]
+  return verdict.kind === 'none' ? [] : [t.uncertain.harmless]
+}
+
+/** Says so if strikes are unfinished, if the paper count was restated, or if ballots are uncertain. */
+function paperDoubts(decision: Decision, words: VerdictWords): readonly string[] {
+  const { turnout, isPaperUnfinished, isPaperRestated, undecidedStrikes } = decision
+  const { verdict: t, format } = words
   const ballots = turnout.ballots.paper
   const voters = turnout.voters.paper ?? 0n
   const others = isPaperRestated ? [t.paperRestated] : []
   if (undecidedStrikes > 0) others.push(t.undecidedStrikes({ voters: format.number(undecidedStrikes) }))
+  if (decision.uncertain !== undefined) return [...others, ...uncertainLines(decision, words)]
   if (ballots === undefined || ballots === voters || isPaperUnfinished) return others
   return [t.paperDiffers({ ballots: format.number(ballots), voters: format.number(voters) }), ...others]
 }

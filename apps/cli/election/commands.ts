@@ -114,6 +114,7 @@ export function declaring(command: Command): Command {
       'the lot that was drawn for a tie: all tied names, in the order in which they win',
     )
     .option('--leave-tie', 'declare the result although a tie is open; no lot can be recorded later')
+    .option('--accept-difference', 'declare although uncertain ballots could change it; needs --reason')
     .option('--reason <text>', 'a public remark, such as who drew the lot')
     .explain(DECLARE_HELP)
     .runs(async () => (await import('./ending.ts')).runDeclare)
@@ -134,6 +135,10 @@ const DECLARE_HELP = `
 A result is provisional until as many registrars as must sign the roll have declared it. Afterwards nothing can
 change it. If people voted on paper, the registrars must first agree on the totals (\`psephos election paper\`).
 A poll is declared as a whole. For a series or meeting, all results that are ready are declared.
+
+Ballots are uncertain if paper ballots and struck-off voters differ, or if too few electronic ballots stay
+sealed. If they could change a verdict, give --accept-difference with a public --reason, or void the result
+with \`psephos change cancel\`.
 
 If the rules leave a tie open, draw a lot and give it with --lot, or give --leave-tie. For several ties, write
 the names of one tie after those of the other. All registrars must give the same lot. It needs protocol version 5.`
@@ -273,7 +278,8 @@ and candidates of it
 \`psephos count --help\` explains the methods. Rankings and grades become public one by one, without names,
 and all voters must have the same weight. All but the first kind need protocol version 2 (\`psephos
 governance show\`). In rankings and grades, ties go to the first answer, or by tieOrder: [all answers in the
-order in which they win], or first by ties: "earlier-rounds".
+order in which they win], or first by ties: "earlier-rounds". With lot: true, registrars draw a lot for a
+tie that changes who wins (protocol version 6).
 
 These optional fields need protocol version 4. Paths count from FILE. The files stay public for good:
   organiser                {name: "Town of Marathon", colour: "#1d4f91", logo: "logo.png"}

@@ -1,6 +1,5 @@
 /** Reads what the last tasks of an election depend on: its poll, its ties, and the seats that lack a holder. */
 import { haveSameQuestions } from '../../../client/index.ts'
-import { isNumbers } from '../../../core/election/index.ts'
 import { type ElectionRecord, pollIdIn, seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
 import { type Family, readFamily } from '../../office/changes/scope.ts'
 import { contestsOf } from '../../office/ending/declaration.ts'
@@ -32,9 +31,7 @@ export async function declarationId(network: NetworkCache, { folder, slowest }: 
 
 /** Whether a provisional result has a tie that only a lot can decide. */
 export function hasOpenTie({ all, isPoll }: Family): boolean {
-  // The count of rankings and grades takes long, and breaks all its ties.
-  const canTie = (one: ElectionRecord): boolean =>
-    one.ending !== undefined && statusOf(one) === 'tallied' && !one.draft.questions.every(isNumbers)
+  const canTie = (one: ElectionRecord): boolean => one.ending !== undefined && statusOf(one) === 'tallied'
   if (!all.some(canTie) || (isPoll && !haveSameQuestions(all))) return false
   return contestsOf({ all: isPoll ? all : all.filter(canTie), isPoll }).some(({ ties }) => ties.length > 0)
 }

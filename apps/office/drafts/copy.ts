@@ -193,6 +193,7 @@ function questionFields(asked: AnyQuestion): Fields {
     points: settings.most,
     ties: settings.looksBack ? 'earlier-rounds' : undefined,
     tieOrder: settings.tieOrder?.map((answer) => answers[answer]),
+    lot: stated.hasLot,
     blank: isBlankAllowed,
   })
 }

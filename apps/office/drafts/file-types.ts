@@ -293,8 +293,10 @@ export interface RankedQuestion extends Answered, Pick<Seats, 'tieOrder'>, Prese
   readonly points?: number
   /** How instant runoff and STV count a ranking with an empty or shared place. */
   readonly mistakes?: Mistakes
-  /** Settles a tie by earlier rounds first. Otherwise it goes by `tieOrder`, or to the first answer. */
+  /** Settles a tie by earlier rounds first. Otherwise it goes by `lot`, `tieOrder`, or to the first answer. */
   readonly ties?: 'earlier-rounds'
+  /** Registrars draw a lot for a tie that changes who wins. It needs protocol version 6. */
+  readonly lot?: Flag
   /** Voters can vote blank. Default: `true`. */
   readonly blank?: Flag
 }

@@ -36,6 +36,7 @@ const COUNTED = z.strictObject({
   points: z.int().min(1).max(255).optional(),
   ties: z.literal('earlier-rounds').optional(),
   tieOrder: z.array(z.string()).optional(),
+  lot: z.boolean().optional(),
   blank: z.boolean().default(true),
 } satisfies FieldsOf<Omit<RankedQuestion, 'mistakes' | keyof Presentation>>)
 /** The short form of a question in which voters give each answer a number. */
@@ -103,7 +104,7 @@ function beleniosForm(question: unknown, field: DraftField): object | string | u
 }
 
 function countedForm(written: CountedQuestion, field: DraftField): object | string | undefined {
-  const { question, answers, method, grades = [], seats, points, ties, tieOrder, blank } = written
+  const { question, answers, method, grades = [], seats, points, ties, tieOrder, lot, blank } = written
   if (written.grades && grades.length < 2)
     return field.at('grades').note('grades-few', { number: numberOf(field) })
   if (GRADED.includes(method) !== grades.length > 0)
@@ -118,6 +119,7 @@ function countedForm(written: CountedQuestion, field: DraftField): object | stri
     return `${count(seats, 'seat')}, but ${count(answers.length, 'answer')}; add answers, or lower "seats"`
   if (method === 'instant-runoff' && (seats ?? 1) > 1)
     return `the method ${method} fills one seat; for ${seats} seats, use stv or scottish-stv`
+  if (lot && tieOrder) return 'it has both "lot" and "tieOrder"; keep one of them'
   const order = tieOrder && tieOrderOf(tieOrder, field, answers)
   const settings = {
     answers: answers.length,
@@ -126,7 +128,7 @@ function countedForm(written: CountedQuestion, field: DraftField): object | stri
     ...(ties && { looksBack: true }),
     ...(order && { tieOrder: order }),
   }
-  const extra = methodExtra({ method, settings, grades, isBlankAllowed: blank })
+  const extra = methodExtra({ method, settings, grades, isBlankAllowed: blank, ...(lot && { hasLot: lot }) })
   const draft: NumbersQuestion = { type: 'NonHomomorphic', question, answers, extra }
   if (statedMethod(draft) === undefined)
     return `the method ${method} does not have these seats, points or rules for ties`

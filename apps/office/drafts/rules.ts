@@ -7,6 +7,7 @@
 import type { Result } from '../../../core/base/index.ts'
 import { fault, object, oneOf } from '../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
+import { statedMethod } from '../../../core/election/internal.ts'
 import {
   APPORTIONMENTS,
   BASE_FAULTS,
@@ -98,6 +99,11 @@ export function ruledIn(
     parts.map(({ question }) => question),
     field,
   )
+  // Older nodes would accept the question, and then name the first answer as the winner of a tie.
+  if (!applies('reconciliation', version))
+    for (const [i, question] of questions?.entries() ?? [])
+      if (isNumbers(question) && statedMethod(question)?.hasLot)
+        field.at(i, 'lot').note('lot-needs-upgrade', { version })
   const scale = scaleIn(file, draft.at('weightScale'), version)
   if (!statesRules(file) && scale === 1) return questions && { questions }
   const isFixed = Object.values(QUORUM_WORDS.fixed).includes(phraseOf(quorum).ending)

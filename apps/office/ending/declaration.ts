@@ -1,13 +1,23 @@
 /** Plans the declaration of a result, with the lots for its ties. `signChange` signs the plan. */
 import { addFigures, type Figures, recordFigures } from '../../../client/index.ts'
-import { type Decision, decide, type OpenTie, openTies, withLot } from '../../../client/verdict/index.ts'
+import {
+  type Decision,
+  decide,
+  ENGLISH_VERDICTS,
+  type OpenTie,
+  openTies,
+  uncertainLines,
+  withLot,
+} from '../../../client/verdict/index.ts'
 import { optionWords, shell } from '../../../core/base/index.ts'
 import {
+  applies,
   type DeclarationAct,
   type ElectionRecord,
   isRoster,
   isVoid,
   type Lot,
+  pollIdIn,
   resultFigures,
   statusOf,
 } from '../../../core/ledger/index.ts'
@@ -15,7 +25,7 @@ import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { electionName, planRequests, refused, type Signer } from '../changes/requests.ts'
 import type { Family } from '../changes/scope.ts'
 import { obstacleTo, waitingActs } from '../changes/standing.ts'
-import { OfficeError } from '../error.ts'
+import { OfficeError, usageError } from '../error.ts'
 import type { Problem } from '../problem.ts'
 import { requireSameQuestions } from '../records/other-questions.ts'
 import { oneLine } from '../text.ts'
@@ -30,6 +40,8 @@ export interface Contest {
   readonly decision: Decision
   /** The ties that `lots` leave open. */
   readonly ties: readonly OpenTie[]
+  /** Whether uncertain ballots could change a verdict, so that it needs their acceptance. */
+  readonly isUncertain: boolean
 }
 
 /** The drawn lots of each contest, by its `election`. `withLot` adds one. */
@@ -39,6 +51,8 @@ export interface Declaring {
   readonly lots?: DrawnLots
   /** Whether the ties without a lot are to stay open for ever. */
   readonly leavesTies?: boolean
+  /** Whether verdicts are to stand although uncertain ballots could change them. It needs a reason. */
+  readonly acceptsDifference?: boolean
   /** A public remark. Default: that of a waiting request, or else none. */
   readonly reason?: string | undefined
   readonly now?: number
@@ -49,14 +63,24 @@ export interface DeclarationPlan extends ChangePlan<DeclarationAct> {
   readonly contests: readonly Contest[]
 }
 
-/** Returns the contests whose results are provisional. Fails if a lot fits no tie, or a poll has no sum. */
-export function contestsOf({ all, isPoll }: Family, drawn: DrawnLots = {}): readonly Contest[] {
+/**
+ * Returns the contests whose results are provisional, as if the uncertain ballots of the elections `accepted`
+ * were accepted. Fails if a lot fits no tie, or a poll has no sum.
+ */
+export function contestsOf(
+  { all, isPoll }: Family,
+  drawn: DrawnLots = {},
+  accepted: readonly ElectionRecord[] = [],
+): readonly Contest[] {
   if (isPoll) requireSameQuestions(all)
   const provisional = all.filter((record) => statusOf(record) === 'tallied')
   const groups = isPoll && provisional.length > 0 ? [provisional] : provisional.map((record) => [record])
   return groups.map((records) => {
     const election = records[0]!.draft.uuid
-    const figures = isPoll ? addFigures(all.map(recordFigures))! : recordFigures(records[0]!)
+    const own = isPoll ? addFigures(all.map(recordFigures))! : recordFigures(records[0]!)
+    const figures: Figures = records.some((one) => accepted.includes(one))
+      ? { ...own, isAccepted: true }
+      : own
     const lots = drawn[election] ?? []
     const unfit = lots.find((lot) => !fitsTies(figures, lot))
     if (unfit !== undefined)
@@ -64,8 +88,12 @@ export function contestsOf({ all, isPoll }: Family, drawn: DrawnLots = {}): read
         'lot-unfit',
         `${electionName(records[0]!)}: the lot for question ${unfit.question + 1} must order exactly the tied answers`,
       )
-    const decision = decide({ ...figures, lots })
-    return { election, records, lots, decision, ties: openTies(decision) }
+    const decided = decide({ ...figures, lots })
+    const isUncertain = decided.questions.some((one) => one.isUncertain)
+    // A declaration accepts no ballots that cannot change a verdict.
+    const harmless = !isUncertain && decided.uncertain
+    const decision = harmless ? { ...decided, uncertain: { ...harmless, isAccepted: false } } : decided
+    return { election, records, lots, decision, ties: openTies(decision), isUncertain }
   })
 }
 
@@ -87,7 +115,7 @@ function fitsTies(figures: Figures, { question, order }: Lot): boolean {
 export function planDeclaration(
   family: Family,
   signer: Signer,
-  { lots, leavesTies = false, reason, now = Date.now() }: Declaring = {},
+  { lots, leavesTies = false, acceptsDifference = false, reason, now = Date.now() }: Declaring = {},
 ): DeclarationPlan {
   const { all, isPoll } = family
   const members = all.filter((record) => all.length === 1 || !(isRoster(record) || isVoid(record)))
@@ -101,18 +129,46 @@ export function planDeclaration(
   if (first !== undefined && (isPoll || leftOut.length === open.length))
     throw refused(first.record, first.why)
   const ready = all.filter((record) => !leftOut.some((one) => one.record === record))
-  const contests = contestsOf({ all: ready, isPoll }, lots)
+  const contests = contestsOf({ all: ready, isPoll }, lots, ready)
+  const uncertain = contests.find(({ isUncertain }) => isUncertain)
+  if (uncertain !== undefined && !acceptsDifference) throw differenceOpen(uncertain, isPoll)
   const tied = contests.find(({ ties }) => ties.length > 0)
   if (tied !== undefined && !leavesTies) throw tieOpen(tied)
-  const wishes = contests.flatMap(({ records, lots: own }) =>
-    records.map((record) => ({ record, change: declarationOf(record, own) })),
+  const wishes = contests.flatMap(({ records, lots: own, isUncertain }) =>
+    records.map((record) => ({ record, change: declarationOf(record, own, isUncertain) })),
   )
   const requests = planRequests(wishes, reason, signer, now)
+  if (uncertain !== undefined && requests.some(({ request }) => request.reason === ''))
+    throw usageError('accepting the difference needs a public reason; give a --reason')
   return { ...changePlan(requests), leftOut, contests, problems: declarationProblems(contests, now) }
 }
 
-function declarationOf(record: ElectionRecord, lots: readonly Lot[]): DeclarationAct {
-  return { kind: 'declare', figures: resultFigures(record), lots }
+function declarationOf(record: ElectionRecord, lots: readonly Lot[], accepts = false): DeclarationAct {
+  const acceptsDifference = accepts && applies('reconciliation', record)
+  return {
+    kind: 'declare',
+    figures: resultFigures(record),
+    lots,
+    ...(acceptsDifference && { acceptsDifference }),
+  }
+}
+
+/** Whether the registrars can void a contest instead of accepting its difference. */
+export function isVoidable({ records, isUncertain }: Contest): boolean {
+  return isUncertain && records.every((record) => applies('reconciliation', record))
+}
+
+function differenceOpen(contest: Contest, isPoll: boolean): OfficeError {
+  const { election, records, decision } = contest
+  const id = (isPoll && pollIdIn(election)) || election
+  const voiding = shell`psephos change cancel ${id} --reason TEXT --key REGISTRAR.key --home DIR`
+  return new OfficeError(
+    'difference-open',
+    `${isPoll ? `poll ${id}` : electionName(records[0]!)}: uncertain ballots could change the verdict. ` +
+      `${uncertainLines(decision, ENGLISH_VERDICTS).join(' ')} If the paper totals are wrong, correct them. ` +
+      'To declare the result as it was counted, add --accept-difference and a public --reason' +
+      (isVoidable(contest) ? `. To void it and vote again: ${voiding}` : ''),
+  )
 }
 
 function tieOpen({ records, ties: [tie] }: Contest): OfficeError {
@@ -126,14 +182,15 @@ function tieOpen({ records, ties: [tie] }: Contest): OfficeError {
 
 /** Lists what a declaration would fix for ever, although it is unfinished. */
 export function declarationProblems(contests: readonly Contest[], now: number): readonly Problem[] {
-  return contests.flatMap(({ election, records, decision, ties }) => {
+  return contests.flatMap(({ election, records, decision, ties, isUncertain }) => {
     const name = oneLine(records[0]!.draft.name)
     const facts = {
       withheld: decision.questions.some(({ verdict }) => verdict.status === 'withheld'),
+      difference: isUncertain && decision.uncertain?.isAccepted,
       tie: ties.length > 0,
       totals: waitingActs(records, now).some(({ request }) => request.change.kind === 'totals'),
     }
-    return (['withheld', 'tie', 'totals'] as const)
+    return (['withheld', 'difference', 'tie', 'totals'] as const)
       .filter((fact) => facts[fact])
       .map(
         (fact): Problem => ({

@@ -9,9 +9,10 @@ import { contestsOf, type DrawnLots } from './declaration.ts'
 
 /** Reads the names of `--lot`. They order one tie after the other. */
 export function lotsFrom(family: Family, names: readonly string[], lots: DrawnLots = {}): DrawnLots {
-  const contests = contestsOf(family, lots)
+  if (names.length === 0) return lots
+  const contests = contestsOf(family, lots, family.all)
   // A repeated command finds the result declared.
-  if (names.length === 0 || contests.length === 0) return lots
+  if (contests.length === 0) return lots
   for (const { election, ties } of contests)
     for (const tie of ties) {
       const order = orderIn(tie, names)

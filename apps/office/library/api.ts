@@ -185,11 +185,17 @@ export interface Registrar {
   planRelease(id: string, options?: { readonly reason?: string }): Promise<RequestPlan>
   /**
    * Plans to make a result final, like `psephos election declare`. A tie fails with `tie-open`, unless `lot`
-   * has the tied names in the order in which they win, or `leaveTie` is true.
+   * has the tied names in the order in which they win, or `leaveTie` is true. If uncertain ballots could
+   * change a verdict, it fails with `difference-open`, unless `acceptDifference` is true and has a `reason`.
    */
   planDeclaration(
     id: string,
-    options?: { readonly reason?: string; readonly lot?: readonly string[]; readonly leaveTie?: boolean },
+    options?: {
+      readonly reason?: string
+      readonly lot?: readonly string[]
+      readonly leaveTie?: boolean
+      readonly acceptDifference?: boolean
+    },
   ): Promise<RequestPlan>
   /** Lists the requests that wait for signatures, without rolls and strikes. */
   requests(id: string): Promise<readonly RequestStatus[]>

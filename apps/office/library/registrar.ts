@@ -23,7 +23,11 @@ import { codeMaker, rollPlanner } from './rolls.ts'
 
 const ID = z.string()
 const REASON = z.strictObject({ reason: z.string().optional() })
-const DECLARING = REASON.extend({ lot: z.array(z.string()).optional(), leaveTie: z.boolean().optional() })
+const DECLARING = REASON.extend({
+  lot: z.array(z.string()).optional(),
+  leaveTie: z.boolean().optional(),
+  acceptDifference: z.boolean().optional(),
+})
 const TIME = z.union([z.string(), z.date().transform((date) => date.toISOString())], 'give a Date or a text')
 const CHANGE = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['cancel', 'close']) }),

@@ -53,9 +53,10 @@ import { oneLine } from '../text.ts'
 import { describeDifference } from './declaration-difference.ts'
 import type { DeclaredResult, Layout } from './declaration-layout.ts'
 import { LAYOUT_1 } from './layout-1/page.ts'
+import { LAYOUT_2 } from './layout-2/page.ts'
 
 /** The layouts in the order of their numbers, from 1. New declarations get the last one. */
-const LAYOUTS: readonly Layout[] = [LAYOUT_1]
+const LAYOUTS: readonly Layout[] = [LAYOUT_1, LAYOUT_2]
 
 const FILE = objectShape({
   psephos: literalShape('declaration'),
@@ -161,6 +162,8 @@ function fileOf(
   if (!layout.hasLanguage(language) || !canShowTimesIn(timeZone))
     throw malformed(`the language "${oneLine(language)}" or the time zone ${timeZone} is unknown here`)
   const { elections, genesis } = orFail(verifyDeclarationProof(proof, trust))
+  if (layout === LAYOUT_1 && elections.some(({ record }) => applies('reconciliation', record)))
+    throw malformed('layout 1 would hide the uncertain ballots of an election of protocol version 6')
   const results = resultsOf(id, elections, trust)
   if (results.length === 0) throw new OfficeError('bad-proof', `the file proves no declared result of ${id}`)
   const pages = layout.draw(results, { trust, genesis }, language, timeZone)

@@ -72,16 +72,27 @@ export interface NamedDeclaration {
   readonly reason?: string | undefined
   readonly lot?: readonly string[] | undefined
   readonly leaveTie?: boolean | undefined
+  readonly acceptDifference?: boolean | undefined
 }
 
 /** Plans the declaration of the provisional results. */
 export async function planNamedDeclaration(
   { client, key }: Session,
   id: string,
-  { reason, lot = [], leaveTie: leavesTies = false }: NamedDeclaration,
+  {
+    reason,
+    lot = [],
+    leaveTie: leavesTies = false,
+    acceptDifference: acceptsDifference = false,
+  }: NamedDeclaration,
 ): Promise<DeclarationPlan> {
   const family = await withPoll(client, id)
-  const plan = planDeclaration(family, key, { lots: lotsFrom(family, lot), leavesTies, reason })
+  const plan = planDeclaration(family, key, {
+    lots: lotsFrom(family, lot),
+    leavesTies,
+    acceptsDifference,
+    reason,
+  })
   if (plan.requests.length === 0 && lot.length > 0) requireDeclaredLot(family, lot)
   return plan
 }

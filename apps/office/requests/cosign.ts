@@ -1,4 +1,5 @@
 /** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
+import { applies, isAccepting } from '../../../core/ledger/index.ts'
 import { type AnyPlan, changePlan, planCosigning, requestsCalled, signable } from '../changes/plan.ts'
 import type { Signer } from '../changes/requests.ts'
 import type { Family } from '../changes/scope.ts'
@@ -32,6 +33,10 @@ export function planSignature(
     record.draft.uuid,
     'lots' in change ? change.lots : [],
   ])
-  const contests = contestsOf({ all: isPoll ? all : records, isPoll }, Object.fromEntries(lots))
+  // Before protocol version 6, the declaration itself accepts.
+  const accepted = parts.flatMap(({ record, request }) =>
+    isAccepting(request.change) || !applies('reconciliation', record) ? [record] : [],
+  )
+  const contests = contestsOf({ all: isPoll ? all : records, isPoll }, Object.fromEntries(lots), accepted)
   return { ...plan, contests, problems: declarationProblems(contests, now) }
 }

@@ -39,6 +39,13 @@ export type MethodOutcome =
   | ({ readonly kind: 'grades' } & GradesOutcome)
   | ({ readonly kind: 'points' } & PointsOutcome)
 
+/** A finished count, with the method and settings that gave it. */
+export interface Count {
+  readonly method: Method
+  readonly settings: CountSettings
+  readonly outcome: MethodOutcome
+}
+
 /** Maximum value that a Belenios ballot can give to an answer. */
 const NUMBER_MAX = 255
 

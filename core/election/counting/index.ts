@@ -5,6 +5,7 @@
 
 export { standingAnswers } from './ballots.ts'
 export { type CountSettings, countBallots, METHODS, type Method, type MethodOutcome } from './count.ts'
+export { type DecisiveTie, decisiveTie } from './decisive-tie.ts'
 export {
   type Approvals,
   ballotsPreferring,
@@ -14,6 +15,7 @@ export {
 } from './equal-shares.ts'
 export { addFractions, compareFractions, decimalText } from './fraction.ts'
 export { countMajorityJudgment, type GradeSettings, type GradesOutcome } from './majority-judgment.ts'
+export { winnersStand } from './margins.ts'
 export type { Round, RoundsOutcome, Transfer } from './papers.ts'
 export { countBorda, countScore, type PointsOutcome, type ScoreSettings } from './points.ts'
 export { MISTAKES, type Mistakes, preferencesOf } from './preferences.ts'

@@ -42,7 +42,7 @@ export function countMajorityJudgment(ballots: readonly Ballot[], settings: Grad
   const grades = Array.from({ length: answers }, () => Array.from({ length: settings.grades }, () => 0))
   for (const { content, count } of groups)
     for (const answer of standing) grades[answer]![content[answer]! - 1]! += count
-  const ranking = groupsOf(standing, (one, other) => compare(grades[one]!, grades[other]!, middle))
+  const ranking = groupsOf(standing, (one, other) => compareGrades(grades[one]!, grades[other]!, middle))
   const middles = grades.map((row) => middlesOf(row, middle).next().value ?? 0)
   // If there is only one grade, it is also the best one.
   const worst = Math.max(settings.grades, 2)
@@ -50,7 +50,12 @@ export function countMajorityJudgment(ballots: readonly Ballot[], settings: Grad
   return { ...sorted, grades, middles, ...fillSeats(ranking, settings, hasSupport) }
 }
 
-function compare(one: readonly number[], other: readonly number[], middle: GradeSettings['middle']): number {
+/** Compares how often two answers got each grade. Negative if the first answer is the better one. */
+export function compareGrades(
+  one: readonly number[],
+  other: readonly number[],
+  middle: GradeSettings['middle'],
+): number {
   if (one.every((count, grade) => count === other[grade])) return 0
   const others = middlesOf(other, middle)
   for (const grade of middlesOf(one, middle)) {

@@ -129,7 +129,7 @@ export function pick(
   votes: readonly bigint[],
   tieOrder: readonly number[],
   earlier: readonly Round[] = [],
-): { readonly answer: number; readonly tie?: Pick<Tie, 'answers' | 'chosen' | 'by'> } {
+): { readonly answer: number; readonly tie?: Omit<Tie, 'about'> } {
   const equal = extremes(which, [...among], (answer) => votes[answer]!)
   if (equal.length === 1) return { answer: equal[0]! }
   let left = equal
@@ -139,7 +139,8 @@ export function pick(
   }
   const inOrder = tieOrder.filter((answer) => left.includes(answer))
   const answer = which === 'most' ? inOrder[0]! : inOrder.at(-1)!
-  return { answer, tie: { answers: equal, chosen: [answer], by: 'order' } }
+  const narrowed = left.length < equal.length && { narrowed: left }
+  return { answer, tie: { answers: equal, chosen: [answer], by: 'order', ...narrowed } }
 }
 
 function extremes(

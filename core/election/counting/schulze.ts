@@ -43,10 +43,14 @@ export function countSchulze(ballots: readonly Ballot[], settings: Settings): Pa
   return { ...sorted, pairs, chains, ...fillSeats(rankingOf(standing, chains), settings, isRanked) }
 }
 
-function strongestChains(pairs: readonly (readonly number[])[]): readonly (readonly Strength[])[] {
+/** Finds the strongest chain between all answers. `adjust` can change the votes of each comparison first. */
+export function strongestChains(
+  pairs: PairsOutcome['pairs'],
+  adjust: (votes: Strength) => Strength = (votes) => votes,
+): PairsOutcome['chains'] {
   const answers = pairs.length
   const chains = square(answers, (i, j): Strength => {
-    const [won, lost] = [pairs[i]![j]!, pairs[j]![i]!]
+    const [won, lost] = adjust([pairs[i]![j]!, pairs[j]![i]!])
     return won > lost ? [won, lost] : [0, 0]
   })
   for (let by = 0; by < answers; by++)
@@ -74,7 +78,8 @@ function rankingOf(answers: readonly number[], chains: PairsOutcome['chains']): 
   return ranking
 }
 
-function isStronger([won, lost]: Strength, [otherWon, otherLost]: Strength): boolean {
+/** Whether the first defeat or chain is stronger than the second. */
+export function isStronger([won, lost]: Strength, [otherWon, otherLost]: Strength): boolean {
   return won === otherWon ? lost < otherLost : won > otherWon
 }
 

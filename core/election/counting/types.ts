@@ -47,6 +47,14 @@ export interface Tie {
    * are numbered from 1.
    */
   readonly by: 'order' | { readonly round: number }
+  /** The answers among which the order chose, if earlier rounds left only some of `answers` tied. */
+  readonly narrowed?: readonly number[]
+}
+
+/** The maximum numbers of ballots that a count should not have, and that it lacks. */
+export interface Doubt {
+  readonly tooMany: number
+  readonly tooFew: number
 }
 
 export interface Outcome {

@@ -20,6 +20,7 @@
  * - `points`: the most points that a voter may give to one answer.
  * - `ties`: whether earlier rounds break ties.
  * - `tieOrder`: all answers, numbered from 0, in the order in which they win ties.
+ * - `lot`: true if, without `tieOrder`, a lot decides each tie that changes who wins.
  *
  * Validators use {@link statedMethod} to check an election's rules. So a change in what it accepts, such as a
  * new method, needs a new protocol version.
@@ -36,6 +37,8 @@ export interface StatedMethod {
   readonly grades: readonly string[]
   /** Whether voters may cast a blank vote, without any rank, grade or point. */
   readonly isBlankAllowed: boolean
+  /** Set if a lot after the count gives the order for ties. */
+  readonly hasLot?: true
 }
 
 const NAMES: Readonly<Record<Method, readonly [type: string, method: string]>> = {
@@ -84,14 +87,15 @@ export function statedMethod({ answers, extra }: NumbersQuestion): StatedMethod 
     ...(ties === EARLIER_ROUNDS && { looksBack: true }),
     ...(tieOrder !== undefined && { tieOrder }),
   }
-  return { method, settings, grades, isBlankAllowed: blank }
+  const hasLot = stated.lot === true && tieOrder === undefined
+  return { method, settings, grades, isBlankAllowed: blank, ...(hasLot && { hasLot }) }
 }
 
 /**
  * Writes the `extra` field of a question that is counted by this method. This is the inverse of {@link
  * statedMethod}.
  */
-export function methodExtra({ method, settings, grades, isBlankAllowed }: StatedMethod): string {
+export function methodExtra({ method, settings, grades, isBlankAllowed, hasLot }: StatedMethod): string {
   const [type, name] = NAMES[method]
   const { seats = 1, most, looksBack, tieOrder } = settings
   return JSON.stringify({
@@ -103,6 +107,7 @@ export function methodExtra({ method, settings, grades, isBlankAllowed }: Stated
     ...(method === 'score' && { points: most ?? POINTS_MAX }),
     ...(looksBack && { ties: EARLIER_ROUNDS }),
     ...(tieOrder && { tieOrder }),
+    ...(hasLot && { lot: true }),
   })
 }
 

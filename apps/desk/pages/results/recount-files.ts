@@ -56,7 +56,7 @@ function writersOf(one: DecidedQuestion, figures: Figures): Readonly<Record<stri
   const { verdict } = one
   const title = one.question.question
   if (one.kind === 'numbers') {
-    if (verdict.kind !== 'count') return {}
+    if (verdict.kind !== 'count' || verdict.status === 'tied') return {}
     const content = { ...verdict.counted, ballots: one.ballots, title }
     const isRanked = KINDS[content.method] === 'places'
     return { ...(isRanked && { blt: () => ballotsBlt(content)! }), csv: () => ballotsCsv(content) }

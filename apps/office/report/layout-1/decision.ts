@@ -15,14 +15,11 @@ import type { Words } from './words.ts'
 /** Returns the section of a question, and the reasons that it gives. `lot` is the sentence about its lot. */
 export function drawQuestion(
   one: DecidedQuestion,
+  { headline, reasons: own }: Sentences,
   lot: readonly string[],
   decision: Decision,
   words: Words,
 ): { readonly section: Html; readonly reasons: readonly string[] } {
-  const { headline, reasons: own } =
-    one.kind === 'votes'
-      ? verdictSentences(one.question, one.rule, one.verdict, words)
-      : numbersSentences(one, decision, words)
   const { kind } = one.verdict
   const reasons = [...own, ...(headline.length > 0 ? paperDoubts(decision, words) : [])]
   const withdrawn = withdrawnNames(one.question, one.withdrawn).map(words.name)
@@ -38,13 +35,25 @@ ${one.kind === 'votes' ? tableHtml(one, decision, words) : ''}
   return { section, reasons }
 }
 
-function numbersSentences(one: DecidedNumbers, { turnout }: Decision, words: Words): Sentences {
+/** Writes the verdict on a question. */
+export function questionSentences(one: DecidedQuestion, decision: Decision, words: Words): Sentences {
+  return one.kind === 'votes'
+    ? verdictSentences(one.question, one.rule, one.verdict, words)
+    : numbersSentences(one, decision, words)
+}
+
+/** Says how many paper ballots a count of rankings or grades includes. */
+export function sourceLines({ turnout }: Decision, { verdict: t, format }: Words): readonly string[] {
+  const { paper = 0n } = turnout.ballots
+  return paper > 0n ? [t.withPaper({ ballots: format.number(paper) })] : []
+}
+
+function numbersSentences(one: DecidedNumbers, decision: Decision, words: Words): Sentences {
   const { question, rule, verdict, ballots } = one
-  const { verdict: t, counting, format } = words
+  const { counting, format } = words
   if (verdict.kind === 'withheld' || verdict.kind === 'no-quorum')
     return verdictSentences(question, rule, verdict, words)
-  const { paper = 0n } = turnout.ballots
-  const sources = paper > 0n ? [t.withPaper({ ballots: format.number(paper) })] : []
+  const sources = sourceLines(decision, words)
   if (verdict.kind === 'count') {
     const { headline, reasons } = countSentences(verdict.counted, words)
     return { headline, reasons: [...reasons, ...sources] }

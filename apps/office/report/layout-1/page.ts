@@ -17,21 +17,35 @@ import { answerNames } from '../../../../client/rules/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { toBase64, toHex } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
-import { closingOf, type ElectionRecord, openingOf, registrarsOf } from '../../../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  hasResult,
+  openingOf,
+  registrarsOf,
+} from '../../../../core/ledger/index.ts'
 import { type DeclaredResult, declaredFigures, type Layout, type Network } from '../declaration-layout.ts'
-import { drawQuestion, finalityLines, turnoutLines } from './decision.ts'
+import { drawQuestion, finalityLines, questionSentences, turnoutLines } from './decision.ts'
 import type { Language } from './format.ts'
 import { type Html, html, isolated, lineHtml, linesHtml, listed, userText } from './markup.ts'
 import { STYLE } from './style.ts'
 import { hasLanguage, type Words, wordsIn } from './words.ts'
 
-export const LAYOUT_1: Layout = {
-  hasLanguage,
-  draw: (results, network, language, timeZone) =>
-    pagesHtml(results, network, wordsIn(language as Language, timeZone)).text,
+export const LAYOUT_1: Layout = layoutWith(questionSentences)
+
+/** Returns a layout with these sheets, in which `sentencesOf` writes the verdict on each question. */
+export function layoutWith(sentencesOf: typeof questionSentences): Layout {
+  return {
+    hasLanguage,
+    draw: (results, network, language, timeZone) => {
+      const words = wordsIn(language as Language, timeZone)
+      const sheets = results.map((result) => sheetHtml(result, network, sentencesOf, words))
+      return pagesHtml(results, sheets, words).text
+    },
+  }
 }
 
-function pagesHtml(results: readonly DeclaredResult[], network: Network, words: Words): Html {
+function pagesHtml(results: readonly DeclaredResult[], sheets: readonly Html[], words: Words): Html {
   const { name, series = name } = results[0]!
   const hash = toBase64(sha256(STYLE))
   const policy = `default-src 'none'; style-src 'sha256-${hash}='; base-uri 'none'; form-action 'none'`
@@ -47,19 +61,24 @@ function pagesHtml(results: readonly DeclaredResult[], network: Network, words: 
 </head>
 <body>
 <main>
-${results.map((result) => sheetHtml(result, network, words))}</main>
+${sheets}</main>
 </body>
 </html>
 `
 }
 
-function sheetHtml(result: DeclaredResult, { trust, genesis }: Network, words: Words): Html {
+function sheetHtml(
+  result: DeclaredResult,
+  { trust, genesis }: Network,
+  sentencesOf: typeof questionSentences,
+  words: Words,
+): Html {
   const { page: t, time } = words
   const figures = declaredFigures(result)
   const decision = decide(figures)
   const scaled = { ...words, weightScale: decision.rules?.weightScale }
   const questions = decision.questions.map((one, i) =>
-    drawQuestion(one, lotLine(figures, i, words), decision, scaled),
+    drawQuestion(one, sentencesOf(one, decision, scaled), lotLine(figures, i, words), decision, scaled),
   )
   const records = result.parts.flatMap(({ record }) => (record.ending?.declaration ? [record] : []))
   const above = [figures.organiser?.name, result.series].filter((name) => name !== undefined)
@@ -92,7 +111,7 @@ function lotLine({ lots, questions }: Figures, question: number, { page, format 
 
 /** Draws the numbers of voters and ballots. The sum of a poll could hide a surplus, so its doubts name it. */
 function reconciliationHtml({ parts }: DeclaredResult, words: Words): Html {
-  const counted = parts.filter(({ record }) => record.result !== undefined)
+  const counted = parts.filter(({ record }) => hasResult(record))
   const all = counted.map(({ record }) => reconciliationOf(record))
   const doubts = counted.flatMap(({ electorate }, i) =>
     electorate === undefined

@@ -33,6 +33,7 @@ export function verdictSentences(
   const names = namesAmong(answerNames(question), words)
   switch (verdict.kind) {
     case 'withheld':
+      assert(verdict.gap !== 'uncertain' && verdict.gap !== 'voided', 'layout 1 draws no later gap')
       return { headline: [t.gaps[verdict.gap]], reasons: [] }
     case 'no-quorum':
       return { headline: [t.noQuorum], reasons: [] }

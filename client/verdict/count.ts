@@ -1,0 +1,59 @@
+/** Gives the verdict on a ranked or graded question, with the lot if the question has one for its ties. */
+import { type DecisiveTie, decisiveTie, type Tie } from '../../core/election/counting/index.ts'
+import { statedMethod } from '../../core/election/internal.ts'
+import { type Counted, countNumbers } from '../counting/counted.ts'
+import { withdrawnAnswers } from './rows.ts'
+import type { CountVerdict, DecidedNumbers } from './types.ts'
+
+export type RuledNumbers = Omit<DecidedNumbers, 'verdict'>
+
+/** Counts a ranked or graded question by its rule, without the withdrawn answers. */
+export function countByRule(
+  { question, ballots, rule, withdrawn }: RuledNumbers,
+  tieOrder?: readonly number[],
+): Counted | undefined {
+  return countNumbers(question, ballots, {
+    ...(rule.kind === 'ranked' && { mistakes: rule.mistakes }),
+    ...(withdrawn.length > 0 && { withdrawn: withdrawnAnswers(withdrawn) }),
+    ...(tieOrder && { tieOrder }),
+  })
+}
+
+/** Turns the count of {@link countByRule} into a verdict. A lot must name all tied answers to decide. */
+export function countVerdict(
+  ruled: RuledNumbers,
+  first: Counted,
+  invalid: bigint,
+  lot: readonly number[] = [],
+): CountVerdict {
+  const counted = statedMethod(ruled.question)?.hasLot ? countWithLot(ruled, first, lot) : first
+  // Paper ballots that registrars stated as invalid have no content. They are numbered after all others.
+  const onPaper = Array.from({ length: Number(invalid) }, (_, i) => ruled.ballots.length + i)
+  const outcome = { ...counted.outcome, invalid: [...counted.outcome.invalid, ...onPaper] }
+  const status = counted.openTie ? 'tied' : outcome.winners.length === 0 ? 'nobody' : 'elected'
+  return { kind: 'count', status, counted: { ...counted, outcome } }
+}
+
+function countWithLot(ruled: RuledNumbers, first: Counted, drawn: readonly number[]): Counted {
+  const tie = decisiveTie(first, ruled.ballots)
+  if (tie === undefined) return { ...first, lot: [] }
+  const lot = drawn.filter((answer) => tie.answers.includes(answer))
+  if (lot.length < tie.answers.length) return untilTie(first, tie)
+  return { ...countByRule(ruled, [...new Set([...lot, ...first.answers.keys()])])!, lot }
+}
+
+/** Cuts a count off at its open tie, so that no screen shows what the order of the answers would decide. */
+function untilTie(counted: Counted, { answers, certain }: DecisiveTie): Counted {
+  const { winners, ties } = counted.outcome
+  const isOpen = ({ by, answers: tied }: Tie): boolean =>
+    by === 'order' && tied.filter((answer) => answers.includes(answer)).length > 1
+  const open = Math.max(0, ties.findIndex(isOpen))
+  const outcome = { ...counted.outcome, winners: certain, ties: ties.slice(0, open) }
+  const tied = { ...counted, outcome, lot: [], openTie: { answers, seats: winners.length - certain.length } }
+  if (outcome.kind !== 'rounds') return tied
+  const [chosen] = ties[open]!.chosen
+  const last = outcome.rounds.findIndex(({ excluded, transfer }) => (excluded ?? transfer?.from) === chosen)
+  const { votes } = outcome.rounds.at(last)!
+  const rounds = [...outcome.rounds.slice(0, last), { votes, elected: [], remaining: [] }]
+  return { ...tied, outcome: { ...outcome, rounds } }
+}

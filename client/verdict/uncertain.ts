@@ -1,0 +1,90 @@
+/**
+ * The rule for uncertain ballots: a verdict stands only if they cannot change it, or if the registrars accept
+ * them. Each electorate has its own, so the differences of a poll never cancel out.
+ *
+ * - A paper ballot without a strike is one ballot too many in its electorate, online or on paper.
+ * - A strike without a paper ballot, and a sealed online ballot, is a missing ballot that can say anything.
+ *
+ * It assumes the fewest mistakes that explain the figures. A wrong strike and a forgotten one in the same
+ * electorate hide each other, unless the weights of their voters differ.
+ */
+import { sumOf } from '../../core/election/verdict/index.ts'
+import { MAX_TOTAL_WEIGHT } from '../../core/ledger/index.ts'
+import { type ElectionResult, type Figures, resultModel } from '../result/index.ts'
+import type { Uncertainty } from './json-types.ts'
+import type { QuorumFigures } from './types.ts'
+
+/** The maximum weights of the ballots that a result should not have, and that it lacks. */
+interface Weights {
+  readonly tooMany: bigint
+  readonly tooFew: bigint
+}
+
+/** The figures of an election, a poll or an electorate, with their rows. */
+export interface Tally {
+  readonly figures: Figures
+  readonly result: ElectionResult
+}
+
+export interface Bounds extends Weights {
+  readonly uncertainty: Uncertainty
+  /** The number of electorates whose weights show that one voter is struck off in place of another. */
+  readonly mixUps: number
+  /** The electorates that may have too many ballots. */
+  readonly surpluses: readonly (Tally & Weights)[]
+}
+
+/** Adds up the uncertain ballots of an election or a poll; undefined if it has none. */
+export function boundsOf(whole: Figures): Bounds | undefined {
+  const parts = (whole.uncertainParts ?? [whole]).flatMap((figures) =>
+    figures.uncertain === undefined ? [] : [{ figures, ...figures.uncertain, ...paperWeights(figures) }],
+  )
+  if (parts.length === 0) return undefined
+  const add = (kind: 'surplus' | 'missing' | 'sealed'): number =>
+    parts.reduce((sum, one) => sum + one[kind], 0)
+  const mixUps = parts.filter(({ figures }) => hasOtherWeight(figures)).length
+  return {
+    mixUps,
+    uncertainty: {
+      surplus: add('surplus'),
+      missing: add('missing'),
+      sealed: add('sealed'),
+      hasOtherWeight: mixUps > 0,
+      // Before protocol version 6, the declaration itself accepts.
+      isAccepted: whole.isAccepted ?? (!whole.isReconciled && whole.finality?.status === 'declared'),
+    },
+    surpluses: parts
+      .filter(({ tooMany }) => tooMany > 0n)
+      .map((part) => ({ ...part, result: resultModel(part.figures) })),
+    tooMany: sumOf(parts.map(({ tooMany }) => tooMany)),
+    tooFew: sumOf(parts.map(({ tooFew, sealedWeight }) => tooFew + sealedWeight)),
+  }
+}
+
+/** Whether the difference in number cannot explain that in weight, so that the wrong people are struck off. */
+function hasOtherWeight({ uncertain }: Figures): boolean {
+  const { surplus, missing, weightDifference } = uncertain!
+  if (weightDifference === undefined) return false
+  if (surplus + missing === 0) return weightDifference !== 0n
+  return surplus > 0 ? weightDifference < surplus : -weightDifference < missing
+}
+
+function paperWeights(figures: Figures): Weights {
+  const { uncertain, paper, roll, votedWeight = 0n } = figures
+  const { surplus, missing, weightDifference: difference } = uncertain!
+  const all = paper?.offRoll || roll === undefined ? MAX_TOTAL_WEIGHT : roll.totalWeight
+  const onPaper = paper?.totals?.details?.weight ?? all
+  if (difference === undefined)
+    return { tooMany: surplus > 0 ? onPaper : 0n, tooFew: missing > 0 ? all - votedWeight : 0n }
+  if (hasOtherWeight(figures)) return { tooMany: onPaper, tooFew: onPaper - difference }
+  return difference > 0n ? { tooMany: difference, tooFew: 0n } : { tooMany: 0n, tooFew: -difference }
+}
+
+/** Whether the uncertain ballots can decide the quorum. People count by their strikes, weights by ballots. */
+export function canChangeQuorum({ counts, needed, reached }: QuorumFigures, bounds: Bounds): boolean {
+  const { surplus, missing, sealed } = bounds.uncertainty
+  const { mixUps, tooMany, tooFew } = bounds
+  const [fewer, more] =
+    counts === 'people' ? [missing + mixUps, surplus + sealed + mixUps] : [tooMany, tooFew]
+  return reached - BigInt(fewer) < needed && reached + BigInt(more) >= needed
+}

@@ -1,0 +1,100 @@
+/**
+ * Finds out whether the order for ties changes who wins a count, so that a lot is needed.
+ *
+ * In a count with rounds, one tie can lead to others, and most ties change nothing. So this module counts
+ * again for each way in which one order can break them all.
+ */
+import { standingAnswers } from './ballots.ts'
+import { type Count, countBallots } from './count.ts'
+import { MAX_TIE_BALLOTS, MAX_TIE_COUNTS } from './limits.ts'
+import { winnersStand } from './margins.ts'
+import type { Ballot, Outcome } from './types.ts'
+
+export interface DecisiveTie {
+  /** The answers whose order decides who wins. The places of all others in the order change nothing. */
+  readonly answers: readonly number[]
+  /** The answers that win in every order. */
+  readonly certain: readonly number[]
+}
+
+/** A partial order: for each answer, all answers against which it wins a tie. */
+type Precedence = readonly ReadonlySet<number>[]
+
+/** The winners of all orders that agree with `precedence`. */
+interface Course {
+  readonly precedence: Precedence
+  readonly winners: readonly number[]
+}
+
+/** Returns the tie that changes who wins, if any. It has all answers if there are too many ties to tell. */
+export function decisiveTie(count: Count, ballots: readonly Ballot[]): DecisiveTie | undefined {
+  const { kind, winners, ties } = count.outcome
+  const tie = ties.find(({ by }) => by === 'order')
+  if (tie === undefined) return undefined
+  if (kind !== 'rounds')
+    return { answers: tie.answers, certain: winners.filter((answer) => !tie.answers.includes(answer)) }
+  if (winnersStand(count, ballots, { tooMany: 0, tooFew: 0 })) return undefined
+  const standing = standingAnswers(count.settings)
+  const courses = allCourses(count, ballots)
+  if (courses === undefined) return { answers: standing, certain: [] }
+  const certain = winners.filter((answer) => courses.every((course) => course.winners.includes(answer)))
+  return certain.length === winners.length ? undefined : { answers: deciding(standing, courses), certain }
+}
+
+/** Lists every course that the count can take; undefined if there are too many. */
+function allCourses({ method, settings, outcome }: Count, ballots: readonly Ballot[]): Course[] | undefined {
+  const courses: Course[] = []
+  let countsLeft = Math.min(MAX_TIE_COUNTS, MAX_TIE_BALLOTS / ballots.length)
+  const follow = (precedence: Precedence, { ties, winners }: Outcome, broken: number): boolean => {
+    const tie = ties.filter(({ by }) => by === 'order')[broken]
+    if (tie === undefined) {
+      courses.push({ precedence, winners })
+      return true
+    }
+    const tied = tie.narrowed ?? tie.answers
+    return tied.every((chosen) => {
+      const others = tied.filter((answer) => answer !== chosen)
+      const next =
+        tie.about === 'exclusion'
+          ? ordered(precedence, others, [chosen])
+          : ordered(precedence, [chosen], others)
+      if (next === undefined) return true
+      if (--countsLeft < 0) return false
+      const tieOrder = [...next.keys()].sort((one, other) => next[other]!.size - next[one]!.size)
+      return follow(next, countBallots(method, ballots, { ...settings, tieOrder }), broken + 1)
+    })
+  }
+  const unordered = Array.from({ length: settings.answers }, () => new Set<number>())
+  return follow(unordered, outcome, 0) ? courses : undefined
+}
+
+/** Puts the answers `first` before the answers `last`; undefined if the order already says otherwise. */
+function ordered(
+  order: Precedence,
+  first: readonly number[],
+  last: readonly number[],
+): Precedence | undefined {
+  const behind = last.flatMap((answer) => [answer, ...order[answer]!])
+  if (first.some((answer) => behind.includes(answer))) return undefined
+  return order.map((beaten, answer) =>
+    first.some((one) => one === answer || beaten.has(one)) ? new Set([...beaten, ...behind]) : beaten,
+  )
+}
+
+/** Leaves out each answer without which an order still tells all courses with different winners apart. */
+function deciding(answers: readonly number[], courses: readonly Course[]): readonly number[] {
+  const pairs = courses.flatMap((one, i) =>
+    courses
+      .slice(0, i)
+      .filter(({ winners }) => winners.some((answer) => !one.winners.includes(answer)))
+      .map((other) => [one.precedence, other.precedence] as const),
+  )
+  const suffice = (some: readonly number[]): boolean =>
+    pairs.every(([one, other]) =>
+      some.some((a) => one[a]!.size > 0 && some.some((b) => one[a]!.has(b) && other[b]!.has(a))),
+    )
+  return answers.reduce((kept, answer) => {
+    const fewer = kept.filter((one) => one !== answer)
+    return suffice(fewer) ? fewer : kept
+  }, answers)
+}

@@ -1,0 +1,217 @@
+/**
+ * Tests whether a verdict on summed votes stands, although some ballots may be too many or missing.
+ *
+ * A verdict is the outcome of a motion, the set of winners, the seats of each list, and an open tie. The
+ * order of winners or substitutes is no part of it.
+ *
+ * The test never lets a verdict stand that these ballots could change. It is exact for motions and seats if
+ * each ballot has one vote and each base counts ballots. Otherwise it can refuse a close verdict that would
+ * hold. Declared results depend on its answers, so a sharper test needs a new protocol version.
+ */
+import {
+  abstentionsOf,
+  type BudgetRule,
+  type ListsRule,
+  leftAfter,
+  type QuestionRule,
+  type SeatsRule,
+  type TieRule,
+} from '../rules/index.ts'
+import { fundProjects } from './budget.ts'
+import { apportionSeats, type ListVotes } from './lists.ts'
+import { electAnswers } from './seats.ts'
+import { type Hurdle, sizeOf, sumOf, type Totals } from './shares.ts'
+
+/** The votes on a question. `lists` has each answer or list, with no votes if it cannot win. */
+export interface Votes {
+  readonly totals: Totals
+  readonly lists: readonly ListVotes[]
+}
+
+export interface DoubtedVotes extends Votes {
+  readonly hurdles: readonly Hurdle[]
+  /** The answers that have withdrawn or cannot win. */
+  readonly out: readonly number[]
+  /** The votes of each electorate with a surplus, and the maximum weight of the ballots that are too many. */
+  readonly surpluses: readonly (Votes & { readonly tooMany: bigint })[]
+  /** Maximum weight of the ballots that the votes lack. */
+  readonly tooFew: bigint
+}
+
+/** The votes that an answer or a candidate can have. */
+interface Range {
+  readonly index: number
+  readonly min: bigint
+  readonly max: bigint
+}
+
+/** Also says whether the answer reaches the rule's majorities or minimum in every case, and in any case. */
+interface Prospect extends Range {
+  readonly mustQualify: boolean
+  readonly mayQualify: boolean
+}
+
+/** Whether a rule gives the same verdict, whatever the uncertain ballots say. It ignores lots. */
+export function verdictStands(rule: QuestionRule, votes: DoubtedVotes): boolean {
+  if (rule.kind === 'none' || rule.kind === 'ranked') return true
+  const prospects = votes.lists.map((_, answer) => prospectOf(answer, rule, votes))
+  switch (rule.kind) {
+    case 'motion':
+      return prospects[rule.yes]!.mustQualify || !prospects[rule.yes]!.mayQualify
+    case 'seats':
+      return seatsStand(rule, votes, prospects)
+    case 'lists':
+      return apportionmentStands(rule, votes, prospects) && candidatesStand(rule, votes)
+    case 'budget':
+      return budgetStands(rule, votes, prospects)
+  }
+}
+
+function rangeOf(index: number, votes: DoubtedVotes, of: (votes: Votes) => bigint): Range {
+  const lost = sumOf(votes.surpluses.map((part) => smaller(part.tooMany, of(part))))
+  return { index, min: of(votes) - lost, max: of(votes) + votes.tooFew }
+}
+
+function prospectOf(answer: number, rule: QuestionRule, votes: DoubtedVotes): Prospect {
+  if (votes.out.includes(answer))
+    return { index: answer, min: 0n, max: 0n, mustQualify: false, mayQualify: false }
+  const range = rangeOf(answer, votes, ({ lists }) => lists[answer]!.votes)
+  const minimum = BigInt(rule.kind === 'budget' ? (rule.minimumVotes ?? 1) : 1)
+  const margins = votes.hurdles.map((hurdle) => marginOver(hurdle, range, rule, votes))
+  return {
+    ...range,
+    mustQualify: range.min >= minimum && margins.every(({ min }) => min >= 0n),
+    mayQualify: range.max >= minimum && margins.every(({ max }) => max >= 0n),
+  }
+}
+
+/** Bounds a number that is negative exactly if the answer misses the hurdle. Ballots also move its base. */
+function marginOver(
+  hurdle: Hurdle,
+  { index: answer, min, max }: Range,
+  rule: QuestionRule,
+  { totals, surpluses, tooFew }: DoubtedVotes,
+): Omit<Range, 'index'> {
+  const size = (of: Totals): bigint => sizeOf(hurdle.base, rule, { ...of, eligible: 0n })?.of ?? hurdle.of
+  const ballot = (answers: readonly number[], more: Partial<Totals> = {}): bigint => {
+    const chosen = new Set(answers)
+    const votes = totals.votes.map((_, one) => (chosen.has(one) ? 1n : 0n))
+    return size({ ...totals, votes, blank: 0n, invalid: 0n, ballots: 1n, ...more })
+  }
+  const abstentions = abstentionsOf(rule, totals.question)
+  const rivals = [...totals.votes.keys()].filter((one) => one !== answer && !abstentions.includes(one))
+  // The least that a ballot for the answer adds to the base, and the most that another ballot adds.
+  const own = ballot([answer])
+  const other = [
+    ballot([...rivals, ...abstentions].slice(0, totals.question.max ?? 1)),
+    ballot([], { blank: 1n }),
+    ballot([], { invalid: 1n }),
+  ].reduce((most, one) => (one > most ? one : most))
+  const othersLost = sumOf(
+    surpluses.map((part) =>
+      smaller(part.tooMany * other, size(part.totals) - own * part.totals.votes[answer]!),
+    ),
+  )
+  const rest = hurdle.of - own * totals.votes[answer]!
+  const margin = (votes: bigint, others: bigint): bigint =>
+    votes * BigInt(hurdle.denominator * hurdle.per) -
+    (own * votes + others) * BigInt(hurdle.numerator) -
+    (hurdle.comparison === 'more-than' ? 1n : 0n)
+  return { min: margin(min, rest + tooFew * other), max: margin(max, rest - othersLost) }
+}
+
+function staysAhead(one: Range, other: Range, { tieOrder = [] }: TieRule): boolean {
+  if (one.min !== other.max) return one.min > other.max
+  return tieOrder.indexOf(one.index) < tieOrder.indexOf(other.index)
+}
+
+function allStayAhead(some: readonly Range[], others: readonly Range[], rule: TieRule): boolean {
+  return some.every((one) => others.every((other) => staysAhead(one, other, rule)))
+}
+
+function seatsStand(rule: SeatsRule, { lists, hurdles }: DoubtedVotes, all: readonly Prospect[]): boolean {
+  const { status, elected, tie, emptySeats } = electAnswers(rule, votesIn(lists), hurdles)
+  const winners = elected.map((answer) => all[answer]!)
+  const tied = status === 'tied' ? tie!.answers.map((answer) => all[answer]!) : []
+  const ahead = [...winners, ...tied]
+  const rivals = all.filter((one) => one.mayQualify && !ahead.includes(one))
+  if (!ahead.every(({ mustQualify }) => mustQualify) || tied.some(({ min, max }) => min < max)) return false
+  if (emptySeats > 0) return rivals.length === 0
+  return allStayAhead(winners, tied, rule) && allStayAhead(ahead, rivals, rule)
+}
+
+/** Whether each list's claim to its last seat stays stronger than each other list's claim to one more. */
+function apportionmentStands(rule: ListsRule, votes: DoubtedVotes, sharing: readonly Prospect[]): boolean {
+  const running = sharing.filter(({ mayQualify }) => mayQualify)
+  if (running.length === 0 || rule.seats === 0) return true
+  const lists = running.map(({ index }) => votes.lists[index]!)
+  const { tieOrder: _, ...open } = rule
+  const verdict = apportionSeats({ ...open, unfilled: 'stay-empty' }, lists, votes.hurdles)
+  if (verdict.status !== 'elected') return false
+  const seats = verdict.lists.map((list) => BigInt(list.seats))
+  const total = totalOf(running, votes)
+  const keepsSeat = (i: number, j: number): boolean => {
+    const [own, other] = [running[i]!.min, running[j]!.max]
+    if (rule.method === 'largest-remainder') {
+      const lead = seats[i]! - seats[j]! - 1n
+      return BigInt(rule.seats) * (own - other) > lead * (lead > 0n ? total.max : total.min)
+    }
+    const step = rule.method === 'dhondt' ? 1n : 2n
+    return own * (seats[j]! * step + 1n) > other * ((seats[i]! - 1n) * step + 1n)
+  }
+  const isFirm = running.every(
+    ({ mustQualify }, i) =>
+      seats[i] === 0n || (mustQualify && running.every((_, j) => i === j || keepsSeat(i, j))),
+  )
+  const sizes = lists.map(
+    ({ candidates, withdrawn = [] }) => (candidates?.length ?? rule.seats) - withdrawn.length,
+  )
+  const isFull = (i: number): boolean => rule.unfilled === 'pass-on' && seats[i]! > sizes[i]!
+  const others = running.filter((_, i) => !isFull(i))
+  if (!isFirm || others.length === running.length) return isFirm
+  const left = sizes.reduce((rest, size, i) => rest - (isFull(i) ? size : 0), rule.seats)
+  return apportionmentStands({ ...rule, seats: left }, votes, others)
+}
+
+/** Bounds the sum of the votes of those lists that reach the threshold. */
+function totalOf(running: readonly Prospect[], votes: DoubtedVotes): Omit<Range, 'index'> {
+  const sum = (some: readonly Prospect[]): bigint => sumOf(some.map(({ index }) => votes.lists[index]!.votes))
+  const perBallot = BigInt(votes.totals.question.max ?? 1)
+  const tooMany = sumOf(votes.surpluses.map((part) => part.tooMany))
+  return {
+    min: sum(running.filter(({ mustQualify }) => mustQualify)) - tooMany * perBallot,
+    max: sum(running) + votes.tooFew * perBallot,
+  }
+}
+
+function candidatesStand(rule: ListsRule, votes: DoubtedVotes): boolean {
+  if (rule.candidates === 'list-order') return true
+  return apportionSeats(rule, votes.lists, votes.hurdles).lists.every(({ elected, substitutes }, list) => {
+    const range = (one: number): Range => rangeOf(one, votes, ({ lists }) => lists[list]!.candidates![one]!)
+    const tieOrder = [...(votes.lists[list]!.candidates ?? []).keys()]
+    return allStayAhead(elected.map(range), substitutes.map(range), { tieOrder })
+  })
+}
+
+function budgetStands(rule: BudgetRule, { lists }: DoubtedVotes, all: readonly Prospect[]): boolean {
+  const { status, funded } = fundProjects(rule, votesIn(lists))
+  const winners = funded.map((project) => all[project]!)
+  if (status === 'tied' || !winners.every(({ mustQualify }) => mustQualify)) return false
+  const rivals = all.filter((one) => one.mayQualify && !winners.includes(one))
+  const isTooCostly = (rival: Prospect): boolean => {
+    const before = funded.filter((project) => staysAhead(all[project]!, rival, rule))
+    return rule.costs[rival.index]! > leftAfter(rule, before)
+  }
+  if (rule.tooCostly === 'skip') return rivals.every(isTooCostly)
+  const isNeverNext = (rival: Prospect): boolean =>
+    rivals.some((one) => one.mustQualify && staysAhead(one, rival, rule))
+  return allStayAhead(winners, rivals, rule) && rivals.every((one) => isTooCostly(one) || isNeverNext(one))
+}
+
+function votesIn(lists: readonly ListVotes[]): readonly bigint[] {
+  return lists.map(({ votes }) => votes)
+}
+
+function smaller(one: bigint, other: bigint): bigint {
+  return one < other ? one : other
+}

@@ -138,12 +138,6 @@ export const TRUSTING_DAYS_MAX = 3650
  */
 export const TESTNET_NOTICE_BLOCKS = 10
 /**
- * How long validators have to approve a proposal that does not specify a height, counted in notice periods.
- * The notice period is the minimum time before a decision takes effect. If it is an hour, validators have a
- * day.
- */
-export const APPROVAL_NOTICES = 24
-/**
  * Minimum length of the prefix by which a user can name a motion's id. Even among a thousand motions, two ids
  * are unlikely to share this many digits by chance.
  */

@@ -94,6 +94,13 @@ export const MAX_PROTOCOL_VERSION = 65_535
  * how long a motion stays open.
  */
 export const MAX_AHEAD_BLOCKS: number = 2 ** 25
+/** How many notices the validators get by default to approve a motion: a day if the notice is an hour. */
+export const APPROVAL_NOTICES = 24
+/**
+ * How long after its notice a change of offices may take effect, unless `APPROVAL_NOTICES` last longer. An
+ * admission can give the validators a week to approve.
+ */
+export const MAX_OFFICES_AHEAD_MS: number = 8 * 86_400_000
 
 // ---- drafts -----------------------------------------------------------------------------------------------
 
@@ -319,8 +326,10 @@ export const MAX_OTHER_REQUESTS = 16
 export const MAX_MOVES = 32
 /** Maximum number of candidates that withdraw from one election. */
 export const MAX_WITHDRAWALS = 64
+/** Maximum number of voters that registrars remove from an election of protocol version 6. */
+export const MAX_REMOVALS: number = MAX_SPARES
 /** Maximum number of changes: spares, removals, moves, a closing after each, withdrawals, and single acts. */
-export const MAX_MADE_CHANGES: number = 2 * MAX_SPARES + 3 * MAX_MOVES + MAX_WITHDRAWALS + 8
+export const MAX_MADE_CHANGES: number = MAX_SPARES + MAX_REMOVALS + 3 * MAX_MOVES + MAX_WITHDRAWALS + 8
 /** Maximum number of a registrar's signatures under changes, beside those for spares. Records list each. */
 export const MAX_CHANGE_ACTS = 256
 /** Maximum number of further signatures for each spare: to give it out, to remove a voter, and to retry. */

@@ -91,6 +91,12 @@ const BLOCK_RULES = {
   membership: 'hasEndings',
   /** A rule may list what its base counts, name answers that cannot win, and have cents or a scale. */
   finerRules: 'hasEndings',
+  /** A change of offices is never far ahead, and overtakes later ones. A distant motion allows rests. */
+  overtaking: 'hasReconciliation',
+  /** A registrar's successor needs only the remaining registrars, or the administrator if none remains. */
+  vacantSeats: 'hasReconciliation',
+  /** A copy may name other trustees. That of an electorate needs a complete poll, and keeps its texts. */
+  pollCopies: 'hasReconciliation',
 } as const
 
 /** The rules that an election follows from the upgrade on, whenever it was drafted. */
@@ -133,6 +139,12 @@ const DRAFT_RULES = {
   replacements: 'hasEndings',
   /** Strikes can be taken back, too few ballots stay sealed, and an uncertain result can be voided. */
   reconciliation: 'hasReconciliation',
+  /** An electorate takes no roll and no request until its poll is complete. */
+  completePolls: 'hasReconciliation',
+  /** An exchange fails undecrypted if a standstill has kept its voters out. */
+  stalledExchanges: 'hasReconciliation',
+  /** A voter can be removed without spares, and no code is given out after the closing. */
+  removals: 'hasReconciliation',
 } as const
 
 type RecordRule = keyof typeof ELECTION_RULES | keyof typeof DRAFT_RULES

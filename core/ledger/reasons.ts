@@ -49,6 +49,7 @@ const LATER_WORDS = {
   tooFewBallots: 'not counted, because it has {ballots} of the {least} ballots that keep them secret',
   countTimedOut: 'the trustees did not finish the count in time',
   countGivenUp: 'the registrars gave up the count: {reason}',
+  exchangeStalled: 'not decrypted, because the network stood still while the exchange was open',
 } as const
 
 const WORDS: typeof SENTENCES & typeof LATER_WORDS = { ...SENTENCES, ...LATER_WORDS }

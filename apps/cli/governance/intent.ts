@@ -18,6 +18,7 @@ import {
   toHex,
 } from '../../../core/base/index.ts'
 import {
+  APPROVAL_NOTICES,
   changesValidators,
   encodeMeasure,
   type Genesis,
@@ -37,7 +38,6 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/card.ts'
 import { isVacancy } from '../../office/founding/vacancy.ts'
-import { APPROVAL_NOTICES } from '../limits.ts'
 
 /** A measure without the height at which it takes effect. */
 export type Intent =

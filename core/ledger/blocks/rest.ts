@@ -11,14 +11,15 @@
  */
 import { openRequests } from '../changes/allowed.ts'
 import { waitsIn } from '../count/closed.ts'
-import type { RestTimes } from '../protocol-version.ts'
+import { nearBlocks } from '../governance/measure-rules.ts'
+import { applies, type RestTimes } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
 import { genesisAt } from '../state/amendments.ts'
 import { type ElectionState, recordsIn } from '../state/election-state.ts'
 import { nextTurnOf } from '../state/life.ts'
 import type { State } from '../state/state.ts'
-import { finderIn, governance, nextRules } from '../state/state.ts'
+import { finderIn, governance, nextBlock, nextRules } from '../state/state.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 
@@ -44,11 +45,19 @@ export function restsUntil(state: State): number | undefined {
 
 /**
  * Whether a motion or a decision waits for its height. A rest would stretch its notice, which counts blocks.
+ * From protocol version 6 on, a distant motion counts only once a second validator has approved it.
  */
 export function isGoverning(state: State): boolean {
   const { motions, upgrade } = governance(state)
   const isAhead = state.inside.amendments.some(({ measure }) => measure.from > state.head.height)
-  return motions.length > 0 || upgrade !== undefined || isAhead
+  const next = state.head.height + 1
+  const isMoved = motions.some(
+    ({ measure, approvals }) =>
+      approvals.length > 1 ||
+      !applies('overtaking', nextBlock(state)) ||
+      measure.from <= next + nearBlocks(genesisAt(state, next)),
+  )
+  return isMoved || upgrade !== undefined || isAhead
 }
 
 /** Whether the last block has changed why a count waits, so that the next block must note that or count. */

@@ -118,7 +118,7 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
     case 'proxy':
     case 'add':
     case 'remove':
-      return faultOfVoterChange(record, change)
+      return faultOfVoterChange(record, change, time)
     default:
       return unreachable(change)
   }
@@ -140,7 +140,8 @@ export function isVoterChange(change: Act): change is VoterChange {
   return 'credential' in change || 'spare' in change
 }
 
-function countOf(record: ElectionRecord, kind: PlanChange['kind']): number {
+/** Counts the changes of one kind that were made. */
+export function countChanges(record: ElectionRecord, kind: PlanChange['kind']): number {
   return course.madeChanges(record).filter(({ request }) => request.change.kind === kind).length
 }
 
@@ -174,7 +175,8 @@ function faultOfMove(
   if (from !== course.closingOf(record)) return 'the closing has moved since this request'
   if (to === from) return 'the election closes at that time already'
   if (to < time + limits.CLOSING_NOTICE_MS) return 'the new closing has passed'
-  if (countOf(record, 'move') >= limits.MAX_MOVES) return `the closing has moved ${limits.MAX_MOVES} times`
+  if (countChanges(record, 'move') >= limits.MAX_MOVES)
+    return `the closing has moved ${limits.MAX_MOVES} times`
   return faultOfNewClosing(record, closing, to)
 }
 
@@ -211,9 +213,17 @@ function faultOfWithdrawal(
   return all.length < limits.MAX_WITHDRAWALS ? undefined : `${all.length} candidates have withdrawn already`
 }
 
-function faultOfVoterChange(record: ElectionRecord, change: VoterChange): string | undefined {
-  const { spares } = course.provisionsOf(record)
-  if (spares === undefined) return 'the draft allows no spare codes, so its voters cannot change'
+/** Returns how many voters the registrars may remove. */
+export function maxRemovals(record: ElectionRecord): number {
+  return applies('removals', record) ? limits.MAX_REMOVALS : (course.provisionsOf(record).spares ?? 0)
+}
+
+function faultOfVoterChange(record: ElectionRecord, change: VoterChange, time: number): string | undefined {
+  const most = maxRemovals(record)
+  if (course.provisionsOf(record).spares === undefined && ('spare' in change || most === 0))
+    return 'the draft allows no spare codes, so its voters cannot change'
+  if ('spare' in change && applies('removals', record) && time >= course.closingOf(record))
+    return 'the voting has ended, so a new code could not vote'
   if (record.roll === undefined) return 'no roll is accepted yet; change the list of voters instead'
   if ('credential' in change && course.revocationOf(record, change.credential) !== undefined)
     return 'this code is revoked already'
@@ -222,7 +232,7 @@ function faultOfVoterChange(record: ElectionRecord, change: VoterChange): string
   if (change.kind === 'add' && isAdded(record, change.person)) return 'this person was added already'
   if (change.kind !== 'remove') return undefined
   if (course.eligibleOf(record)?.voters === 1) return 'this is the last voter; cancel the election instead'
-  return countOf(record, 'remove') < spares ? undefined : `the draft allows no more than ${spares} removals`
+  return countChanges(record, 'remove') < most ? undefined : `the draft allows no more than ${most} removals`
 }
 
 function isAdded(record: ElectionRecord, person: Uint8Array): boolean {

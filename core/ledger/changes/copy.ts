@@ -9,10 +9,10 @@
  */
 import { unwrap } from '../../base/index.ts'
 import { anyQuestionsJson } from '../../election/index.ts'
-import { encodeCompanion } from '../../election/rules/index.ts'
+import { encodeCompanion, splitDescription } from '../../election/rules/index.ts'
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
-import { electoratesOf } from '../record/group.ts'
+import { awaitsItsPoll, electoratesOf, INCOMPLETE_POLL, originOf } from '../record/group.ts'
 import { isVoided, statusOf } from '../record/status.ts'
 import { type ElectionState, type Find, recordsIn } from '../state/election-state.ts'
 import { withCourse, withEnding } from '../state/update.ts'
@@ -56,6 +56,33 @@ export function faultOfChain(copy: WithCompanion, find: Find): string | undefine
   return (
     earlier && `election ${corrects} is a copy that never had a roll; correct election ${earlier} instead`
   )
+}
+
+/** Describes why a draft cannot be the copy of an electorate, from protocol version 6 on. */
+export function faultOfPollCopy(copy: WithCompanion, find: Find): string | undefined {
+  const { corrects } = companionOf(copy)
+  const original = corrects === undefined ? undefined : find(corrects)?.record
+  if (original === undefined) return undefined
+  const origin = originOf(original, recordsIn(find))
+  if (awaitsItsPoll(origin)) return INCOMPLETE_POLL
+  return origin.ending?.electorates === undefined || haveSameTexts(copy, original)
+    ? undefined
+    : 'the copy of an electorate must keep its description, translations, statements, pictures and documents'
+}
+
+/** Whether two elections explain their answers in the same words and files. Their names may differ. */
+export function haveSameTexts(one: WithCompanion, other: WithCompanion): boolean {
+  const textsOf = (election: WithCompanion): string => {
+    const { translations = {}, appearance } = companionOf(election)
+    const { text } = splitDescription(election.draft.description)
+    const asked = election.draft.questions.flatMap(({ question, answers }) => [question, ...answers.flat()])
+    const originals = new Set([text, ...asked])
+    const translated = Object.entries(translations).flatMap(([language, pairs]) =>
+      Object.entries(pairs).flatMap((pair) => (originals.has(pair[0]) ? [[language, ...pair]] : [])),
+    )
+    return JSON.stringify([text, translated, appearance?.questions, appearance?.booklet])
+  }
+  return textsOf(one) === textsOf(other)
 }
 
 function askedText(election: WithCompanion): string {

@@ -5,7 +5,7 @@ import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { ENDING_PROVISIONS, newerForms } from '../../election/rules/index.ts'
 import { newCeremony } from '../ceremony/ceremony.ts'
-import { faultOfChain, faultOfCopy } from '../changes/copy.ts'
+import { faultOfChain, faultOfCopy, faultOfPollCopy } from '../changes/copy.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
@@ -103,6 +103,7 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
     faultOfMaker(transaction, at) ??
     faultOfCopy(transaction, find) ??
     (applies('endings', at) ? faultOfChain(transaction, find) : undefined) ??
+    (applies('pollCopies', at) ? faultOfPollCopy(transaction, find) : undefined) ??
     faultOfCopyOfficers(transaction, at) ??
     faultOfExchanges(draft, administrator, find) ??
     faultOfPollId(draft, find)

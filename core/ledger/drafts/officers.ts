@@ -1,9 +1,10 @@
 /**
  * Checks the officers of a new draft. A corrected copy has those of its original, and from protocol version 5
  * on a motion has those of its roster. They are compared seat by seat, with each seat's present holder.
+ * From version 6 on a copy may name other trustees, because a lost outside trustee gets no successor.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
-import { applies } from '../protocol-version.ts'
+import { applies, type Versioned } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
 import { administratorOf, presentDraft } from '../record/registrars.ts'
 import { faultOfSeries, membershipOf, memberUuid, officersText } from '../record/series.ts'
@@ -16,6 +17,7 @@ import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord, Party } from '../types.ts'
 
 type Drafted = TransactionOf<'draft'>
+type Staffed = Pick<Drafted, 'administrator' | 'draft'>
 
 /** Returns the roster of a motion, if the rules let motions follow their roster's successions. */
 function rosterOf(drafted: Drafted, at: Checking): ElectionRecord | undefined {
@@ -86,11 +88,21 @@ export function faultOfMembership(drafted: Drafted, at: Checking): string | unde
 /** Describes why a copy has not the officers of its original; undefined if it has, or is no copy. */
 export function faultOfCopyOfficers(drafted: Drafted, at: Checking): string | undefined {
   const original = originalOf(drafted, at)
-  return original === undefined || hasOfficersOf(drafted, original)
-    ? undefined
-    : 'a corrected copy must have the same administrator, registrars and trustees as the original'
+  if (original === undefined || keepsOfficers(drafted, original, at)) return undefined
+  const officers = applies('pollCopies', at) ? ' and registrars' : ', registrars and trustees'
+  return `a corrected copy must have the same administrator${officers} as the original`
 }
 
-function hasOfficersOf({ administrator, draft }: Drafted, earlier: ElectionRecord): boolean {
+/** Whether a copy has those officers of its original that this protocol version or block demands. */
+export function keepsOfficers(copy: Staffed, original: ElectionRecord, where: number | Versioned): boolean {
+  if (!applies('pollCopies', where)) return hasOfficersOf(copy, original)
+  const { registrars, registrarThreshold } = copy.draft
+  return hasOfficersOf(
+    { ...copy, draft: { ...presentDraft(original), registrars, registrarThreshold } },
+    original,
+  )
+}
+
+function hasOfficersOf({ administrator, draft }: Staffed, earlier: ElectionRecord): boolean {
   return officersText(administrator, draft) === officersText(administratorOf(earlier), presentDraft(earlier))
 }

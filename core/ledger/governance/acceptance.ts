@@ -54,10 +54,15 @@ function applyAcceptance(state: State, { validator }: TransactionOf<'acceptance'
   return withAmendments(state, movedForward(state, list), log)
 }
 
-/** Adds a measure that the next block decides. It takes the place of `replaced`, if that is given. */
-export function withDecided(state: State, measure: Amending, log: ChangeLog, replaced?: Amendment): State {
+/** Adds a measure that the next block decides. It takes the place of the amendments `replaced`. */
+export function withDecided(
+  state: State,
+  measure: Amending,
+  log: ChangeLog,
+  replaced: readonly Amendment[],
+): State {
   const amendment = { measure, decided: state.head.height + 1, isAccepted: newcomers(measure).length === 0 }
-  const others = state.inside.amendments.filter((one) => one !== replaced)
+  const others = state.inside.amendments.filter((one) => !replaced.includes(one))
   return withAmendments(state, movedForward(state, sorted([...others, amendment])), log)
 }
 

@@ -69,7 +69,7 @@ function addressesFault(present: string | undefined, measure: Publication): stri
 
 export function withPublication(state: State, measure: Publication, log: ChangeLog): State {
   const last = lastPublication(state, measure.validator)
-  return withDecided(state, { ...measure, from: state.head.height + 1 }, log, last)
+  return withDecided(state, { ...measure, from: state.head.height + 1 }, log, last ? [last] : [])
 }
 
 function lastPublication({ inside }: State, validator: Uint8Array): Amendment | undefined {

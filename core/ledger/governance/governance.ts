@@ -14,7 +14,7 @@
  *   when an amendment takes effect. To prevent their replay too, from protocol version 4 on a motion also
  *   states the number of amendments in force (its *step*; see steps.ts).
  * - G4: A validator has at most two open motions, so it cannot crowd out the motions of other validators.
- * - G5: A measure must be valid on top of everything already decided (measure-rules.ts).
+ * - G5: A measure must be valid on top of the decisions that it does not overtake (measure-rules.ts).
  * - G6: A change of the validator set ends all open motions, because approvals are stored as indexes into the
  *   old set.
  * - G7: With `isLatest`, a change of offices names only its latest height. When it is decided and its new
@@ -37,14 +37,14 @@ import { isMovable, type Measure } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
 import { governance, nextBlock, protocolVersionAt } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import type { Applying, Kind } from '../transactions/kind.ts'
+import type { Applying, Checking, Kind } from '../transactions/kind.ts'
 import { checkStep } from '../transactions/steps.ts'
 import type { Checked, Rejection, TransactionOf } from '../transactions/transaction.ts'
 import type { Genesis } from '../types.ts'
 import { withDecided, withoutLapsed } from './acceptance.ts'
 import { checkPublication, withPublication } from './addresses.ts'
 import { convictionOf } from './evidence.ts'
-import { checkContent, isSame, noticeBlocks } from './measure-rules.ts'
+import { checkContent, checkNear, isSame, noticeBlocks, overtakenBy } from './measure-rules.ts'
 
 export const MOTION: Kind<'motion'> = {
   since: 1,
@@ -70,7 +70,7 @@ export function lastChance(genesis: Pick<Genesis, 'parameters'>, { from }: Measu
 }
 
 /** Checks that the next block may contain this motion, by rules [G1] to [G5]. */
-function checkMotion(state: State, motion: TransactionOf<'motion'>): Checked {
+function checkMotion(state: State, motion: TransactionOf<'motion'>, at: Checking): Checked {
   const isNewForm = motion.measure.kind === 'addresses' || isMovable(motion.measure)
   if (isNewForm && !applies('membership', nextBlock(state)))
     return refuse('wrong-version', 'new addresses and measures with a latest height need protocol version 5')
@@ -84,6 +84,8 @@ function checkMotion(state: State, motion: TransactionOf<'motion'>): Checked {
   if (motion.measure.kind === 'addresses') return checkPublication(state, motion.validator, motion.measure)
   const measure = checkMeasure(state, motion.measure)
   if (!measure.ok) return measure
+  const near = checkDistance(motion.measure, at)
+  if (!near.ok) return near
   const same = motions.find((open) => isSame(open.measure, motion.measure))
   if (same !== undefined)
     return refuse('motion-exists', `motion ${toHex(same.id)} says the same: approve it instead`)
@@ -114,14 +116,28 @@ export function motionStep(
 }
 
 /** Checks that the next block may contain this approval [G1]. */
-function checkApproval(state: State, { validator, motion }: TransactionOf<'approval'>): Checked {
+function checkApproval(
+  state: State,
+  { validator, motion }: TransactionOf<'approval'>,
+  at: Checking,
+): Checked {
   const place = placeOfValidator(state, validator)
   if (!place.ok) return place
   const open = governance(state).motions.find(({ id }) => equalBytes(id, motion))
   if (open === undefined)
     return refuse('unknown-motion', `no motion ${toHex(motion)} is open: decided, over, or never made`)
-  return open.approvals.includes(place.value)
-    ? refuse('already-approved', 'this validator has approved this motion already')
+  if (open.approvals.includes(place.value))
+    return refuse('already-approved', 'this validator has approved this motion already')
+  const near = checkDistance(open.measure, at)
+  if (!near.ok || open.measure.kind !== 'offices' || !applies('overtaking', at)) return near
+  // A change that the motion was to overtake may have moved before it [G7].
+  return checkContent(state, governance(state), open.measure)
+}
+
+function checkDistance(measure: Measure, at: Checking): Checked {
+  const { state, isPool } = at
+  return isPool || applies('overtaking', at)
+    ? checkNear(state, measure, state.head.height + 1)
     : ok(undefined)
 }
 
@@ -208,7 +224,9 @@ function approved(
   }
   const { measure } = motion
   const decided = { ...before, decisions: before.decisions + 1, motions: [] }
-  if (measure.kind !== 'upgrade') return withDecided(withGovernance(state, decided, log), measure, log)
+  const dropped = applies('overtaking', nextBlock(state)) ? overtakenBy(state, measure) : []
+  if (measure.kind !== 'upgrade')
+    return withDecided(withGovernance(state, decided, log), measure, log, dropped)
   const { version, from } = measure
   return withGovernance(state, { ...decided, upgrade: { version, from, decided: height } }, log)
 }

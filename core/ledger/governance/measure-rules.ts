@@ -1,6 +1,6 @@
 /**
  * Checks that a measure is valid. The rules assume that all earlier decisions apply, even those not yet in
- * force.
+ * force. M6 is the exception.
  *
  * - M1: An upgrade leads to the version after the present one. Until a decided upgrade is in force, another
  *   decision may move it to another height.
@@ -11,30 +11,80 @@
  *   can name their own trustees. Two holders of one office never share a key or a name.
  * - M4: A key that was convicted of equivocation never belongs to a validator again.
  * - M5: Parameters stay within the limits of a genesis file.
+ * - M6: From protocol version 6 on, a change of offices is checked against the offices at its own height. It
+ *   *overtakes* the decided changes of later heights: those that then break M2 or M3 are dropped.
+ * - M7: A change of offices takes effect within `nearBlocks`, or together with a decided one, so that it can
+ *   undo an older distant admission. Pools apply this rule in every protocol version.
  *
  * Validators that run different releases of Node.js must reach the same verdict, so the rules must not depend
  * on the JavaScript engine. For example, they must not use \p{...} in regular expressions.
  *
  * Remaining risks (docs/security/risks.md):
- * - An approved departure or change of key at a distant height blocks other changes of validators until then.
- *   A blocked removal still says "Decided", so operators should read `governance list` afterwards.
+ * - Before protocol version 6, a decided change of offices cannot be overtaken. Until its height, its key
+ *   cannot be removed, and a change of validators blocks all others.
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { isStrictPublicKey } from '../../crypto/index.ts'
 import { isAddress, parametersFault } from '../genesis.ts'
 import * as limits from '../limits.ts'
-import { changesValidators, genesisAt, holdersOf, withMeasure } from '../state/amendments.ts'
+import { applies } from '../protocol-version.ts'
+import {
+  type Amended,
+  type Amendment,
+  changesValidators,
+  genesisAt,
+  holdersOf,
+  withMeasure,
+} from '../state/amendments.ts'
 import type { Governance } from '../state/governance-ssz.ts'
 import { type Amending, encodeMeasure, type Measure, type OfficeChange } from '../state/measure.ts'
-import type { State } from '../state/state.ts'
+import { nextBlock, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { Genesis, GenesisValidator } from '../types.ts'
 import { convictionOf } from './evidence.ts'
+
+type Offices = Extract<Amending, { kind: 'offices' }>
+type IsConvicted = (key: Uint8Array) => boolean
 
 const invalid = (detail: string): Checked => refuse('measure-invalid', detail)
 
 export function noticeBlocks({ parameters }: Pick<Genesis, 'parameters'>): number {
   return parameters.noticeBlocks ?? limits.NOTICE_BLOCKS
+}
+
+/** Returns the maximum number of blocks between the motion for a change of offices and its effect [M7]. */
+export function nearBlocks(genesis: Pick<Genesis, 'parameters'>): number {
+  const notice = noticeBlocks(genesis)
+  const days = Math.floor(limits.MAX_OFFICES_AHEAD_MS / genesis.parameters.heartbeatMs)
+  return notice + Math.max(days, limits.APPROVAL_NOTICES * notice)
+}
+
+/** Checks that a change of offices is not too far ahead of the block at `height` [M7]. */
+export function checkNear(network: Amended, { kind, from }: Measure, height: number): Checked {
+  const last = height + nearBlocks(genesisAt(network, height))
+  const isJoined = network.inside.amendments.some(
+    ({ measure }) => measure.kind === kind && measure.from === from,
+  )
+  return kind !== 'offices' || from <= last || isJoined
+    ? ok(undefined)
+    : invalid(`height ${from} is too far away for a change of offices: ${last} is the last possible`)
+}
+
+/**
+ * Returns the decided changes of offices that a valid measure drops, if the rule `overtaking` applies [M6].
+ */
+export function overtakenBy(network: Amended, measure: Measure): readonly Amendment[] {
+  if (measure.kind !== 'offices') return []
+  const dropped: Amendment[] = []
+  let file = withMeasure(genesisAt(network, measure.from), measure)
+  for (const amendment of network.inside.amendments) {
+    const { measure: later, isAccepted } = amendment
+    if (later.kind !== 'offices' || later.from <= measure.from) continue
+    const isRival = changesValidators(measure) && changesValidators(later)
+    if (isRival || officesFault(file, later, () => false) !== undefined) dropped.push(amendment)
+    else if (isAccepted) file = withMeasure(file, later)
+  }
+  return dropped
 }
 
 export function isSame(one: Measure, other: Measure): boolean {
@@ -55,12 +105,9 @@ export function checkContent(
     return invalid(`the genesis file was amended ${limits.MAX_AMENDMENTS} times, and cannot be any more`)
   if (encodeMeasure(measure).length > limits.MAX_MEASURE_BYTES)
     return invalid(`a measure has at most ${limits.MAX_MEASURE_BYTES} bytes: name fewer addresses`)
-  const decided = genesisAt(state, Number.POSITIVE_INFINITY)
-  if (measure.kind === 'parameters') {
-    const fault = parametersFault(withMeasure(decided, measure).parameters)
-    return fault === undefined ? ok(undefined) : invalid(fault)
-  }
-  return checkOffices(state, decided, measure)
+  if (measure.kind === 'offices') return checkOffices(state, measure)
+  const fault = parametersFault(withMeasure(genesisAt(state, Number.POSITIVE_INFINITY), measure).parameters)
+  return fault === undefined ? ok(undefined) : invalid(fault)
 }
 
 function checkUpgrade(
@@ -74,36 +121,42 @@ function checkUpgrade(
     : ok(undefined)
 }
 
-function checkOffices(
-  state: State,
-  decided: Genesis,
-  measure: Extract<Amending, { kind: 'offices' }>,
-): Checked {
+function checkOffices(state: State, measure: Offices): Checked {
   const { changes } = measure
   if (changes.length === 0) return invalid('it changes nothing')
   if (changes.filter(({ office }) => office === 'validator').length > 1)
     return invalid('one seat of a validator changes at a time')
   const next = state.head.height + 1
+  const until = applies('overtaking', nextBlock(state)) ? measure.from : Number.POSITIVE_INFINITY
   const underway = state.inside.amendments.find(
-    ({ measure: other }) => changesValidators(other) && other.from > next,
+    ({ measure: other }) => changesValidators(other) && other.from > next && other.from <= until,
   )
   if (changesValidators(measure) && underway !== undefined)
     return invalid(
       `one seat of a validator changes at a time, and height ${underway.measure.from} already brings such a change`,
     )
+  const fault = officesFault(
+    genesisAt(state, until),
+    measure,
+    (key) => convictionOf(state, key) !== undefined,
+  )
+  return fault === undefined ? ok(undefined) : invalid(fault)
+}
+
+function officesFault(decided: Genesis, measure: Offices, isConvicted: IsConvicted): string | undefined {
   let file = decided
-  for (const change of changes) {
-    const fault = changeFault(state, file, change)
-    if (fault !== undefined) return invalid(fault)
+  for (const change of measure.changes) {
+    const fault = changeFault(file, change, isConvicted)
+    if (fault !== undefined) return fault
     file = withMeasure(file, { ...measure, changes: [change] })
   }
-  return ok(undefined)
+  return undefined
 }
 
 function changeFault(
-  state: State,
   decided: Genesis,
   { office, leaving, joining }: OfficeChange,
+  isConvicted: IsConvicted,
 ): string | undefined {
   const holders = holdersOf(decided, office)
   if (leaving === undefined && joining === undefined) return 'a change in which nobody leaves or joins'
@@ -119,7 +172,7 @@ function changeFault(
     return `some ${office} has the key ${toHex(joining.publicKey)} already`
   if (others.some(({ name }) => name === joining.name))
     return `some ${office} is called "${joining.name}" already`
-  if (office === 'validator' && convictionOf(state, joining.publicKey) !== undefined)
+  if (office === 'validator' && isConvicted(joining.publicKey))
     return 'the key was convicted of contradicting itself'
   return holderFault(office === 'validator', joining)
 }

@@ -24,6 +24,21 @@ export function preparedElection(record: ElectionRecord, ceremony: Ceremony): An
   return electionWith(draft, electionKey(trusteesOf(draft, ceremony)))
 }
 
+/**
+ * Whether an exchange must fail at its closing, because the network stood still over that closing or for half
+ * of its time. Its few ballots would hide their voters badly, and a result would keep its reserve from
+ * counting.
+ */
+export function isStalledExchange(record: ElectionRecord): boolean {
+  const { draft, changes, voted, roll } = record
+  if (!applies('stalledExchanges', record) || changes === undefined || voted === roll?.voters) return false
+  const { opensAt, closesAt } = draft
+  const within = changes.standstills.filter(({ from }) => from < closesAt)
+  const lostMs = within.reduce((sum, { from, to }) => sum + to - Math.max(from, opensAt), 0)
+  const isStalled = within.some(({ to }) => to >= closesAt) || 2 * lostMs >= closesAt - opensAt
+  return isStalled && exchangeIn(draft.questions) !== undefined
+}
+
 type Drafted = Pick<ElectionRecord, 'draft' | 'administrator' | 'safeguards'>
 
 /**

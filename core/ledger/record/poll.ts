@@ -30,7 +30,7 @@ import type { AccompaniedDraft } from './companion.ts'
 import { ELECTORATE_NUMBER_LENGTH, POLL_ID_LENGTH } from './poll-id.ts'
 
 /** Separates the poll's name from the electorate's name within an election's name. */
-const SEPARATOR = ': '
+export const SEPARATOR = ': '
 
 export interface PollNames {
   readonly poll: string

@@ -24,10 +24,11 @@ import { upgraded } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
 import { struckBallots, withdrawnBallot } from '../paper/paper.ts'
 import { withAgreedTotals } from '../paper/paper-totals.ts'
+import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { supportersOf } from '../record/course.ts'
-import { countedWith } from '../record/group.ts'
-import { everSeatOf, seatOf, successionsOf } from '../record/registrars.ts'
+import { awaitsItsPoll, countedWith, INCOMPLETE_POLL } from '../record/group.ts'
+import { administratorOf, everSeatOf, seatOf, successionsOf } from '../record/registrars.ts'
 import { isStrike, isWholeAct, needsReason, requestId } from '../record/requests-ssz.ts'
 import { statusOf } from '../record/status.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
@@ -50,7 +51,7 @@ import type { Checked, RejectionCode, TransactionOf } from '../transactions/tran
 import type { Act, ElectionRecord, Request, WaitingRequest, WholeAct } from '../types.ts'
 import { faultOfAct, faultOfScope } from './acts.ts'
 import { applyStrikes, checkStrikes } from './strikes.ts'
-import { faultOfSuccessor, withSuccessor } from './succession.ts'
+import { faultOfSuccessor, isStandIn, withSuccessor } from './succession.ts'
 import { faultOfUnstruck, withUnstruck } from './unstrike.ts'
 import {
   isSpent,
@@ -100,15 +101,26 @@ interface Part<A extends Act = Act> {
   readonly election: ElectionState
   readonly act: A
   readonly seat: number
+  /** The seats without which a registrar's succession is made. */
+  readonly vacant: readonly number[]
 }
 
 /** Returns the named elections without expired requests and without the signatures of removed keys [R3]. */
 function partsOf({ request, registrar }: Signature, at: Checking): readonly Part[] {
   return request.parts.map(({ uuid, act }) => {
     const found = withoutExpired(upgraded(at.find(uuid)!, at), at.time)
-    const election = withVoidSeats(found, vacantSeats(at.state, found.record))
-    return { election, act, seat: seatOf(election.record, registrar) }
+    const removed = vacantSeats(at.state, found.record)
+    const election = withVoidSeats(found, removed)
+    const vacant = applies('vacantSeats', at) ? removed : []
+    const seat = seatOf(election.record, registrar)
+    return { election, act, seat: vacant.includes(seat) ? -1 : seat, vacant }
   })
+}
+
+function standsIn(parts: readonly Part[], { registrar }: Signature): boolean {
+  const isOwn = ({ election, act, vacant }: Part): boolean =>
+    isStandIn(election.record, act, vacant, registrar)
+  return parts.length > 0 && parts.every(isOwn)
 }
 
 // ---- checks -----------------------------------------------------------------------------------------------
@@ -117,9 +129,13 @@ function checkRequest(state: State, signature: Signature, at: Checking): Checked
   const { registrar, request } = signature
   const unknown = request.parts.find(({ uuid }) => at.find(uuid) === undefined)
   if (unknown !== undefined) return refuse('unknown-election', `no election ${unknown.uuid}`)
-  if (request.parts.every(({ uuid }) => seatOf(at.find(uuid)!.record, registrar) < 0))
+  const office = isByAdministrator(signature, at) ? 'administrator' : 'registrar'
+  if (
+    office === 'registrar' &&
+    request.parts.every(({ uuid }) => seatOf(at.find(uuid)!.record, registrar) < 0)
+  )
     return refuse('unknown-registrar', `the election has no registrar with the key ${toHex(registrar)}`)
-  const inOffice = checkNotRemoved(state, 'registrar', registrar)
+  const inOffice = checkNotRemoved(state, office, registrar)
   if (!inOffice.ok) return inOffice
   const fault = faultOfForm(request, at.time)
   if (fault !== undefined) return refuse('change-invalid', fault)
@@ -133,6 +149,14 @@ function checkRequest(state: State, signature: Signature, at: Checking): Checked
   return act.kind === 'roll'
     ? checkRollRetraction(parts[0]!, act, signature)
     : checkSignature(parts, signature)
+}
+
+function isByAdministrator(signature: Signature, at: Checking): boolean {
+  // The comparison of keys comes first, so that a stranger's request costs little.
+  const isNamed = signature.request.parts.every(({ uuid }) =>
+    equalBytes(administratorOf(at.find(uuid)!.record), signature.registrar),
+  )
+  return isNamed && standsIn(partsOf(signature, at), signature)
 }
 
 function faultOfForm({ parts, reason, expiresAt }: Request, time: number): string | undefined {
@@ -156,6 +180,7 @@ function checkPossible(parts: readonly Part[], request: Request, at: Checking): 
   for (const { election, act } of parts) {
     const { record } = election
     const fault =
+      (applies('completePolls', record) && awaitsItsPoll(record) ? INCOMPLETE_POLL : undefined) ??
       faultOfAct(record, act, at.time) ??
       (isVoterChange(act) ? faultOfCredentials(election, act) : undefined) ??
       (act.kind === 'unstrike' ? faultOfUnstruck(election, act) : undefined) ??
@@ -278,7 +303,10 @@ function withSignature(
   }))
   const isMade =
     !signature.isRetraction &&
-    noted.every(({ election, entry }) => missingSignatures(election.record, entry) === 0)
+    (standsIn(parts, signature) ||
+      noted.every(
+        ({ election, entry }, i) => missingSignatures(election.record, entry, parts[i]!.vacant) === 0,
+      ))
   return noted.map(({ election, entry }, i) => {
     const { seat } = parts[i]!
     const displaces = entry.act.kind === 'totals' && !signature.isRetraction

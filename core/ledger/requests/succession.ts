@@ -3,10 +3,18 @@
  * leaves its office and that the new one holds it, and the election's registrars sign the succession. So
  * neither can take over a seat alone.
  *
+ * From protocol version 6 on, the remaining registrars are enough for a registrar's seat. If none remains,
+ * the election's administrator *stands in* for them. Registrars of other electorates do not, because each of
+ * them could then take over a whole poll together with the validators.
+ *
  * A trustee's shares stay with the key that made them. Its successor takes part in later motions and copies.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - The validators can take over all registrars' seats together with one registrar or the administrator.
+ * - An election that has lost all its registrars and its administrator gets no successors.
  */
 import { equalBytes } from '../../base/index.ts'
-import { presentDraft, seatOf } from '../record/registrars.ts'
+import { administratorOf, presentDraft, seatOf } from '../record/registrars.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
 import { type Amended, holdersOf } from '../state/amendments.ts'
@@ -14,7 +22,7 @@ import type { ElectionState } from '../state/election-state.ts'
 import { decidedOffices, hasLeft, replacementOf } from '../state/offices.ts'
 import { removeChunks, withRequests } from '../state/update.ts'
 import type { Applying } from '../transactions/kind.ts'
-import type { Agreed, ElectionRecord, Party, SuccessionAct } from '../types.ts'
+import type { Act, Agreed, ElectionRecord, Party, SuccessionAct } from '../types.ts'
 import { withoutSeat } from './waiting.ts'
 
 function successorIn(network: Amended, { office, leaving, joining }: SuccessionAct): Party | undefined {
@@ -42,6 +50,19 @@ export function faultOfSuccessor(
     ({ name, publicKey }) => name === successor.name && !equalBytes(publicKey, leaving),
   )
   return isNamesake ? `another trustee of the election is called "${successor.name}"` : undefined
+}
+
+/**
+ * Whether the signature of `key` makes this act, because it is the administrator's and no registrar remains.
+ */
+export function isStandIn(
+  record: ElectionRecord,
+  act: Act,
+  vacant: readonly number[],
+  key: Uint8Array,
+): boolean {
+  if (act.kind !== 'succeed' || act.office !== 'registrar') return false
+  return vacant.length === record.draft.registrars.length && equalBytes(administratorOf(record), key)
 }
 
 export function withSuccessor(

@@ -28,19 +28,25 @@ export function waitingRequestsOf(record: ElectionRecord, time: number): readonl
   )
 }
 
-/** Returns how many more signatures a request needs in this election. */
+/**
+ * Returns how many more signatures a request needs in this election. Give the `vacant` seats if the rule
+ * `vacantSeats` applies. If all seats are vacant, a succession lacks only the administrator's signature.
+ */
 export function missingSignatures(
   record: ElectionRecord,
   waiting: Pick<WaitingRequest, 'act' | 'signers' | 'retracted'>,
+  vacant: readonly number[] = [],
 ): number {
   const { registrars, registrarThreshold } = record.draft
   const supporters = supportersOf(waiting)
   const usual = Math.max(0, registrarThreshold - supporters.length)
   const { act } = waiting
   if (act.kind !== 'succeed' || act.office !== 'registrar' || registrars.length === 1) return usual
+  if (vacant.length === registrars.length) return 1
+  const unsigned = registrars.filter((_, seat) => !vacant.includes(seat) && !supporters.includes(seat))
   // If all registrars must sign, all others are enough to replace one of them.
   const others = supporters.filter((seat) => seat !== seatOf(record, act.leaving))
-  return Math.min(usual, registrars.length - 1 - others.length)
+  return Math.min(usual, unsigned.length, registrars.length - 1 - others.length)
 }
 
 /** Puts a request together from the records of its elections; undefined if one of them is missing. */

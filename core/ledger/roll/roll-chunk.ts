@@ -4,6 +4,7 @@ import { encodePoint, IDENTITY, pointRefusals } from '../../crypto/index.ts'
 import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS, MAX_ROLL_REPLACEMENTS } from '../limits.ts'
 import { maxMixedVoters } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
+import { awaitsItsPoll, INCOMPLETE_POLL } from '../record/group.ts'
 import { isNamedMaker } from '../record/maker.ts'
 import { mixedQuestions } from '../record/needs.ts'
 import type { ElectionState } from '../state/election-state.ts'
@@ -43,6 +44,8 @@ function checkNoRoll({ roll }: ElectionState): Checked {
 function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk'>): Checked {
   const vacant = checkNoRoll(election)
   if (!vacant.ok) return vacant
+  if (applies('completePolls', election.record) && awaitsItsPoll(election.record))
+    return refuse('roll-invalid', INCOMPLETE_POLL)
   const allowed = checkPublisher(election.record, chunk.registrar)
   if (!allowed.ok) return allowed
   const form = checkChunk(chunk)

@@ -94,6 +94,7 @@ function applyRollSignature(
       roll,
       counting: zeroList(ROLL_DEPTH, voters),
       strikes: zeroList(ROLL_DEPTH, voters),
+      withdrawn: zeroList(ROLL_DEPTH, voters),
       numbersHashes: zeroList(ROLL_DEPTH, voters),
     },
     { roll: { registrar: pending.registrar, hash, root, isWeighted, voters, totalWeight, signers } },

@@ -23,7 +23,14 @@ export function isRemoved(state: State, office: ElectionOffice, key: Uint8Array)
 
 /** Returns the registrars' seats whose keys are removed. */
 export function vacantSeats(state: State, record: ElectionRecord): readonly number[] {
-  return registrarsOf(record).flatMap((key, seat) => (isRemoved(state, 'registrar', key) ? [seat] : []))
+  return applies('successors', nextBlock(state)) ? vacantSeatsAt(state, record, state.head.height + 1) : []
+}
+
+/** Returns the registrars' seats whose keys have lost their office by `height`. */
+export function vacantSeatsAt(network: Amended, record: ElectionRecord, height: number): readonly number[] {
+  return registrarsOf(record).flatMap((key, seat) =>
+    hasLeft(network, 'registrar', key, height) ? [seat] : [],
+  )
 }
 
 /** Returns the offices as they are once all decisions of the validators are in force. */

@@ -6,7 +6,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { ballotId } from '../../../core/election/index.ts'
 import type { Provisions } from '../../../core/election/rules/index.ts'
 import { pollDrafts, type State, type Transaction } from '../../../core/ledger/index.ts'
-import { frozenWith } from '../../support/ledger/changes.ts'
+import { frozenPoll } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 
@@ -83,7 +83,7 @@ export function anOpenPoll(version: number, draft: DraftKind): Poll {
       ),
     ),
   )
-  const [Harbour, Hill] = drafts.map((one) => frozenWith(chain, one, [2, 3, 4, 5, 6])) as [string, string]
+  const [Harbour, Hill] = frozenPoll(chain, drafts, [2, 3, 4, 5, 6]) as [string, string]
   const uuids = { Harbour, Hill }
   b.extend(chain, [], atHour(1))
   const ballots = {} as Record<BallotName, Transaction>

@@ -7,7 +7,7 @@ import type {
   ElectionOffice,
   PaperTotals,
 } from '../../../core/ledger/index.ts'
-import { aVote, credentialOf, frozenWith } from '../ledger/changes.ts'
+import { aVote, credentialOf, frozenPoll } from '../ledger/changes.ts'
 import { aDraftWith } from '../ledger/companions.ts'
 import { aChange, aMotionFor, anApproval } from '../ledger/governance-builders.ts'
 import { extend, keyOf, type TestChain } from '../ledger/ledger-builders.ts'
@@ -35,7 +35,7 @@ export function voted(
   yes: number,
   no: number,
 ): string[] {
-  const uuids = drafts.map((draft) => frozenWith(chain, draft))
+  const uuids = frozenPoll(chain, drafts)
   extend(chain, [], drafts[0]!.opensAt)
   for (const uuid of uuids)
     extend(

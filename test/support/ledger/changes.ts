@@ -2,7 +2,15 @@
 import { equalBytes } from '../../../core/base/index.ts'
 import { compareCredentials, publicCredential } from '../../../core/election/index.ts'
 import type { ClosingRange } from '../../../core/election/rules/index.ts'
-import type { AccompaniedDraft, ChangeRequest, PlanChange, Transaction } from '../../../core/ledger/index.ts'
+import {
+  type AccompaniedDraft,
+  type ChangeRequest,
+  electionRecord,
+  type PlanChange,
+  seatOf,
+  type Transaction,
+} from '../../../core/ledger/index.ts'
+import { draftBy } from './companions.ts'
 import {
   aBallot,
   aPreparation,
@@ -50,7 +58,7 @@ export function published(
   weights?: readonly bigint[],
 ): (registrar: number, spares?: readonly number[], step?: number) => Transaction {
   const all = aPreparation(chain.networkId, draft, aRoll(ROLL_SIZE, weights), weights !== undefined)
-  extend(chain, [all.draft])
+  if (electionRecord(chain.state, draft.uuid) === undefined) extend(chain, [all.draft])
   extend(chain, [...all.keys, ...all.chunks])
   const { rollHash } = all.chunks.find((chunk) => chunk.kind === 'rollChunk')!
   return (registrar, spares = [], step = 0) => {
@@ -71,8 +79,22 @@ export function frozenWith(
   weights?: readonly bigint[],
 ): string {
   const signature = published(chain, draft, weights)
-  extend(chain, [signature(1, placesOf(spares)), signature(2, placesOf(spares))])
+  const seated = [1, 2, 3, 4, 5].filter((n) => seatOf({ draft }, keyOf(`registrar ${n}`)) >= 0)
+  extend(
+    chain,
+    seated.slice(0, draft.registrarThreshold).map((n) => signature(n, placesOf(spares))),
+  )
   return draft.uuid
+}
+
+/** Drafts all electorates of a poll, and then brings each to `frozen`. Returns their uuids. */
+export function frozenPoll(
+  chain: TestChain,
+  drafts: readonly AccompaniedDraft[],
+  spares: readonly number[] = [],
+): string[] {
+  for (const draft of drafts) extend(chain, [draftBy(chain, draft)])
+  return drafts.map((draft) => frozenWith(chain, draft, spares))
 }
 
 export function aRequest(change: PlanChange, more: Partial<ChangeRequest> = {}): ChangeRequest {

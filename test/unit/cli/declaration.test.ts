@@ -23,7 +23,7 @@ import {
   change,
 } from '../../support/client/voters-with-codes.ts'
 import { htmlFaults } from '../../support/desk/html.ts'
-import { atSecond, aVote, frozenWith } from '../../support/ledger/changes.ts'
+import { atSecond, aVote, frozenPoll, frozenWith } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
@@ -219,7 +219,7 @@ describe('the declaration of a result', () => {
     const rules = { questions: [{ kind: 'seats', seats: 1 }] } as const
     const draft = aDraftWith({ rules })
     const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), names, [draft, draft])
-    const [north, south] = drafts.map((one) => frozenWith(chain, one)) as [string, string]
+    const [north, south] = frozenPoll(chain, drafts) as [string, string]
     extend(chain, [], draft.opensAt)
     extend(chain, [aVote(chain, north, 0), aVote(chain, south, 0)])
     change(chain, south, { kind: 'cancel' })

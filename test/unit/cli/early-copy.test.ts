@@ -1,4 +1,4 @@
-/** The ledger does not compare the copy of a ward that gets its roll before the poll is complete. */
+/** Protocol version 5 does not compare the copy of a ward that gets its roll before the poll is complete. */
 import { strict as assert } from 'node:assert'
 import { hasOpenTie } from '../../../apps/desk/model/ending.ts'
 import { candidatesOf } from '../../../apps/office/changes/scope.ts'
@@ -17,7 +17,7 @@ import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import { agreeOn, declaring, decryptBy } from '../../support/ledger/endings.ts'
 import {
   aBallot,
-  aChain,
+  aChainOfVersion,
   aPreparation,
   aRoll,
   beleniosOf,
@@ -46,7 +46,7 @@ function aWard(answers: readonly string[], seats: number, corrects?: string, mor
 }
 
 /** Drafts only the second ward of a poll, withdraws it, and drafts its copy. */
-function anEarlyCopy(answers = NAMES, seats = 1, chain = aChain(), more = {}) {
+function anEarlyCopy(answers = NAMES, seats = 1, chain = aChainOfVersion(5), more = {}) {
   const administrator = keyOf('administrator 1')
   const names = { poll: 'Town', electorates: ['North', 'South'] }
   const { id, drafts } = pollDrafts(chain.networkId, administrator, names, [aWard(NAMES, 1), aWard(NAMES, 1)])
@@ -60,7 +60,7 @@ function anEarlyCopy(answers = NAMES, seats = 1, chain = aChain(), more = {}) {
 }
 
 /** Gives the copy its roll before it completes the poll. Both wards vote for their first answer. */
-function aCountedPoll(answers = NAMES, seats = 1, chain = aChain(), more = {}) {
+function aCountedPoll(answers = NAMES, seats = 1, chain = aChainOfVersion(5), more = {}) {
   const poll = anEarlyCopy(answers, seats, chain, more)
   const { north, copy } = poll
   for (const draft of [copy, north]) {
@@ -128,7 +128,7 @@ describe('a ward that was copied before its poll was complete', () => {
     })
 
   it('may reword its answers in a translation, but not reorder them', async () => {
-    const translated = (de: object) => aCountedPoll(NAMES, 1, aChain(), { translations: { de } })
+    const translated = (de: object) => aCountedPoll(NAMES, 1, aChainOfVersion(5), { translations: { de } })
     const { chain, id } = translated({ Ada: 'Ben', Ben: 'Ada' })
     await withChainCommands(chain, async ({ run, key }) => {
       for (const command of [['election', 'result'], ['records']])
@@ -151,7 +151,7 @@ describe('a ward that was copied before its poll was complete', () => {
         const { id } = aCountedPoll(SWAPPED, 1, chain)
         assert.match((await browser.open(`poll-result?poll=${id}`)).text, CAUSE)
       },
-      { validators: 4, registrars: 3 },
+      { validators: 4, registrars: 3, protocolVersion: 5 },
     ))
 
   it('withdraws no candidate by the position that another has in the other wards', () => {

@@ -63,7 +63,7 @@ function aPoll(chain: b.TestChain): { readonly id: string; readonly uuids: reado
   const draft = aDraftWith({ rules: ONE_SEAT, provisions }, { questions: [MAYOR] })
   const names = { poll: 'District', electorates: ['Town', 'Village'] }
   const { id, drafts } = pollDrafts(chain.networkId, b.keyOf('administrator 1'), names, [draft, draft])
-  const uuids = drafts.map((one) => c.frozenWith(chain, one)) as [string, string]
+  const uuids = c.frozenPoll(chain, drafts) as [string, string]
   b.extend(chain, [], c.atSecond(10))
   for (const uuid of uuids) voteFor(chain, uuid, [0, 0, 0])
   return { id, uuids }

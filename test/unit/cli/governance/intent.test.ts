@@ -6,10 +6,9 @@ import {
   parameterOf,
   scheduled,
 } from '../../../../apps/cli/governance/intent.ts'
-import { APPROVAL_NOTICES } from '../../../../apps/cli/limits.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import type { Genesis } from '../../../../core/ledger/index.ts'
-import { MAX_AHEAD_BLOCKS, MAX_NOTICE_BLOCKS } from '../../../../core/ledger/limits.ts'
+import { APPROVAL_NOTICES, MAX_AHEAD_BLOCKS, MAX_NOTICE_BLOCKS } from '../../../../core/ledger/limits.ts'
 import { peerNameOf } from '../../../../network/index.ts'
 import { aGenesis, aTrustee, privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 import { anInstitution, anOffice } from '../../../support/node/founders.ts'

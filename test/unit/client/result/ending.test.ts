@@ -32,7 +32,7 @@ import {
   yesOnPaper,
 } from '../../../support/client/ending-scenes.ts'
 import { aVoterOn, COPY } from '../../../support/client/voters-with-codes.ts'
-import { atSecond, aVote, frozenWith, RANGE } from '../../../support/ledger/changes.ts'
+import { atSecond, aVote, frozenPoll, frozenWith, RANGE } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import {
   aChain,
@@ -182,7 +182,7 @@ describe('the verdict of a poll', () => {
     const names = { poll: 'The bridge', electorates: ['Town', 'Village'] }
     const alike = names.electorates.map(() => aDraftWith(COMPANION))
     const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), names, alike)
-    const uuids = drafts.map((draft) => frozenWith(chain, draft))
+    const uuids = frozenPoll(chain, drafts)
     extend(chain, [], atSecond(10))
     for (const uuid of uuids) extend(chain, [aVote(chain, uuid, 0), aVote(chain, uuid, 1, 'No')])
     return { chain, id, uuids }

@@ -1,7 +1,15 @@
 import { strict as assert } from 'node:assert'
 import { encodeCompanion, MAX_SPARES } from '../../../../core/election/rules/index.ts'
-import { eligibleOf, madeChanges, type PlanChange } from '../../../../core/ledger/index.ts'
-import { agreed, aVote, credentialOf, published, replacing } from '../../../support/ledger/changes.ts'
+import { eligibleOf, faultOfChange, madeChanges, type PlanChange } from '../../../../core/ledger/index.ts'
+import { MAX_REMOVALS } from '../../../../core/ledger/limits.ts'
+import {
+  agreed,
+  atSecond,
+  aVote,
+  credentialOf,
+  published,
+  replacing,
+} from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import {
   aChain,
@@ -49,6 +57,23 @@ describe('spare codes', () => {
     const record = recordOf(chain, draft.uuid)
     assert.deepEqual(record.roll?.signers, [keyOf('registrar 1'), keyOf('registrar 3')])
     assert.deepEqual([record.changes?.unusedSpares, eligibleOf(record)?.voters], [[2, 3], 5])
+  })
+
+  it('are not given out after the closing, so a late signature voids no ballot', () => {
+    const { chain, uuid } = openWith({ spares: 2 })
+    const [first, second] = agreed(chain, uuid, replacing(0, 5))
+    extend(chain, [first!, aVote(chain, uuid, 0)])
+    extend(chain, [], atSecond(20) - 1)
+    assertRefused(chain, second!, 'change-invalid', 'check', /voting has ended|count has begun/)
+    extend(chain, [])
+    assert.deepEqual([recordOf(chain, uuid).phase, recordOf(chain, uuid).voted], ['decrypting', 1])
+  })
+
+  it('are not needed to remove a stolen code with its ballot', () => {
+    const { chain, uuid } = openWith({ oneBallot: true })
+    extend(chain, [aVote(chain, uuid, 0), aVote(chain, uuid, 1, 'No')])
+    extend(chain, agreed(chain, uuid, removing(0)))
+    assert.deepEqual(resultOf(chain, uuid), [[0n, 1n]])
   })
 
   it('have a limit', () => {
@@ -133,7 +158,13 @@ describe('spare codes', () => {
     extend(chain, [aVote(chain, uuid, 1)])
     for (const change of [replacing(0, 5), adding(6), removing(1), removing(2)])
       extend(chain, agreed(chain, uuid, change))
-    assertImpossible(chain, uuid, removing(3), /2 removals/)
+    const { reconciliation: _, ...older } = recordOf(chain, uuid)
+    assert.match(faultOfChange(older, removing(3), 0) ?? '', /2 removals/)
+    const faults = [MAX_REMOVALS - 1, MAX_REMOVALS].map((length) => {
+      const changes = { ...older.changes!, made: new Array(length).fill(madeChanges(older).at(-1)) }
+      return faultOfChange({ ...recordOf(chain, uuid), changes }, removing(3), 0)
+    })
+    assert.deepEqual(faults, [undefined, 'the draft allows no more than 2000 removals'])
     assertRefused(chain, aStrike(chain, uuid, 'registrar 1', [1]), 'strike-invalid', 'check')
     const { course, votedWeight } = recordOf(chain, uuid)
     assert.deepEqual([course?.eligible, votedWeight], [{ voters: 4, totalWeight: 8n }, 0n])

@@ -18,6 +18,7 @@ import {
   agreed,
   atSecond,
   aVote,
+  frozenPoll,
   frozenWith,
   published,
   RANGE,
@@ -243,7 +244,7 @@ describe('elections that belong together', () => {
         [draft, draft],
       )
       const drafts = kind === 'poll' ? poll.drafts : [0, 1].map((number) => aMember(chain, PAPERS, number))
-      const [first, second] = drafts.map((one) => frozenWith(chain, one))
+      const [first, second] = frozenPoll(chain, drafts)
       extend(chain, agreed(chain, second!, moving(20, 30)), atSecond(10))
       assert.deepEqual(
         [20, 29, 30].map((time) => phaseAt(chain, first!, time)),

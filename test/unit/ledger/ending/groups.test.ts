@@ -1,6 +1,6 @@
 /** Polls and series, which are one election for people: rules R1, R2, C3 and C4. */
 import { strict as assert } from 'node:assert'
-import type { Provisions } from '../../../../core/election/rules/index.ts'
+import type { Companion, Provisions } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   type Act,
@@ -10,25 +10,34 @@ import {
   wholeRequest,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
-import { atSecond, credentialOf, frozenWith, published, RANGE } from '../../../support/ledger/changes.ts'
+import {
+  atSecond,
+  credentialOf,
+  frozenPoll,
+  frozenWith,
+  published,
+  RANGE,
+} from '../../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import * as end from '../../../support/ledger/endings.ts'
 import {
   aChain,
   aDraft,
-  aFrozenElection,
   aGenesis,
   aRequestSignature,
   aStrike,
+  aTrustee,
   extend,
   keyOf,
   QUESTIONS,
   recordOf,
   restart,
   runUntil,
+  signed,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
 import { assertRefused } from '../../../support/ledger/refusals.ts'
+import { rollChunksBy } from '../../../support/ledger/roll-builders.ts'
 import { assertImpossible, DAY_MS, reach } from './stage.ts'
 
 const PROVISIONS: Provisions = { closing: RANGE, releaseMs: 30_000, withdrawals: true }
@@ -42,7 +51,7 @@ type Drafts = (chain: TestChain, provisions: Provisions) => readonly Accompanied
 function aGroup(provisions: Provisions = {}, draftsOf: Drafts = end.electorateDrafts) {
   const chain = aChain(aGenesis({ registrars: 5 }))
   const drafts = draftsOf(chain, { ...PROVISIONS, ...provisions })
-  const both = drafts.map((draft) => aFrozenElection(chain, { draft, voters: 7 }))
+  const both = frozenPoll(chain, drafts)
   reach(chain, 10)
   const standings = (uuids = both): string => uuids.map((uuid) => end.standingOf(chain, uuid)).join(', ')
   return { chain, first: both[0]!, second: both[1]!, both, standings }
@@ -168,6 +177,26 @@ describe('a poll', () => {
     assert.deepEqual(marks, [undefined, undefined, 3])
     restart(chain)
     assert.equal(recordOf(chain, drafts[0]!.uuid).ending?.electorates, 3)
+  })
+
+  it('takes no roll, request or copy until it is complete', () => {
+    const chain = aChain()
+    const [first, second] = end.electorateDrafts(chain, PROVISIONS)
+    const { uuid } = second!
+    const early = /not drafted all electorates/
+    extend(chain, [draftBy(chain, second!)])
+    assertRefused(chain, rollChunksBy(chain, uuid, 'registrar 1', 3)[0]!, 'roll-invalid', 'check', early)
+    assertImpossible(chain, uuid, end.CANCEL, early)
+    const withdrawal = {
+      kind: 'draftWithdrawal',
+      uuid,
+      reason: 'No',
+      administrator: keyOf('administrator 1'),
+    } as const
+    extend(chain, [signed(chain.networkId, withdrawal, 'administrator 1')])
+    assertRefused(chain, draftBy(chain, copyOf(uuid)), 'draft-invalid', 'check', early)
+    extend(chain, [draftBy(chain, first!)])
+    frozenWith(chain, copyOf(uuid))
   })
 
   it('loses a candidate in all electorates, also in one that has closed', () => {
@@ -309,6 +338,21 @@ describe('the copy of a member', () => {
     restart(chain)
     const record = recordOf(chain, copy)
     assert.deepEqual([withdrawalsOf(record), record.ending?.electorates], [[WITHDRAW], 2])
+  })
+
+  it('keeps the texts of its poll, but may have another name and other trustees', () => {
+    const { chain, second: corrects } = aBrokenGroup()
+    const copy = (companion: Companion, changes: Partial<ElectionDraft> = {}) =>
+      draftBy(chain, aDraftWith({ corrects, ...companion }, { opensAt: atSecond(15), ...changes }))
+    const booklet = { bytes: 9, pieces: ['0'.repeat(64)] }
+    for (const other of [
+      copy({}, { description: 'Yes means no' }),
+      copy({ translations: { de: { Yes: 'Nein', No: 'Ja' } } }),
+      copy({ appearance: { booklet, questions: [{ pictures: [0] }] } }),
+    ])
+      assertRefused(chain, other, 'draft-invalid', 'check', /must keep its description, translations/)
+    const changes = { name: 'Again', mandatoryTrustees: [aTrustee('Notary')] }
+    extend(chain, [copy({ translations: { de: { Again: 'Nochmals' } } }, changes)])
   })
 
   it('waits for the strikes of the first original if the copy between them had none', () => {

@@ -10,12 +10,13 @@ import {
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { MAX_SUCCESSIONS } from '../../../../core/ledger/limits.ts'
-import { atSecond, frozenWith, published } from '../../../support/ledger/changes.ts'
+import { atSecond, frozenPoll, frozenWith, published } from '../../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import * as end from '../../../support/ledger/endings.ts'
-import { aChange, changeOffices } from '../../../support/ledger/governance-builders.ts'
+import { aChange, changeOffices, upgradeTo } from '../../../support/ledger/governance-builders.ts'
 import {
   aChain,
+  aChainOfVersion,
   aDraft,
   aGenesis,
   anOpenElection,
@@ -114,12 +115,49 @@ describe("a registrar's successor", () => {
     assert.deepEqual(seats, [registrars(1, 2, 3), registrars(1, 2, 4)])
   })
 
-  it('T11 is not chosen by one registrar after the validators have removed the others', () => {
-    const chain = opened()
+  it('needs only the registrars who remain, from protocol version 6 on', () => {
+    const chain = aChainOfVersion(5)
+    anOpenElection(chain)
     changeOffices(chain, aChange('registrar', { leaving: 'registrar 2' }))
     replaceThird(chain)
     end.agreeOn(chain, UUID, THIRD_TO_FOURTH, ['registrar 1'])
     assert.deepEqual(registrarsOf(recordOf(chain, UUID)), registrars(1, 2, 3))
+    upgradeTo(chain, 6)
+    assertRefused(
+      chain,
+      end.askedBy(chain, 'administrator 1', UUID, THIRD_TO_FOURTH),
+      'unknown-registrar',
+      'check',
+    )
+    const request = { ...end.asking(chain, UUID, THIRD_TO_FOURTH), reason: 'Again' }
+    extend(chain, [aRequestSignature(chain, 'registrar 1', request)])
+    assert.deepEqual(registrarsOf(recordOf(chain, UUID)), registrars(1, 2, 4))
+  })
+
+  it("T11 is seated by the election's administrator if no registrar remains, and by no other party", () => {
+    const chain = aNetwork()
+    const drafts = end.electorateDrafts(chain, {}, [{}, { registrars: registrars(3), registrarThreshold: 1 }])
+    const both = frozenPoll(chain, drafts)
+    const ward = both[1]!
+    const assertStranger = (name: string, act: Act = THIRD_TO_FOURTH, uuids = [ward]): void =>
+      assertRefused(chain, end.askedBy(chain, name, uuids, act), 'unknown-registrar', 'check')
+    assertStranger('administrator 1')
+    replaceThird(chain)
+    changeOffices(chain, aChange('administrator', { joining: 'administrator 2' }))
+    for (const name of ['registrar 1', 'registrar 3', 'registrar 4', 'administrator 2']) assertStranger(name)
+    assertStranger('administrator 1', end.CANCEL)
+    assertStranger('administrator 1', THIRD_TO_FOURTH, both)
+    end.agreeOn(chain, both, THIRD_TO_FOURTH)
+    assert.deepEqual(registrarsOf(recordOf(chain, ward)), registrars(3))
+    const signature = end.askedBy(chain, 'administrator 1', ward, THIRD_TO_FOURTH)
+    changeOffices(chain, aChange('administrator', { leaving: 'administrator 1' }))
+    assertRefused(chain, signature, 'unknown-administrator', 'check', /removed/)
+    changeOffices(chain, aChange('administrator', { joining: 'administrator 1' }))
+    extend(chain, [signature])
+    restart(chain)
+    assertRefused(chain, signature, 'unknown-registrar', 'check')
+    end.agreeOn(chain, ward, end.CANCEL, ['registrar 4'])
+    assert.equal(end.standingOf(chain, ward), 'cancelled')
   })
 
   it('inherits no roll and no signature', () => {
@@ -217,7 +255,7 @@ describe('the copy of an election whose registrar has left', () => {
       draftBy(chain, aDraftWith({ corrects: UUID }, { uuid, opensAt: atSecond(19), ...changes }))
     extend(chain, [copy('Second1Bridge2')])
     const renewed = copy('Third1Bridge22', { registrars: registrars(1, 2, 4) })
-    assertRefused(chain, renewed, 'draft-invalid', 'check', /the same administrator, registrars/)
+    assertRefused(chain, renewed, 'draft-invalid', 'check', /the same administrator and registrars/)
     end.agreeOn(chain, UUID, THIRD_TO_FOURTH)
     extend(chain, [renewed])
   })

@@ -1,5 +1,5 @@
 /**
- * Defines overrides for a transport's default limits. They are for tests that cannot wait for the real time
+ * Defines overrides for a transport's default limits. Most are for tests that cannot wait for the real time
  * limits.
  */
 import type { SetTimer } from './deadline.ts'
@@ -13,6 +13,8 @@ export interface Tuning {
   readonly gossipCheckMs?: number
   /** Replaces `MAX_CONNECTIONS`. */
   readonly maxConnections?: number
+  /** Multiplies the limits of connections, for a daemon that may open few files. Default: 1. */
+  readonly socketShare?: number
   /** Replaces `CONNECTIONS_SHARE_OF_HOST`. */
   readonly shareOfHost?: number
   /**
@@ -29,4 +31,9 @@ export const monotonic = (): number => performance.now()
 
 export function protocolLimits(tuning: Tuning | undefined, protocol: Protocol): ProtocolLimits {
   return { ...PROTOCOL_LIMITS[protocol], ...tuning?.protocols?.[protocol] }
+}
+
+/** Returns the part of a limit of connections that `socketShare` allows. */
+export function socketLimit(tuning: Tuning | undefined, limit: number): number {
+  return Math.ceil(limit * (tuning?.socketShare ?? 1))
 }

@@ -4,6 +4,7 @@
  */
 
 import { readFile } from 'node:fs/promises'
+import os from 'node:os'
 import { pageAt, validatorAddresses } from '../client/index.ts'
 import { equalBytes } from '../core/base/index.ts'
 import { publicKeyOf } from '../core/crypto/index.ts'
@@ -25,11 +26,13 @@ import {
   systemFiles,
 } from '../storage/index.ts'
 import { CheckpointKeeper } from './checkpoint-keeper.ts'
-import { systemClock } from './clock.ts'
+import { type Clock, systemClock } from './clock.ts'
 import type { Diagnostics } from './diagnostics.ts'
 import { fitHeapTo } from './garbage.ts'
+import { type GuardedClock, guardClock } from './guarded-clock.ts'
+import { watchFaults } from './health/faults.ts'
 import { loadHomeFacts } from './health/home-facts.ts'
-import { watchMachine, withCertificate } from './health/machine.ts'
+import { type MachineReadings, watchMachine, withReadings } from './health/machine.ts'
 import { Releases } from './health/releases.ts'
 import type { HomeFacts } from './health/tasks.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
@@ -45,6 +48,7 @@ import { NO_METER } from './meter.ts'
 import { createMetrics, type Metrics } from './metrics/metrics.ts'
 import { hashNatively } from './native-hasher.ts'
 import { type NodePorts, type RunningNode, startNode } from './node.ts'
+import { readFileLimit, socketShares } from './open-files.ts'
 import { movedValidators, validatorsForGossip } from './peers/validator-peer.ts'
 import { portableFiles } from './portable-files.ts'
 import { systemRandom } from './random.ts'
@@ -54,6 +58,7 @@ import { startThread } from './thread.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
 import { otherHosts } from './web/hosts.ts'
 import { parseHttpListen, type RunningWeb, startWeb } from './web/index.ts'
+import { PortOpener } from './web/port-opener.ts'
 
 /** A running node. `stop` shuts down the node's components in reverse start order. */
 export interface Daemon extends Pick<Lifetime, 'stop' | 'done'> {
@@ -71,7 +76,8 @@ export interface Daemon extends Pick<Lifetime, 'stop' | 'done'> {
 
 /**
  * Runs the node of a home directory until the signal is aborted or `stop` is called. Rejects with a
- * `NodeError` if the node cannot start.
+ * `NodeError` if the node cannot start. A port for pages or metrics that cannot be opened is only a fault in
+ * its diagnostics.
  */
 export async function startDaemon(options: {
   readonly home: Home
@@ -95,7 +101,11 @@ export async function startDaemon(options: {
   let node: RunningNode | undefined
   let http: HttpServer | undefined
   let web: RunningWeb | undefined
+  const clock = clockOf(home)
+  const shares = socketShares(await readFileLimit(), settings)
+  const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
   const close = async (): Promise<void> => {
+    await opener.stop()
     await web?.stop()
     await http?.stop()
     await keeper.stop()
@@ -114,12 +124,17 @@ export async function startDaemon(options: {
     const address = settings.httpListen === undefined ? undefined : parseHttpListen(settings.httpListen)
     const metrics = address && createMetrics()
     const current: Current = {
+      clock,
+      socketShare: shares.peers,
       addresses: () => addresses,
       validators: () => validatorsForGossip(genesis.validators),
       isResting: () => node?.isResting() === true,
     }
     ports = await openPorts(home, current, logger, fail, metrics)
-    const machine = withCertificate(ports.machine!, () => web?.certificateFailures())
+    const machine = withReadings(
+      ports.machine!,
+      daemonReadings(shares.pages < 1, { clock, logger, opener, web: () => web }),
+    )
     const watching = { machine, releases: new Releases(ports) }
     node = await startNode(
       { ...home, ...settings, releaseName, pin: keeper.pin() },
@@ -131,13 +146,15 @@ export async function startDaemon(options: {
     if (address !== undefined && metrics !== undefined) {
       const loadHome = (): Promise<HomeFacts> => loadHomeFacts(home)
       const endpoints = [...endpointsOf(node, loadHome), metrics.endpointOf(node, ports, loadHome)]
-      http = await startHttpServer({ address, token }, endpoints)
-      logger.info('serving HTTP', { url: http.url })
+      await opener.open('httpListen', settings.httpListen!, async () => {
+        http = await startHttpServer({ address, token }, endpoints)
+        logger.info('serving HTTP', { url: http.url })
+      })
     }
     if (settings.pages !== undefined) {
       const pages = { ...settings.pages, hosts: otherHosts(settings.pages, genesis) }
       const file = await readFile(genesisPath(directory))
-      const parts = { startThread, registry: metrics?.registry }
+      const parts = { startThread, registry: metrics?.registry, socketShare: shares.pages }
       web = await startWeb({
         ...home,
         ...ports,
@@ -148,7 +165,7 @@ export async function startDaemon(options: {
       })
     }
   } catch (error) {
-    await node?.stop()
+    await close()
     throw nodeError(error, directory)
   }
   const running = node
@@ -176,6 +193,7 @@ export async function startDaemon(options: {
     for (const moved of movedValidators(before, genesis)) logger.info('a validator has moved', { moved })
   })
   chain.onCommit(({ state }) => fitHeapTo(state))
+  chain.onCommit(({ state }) => clock.confirm(state.head.time))
   chain.onCommit(() => web?.afterCommit())
   const keepPeers = (peers: readonly string[]): void => {
     settings = { ...settings, peers }
@@ -195,8 +213,41 @@ export async function startDaemon(options: {
   }
 }
 
-/** Reads the values that change while the ports are open. */
+/** A practice network has nothing to lose, so it counts each jump of the clock as time that has passed. */
+function clockOf({ genesis }: Home): GuardedClock {
+  return guardClock(systemClock, genesis.practice === true ? systemClock.now : () => 1000 * os.uptime())
+}
+
+/** Returns a function that reads the state of the daemon's parts outside the node. */
+function daemonReadings(
+  isShortOfFiles: boolean,
+  parts: {
+    readonly clock: GuardedClock
+    readonly logger: RootLogger
+    readonly opener: PortOpener
+    readonly web: () => RunningWeb | undefined
+  },
+): () => MachineReadings {
+  const { logger, opener, web } = parts
+  const droppedLogLines = (): number => logger.droppedLines?.() ?? 0
+  const faults = watchFaults({
+    ...parts,
+    isShortOfFiles,
+    droppedLogLines,
+    closedPorts: () => [...(web()?.closedPorts() ?? []), ...opener.closed()],
+    refusedVisitors: () => web()?.refusedVisitors() ?? 0,
+  })
+  return () => ({
+    faults: faults(),
+    droppedLogLines: droppedLogLines(),
+    certificateFailures: web()?.certificateFailures(),
+  })
+}
+
+/** What the ports need from the daemon. The functions read values that change while the ports are open. */
 interface Current {
+  readonly clock: Clock
+  readonly socketShare: number
   addresses(): readonly string[]
   validators(): Validators
   isResting(): boolean
@@ -212,7 +263,7 @@ interface Current {
  */
 async function openPorts(
   home: Home,
-  { addresses, validators, isResting }: Current,
+  { clock, socketShare, addresses, validators, isResting }: Current,
   logger: RootLogger,
   onFailure: (error: unknown) => void,
   metrics: Metrics | undefined,
@@ -239,6 +290,7 @@ async function openPorts(
       listen: home.settings.listen,
       bootstrap: addresses(),
       gossip: true,
+      tuning: { socketShare },
       validators,
       log: (message, fields, level) => {
         const told = withoutClients(fields, addresses())
@@ -250,10 +302,10 @@ async function openPorts(
     const { verifierThreads: threads } = inForce(home.settings)
     const meter = metrics?.meter ?? NO_METER
     const verifier = createVerifierPool({ threads, logger, onFailure, meter })
-    const machine = await watchMachine(home.directory, systemClock, isResting)
+    const machine = await watchMachine(home.directory, clock, isResting)
     const decryptions = openDecryptions(home.directory, files)
     const system = {
-      clock: systemClock,
+      clock,
       random: systemRandom,
       decryptions,
       ...(!isPractice && { scratch: fileScratch(paths.scratch) }),

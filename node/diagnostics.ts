@@ -28,6 +28,7 @@ import type { Agreement } from './agreement/agreement.ts'
 import type { Chain } from './chain/chain.ts'
 import type { ProtocolStanding, UpgradeWatch } from './chain/protocol-upgrade.ts'
 import { type Check, checksOf } from './health/checks.ts'
+import type { Faults } from './health/faults.ts'
 import type { PastHeight, PastHeights } from './health/heights.ts'
 import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS } from './health/limits.ts'
 import type { PeerRelease, Releases } from './health/releases.ts'
@@ -142,6 +143,8 @@ export interface Diagnostics {
   readonly checks: readonly Check[]
   /** Descriptions of current problems with consensus and with this machine, the most important first. */
   readonly situations: readonly Situation[]
+  /** The faults of ports, log and clock that the node outlives. Older releases report none. */
+  readonly faults?: Faults
   /** The transactions that wait for a block, their bytes, and those that are being verified. */
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   /** The number of elections in each phase. */
@@ -248,6 +251,7 @@ export function diagnose(sources: Sources): Diagnostics {
     lastHeight: heights.last(),
     checks: checksOf(vitals),
     situations,
+    faults: vitals.faults,
     pool: { transactions: pool.size, bytes: pool.bytes, verifying: pool.verifying },
     ...electionsReport(records),
     waitingElections,

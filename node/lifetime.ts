@@ -5,7 +5,6 @@ import { NetworkError, type NetworkErrorCode } from '../network/index.ts'
 import { StorageError, type StorageErrorCode } from '../storage/index.ts'
 import { NodeError, type NodeErrorCode } from './error.ts'
 import type { Logger } from './log.ts'
-import { WebError } from './web/index.ts'
 
 export interface Lifetime {
   /** Resolves after `stop` has closed the service. Rejects with a `NodeError` if the service failed. */
@@ -78,7 +77,6 @@ const REPAIRABLE: ReadonlySet<NodeErrorCode> = new Set(['storage-damaged', 'stor
 
 function codedError(error: unknown): NodeError {
   if (error instanceof NodeError) return error
-  if (error instanceof WebError) return new NodeError(error.code, error.message, error)
   if (error instanceof StorageError) return new NodeError(STORAGE_CODES[error.code], error.message, error)
   if (error instanceof NetworkError)
     return new NodeError(NETWORK_CODES[error.code] ?? 'failed', error.message, error)

@@ -6,3 +6,27 @@ export const GIB: number = 1024 * MIB
 
 /** Maximum number of peers whose rate limits are tracked. A node never has this many connections. */
 export const MAX_PEER_BUDGETS = 1024
+
+/** Maximum bytes of log lines that wait for a slow reader: as much again as a pipe holds. */
+export const MAX_LOG_BACKLOG_BYTES: number = 64 * KIB
+/** How long those lines wait before the next attempt. */
+export const LOG_RETRY_MS = 100
+
+/** Maximum step of the wall clock that a daemon believes at once. */
+export const MAX_CLOCK_STEP_MS = 10_000
+/** Maximum rate at which the wall clock may gain or lose without a jump. chrony slews by up to a twelfth. */
+export const MAX_CLOCK_SLEW = 0.1
+/**
+ * How long a jump must last before a daemon believes it. NTP has then asked twice at its shortest usual
+ * interval of 64 seconds. A longer hold would keep a machine whose clock was corrected in the past for longer.
+ */
+export const CLOCK_HOLD_MS = 180_000
+/** Maximum error of the system's uptime, which macOS counts in whole seconds. */
+export const UPTIME_PRECISION_MS = 1500
+
+/** The open files that are kept for the database (74), Node.js, the home, and threads other than verifiers. */
+export const RESERVED_FILES = 224
+/** The open files of a thread's event loop. */
+export const FILES_PER_THREAD = 6
+/** Minimum number of files for connections, without which a node would be useless. */
+export const MIN_SHARED_FILES = 64

@@ -7,6 +7,7 @@
  */
 import { type DestinationStream, type Logger as PinoLogger, pino } from 'pino'
 import { LOG_LEVELS, type LogFormat, type LogLevel } from './log-levels.ts'
+import { openStderr } from './log-writer.ts'
 
 export * from './log-levels.ts'
 
@@ -20,12 +21,17 @@ export interface Logger {
   child(fields: LogFields): Logger
 }
 
-export interface RootLogger extends Logger {
+export interface LogStream extends DestinationStream {
+  /** Counts the lines that could not be written. */
+  droppedLines?(): number
+}
+
+export interface RootLogger extends Logger, Pick<LogStream, 'droppedLines'> {
   /** Sets the level of this logger and of all its children from now on. */
   setLevel(level: LogLevel): void
 }
 
-export function createLogger(level: LogLevel, destination: DestinationStream): RootLogger {
+export function createLogger(level: LogLevel, destination: LogStream): RootLogger {
   const options = {
     level: 'debug',
     base: null,
@@ -35,6 +41,7 @@ export function createLogger(level: LogLevel, destination: DestinationStream): R
   const volume = { most: level }
   return {
     ...adapt(pino(options, destination), volume),
+    droppedLines: () => destination.droppedLines?.() ?? 0,
     setLevel: (next) => {
       volume.most = next
     },
@@ -51,15 +58,12 @@ export interface LogTerminal {
 /** The number of digits of a block id at a terminal, with which a finalised block takes one line. */
 const BLOCK_ID_DIGITS = 8
 
-/**
- * Returns a log stream that writes to stderr, because commands print their results to stdout. Writes are
- * synchronous, so that a crash loses no lines.
- */
-export async function logStream(format: LogFormat, terminal?: LogTerminal): Promise<DestinationStream> {
-  const stream = pino.destination({ fd: process.stderr.fd, sync: true })
+/** Returns a log stream that writes to stderr, because commands print their results to stdout. */
+export async function logStream(format: LogFormat, terminal?: LogTerminal): Promise<LogStream> {
+  const stream = openStderr()
   if (format === 'json' || (format === 'auto' && terminal === undefined)) return stream
   const pretty = await prettyLine(terminal)
-  return { write: (line) => void stream.write(pretty(line)) }
+  return { write: (line) => stream.write(pretty(line)), droppedLines: () => stream.droppedLines() }
 }
 
 /**

@@ -1,8 +1,7 @@
 /** Chooses where the log of a daemon goes, and how it looks at a terminal. */
 import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { type LogFormat, logStream } from '../../node/log.ts'
+import { type LogFormat, type LogStream, logStream } from '../../node/log.ts'
 import type { Context } from './context.ts'
-import type { Sink } from './layout/layout.ts'
 import { wrapLine } from './layout/wrap.ts'
 import { peerName } from './peer-names.ts'
 
@@ -11,7 +10,7 @@ export async function daemonLog(
   format: LogFormat,
   context: Context,
   validators: readonly GenesisValidator[] = [],
-): Promise<Sink> {
+): Promise<LogStream> {
   if (context.log !== undefined) return context.log
   if (context.columns('stderr') === undefined) return logStream(format)
   return logStream(format, {

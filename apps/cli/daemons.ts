@@ -7,6 +7,7 @@ import { close, openSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { jsonOf, type Refusal } from '../../core/base/index.ts'
+import { type ClosedPort, closedPortText } from '../../node/web/closed-port.ts'
 import { OfficeError } from '../office/error.ts'
 import { unwritable } from '../office/files.ts'
 import { DAEMON_START_TIMEOUT_MS, DAEMON_STOP_TIMEOUT_MS } from './limits.ts'
@@ -118,6 +119,13 @@ function openLog(path: string): number {
   }
 }
 
+/** What `psephos start --json` prints. */
+interface FirstLine {
+  readonly ready?: true
+  readonly error?: Refusal
+  readonly closedPorts?: readonly ClosedPort[]
+}
+
 async function awaitReady({ node, child, ended }: Running): Promise<void> {
   const { stdout } = child
   if (stdout === null) throw new OfficeError('daemon-failed', `${node.name} has no output`)
@@ -127,8 +135,10 @@ async function awaitReady({ node, child, ended }: Running): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       const fail = (why: string): void => reject(new OfficeError('daemon-failed', `${node.name} ${why}`))
       lines.once('line', (line) => {
-        const { ready, error } = (jsonOf(line) ?? {}) as { ready?: true; error?: Refusal }
-        if (ready) resolve()
+        const { ready, error, closedPorts: [closed] = [] } = (jsonOf(line) ?? {}) as FirstLine
+        // The printed address of the pages would lead to another program.
+        if (closed) fail(refusalText(node, { code: 'address-in-use', detail: closedPortText(closed) }))
+        else if (ready) resolve()
         else fail(refusalText(node, error))
       })
       void ended.then((how) => fail(`ended before it was ready (${how}); see ${logOf(node)}`))

@@ -4,6 +4,11 @@ import { createScreen } from './operating/screen.ts'
 import { runCommandLine } from './run.ts'
 import { createTerminal } from './terminal.ts'
 
+/** How long a daemon that has ended waits for the reader of its output. */
+const DAEMON_OUTPUT_MS = 2000
+
+/** Whether the command has asked for SIGHUP. Its output is then a log, which must not stop or hold it. */
+let isDaemon = false
 let stop: AbortController | undefined
 /**
  * Returns an abort signal that fires at the first SIGINT or SIGTERM. A second SIGINT or SIGTERM ends the
@@ -28,6 +33,7 @@ function signal(): AbortSignal {
  * terminal, the process ends instead, as it would without a handler.
  */
 function onHangUp(act: () => void): void {
+  isDaemon = true
   const terminals = [0, 1, 2].filter(isatty)
   const listen = (): void => {
     if (terminals.every(isatty)) act()
@@ -53,7 +59,7 @@ export async function runProcess(version: string): Promise<void> {
   // early, such as `head`.
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', (error: NodeJS.ErrnoException) => {
-      if (error.code !== 'EPIPE') throw error
+      if (error.code !== 'EPIPE' && !isDaemon) throw error
     })
   }
   const exitCode = await runCommandLine(process.argv.slice(2), {
@@ -76,4 +82,5 @@ export async function runProcess(version: string): Promise<void> {
   // Exit after all output is written. Exit explicitly, because an open socket or timer could keep the process
   // alive.
   process.stdout.write('', () => process.stderr.write('', () => process.exit(exitCode)))
+  if (isDaemon) setTimeout(() => process.exit(exitCode), DAEMON_OUTPUT_MS)
 }

@@ -69,7 +69,7 @@ export async function createHost(options: Libp2pOptions, platform: Platform): Pr
     resolvers: platform.resolvers,
     isDenied: scores.isDenied,
     ...(options.metrics && { metrics: options.metrics }),
-    ...(options.tuning?.maxConnections && { maxConnections: options.tuning.maxConnections }),
+    tuning: options.tuning,
     ...(gossip && { gossip: gossip.service(options.networkId, bootstrap.size, scores.points) }),
   })
   return new Libp2pHost(options, node, scores, book, bootstrap, platform)

@@ -23,6 +23,7 @@ import { limitPeerStore } from '../patches/peer-store.ts'
 import { mergePiecesOfClass } from '../patches/pieces.ts'
 import { paced } from '../patches/wire.ts'
 import { createPendingLimit } from '../peers/room.ts'
+import { socketLimit, type Tuning } from '../tuning.ts'
 import type { PeerName } from '../types.ts'
 
 export type Transports = NonNullable<Libp2pOptions['transports']>
@@ -39,7 +40,7 @@ export interface NodeOptions {
   readonly gossip?: ServiceFactoryMap[string]
   readonly isDenied: (peer: PeerName) => boolean
   readonly metrics?: Libp2pOptions['metrics']
-  readonly maxConnections?: number
+  readonly tuning?: Tuning | undefined
 }
 
 export interface Node {
@@ -55,7 +56,9 @@ export async function createNode(options: NodeOptions): Promise<Node> {
   mergePiecesOfClass(new Uint8ArrayList())
   mergePiecesOfClass(encode.single(new Uint8Array()))
   const protocolPrefix = prefixOf(options.networkId)
-  const pendingLimit = createPendingLimit(limits.MAX_PENDING_CONNECTIONS_PER_HOST)
+  const { tuning } = options
+  const maxConnections = tuning?.maxConnections ?? socketLimit(tuning, limits.MAX_CONNECTIONS)
+  const pendingLimit = createPendingLimit(socketLimit(tuning, limits.MAX_PENDING_CONNECTIONS_PER_HOST))
   const isDenied = (peer: PeerId): boolean => options.isDenied(peer.toString())
   const { gossip } = options
   const services: ServiceFactoryMap = {
@@ -96,9 +99,9 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     connectionManager: {
       // Above this number libp2p refuses new connections. `membership.ts` closes existing connections before
       // the number is reached.
-      maxConnections: (options.maxConnections ?? limits.MAX_CONNECTIONS) + limits.MAX_LEAVING_CONNECTIONS,
+      maxConnections: maxConnections + socketLimit(tuning, limits.MAX_LEAVING_CONNECTIONS),
       inboundConnectionThreshold: limits.MAX_CONNECTIONS_PER_HOST_AND_SECOND,
-      maxIncomingPendingConnections: limits.MAX_PENDING_CONNECTIONS,
+      maxIncomingPendingConnections: socketLimit(tuning, limits.MAX_PENDING_CONNECTIONS),
       inboundUpgradeTimeout: limits.UPGRADE_TIMEOUT_MS,
       dialTimeout: limits.DIAL_TIMEOUT_MS,
       addressDialTimeout: limits.DIAL_TIMEOUT_MS,
@@ -122,7 +125,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     services,
     ...(options.metrics && { metrics: options.metrics }),
   })
-  limitPeerStore(libp2p, 2 * (options.maxConnections ?? limits.MAX_CONNECTIONS))
+  limitPeerStore(libp2p, 2 * maxConnections)
   const node = { libp2p, ...(libp2p.services as unknown as Omit<Node, 'libp2p'>) }
   limitIdentities(node.identify)
   return node

@@ -3,9 +3,10 @@
 import './older-engines.ts'
 import { tcp } from '@libp2p/tcp'
 import { startError } from '../errors.ts'
-import { FAMILY_ATTEMPT_MS } from '../limits.ts'
+import { FAMILY_ATTEMPT_MS, MAX_WEBSOCKET_SOCKETS, UPGRADE_TIMEOUT_MS } from '../limits.ts'
 import { limitedWebSockets } from '../patches/web-sockets.ts'
 import { dnsaddrResolvers } from '../peers/dnsaddr.ts'
+import { socketLimit } from '../tuning.ts'
 import type { Libp2pOptions, Libp2pTransport } from './host.ts'
 import { createHost } from './libp2p-host.ts'
 
@@ -17,8 +18,9 @@ export async function createNodeHost(options: Libp2pOptions): Promise<Libp2pTran
   const gossip = options.gossip ? await import('../gossip/gossip.ts') : undefined
   // libp2p passes these options on to `net.connect`, although its type names only some of them.
   const dialOpts = { noDelay: true, autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS }
+  const maxSockets = socketLimit(options.tuning, MAX_WEBSOCKET_SOCKETS)
   return createHost(options, {
-    transports: [tcp({ dialOpts }), limitedWebSockets()],
+    transports: [tcp({ dialOpts }), limitedWebSockets(UPGRADE_TIMEOUT_MS, maxSockets)],
     resolvers: dnsaddrResolvers(),
     startError,
     ...(gossip && { gossip: { service: gossip.gossipService, over: gossip.createGossip } }),

@@ -40,18 +40,21 @@ interface Inside {
 type Take = (socket: { on(event: 'error', listener: () => void): void }, request: unknown) => void
 
 /** Creates the WebSocket transport. `upgradeMs` is how long a socket may take to upgrade to a WebSocket. */
-export function limitedWebSockets(upgradeMs: number = UPGRADE_TIMEOUT_MS): Transports[number] {
+export function limitedWebSockets(
+  upgradeMs: number = UPGRADE_TIMEOUT_MS,
+  maxSockets: number = MAX_WEBSOCKET_SOCKETS,
+): Transports[number] {
   const create = webSockets()
   return (components) => {
     const transport = create(components)
     const listenerOf = transport.createListener.bind(transport)
-    transport.createListener = (options) => limited(listenerOf(options), upgradeMs)
+    transport.createListener = (options) => limited(listenerOf(options), upgradeMs, maxSockets)
     dialWithLimits(transport)
     return transport
   }
 }
 
-function limited(listener: Listener, upgradeMs: number): Listener {
+function limited(listener: Listener, upgradeMs: number, maxSockets: number): Listener {
   const inside = internalsOf<Inside>(listener, 'WebSocket listener', {
     server: 'object',
     http: 'declared',
@@ -90,7 +93,7 @@ function limited(listener: Listener, upgradeMs: number): Listener {
   const listen = listener.listen.bind(listener)
   listener.listen = async (address) => {
     await listen(address)
-    guardHttp((inside.http ?? inside.https)!, MAX_WEBSOCKET_SOCKETS, server)
+    guardHttp((inside.http ?? inside.https)!, maxSockets, server)
     inside.http?.on('connection', limitHead)
   }
   server.on('connection', (socket) => {

@@ -16,7 +16,7 @@ import type { Libp2pOptions } from '../hosts/host.ts'
 import type { Node } from '../hosts/libp2p-node.ts'
 import * as limits from '../limits.ts'
 import { PROTOCOL_LIMITS } from '../protocols.ts'
-import { monotonic, type Tuning } from '../tuning.ts'
+import { monotonic, socketLimit, type Tuning } from '../tuning.ts'
 import { NetworkError, type Peer, type PeerName } from '../types.ts'
 import type { AddressBook } from './address-book.ts'
 import { parseAddress, peerAt, peerOf, toPeerId, usablePeerAt, withPeer } from './addresses.ts'
@@ -174,7 +174,7 @@ export class Membership {
   #makeRoom(): void {
     const { node, isImportant, log, tuning } = this.#options
     const open = node.libp2p.getConnections().filter((one) => isOpen(one) && !this.#leaving.has(one))
-    if (open.length <= (tuning?.maxConnections ?? limits.MAX_CONNECTIONS)) return
+    if (open.length <= (tuning?.maxConnections ?? socketLimit(tuning, limits.MAX_CONNECTIONS))) return
     const guests = open.map((connection) => {
       const peer = connection.remotePeer.toString()
       const usedAt = connection.streams.some(isRequest) ? monotonic() : (this.#usedAt.get(peer) ?? 0)
@@ -182,7 +182,10 @@ export class Membership {
       const isKept = isImportant(peer) && place < limits.MAX_KEPT_CONNECTIONS_PER_PEER
       return { connection, peer, host: hostOf(connection.remoteAddr), isKept, usedAt }
     })
-    const leaver = firstToLeave(guests, tuning?.shareOfHost ?? limits.CONNECTIONS_SHARE_OF_HOST)
+    const leaver = firstToLeave(
+      guests,
+      tuning?.shareOfHost ?? socketLimit(tuning, limits.CONNECTIONS_SHARE_OF_HOST),
+    )
     if (leaver === undefined) return
     log('too many connections, closing one', { peer: leaver.peer }, 'debug')
     this.#leaving.add(leaver.connection)

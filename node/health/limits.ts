@@ -66,12 +66,20 @@ export const HEALTH_INTERVAL_MS = 1000
 /** The same during a rest. Each measured delay of the event loop is reported for at least this long. */
 export const RESTING_HEALTH_INTERVAL_MS: number = MACHINE_INTERVAL_MS
 
-const DAY_MS = 86_400_000
+const HOUR_MS = 3_600_000
+const DAY_MS = 24 * HOUR_MS
+
+/** How long a passing fault stays a task. It must outlast the wait of the alert `PsephosTask`. */
+export const FAULT_MEMORY_MS: number = HOUR_MS
+/** How long a jump of the clock must show. One reading is wrong if the process pauses in the middle of it. */
+export const MIN_JUMP_DURATION_MS = 500
 
 /** Maximum number of decryptions, and of motions, that become tasks. An operator would not read more. */
 export const MAX_TASKS_OF_A_KIND = 16
 /** Maximum age of a backup without a task or a warning. */
 export const BACKUP_AGE_MS: number = 7 * DAY_MS
+/** The same if setup has arranged nightly ones: a day, the timer's random hour, winter time, and the work. */
+export const NIGHTLY_BACKUP_AGE_MS: number = 27 * HOUR_MS
 /** How long before it stops for lack of a newer release a node wakes its operator. */
 export const URGENT_UPGRADE_MS: number = DAY_MS / 2
 /**

@@ -4,6 +4,7 @@
  */
 import { statfs } from 'node:fs/promises'
 import type { Clock, Timer } from '../clock.ts'
+import type { Faults } from './faults.ts'
 import { LAG_SAMPLE_MS, MACHINE_INTERVAL_MS, RESTING_LAG_SAMPLE_MS } from './limits.ts'
 
 /** The last measurements. A value that cannot be measured is absent. */
@@ -14,6 +15,9 @@ export interface MachineReadings {
   readonly eventLoopLagMs?: number
   /** Number of failed attempts to get a certificate for the pages since the last success. */
   readonly certificateFailures?: number | undefined
+  readonly faults?: Faults
+  /** Number of log lines that could not be written since the start. */
+  readonly droppedLogLines?: number
 }
 
 export interface Machine {
@@ -62,9 +66,9 @@ export async function watchMachine(
   }
 }
 
-/** Adds the state of the pages' certificate to a machine's readings. */
-export function withCertificate(machine: Machine, failures: () => number | undefined): Machine {
-  return { ...machine, readings: () => ({ ...machine.readings(), certificateFailures: failures() }) }
+/** Adds what only the daemon knows to a machine's readings. */
+export function withReadings(machine: Machine, more: () => MachineReadings): Machine {
+  return { ...machine, readings: () => ({ ...machine.readings(), ...more() }) }
 }
 
 /**

@@ -68,6 +68,8 @@ const ROWS: readonly Row[] = [
   { code: 'late-validators', isWaiting: false, say: lateValidators },
 ]
 
+export const SITUATION_CODES: readonly SituationCode[] = [...ROWS.map(({ code }) => code), 'machine']
+
 /**
  * Lists the current problems. First comes the problem that keeps this node from finalising blocks (at most
  * one is listed), then silent or late validators, then problems with the machine.
@@ -85,12 +87,16 @@ export function situationsOf(scene: Scene): readonly Situation[] {
   return found
 }
 
-function cutOff({ vitals: { peers, validators } }: Scene): string | undefined {
+function cutOff({ restored, vitals: { peers, validators, isCatchingUp } }: Scene): string | undefined {
   const others = validators.filter(({ isSelf }) => !isSelf)
-  if (peers > 0 || others.length === 0 || others.some(({ isSilent }) => !isSilent)) return undefined
+  const isUnheard = ({ isSilent, answersForMs }: Presence): boolean => isSilent && answersForMs === undefined
+  if (others.length === 0 || !others.every(isUnheard)) return undefined
+  // A connection proves little: a sentry stays connected, and a cut line takes long to time out.
+  if (peers > 0 && (isCatchingUp || restored !== undefined)) return undefined
   const whom = others.length === 1 ? 'the other validator' : `any of the ${others.length} other validators`
+  const why = peers > 0 ? 'no other validator answers' : 'no other node is connected'
   return (
-    `this node is cut off: no other node is connected, and nothing has been heard of ${whom} for ` +
+    `this node is cut off: ${why}, and nothing has been heard of ${whom} for ` +
     `${silence(others)}. Look at the network of this machine first, then at the addresses in node.yaml`
   )
 }

@@ -7,23 +7,35 @@
  * and a peer cannot choose a command that the operator is told to run.
  */
 import { dirname } from 'node:path'
-import { durationText, optionWords, shell } from '../../core/base/index.ts'
+import { durationText, listText, optionWords, shell } from '../../core/base/index.ts'
 import { applies } from '../../core/ledger/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
 import type { Notes } from '../home/notes.ts'
 import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
-import { BACKUP_AGE_MS, CERTIFICATE_LEFT, MAX_TASKS_OF_A_KIND, URGENT_UPGRADE_MS } from './limits.ts'
+import { CLOCK_HOLD_MS } from '../limits.ts'
+import { closedPortText } from '../web/closed-port.ts'
+import {
+  BACKUP_AGE_MS,
+  CERTIFICATE_LEFT,
+  MAX_TASKS_OF_A_KIND,
+  NIGHTLY_BACKUP_AGE_MS,
+  URGENT_UPGRADE_MS,
+} from './limits.ts'
 
 /** The kinds of task, in the order of the list. */
 export const TASK_CODES = [
   'decryption',
   'damage',
+  'clock',
+  'port',
   'certificate',
   'backup',
   'recovery',
   'release',
   'motion',
   'protocol',
+  'log',
+  'visitors',
 ] as const
 export type TaskCode = (typeof TASK_CODES)[number]
 
@@ -64,6 +76,7 @@ export type NodeFacts = Pick<
   | 'motions'
   | 'situations'
   | 'validators'
+  | 'faults'
 >
 
 interface Facts {
@@ -82,12 +95,16 @@ type Rule = (facts: Facts) => readonly Omit<Task, 'code'>[]
 const RULES: Readonly<Record<TaskCode, Rule>> = {
   decryption: decryptionTasks,
   damage: damageTasks,
+  clock: clockTasks,
+  port: portTasks,
   certificate: certificateTasks,
   backup: backupTasks,
   recovery: recoveryTasks,
   release: releaseTasks,
   motion: motionTasks,
   protocol: protocolTasks,
+  log: logTasks,
+  visitors: visitorTasks,
 }
 
 /** Lists the tasks. If the report is not of the home's own node, only its facts about the network count. */
@@ -134,6 +151,50 @@ function damageTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
   if (failed?.isDamage !== true) return []
   const found = `A backup found damage ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`
   return [{ urgency: 'now', text: `${found} Stop the node first.`, command: shell`psephos repair ${atHome}` }]
+}
+
+function clockTasks({ node }: Facts): ReturnType<Rule> {
+  const jump = node?.faults?.clockJump
+  if (jump === undefined) return []
+  const way = `${durationText(Math.abs(jump.byMs))} ${jump.byMs > 0 ? 'forward' : 'back'}`
+  const advice = jump.isHeld
+    ? `The node believes that after ${durationText(CLOCK_HOLD_MS)}, or at a restart. If the time is wrong, ` +
+      'correct it or stop the node now, because elections could close early.'
+    : 'Check the time, and find out what has set it.'
+  const text = `The clock of this machine has jumped ${way}. ${advice}`
+  return [{ urgency: jump.isHeld ? 'now' : 'soon', text, command: 'timedatectl' }]
+}
+
+function portTasks({ node, atHome }: Facts): ReturnType<Rule> {
+  return (node?.faults?.closedPorts ?? []).slice(0, MAX_TASKS_OF_A_KIND).map((closed) => ({
+    urgency: closed.setting === 'httpListen' ? 'soon' : 'now',
+    text: `The node keeps trying, but ${closedPortText(closed)}.`,
+    command:
+      closed.code === 'EADDRINUSE'
+        ? shell`ss -ltnp sport eq ${closed.port}`
+        : shell`psephos doctor ${atHome}`,
+  }))
+}
+
+function logTasks({ node }: Facts): ReturnType<Rule> {
+  const dropped = node?.faults?.droppedLogLines
+  if (dropped === undefined) return []
+  const text =
+    `The node has dropped ${dropped.count} of its log lines, the last one ${durationText(dropped.agoMs)} ` +
+    "ago. Make room on the log's disk, or restart the program that reads the log."
+  return [{ urgency: 'soon', text, command: 'df -h' }]
+}
+
+function visitorTasks({ node, atHome }: Facts): ReturnType<Rule> {
+  const { refusedVisitors: refused, isShortOfFiles } = node?.faults ?? {}
+  if (refused === undefined) return []
+  const advice = isShortOfFiles
+    ? "Raise the node's limit of open files to 16384 (LimitNOFILE or ulimit -n), and restart it."
+    : 'If few people are voting, block the flood in the firewall. Otherwise serve the pages on more nodes.'
+  const text =
+    `The pages had no room for ${refused.count} of their connections, the last one ` +
+    `${durationText(refused.agoMs)} ago. ${advice}`
+  return [{ urgency: 'soon', text, command: shell`psephos doctor ${atHome}` }]
 }
 
 /** Says how urgent the renewal of a certificate is. Returns undefined if it has enough time left. */
@@ -199,7 +260,9 @@ function backupText({ backup, backupFolder }: HomeFacts, changedAt: number, now:
     return `This home has no checked backup.${backupFolder ? '' : ' Choose a FOLDER on another disk.'}`
   if (changedAt > good.at) return 'The validators or the keys have changed since the last backup.'
   const ageMs = now - good.at
-  return ageMs > BACKUP_AGE_MS ? `The last checked backup is ${durationText(ageMs)} old.` : undefined
+  const age = `The last checked backup is ${durationText(ageMs)} old.`
+  if (backupFolder === undefined) return ageMs > BACKUP_AGE_MS ? age : undefined
+  return ageMs > NIGHTLY_BACKUP_AGE_MS ? `${age} Find out why last night's backup did not run.` : undefined
 }
 
 function recoveryTasks({ node, atHome }: Facts): ReturnType<Rule> {
@@ -237,12 +300,17 @@ function motionTasks({ node, atHome }: Facts): ReturnType<Rule> {
 function protocolTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
   // A node that catches up reports a version of the past.
   if (network === undefined || network.isCatchingUp) return []
-  const { version, upgrade } = network.protocol
-  if (applies('factorProofs', upgrade?.version ?? version)) return []
+  const { version, upgrade, knownTo } = network.protocol
+  const decided = upgrade?.version ?? version
+  const hasRisks = !applies('factorProofs', decided)
+  if (!hasRisks && (decided >= knownTo || node?.role !== 'validator')) return []
+  const why = hasRisks
+    ? 'has known risks, which psephos status lists'
+    : `lacks the protections of version ${knownTo}, which docs/guides/upgrading.md lists`
   const task = (advice: string, command = ['list']): ReturnType<Rule> => [
     {
       urgency: 'soon',
-      text: `Protocol version ${version} has known risks, which psephos status lists. ${advice}`,
+      text: `Protocol version ${version} ${why}. ${advice}`,
       command: shell`psephos governance ${command} ${atHome}`,
     },
   ]
@@ -251,8 +319,7 @@ function protocolTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
     return task(`Version ${upgrade.version} begins at height ${upgrade.from}, and needs a further upgrade.`)
   if (network.motions?.some(({ kind }) => kind === 'upgrade')) return task('An upgrade waits for approvals.')
   if (node?.role !== 'validator') return task('Ask the validators to upgrade.')
-  return task(
-    `Choose a HEIGHT some days after ${node.height}: with the default timing, a day has 86,400 blocks.`,
-    ['propose', 'upgrade', '--protocol', `${version + 1}`, '--at', 'HEIGHT'],
-  )
+  const lacking = node.validators.filter((one) => (one.knownTo ?? knownTo) <= version).map(({ name }) => name)
+  if (lacking.length > 0) return task(`First ask ${listText(lacking)} to install a newer release.`)
+  return task('Propose the next version.', ['propose', 'upgrade', '--protocol', `${version + 1}`])
 }

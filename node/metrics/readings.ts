@@ -6,6 +6,7 @@
  */
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
+import { SITUATION_CODES } from '../health/situations.ts'
 import { type HomeFacts, TASK_CODES, tasksOf, URGENCIES } from '../health/tasks.ts'
 import type { Presence, Vitals } from '../health/vitals.ts'
 import type { QueueFill } from '../meter.ts'
@@ -173,6 +174,12 @@ const READINGS: Readonly<Record<string, Reading>> = {
     label: 'check',
     read: ({ report }) => report.checks.map(({ name, ok }) => [name, Number(ok)]),
   },
+  health_situation: {
+    help: '1 for each situation that the node has diagnosed, such as cut-off. Bad: 1; psephos status says more.',
+    label: 'code',
+    read: ({ report }) =>
+      SITUATION_CODES.map((code) => [code, Number(report.situations.some((one) => one.code === code))]),
+  },
   process_disk_free_bytes: one(
     'Bytes that the node can still write. Bad: below 2 GiB.',
     ({ vitals }) => vitals.diskFreeBytes,
@@ -223,8 +230,14 @@ export function createReadings(instruments: Instruments): (moment: Moment) => vo
     read,
   }))
   const countTasks = createTaskCounts(instruments)
+  const dropped = instruments.counter(
+    'log_lines_dropped_total',
+    "Log lines that could not be written. Bad: if it grows, the log's disk is full, or its reader hangs.",
+  )
   return (moment) => {
     countTasks(moment)
+    dropped.reset()
+    dropped.inc(moment.vitals.droppedLogLines ?? 0)
     for (const { gauge, label, read } of gauges) {
       gauge.reset()
       for (const [of, value] of read(moment)) {

@@ -6,6 +6,7 @@ import { resolve } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { Notes } from '../home/notes.ts'
+import type { ClosedPort } from './closed-port.ts'
 import { type AcmeSettings, hostOf, type PagesSettings } from './settings.ts'
 
 export type CertificateSettings = Pick<PagesSettings, 'certificate' | 'key' | 'address'>
@@ -25,6 +26,8 @@ export interface DatedCertificate extends Certificate {
 
 /** What the source of a certificate reports after each change. */
 export interface CertificateState extends Pick<Notes['certificate'], 'problem'> {
+  /** Has the port for ACME while it cannot be opened. */
+  readonly closedPorts?: readonly ClosedPort[]
   readonly current?: DatedCertificate | undefined
   /** Number of failed attempts since the last success. Undefined without ACME. */
   readonly failures?: number

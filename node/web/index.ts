@@ -4,7 +4,6 @@ export { CHECKPOINT_FILE, parseSite, SITE_FILE, type Site } from '../../client/s
 export { guardHttp, hostOfIp } from '../../network/index.ts'
 export { type CertificateFault, loadRoots, readCertificate } from './certificate.ts'
 export { type KeptCertificate, watchCertificate } from './certificate-watch.ts'
-export { WebError } from './error.ts'
 export { GENESIS_FILE, type SiteFile, type SiteOptions, siteFiles } from './files.ts'
 export type { Headers } from './headers.ts'
 export { type HttpAddress, httpSockets, parseHttpListen } from './listen.ts'

@@ -11,16 +11,20 @@ export const MAX_TEXT_LENGTH = 256
 // ---- connections ----------------------------------------------------------------------------------------------------
 /**
  * Maximum number of connections. A browser opens up to six, so over a thousand browsers can load the page at
- * the same moment.
+ * the same moment. A low limit of open files lowers it (`../open-files.ts`).
  */
 export const MAX_CONNECTIONS = 8192
-/** Number of open connections at which the server starts to close idle connections. */
-export const CROWDED_CONNECTIONS: number = MAX_CONNECTIONS / 2
+/** Maximum number of connections at the port for ACME, which only answers challenges and redirects. */
+export const MAX_CHALLENGE_CONNECTIONS = 1024
+/** The share of the maximum at which the server starts to close idle connections. */
+export const CROWDED_SHARE = 0.5
 /**
- * Maximum number of connections from one client host (IP address). The limit is high because all voters in a
- * school or a mobile network may share one IP address.
+ * Maximum share of the connections for one client host (IP address). The limit is high because all voters in
+ * a school or a mobile network may share one IP address.
  */
-export const MAX_HOST_CONNECTIONS: number = MAX_CONNECTIONS / 2
+export const MAX_HOST_SHARE = 0.5
+/** How long to wait before the next attempt to open a port. */
+export const PORT_RETRY_MS = 2000
 /** How long an idle connection stays open for the browser's next request. */
 export const KEEP_ALIVE_MS = 10_000
 /** Maximum bytes of a request's headers. Browsers send about 1 KiB, and the pages set no cookies. */

@@ -14,6 +14,8 @@ export function parseHttpListen(text: string): HttpAddress | undefined {
   const host = v6 ?? other
   const port = Number(digits)
   if (host === undefined || port > 65_535 || (v6 !== undefined && isIP(v6) !== 6)) return undefined
+  const isName = /^[\p{L}\p{M}\w.-]+$/u.test(host) && !/^\d+(?:\.\d+){3,}$/.test(host)
+  if (!isName && isIP(host) === 0) return undefined
   const isLoopback = host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'))
   return { host, port, isLoopback }
 }

@@ -2,7 +2,7 @@
  * Defines the messages between the node and the web server's thread, other than queries and their answers.
  */
 
-import type { WebErrorCode } from './error.ts'
+import type { ClosedPort } from './closed-port.ts'
 import type { PagesSettings } from './settings.ts'
 import type { Piece, Question } from './thread-bridge.ts'
 
@@ -18,6 +18,8 @@ export interface ThreadOptions {
   readonly checkpoint?: Uint8Array | undefined
   /** The directory of the built pages. Default: the pages of this release. */
   readonly pages?: string | undefined
+  /** The share of the usual number of connections for which the process has files. Default: 1. */
+  readonly socketShare?: number | undefined
 }
 
 /** The measurements that the web server's thread reports for the metrics. */
@@ -27,6 +29,9 @@ export interface Figures {
   /** Number of queries that are waiting for the node. */
   readonly waiting: number
   readonly connections: number
+  /** The number of connections that were closed for lack of room since the last report. */
+  readonly refused: number
+  readonly closedPorts: readonly ClosedPort[]
   /** When the certificate expires, in milliseconds since 1970. */
   readonly expiresAt: number | undefined
   /** Number of failed attempts to get a certificate since the last success. Undefined without ACME. */
@@ -50,7 +55,7 @@ export type ToThread = Piece | { readonly kind: 'block' } | ({ readonly kind: 'v
 export type ToNode =
   | Question
   | { readonly kind: 'ready'; readonly port: number }
-  | { readonly kind: 'refused'; readonly code: WebErrorCode; readonly reason: string }
+  | { readonly kind: 'refused'; readonly reason: string }
   | {
       readonly kind: 'log'
       readonly level: Level

@@ -28,6 +28,11 @@ export function createFigures(registry: Registry): (figures: Figures) => void {
     help: 'Open connections to the web pages. Bad: near 8,192.',
     registers,
   })
+  const refused = new Counter({
+    name: 'psephos_pages_connections_refused_total',
+    help: 'Connections to the web pages that were closed for lack of room. Bad: grows.',
+    registers,
+  })
   const expires = new Gauge({
     name: 'psephos_pages_certificate_seconds',
     help: 'Time until the certificate of the web pages expires. Bad: near 0; psephos status says what to do.',
@@ -45,6 +50,7 @@ export function createFigures(registry: Registry): (figures: Figures) => void {
       const [kind = '', outcome = ''] = key.split(' ')
       requests.inc({ kind, outcome }, count)
     }
+    refused.inc(figures.refused)
     waiting.set(figures.waiting)
     connections.set(figures.connections)
     // Remove the gauge if there is no certificate, because a gauge without labels would otherwise show 0.

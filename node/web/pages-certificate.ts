@@ -9,10 +9,10 @@ import { Renewal } from './acme/renewal.ts'
 import type { Certificate, CertificateFault, CertificateState, DatedCertificate } from './certificate.ts'
 import { type CertificateLog, watchCertificate } from './certificate-watch.ts'
 import { CERTIFICATE_LOOK_MS } from './limits.ts'
-import type { Log } from './messages.ts'
+import type { Log, ThreadOptions } from './messages.ts'
 import type { PagesSettings } from './settings.ts'
 
-export interface CertificateOptions {
+export interface CertificateOptions extends Pick<ThreadOptions, 'socketShare'> {
   readonly home: string
   readonly settings: PagesSettings
   /** How often the operator's files are checked. */
@@ -37,7 +37,7 @@ export function keepCertificate(
   options: CertificateOptions,
   dependencies: Dependencies,
 ): Promise<() => CertificateState> {
-  const { home, settings } = options
+  const { home, settings, socketShare } = options
   const { log, use, signal } = dependencies
   const saves = new Turns()
   let latest: CertificateState = {}
@@ -54,7 +54,11 @@ export function keepCertificate(
     }
     const { acme, address } = settings
     if (acme === undefined) void followFiles(options, dependencies, report)
-    else void new Renewal({ ...settings, home, address: address!, acme }, dependencies).run(report, signal)
+    else
+      void new Renewal({ ...settings, home, address: address!, acme, socketShare }, dependencies).run(
+        report,
+        signal,
+      )
   })
 }
 

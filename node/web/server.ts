@@ -6,8 +6,9 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Registry } from 'prom-client'
 import type { Answerer } from '../../network/index.ts'
 import type { startThread } from '../thread.ts'
-import { WebError } from './error.ts'
+import type { ClosedPort } from './closed-port.ts'
 import { RESTART_MAX_MS, RESTART_MS, THREAD_YOUNG_MIB } from './limits.ts'
+import { parseHttpListen } from './listen.ts'
 import type { Figures, Level, OfValidators, ThreadOptions, ToNode, ToThread } from './messages.ts'
 import { Outbox } from './outbox.ts'
 import { answerThread } from './thread-bridge.ts'
@@ -30,6 +31,10 @@ export interface RunningWeb {
   readonly port: number
   /** Counts the failed attempts to get a certificate since the last success. Undefined without ACME. */
   certificateFailures(): number | undefined
+  /** Lists the ports that the server keeps trying to open. */
+  closedPorts(): readonly ClosedPort[]
+  /** Counts the connections that were closed for lack of room. */
+  refusedVisitors(): number
   /** Changes the checkpoint, and the other nodes that the pages ask. */
   setValidators(validators: OfValidators): void
   /** Ends the answers that all clients share. Call it after each block. */
@@ -37,49 +42,58 @@ export interface RunningWeb {
   stop(): Promise<void>
 }
 
-/** Starts the server. Rejects with a `WebError` if it cannot serve the pages. */
+/** Starts the server. Resolves after the first attempt, and keeps trying if that has failed. */
 export async function startWeb(options: WebOptions): Promise<RunningWeb> {
   const { settings, logger, registry } = options
   // Load the metrics on demand, because commands import this module only to read the pages' settings.
   const updateMetrics = registry && (await import('./metrics.ts')).createFigures(registry)
   let latest: Figures | undefined
+  let refused = 0
   const figures = (reported: Figures): void => {
     latest = reported
+    refused += reported.refused
     updateMetrics?.(reported)
   }
-  const first = await serve(options, settings.listen, figures)
-  // Pin the port, so that a restarted thread listens on the same one even if the settings say 0 (any port).
-  const listen = settings.listen.replace(/\d+$/, String(first.port))
-  const url = settings.address ?? `http://${listen}/`
-  logger.info('serving pages', { url })
   const stopping = new AbortController()
-  let thread: Thread | undefined = first
   let current: OfValidators = { hosts: settings.hosts ?? [], checkpoint: options.checkpoint }
+  let reason = ''
+  const noteEnd = ({ message }: Error): undefined => {
+    reason = message
+  }
+  // Start with the newest checkpoint, so that no page gets an older one in between.
+  const attempt = (place: string): Promise<Thread | undefined> =>
+    serve({ ...options, checkpoint: current.checkpoint }, place, figures).catch(noteEnd)
+  let thread = await attempt(settings.listen)
+  const { port } = thread ?? parseHttpListen(settings.listen)!
+  // Pin the port, so that a restarted thread listens on the same one even if the settings say 0 (any port).
+  const listen = settings.listen.replace(/\d+$/, String(port))
+  const url = settings.address ?? `http://${listen}/`
+  const closedPorts = (): readonly ClosedPort[] =>
+    thread === undefined ? [{ setting: 'pages.listen', port, code: 'failed' }] : (latest?.closedPorts ?? [])
+  if (closedPorts().every(({ setting }) => setting !== 'pages.listen')) logger.info('serving pages', { url })
   const keepServing = async (): Promise<void> => {
-    let pauseMs = RESTART_MS
-    while (thread !== undefined) {
-      const reason = (await thread.ended).message
-      thread = undefined
-      while (thread === undefined && !stopping.signal.aborted) {
-        logger.error('the web pages are not served, and start again', { reason, inMs: pauseMs })
-        await wait(pauseMs, undefined, { signal: stopping.signal }).catch(() => undefined)
-        if (stopping.signal.aborted) return
-        pauseMs = Math.min(2 * pauseMs, RESTART_MAX_MS)
-        // Start with the newest checkpoint, so that no page gets an older one in between.
-        thread = await serve({ ...options, checkpoint: current.checkpoint }, listen, figures).catch(
-          () => undefined,
-        )
+    for (let pauseMs = RESTART_MS; !stopping.signal.aborted; ) {
+      if (thread !== undefined) {
+        thread = noteEnd(await thread.ended)
+        pauseMs = RESTART_MS
+        continue
       }
-      if (thread === undefined) return
-      thread.send({ kind: 'validators', ...current })
-      logger.info('serving pages again')
-      pauseMs = RESTART_MS
+      logger.error('the web pages are not served, and start again', { reason, inMs: pauseMs })
+      await wait(pauseMs, undefined, { signal: stopping.signal }).catch(() => undefined)
+      if (stopping.signal.aborted) return
+      pauseMs = Math.min(2 * pauseMs, RESTART_MAX_MS)
+      thread = await attempt(listen)
+      thread?.send({ kind: 'validators', ...current })
+      if (thread !== undefined) logger.info('serving pages again')
     }
+    await thread?.stop()
   }
   const kept = keepServing()
   return {
     url,
-    port: first.port,
+    port,
+    closedPorts,
+    refusedVisitors: () => refused,
     certificateFailures: () => latest?.certificateFailures,
     setValidators: (next) => {
       const isSame =
@@ -105,20 +119,16 @@ interface Thread {
   stop(): Promise<unknown>
 }
 
-/** Starts a thread, and resolves once the thread is serving the pages at `listen`. */
-function serve(
-  { startThread, answer, logger, settings, directory, networkId, genesis, checkpoint, pages }: WebOptions,
+/** Starts a thread, and resolves once the thread has tried to open `listen`. */
+async function serve(
+  options: WebOptions,
   listen: string,
   figures: (figures: Figures) => void,
 ): Promise<Thread> {
-  const data: ThreadOptions = {
-    directory,
-    networkId,
-    genesis,
-    checkpoint,
-    pages,
-    settings: { ...settings, listen },
-  }
+  const { startThread, answer, logger, directory, networkId, genesis, checkpoint, pages, socketShare } =
+    options
+  const settings = { ...options.settings, listen }
+  const data: ThreadOptions = { directory, networkId, genesis, checkpoint, pages, socketShare, settings }
   const worker = startThread('web-worker', import.meta.url, data, {
     resourceLimits: { maxYoungGenerationSizeMb: THREAD_YOUNG_MIB },
   })
@@ -126,10 +136,10 @@ function serve(
   const questions = answerThread(outbox, answer, (protocol, error) =>
     logger.error('a question of a web page failed', { protocol, reason: String(error) }),
   )
-  let failure = new WebError('failed', 'the thread of the web pages ended')
+  let failure = new Error('the thread of the web pages ended')
   const ended = new Promise<Error>((resolve) => {
     worker.once('error', (error) => {
-      failure = new WebError('failed', error.message, error)
+      failure = error
     })
     worker.once('exit', () => {
       questions.stop()
@@ -148,7 +158,7 @@ function serve(
             stop: () => worker.terminate(),
           })
         case 'refused':
-          failure = new WebError(message.code, message.reason)
+          failure = new Error(message.reason)
           return void worker.terminate()
         case 'log':
           return logger[message.level](message.message, message.fields)

@@ -4,6 +4,7 @@
  * queries about the chain (`thread-bridge.ts`).
  */
 import { randomBytes } from 'node:crypto'
+import type { RequestListener } from 'node:http'
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { OWN_HOST, type Site } from '../../client/site.ts'
@@ -11,14 +12,16 @@ import { reasonOf, toHex } from '../../core/base/index.ts'
 import { systemClock } from '../clock.ts'
 import { createApi } from './api/addresses.ts'
 import { openReading } from './api/reading.ts'
-import { WebError } from './error.ts'
+import type { Certificate } from './certificate.ts'
 import { siteFiles } from './files.ts'
 import { siteHeaders } from './headers.ts'
-import { FIGURES_MS, THREAD_NICENESS } from './limits.ts'
-import { listen } from './listener.ts'
-import type { Log, OfValidators, ThreadOptions, ToNode, ToThread } from './messages.ts'
+import { FIGURES_MS, MAX_CONNECTIONS, THREAD_NICENESS } from './limits.ts'
+import { parseHttpListen } from './listen.ts'
+import { type Listener, listen } from './listener.ts'
+import type { Figures, Log, OfValidators, ThreadOptions, ToNode, ToThread } from './messages.ts'
 import { Outbox } from './outbox.ts'
 import { keepCertificate } from './pages-certificate.ts'
+import { PortOpener } from './port-opener.ts'
 import { Questions } from './questions.ts'
 import { createHandler, type Site as Served } from './requests.ts'
 import { readyFiles } from './static.ts'
@@ -77,27 +80,50 @@ async function start(options: ThreadOptions): Promise<void> {
       })
   }
   port.on('message', (messages: readonly ToThread[]) => messages.forEach(take))
-  const listener = await listen(settings.listen, isProxied ? undefined : 'awaited', (request, response) =>
-    handler(request, response),
-  )
-  const certificate = isProxied
-    ? undefined
-    : await keepCertificate({ home: directory, settings }, { clock: systemClock, log, use: listener.renew })
-  setInterval(() => {
-    const figures = {
-      requests: [...counted],
-      waiting: questions.waiting,
-      connections: listener.connections(),
-      expiresAt: certificate?.().current?.expiresAt,
-      certificateFailures: certificate?.().failures,
-    }
+  const ports = await openPorts(options, isProxied, (request, response) => handler(request, response))
+  const report = (): void => {
+    const figures = { requests: [...counted], waiting: questions.waiting, ...ports.figures() }
     counted.clear()
     tell({ kind: 'figures', figures })
-  }, FIGURES_MS)
-  tell({ kind: 'ready', port: listener.port })
+  }
+  report()
+  setInterval(report, FIGURES_MS)
+  tell({ kind: 'ready', port: ports.port })
 }
 
-start(workerData as ThreadOptions).catch((error: unknown) => {
-  const code = error instanceof WebError ? error.code : 'failed'
-  tell({ kind: 'refused', code, reason: reasonOf(error) })
-})
+/** Opens the ports and keeps the certificate. Resolves after the first attempt at each. */
+async function openPorts(
+  { directory: home, settings, socketShare = 1 }: ThreadOptions,
+  isProxied: boolean,
+  handler: RequestListener,
+): Promise<{ readonly port: number; figures(): Omit<Figures, 'requests' | 'waiting'> }> {
+  const opener = new PortOpener({ clock: systemClock, log })
+  let listener: Listener | undefined
+  let current: Certificate | undefined
+  const use = (next: Certificate): void => {
+    current = next
+    listener?.renew(next)
+  }
+  await opener.open('pages.listen', settings.listen, async () => {
+    const maxConnections = Math.ceil(socketShare * MAX_CONNECTIONS)
+    listener = await listen(settings.listen, isProxied ? undefined : 'awaited', handler, { maxConnections })
+    if (current !== undefined) use(current)
+  })
+  const certificate = isProxied
+    ? undefined
+    : await keepCertificate({ home, settings, socketShare }, { clock: systemClock, log, use })
+  return {
+    port: (listener ?? parseHttpListen(settings.listen)!).port,
+    figures: () => ({
+      connections: listener?.connections() ?? 0,
+      refused: listener?.takeRefused() ?? 0,
+      closedPorts: [...opener.closed(), ...(certificate?.().closedPorts ?? [])],
+      expiresAt: certificate?.().current?.expiresAt,
+      certificateFailures: certificate?.().failures,
+    }),
+  }
+}
+
+start(workerData as ThreadOptions).catch((error: unknown) =>
+  tell({ kind: 'refused', reason: reasonOf(error) }),
+)

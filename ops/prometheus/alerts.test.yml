@@ -62,6 +62,37 @@ tests:
           - { labels: '{alertname="PsephosValidatorDown"}', value: 1 }
           - { labels: '{alertname="PsephosNetworkHalted"}', value: 1 }
 
+  - name: A node that is cut off blames no other, behind a sentry (a) or with an older release (b)
+    interval: 1m
+    input_series:
+      - { series: 'psephos_health_situation{job="psephos",instance="a",code="cut-off"}', values: '1x9' }
+      - { series: 'psephos_network_peers{job="psephos",instance="a"}', values: '1x9' }
+      - { series: 'psephos_consensus_validators{job="psephos",instance="a"}', values: '4x9' }
+      - { series: 'psephos_consensus_head_age_seconds{job="psephos",instance="a"}', values: '99x9' }
+      - { series: 'psephos_consensus_head_age_limit_seconds{job="psephos",instance="a"}', values: '15x9' }
+      - { series: 'psephos_consensus_validator_up{job="psephos",instance="a",validator="town"}', values: '0x9' }
+      - { series: 'psephos_network_peers{job="psephos",instance="b"}', values: '0x9' }
+      - { series: 'psephos_consensus_validators{job="psephos",instance="b"}', values: '4x9' }
+      - { series: 'psephos_consensus_head_age_seconds{job="psephos",instance="b"}', values: '99x9' }
+      - { series: 'psephos_consensus_head_age_limit_seconds{job="psephos",instance="b"}', values: '15x9' }
+      - { series: 'psephos_consensus_validator_up{job="psephos",instance="b",validator="town"}', values: '0x9' }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 1m
+        exp_samples:
+          - { labels: '{alertname="PsephosNoPeers",instance="a"}', value: 1 }
+          - { labels: '{alertname="PsephosNoPeers",instance="b"}', value: 1 }
+
+  - name: A motion has its alert in the first half of the hour after which an admission lapses
+    interval: 1m
+    input_series:
+      - { series: 'psephos_operator_tasks{job="psephos",instance="a",code="motion",urgency="soon"}', values: '1x60' }
+    promql_expr_test:
+      - expr: count by (alertname, code) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="PsephosTask",code="motion"}', value: 1 }
+
   - name: Without an election, a missing validator can wait for the morning
     interval: 1m
     input_series:

@@ -4,8 +4,25 @@
 groups:
   - name: network
     rules:
+      # A node that is cut off cannot judge the others. This rule comes first, because the later ones leave out
+      # each node for which it is pending or firing. Older releases report no situations.
+      - alert: PsephosNoPeers
+        expr: >-
+          max without (code) (psephos_health_situation{code="cut-off"}) == 1
+          or psephos_network_peers == 0 and psephos_consensus_validators > 1
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: The node at {{ $labels.instance }} is cut off from all other validators.
+          description: >-
+            Look at this machine's network and firewall first: the port of `listen` in node.yaml must be open,
+            and the addresses of the others reachable. If both are fine, all others are down and ballots must
+            wait, so call their operators. The node dials them again by itself.
+
       - alert: PsephosNetworkHalted
-        expr: min by (job) (psephos_consensus_head_age_seconds - psephos_consensus_head_age_limit_seconds) > 0
+        expr: >-
+          min by (job) (psephos_consensus_head_age_seconds - psephos_consensus_head_age_limit_seconds
+          unless on (job, instance) ALERTS{alertname="PsephosNoPeers"}) > 0
         for: 30s
         labels: { severity: critical }
         annotations:
@@ -15,7 +32,9 @@ groups:
             again. If others are, call the people who run them: the network goes on by itself as soon as a quorum is back. No ballot that has a receipt is lost.
 
       - alert: PsephosValidatorDown
-        expr: max by (job, validator) (psephos_consensus_validator_up) == 0
+        expr: >-
+          max by (job, validator) (psephos_consensus_validator_up
+          unless on (job, instance) ALERTS{alertname="PsephosNoPeers"}) == 0
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -26,8 +45,8 @@ groups:
 
       - alert: PsephosNoSpareValidator
         expr: >-
-          max by (job) (psephos_consensus_missing_validators) > 0
-          and min by (job) (psephos_consensus_validators - psephos_consensus_missing_validators - psephos_consensus_quorum) == 0
+          min by (job) (psephos_consensus_validators - (psephos_consensus_missing_validators > 0)
+          - psephos_consensus_quorum unless on (job, instance) ALERTS{alertname="PsephosNoPeers"}) == 0
           and max by (job) (psephos_elections{phase=~"open|sorting|decrypting"}) > 0
         for: 5m
         labels: { severity: critical }
@@ -73,7 +92,8 @@ groups:
     rules:
       - alert: PsephosTaskNow
         expr: psephos_operator_tasks{urgency="now"} > 0
-        for: 5m
+        # A node holds a jump of its clock for only three minutes.
+        for: 1m
         labels: { severity: critical }
         annotations:
           summary: "The node at {{ $labels.instance }} needs its operator now: {{ $labels.code }}."
@@ -82,7 +102,8 @@ groups:
 
       - alert: PsephosTask
         expr: psephos_operator_tasks{urgency="soon"} > 0
-        for: 1h
+        # An admission lapses after an hour.
+        for: 15m
         labels: { severity: warning }
         annotations:
           summary: "The node at {{ $labels.instance }} needs its operator soon: {{ $labels.code }}."
@@ -99,17 +120,7 @@ groups:
           summary: The node at {{ $labels.instance }} does not answer.
           description: >-
             Is the process running (`systemctl status psephos@NAME`)? If not, its last log line says why it stopped and which command helps; otherwise start it. If it
-            runs and `/livez` does not answer, its machine is overloaded.
-
-      - alert: PsephosNoPeers
-        expr: psephos_network_peers == 0 and psephos_consensus_validators > 1
-        for: 1m
-        labels: { severity: critical }
-        annotations:
-          summary: The node at {{ $labels.instance }} is connected with no other node.
-          description: >-
-            Look at this machine's network and firewall first: the port of `listen` in node.yaml must be open, and the addresses of the others reachable. The node dials them
-            again by itself.
+            runs and `/livez` does not answer, `psephos status --home DIR` says whether it can open this port. Otherwise its machine is overloaded.
 
       - alert: PsephosNodeBehind
         expr: psephos_sync_blocks_behind > 32

@@ -11,6 +11,10 @@ const BASES: Readonly<Record<TaskCode, Basis | undefined>> = {
   backup: 'seen',
   recovery: 'claimed',
   motion: 'claimed',
+  clock: 'claimed',
+  port: 'claimed',
+  log: 'claimed',
+  visitors: 'claimed',
   release: undefined,
   protocol: undefined,
 }
@@ -19,8 +23,11 @@ export function taskFindings(tasks: readonly Task[]): readonly Finding[] {
   return tasks.flatMap(({ code, urgency, text, command }) => {
     const basis = BASES[code]
     if (basis === undefined) return []
-    // The command of a certificate's task is this one.
-    const advice = code === 'certificate' ? "the node's log has each attempt to get one" : oneLine(command)
+    const instead =
+      code === 'certificate'
+        ? "the node's log has each attempt to get one"
+        : 'psephos status shows if it lasts'
+    const advice = command.startsWith('psephos doctor') ? instead : oneLine(command)
     return [about('health', basis)[urgency === 'now' ? 'fail' : 'warn'](text, advice)]
   })
 }

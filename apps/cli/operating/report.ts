@@ -18,6 +18,7 @@ const FLAG = z.boolean()
 /** The range of a JavaScript Date. */
 const TIME = NUMBER.min(-8.64e15).max(8.64e15)
 
+const LOSS = z.looseObject({ count: NUMBER, agoMs: NUMBER }).optional()
 const RELEASE = { release: TEXT.optional(), knownTo: NUMBER.optional() }
 
 /** Maps each of the named fields of `T` to the same schema. The compiler checks the field names. */
@@ -95,6 +96,15 @@ const REPORT = z.looseObject({
     }),
   ),
   situations: listOf(z.looseObject({ code: TEXT, isWaiting: FLAG, text: TEXT })),
+  faults: z
+    .looseObject({
+      closedPorts: listOf(z.looseObject({ setting: TEXT, port: NUMBER, code: TEXT })),
+      droppedLogLines: LOSS,
+      refusedVisitors: LOSS,
+      isShortOfFiles: FLAG,
+      clockJump: z.looseObject({ byMs: NUMBER, isHeld: FLAG }).optional(),
+    })
+    .optional(),
   pool: z.looseObject(all<Report['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
   elections: recordOf(NUMBER),
   statuses: recordOf(NUMBER).optional(),

@@ -54,7 +54,16 @@ export async function runStart(options: StartOptions, context: Context): Promise
   const { networkId, settings } = prepared.home
   const { name } = settings
   context.say(`${name} is ready: ${addresses.join(' ')}`)
-  context.end({ ok: true, ready: true, name, network: toHex(networkId), pid: process.pid, addresses })
+  const closedPorts = daemon.diagnostics().faults?.closedPorts
+  context.end({
+    ok: true,
+    ready: true,
+    name,
+    network: toHex(networkId),
+    pid: process.pid,
+    addresses,
+    closedPorts,
+  })
   await daemon.done
 }
 

@@ -5,9 +5,10 @@
 import { reasonOf } from '../../../core/base/index.ts'
 import { type Clock, sleep } from '../../clock.ts'
 import { type CertificateState, loadRoots } from '../certificate.ts'
-import { CERTIFICATE_LOOK_MS } from '../limits.ts'
+import { CERTIFICATE_LOOK_MS, MAX_CHALLENGE_CONNECTIONS, PORT_RETRY_MS } from '../limits.ts'
 import { type Listener, listen } from '../listener.ts'
-import type { Log } from '../messages.ts'
+import type { Log, ThreadOptions } from '../messages.ts'
+import { PortOpener } from '../port-opener.ts'
 import { type AcmeSettings, challengePlace, hostOf, type PagesSettings } from '../settings.ts'
 import { challengeHandler } from './challenges.ts'
 import { AcmeError } from './error.ts'
@@ -16,7 +17,7 @@ import { nextAttemptAt } from './pauses.ts'
 import { suggestedRenewal } from './renewal-info.ts'
 import { AcmeStore, type Failure, type IssuedCertificate, issuedFor } from './store.ts'
 
-export interface RenewalOptions extends PagesSettings {
+export interface RenewalOptions extends PagesSettings, Pick<ThreadOptions, 'socketShare'> {
   readonly home: string
   readonly address: string
   readonly acme: AcmeSettings
@@ -28,6 +29,7 @@ export class Renewal {
   readonly #store: AcmeStore
   readonly #clock: Clock
   readonly #log: Log
+  readonly #opener: PortOpener
   readonly #answers = new Map<string, string>()
   #challenges: Listener | undefined
   #current: IssuedCertificate | undefined
@@ -43,16 +45,16 @@ export class Renewal {
     this.#store = new AcmeStore(options.home, this.#name, options.acme)
     this.#clock = clock
     this.#log = log
+    this.#opener = new PortOpener({ clock, log })
   }
 
   /** Reports the stored certificate, each new one and each failure, until the signal aborts. */
   async run(report: (state: CertificateState) => void, signal?: AbortSignal): Promise<void> {
     this.#report = report
     this.#current = await this.#store.loadCertificate()
+    await this.#serveChallenges()
     await this.#recallFailures()
-    await this.#serveChallenges().catch(({ message, advice }: AcmeError) =>
-      this.#log('warn', 'the challenges for a certificate cannot be answered', { reason: message, advice }),
-    )
+    if (this.#challenges === undefined) await this.#awaitPort(signal)
     while (signal?.aborted !== true) {
       await this.#askForRenewalTime()
       const leftMs = this.#nextAt() - this.#clock.now()
@@ -60,12 +62,21 @@ export class Renewal {
       if (leftMs > 0) await sleep(this.#clock, Math.min(leftMs, CERTIFICATE_LOOK_MS), signal)
       else await this.#renew().catch((error: unknown) => this.#recordFailure(error))
     }
+    await this.#opener.stop()
     await this.#challenges?.close()
+  }
+
+  /** Waits for the port, because an order without it would fail and delay the next one. */
+  async #awaitPort(signal: AbortSignal | undefined): Promise<void> {
+    while (this.#opener.closed().length > 0 && signal?.aborted !== true)
+      await sleep(this.#clock, PORT_RETRY_MS, signal)
+    this.#reportState()
   }
 
   #reportState(): void {
     const last = this.#failures.at(-1)
     this.#report({
+      closedPorts: this.#opener.closed(),
       current: this.#current,
       problem: last && problemOf(last),
       failures: Math.max(this.#failures.length, this.#failuresSinceStart),
@@ -124,7 +135,6 @@ export class Renewal {
 
   async #order(): Promise<IssuedCertificate> {
     const { home, acme } = this.#options
-    await this.#serveChallenges()
     const roots = await loadRoots(home, acme)
     if (!roots.ok) throw new AcmeError(roots.error.detail, 'correct pages.acme.trust')
     // The library is large, and a node needs it once in many weeks.
@@ -149,9 +159,9 @@ export class Renewal {
   async #serveChallenges(): Promise<void> {
     const place = challengePlace(this.#options)!
     const handler = challengeHandler(this.#options.address, this.#answers)
-    this.#challenges ??= await listen(place, undefined, handler).catch((error: Error) => {
-      const advice = 'free the port, grant CAP_NET_BIND_SERVICE, or set another pages.acme.listen'
-      throw new AcmeError(reasonOf(error.cause), advice)
+    const maxConnections = Math.ceil((this.#options.socketShare ?? 1) * MAX_CHALLENGE_CONNECTIONS)
+    await this.#opener.open('pages.acme.listen', place, async () => {
+      this.#challenges = await listen(place, undefined, handler, { maxConnections })
     })
   }
 

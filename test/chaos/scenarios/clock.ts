@@ -59,7 +59,8 @@ async function run(world: World): Promise<Figures> {
   for (const offset of [forward, backward]) {
     await shift(offset)
     await othersGoOn()
-    await shows(offset)
+    // A running daemon holds a jump forward.
+    await shows(Math.min(0, offset))
     await shift(0)
     await takesPart()
   }

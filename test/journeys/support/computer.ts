@@ -53,7 +53,7 @@ export function withComputer(test: Mocha.Context, use: (computer: Computer) => P
       LANG: 'C.UTF-8',
       TZ: 'UTC',
       PATH: [join(root, 'bin'), folderOfNode(join(root, 'bin')), process.env.PATH].join(delimiter),
-      NODE_OPTIONS: `--import=${pathToFileURL(hook)}?file=${encodeURIComponent(shiftFile)}`,
+      NODE_OPTIONS: `--import=${pathToFileURL(hook)}?sleep=${encodeURIComponent(shiftFile)}`,
     }
     const makeFolder = (path: string) => execFileSync('mkdir', ['-p', path], { ...USER, env, cwd: home })
     const terminals: Terminal[] = []

@@ -40,7 +40,7 @@ function withSkippingClock<T>(use: (skipTo: SkipTo) => Promise<T>): Promise<T> {
     const { shiftDate } = (await import(HOOK.href)) as { shiftDate(file: string): () => void }
     const undo = shiftDate(file)
     const { NODE_OPTIONS: options = '' } = process.env
-    process.env.NODE_OPTIONS = `${options} --import=${HOOK.href}?file=${encodeURIComponent(file)}`
+    process.env.NODE_OPTIONS = `${options} --import=${HOOK.href}?sleep=${encodeURIComponent(file)}`
     try {
       return await use(skipTo)
     } finally {

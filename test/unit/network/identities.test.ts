@@ -26,7 +26,7 @@ function identifyWith({ libp2p }: Node, answer: (stream: Stream) => void | Promi
 }
 
 describe("a peer's identity", () => {
-  const start = localNodes({ maxConnections: 1 })
+  const start = localNodes({ tuning: { maxConnections: 1 } })
 
   /** Connects a new peer that names these protocols, and has the node identify it. */
   async function visit(node: Node, protocols: string[] = []): Promise<Node> {

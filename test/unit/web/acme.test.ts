@@ -173,7 +173,6 @@ describe('the renewal by ACME', () => {
           [{ trust: undefined }, /self-signed certificate/],
           [{ trust: 'missing.pem' }, /missing\.pem cannot be read/],
           [{ trust: SERVER_KEY }, /not a certificate/],
-          [{ listen: new URL(options.acme.directory).host }, /EADDRINUSE/],
         ] as const) {
           const logged = await firstError(
             { ...options, acme: { ...options.acme, ...change } },
@@ -182,6 +181,25 @@ describe('the renewal by ACME', () => {
           assert.match(String(logged.reason), cause)
           assert.deepEqual(logged.expires, new Date(ISSUED.expiresAt))
         }
+      },
+    ))
+
+  it('waits for a busy port without a failed order, and orders as soon as it is free', () =>
+    withAuthority(
+      (_, response) => void response.end('x'.repeat(MAX_ANSWER_BYTES + 1)),
+      async (options) => {
+        const { port, close } = await listen('127.0.0.1:0', undefined, () => {})
+        const acme = { ...options.acme, listen: `127.0.0.1:${port}` }
+        const stop = new AbortController()
+        const seen: string[] = []
+        await new Renewal({ ...options, acme }, { clock: systemClock, log: () => {} }).run(
+          ({ closedPorts, failures }) => {
+            if (seen.push(`${closedPorts?.[0]?.code ?? 'open'} ${failures}`) === 1) void close()
+            if (failures === 1) stop.abort()
+          },
+          stop.signal,
+        )
+        assert.deepEqual(seen, ['EADDRINUSE 0', 'open 0', 'open 1'])
       },
     ))
 })

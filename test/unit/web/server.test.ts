@@ -14,6 +14,7 @@ import { type Answerer, NetworkError, PROTOCOL_LIMITS, webPath } from '../../../
 import { startThread } from '../../../node/thread.ts'
 import { type PagesSettings, type RunningWeb, startWeb, type WebOptions } from '../../../node/web/index.ts'
 import { MAX_HEADER_BYTES, SHARED_MS } from '../../../node/web/limits.ts'
+import { listen } from '../../../node/web/listener.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis } from '../../support/ledger/ledger-builders.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -228,14 +229,6 @@ describe('the server of the pages', () => {
     assert.match(Buffer.concat(await raw.toArray()).toString(), /^HTTP\/1\.1 400 /)
   })
 
-  it('says what to do if its port is taken', async () => {
-    await assert.rejects(serve(directory, NO_QUESTION, { listen: new URL(url).host }), {
-      name: 'WebError',
-      code: 'address-in-use',
-      message: /which another program uses: set another pages\.listen/,
-    })
-  })
-
   it('starts again at the same port if its thread dies', async () => {
     const { workers, log } = started
     await workers[0]?.terminate()
@@ -260,6 +253,25 @@ describe('the server of the pages with a certificate', () => {
       await web.stop()
     })
   })
+
+  it('logs a port that is taken once, and serves there when it is free', () =>
+    inTemporaryDirectory(async (directory) => {
+      const { port, close } = await listen('127.0.0.1:0', undefined, () => {})
+      const [certificate, key] = ['local.pem', 'local.key'].map((name) => join(CERTIFICATES, name))
+      const settings = { listen: `127.0.0.1:${port}`, address: 'https://localhost/', certificate, key }
+      const { web, log } = await serve(directory, NO_QUESTION, settings).finally(close)
+      try {
+        await until(() => web.closedPorts().length === 0)
+        assert.deepEqual(log, [
+          'a port cannot be opened; the node goes on, and tries again',
+          'a port is open now',
+        ])
+        const ca = await readFile(certificate!)
+        assert.equal((await ask(`https://localhost:${port}/`, { ca })).body.toString(), PAGE)
+      } finally {
+        await web.stop()
+      }
+    }))
 })
 
 async function until(isTrue: () => boolean): Promise<void> {

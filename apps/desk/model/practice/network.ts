@@ -6,6 +6,7 @@ import { dirname } from 'node:path'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { type Daemon, startDaemon } from '../../../../node/daemon.ts'
+import { NodeError } from '../../../../node/error.ts'
 import { createDirectory } from '../../../../node/file-system.ts'
 import { createHome, openHome } from '../../../../node/home/home.ts'
 import { saveKey } from '../../../../node/keys/keys.ts'
@@ -13,6 +14,7 @@ import { createPracticeKey } from '../../../../node/keys/practice.ts'
 import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
 import { SILENT } from '../../../../node/log.ts'
 import { systemRandom } from '../../../../node/random.ts'
+import { closedPortText } from '../../../../node/web/closed-port.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { makePrivateDirectory } from '../../../office/files.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
@@ -56,11 +58,16 @@ export function foundPractice(path: string, { practice: t }: Texts): Promise<voi
 /** Starts the node. It takes the port of its last run if that is free, so that printed links still work. */
 export async function startPracticeNode(folder: DeskFolder): Promise<Daemon> {
   const home = await openHome(folder.path)
-  const startAt = (port: string): Promise<Daemon> =>
-    startDaemon({
+  const startAt = async (port: string): Promise<Daemon> => {
+    const daemon = await startDaemon({
       home: { ...home, settings: { ...home.settings, pages: { listen: `127.0.0.1:${port}` } } },
       logger: { ...SILENT, setLevel: () => {} },
     })
+    const closed = daemon.diagnostics().faults?.closedPorts[0]
+    if (closed === undefined) return daemon
+    await daemon.stop()
+    throw new NodeError('failed', closedPortText(closed))
+  }
   const [before] = (await folder.settings.read()).page
   const node = await (before ? startAt(new URL(before).port).catch(() => startAt('0')) : startAt('0'))
   try {

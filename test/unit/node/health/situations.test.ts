@@ -94,6 +94,10 @@ describe('why a node waits, in words', () => {
     )
   })
 
+  it('says the same behind a sentry, which stays connected', () => {
+    assert.equal(situations({ silent: [1, 2, 3], peers: 1 })[0]?.code, 'cut-off')
+  })
+
   it('blames clocks that were set back, and no validator, when the chain is dated later than they show', () => {
     const chainLeadMs = 600_000
     const [goesOn, ...others] = situations({ chainLeadMs })

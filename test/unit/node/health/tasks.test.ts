@@ -2,7 +2,12 @@ import { strict as assert } from 'node:assert'
 import { taskLines } from '../../../../apps/cli/operating/report-text.ts'
 import { risksOf } from '../../../../apps/office/risks.ts'
 import { NEWEST_VERSION } from '../../../../core/ledger/index.ts'
-import { BACKUP_AGE_MS, MAX_TASKS_OF_A_KIND, URGENT_UPGRADE_MS } from '../../../../node/health/limits.ts'
+import {
+  BACKUP_AGE_MS,
+  MAX_TASKS_OF_A_KIND,
+  NIGHTLY_BACKUP_AGE_MS,
+  URGENT_UPGRADE_MS,
+} from '../../../../node/health/limits.ts'
 import { type HomeFacts, type NodeFacts, type Task, tasksOf } from '../../../../node/health/tasks.ts'
 import { aPresence } from '../../../support/node/vitals.ts'
 
@@ -63,6 +68,10 @@ const decided = (version: number, isKnown: boolean, aboutMs = DAY_MS): Changes =
 const motion = (isAwaited: boolean, kind: 'upgrade' | 'offices' = 'offices'): Changes => ({
   motions: [{ kind, proposer: 'University', until: 700, isAwaited }],
 })
+const nightly = (ageMs: number): Changes => ({ home: { ...aged(ageMs).home, backupFolder: '/mnt/backups' } })
+const faults = (some: Partial<NonNullable<NodeFacts['faults']>>): Changes => ({
+  faults: { closedPorts: [], isShortOfFiles: false, ...some },
+})
 const AT_RISK: Changes = { protocol: { version: 3, knownTo: 5 } }
 
 describe("the operator's tasks", () => {
@@ -98,7 +107,17 @@ describe("the operator's tasks", () => {
       ['motion soon', motion(true)],
       ['', motion(false)],
       ['protocol soon', decided(3, true)],
-      ['', decided(4, true)],
+      ['protocol soon', decided(4, true)],
+      ['', { ...decided(4, true), role: 'observer' }],
+      ['', nightly(NIGHTLY_BACKUP_AGE_MS)],
+      ['backup soon', nightly(NIGHTLY_BACKUP_AGE_MS + 1)],
+      ['', faults({ isShortOfFiles: true })],
+      ['port now', faults({ closedPorts: [{ setting: 'pages.listen', port: 443, code: 'EACCES' }] })],
+      ['port soon', faults({ closedPorts: [{ setting: 'httpListen', port: 9700, code: 'EADDRINUSE' }] })],
+      ['clock now', faults({ clockJump: { byMs: DAY_MS, isHeld: true } })],
+      ['clock soon', faults({ clockJump: { byMs: -DAY_MS, isHeld: false } })],
+      ['log soon', faults({ droppedLogLines: { count: 1, agoMs: 0 } })],
+      ['visitors soon', faults({ refusedVisitors: { count: 1, agoMs: 0 } })],
       ['', { ...AT_RISK, isCatchingUp: true }],
     ]
     for (const [expected, changes] of cases) {
@@ -107,9 +126,14 @@ describe("the operator's tasks", () => {
     }
   })
 
-  it('ask for an upgrade in exactly the protocol versions that have risks', () => {
-    for (let version = 1; version <= NEWEST_VERSION; version++)
-      assert.equal(tasks({ protocol: { version, knownTo: 5 } }).length > 0, risksOf(version).length > 0)
+  it('ask a validator for the newest protocol version, and an observer for one without listed risks', () => {
+    for (let version = 1; version <= NEWEST_VERSION; version++) {
+      const protocol = { version, knownTo: NEWEST_VERSION }
+      assert.equal(tasks({ protocol }).length > 0, version < NEWEST_VERSION)
+      assert.equal(tasks({ protocol, role: 'observer' }).length > 0, risksOf(version).length > 0)
+    }
+    const lacking = { ...NODE.validators[1]!, name: 'University', knownTo: 3 }
+    assert.match(tasks({ ...AT_RISK, validators: [lacking] })[0]!.text, /First ask University to install/)
   })
 
   it('give a command that can run, with all that is known filled in', () => {
@@ -119,7 +143,7 @@ describe("the operator's tasks", () => {
       ["backup --home 'Ann'\\''s $HOME' --into FOLDER", { home: { directory: "Ann's $HOME", backup: {} } }],
       ['repair --home /srv/city', situation('restored', 1)],
       ['status --home /srv/city', situation('restored', 4)],
-      ['governance propose upgrade --protocol 4 --at HEIGHT --home /srv/city', AT_RISK],
+      ['governance propose upgrade --protocol 4 --home /srv/city', AT_RISK],
       ['governance list --home /srv/city', { ...AT_RISK, role: 'observer' }],
       ['governance list --home /srv/city', { ...AT_RISK, ...motion(false, 'upgrade') }],
       ['governance list --home /srv/city', decided(3, true)],

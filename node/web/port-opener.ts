@@ -1,0 +1,64 @@
+/** Opens the ports for pages, ACME and metrics. A validator needs none of them, so a failure never stops it. */
+import { reasonOf } from '../../core/base/index.ts'
+import { type Clock, sleep } from '../clock.ts'
+import { type ClosedPort, closedPortText } from './closed-port.ts'
+import { PORT_RETRY_MS } from './limits.ts'
+import { parseHttpListen } from './listen.ts'
+import type { Log } from './messages.ts'
+
+type Setting = ClosedPort['setting']
+
+export class PortOpener {
+  readonly #clock: Clock
+  readonly #log: Log
+  readonly #closed = new Map<Setting, ClosedPort>()
+  readonly #stopping = new AbortController()
+  readonly #retries: Promise<void>[] = []
+
+  constructor({ clock, log }: { readonly clock: Clock; readonly log: Log }) {
+    this.#clock = clock
+    this.#log = log
+  }
+
+  /** Lists the ports whose last attempt failed. */
+  closed(): readonly ClosedPort[] {
+    return [...this.#closed.values()]
+  }
+
+  /** Calls `listen` until it succeeds at `place` (HOST:PORT). Resolves after the first attempt. */
+  async open(setting: Setting, place: string, listen: () => Promise<void>): Promise<void> {
+    const { signal } = this.#stopping
+    const { port } = parseHttpListen(place)!
+    const attempt = async (): Promise<void> => {
+      try {
+        await listen()
+        if (this.#closed.delete(setting)) this.#log('info', 'a port is open now', { setting, port })
+      } catch (error) {
+        this.#noteFailure(setting, port, ((error as Error).cause ?? error) as NodeJS.ErrnoException)
+      }
+    }
+    const retry = async (): Promise<void> => {
+      while (this.#closed.has(setting)) {
+        await sleep(this.#clock, PORT_RETRY_MS, signal)
+        if (signal.aborted) return
+        await attempt()
+      }
+    }
+    await attempt()
+    this.#retries.push(retry())
+  }
+
+  /** Ends the retries. The caller closes the ports that are open. */
+  async stop(): Promise<void> {
+    this.#stopping.abort()
+    await Promise.all(this.#retries)
+  }
+
+  #noteFailure(setting: Setting, port: number, error: NodeJS.ErrnoException): void {
+    const closed = { setting, port, code: error.code ?? 'failed' }
+    if (this.#closed.get(setting)?.code === closed.code) return
+    this.#closed.set(setting, closed)
+    const fields = { reason: reasonOf(error), advice: closedPortText(closed) }
+    this.#log('error', 'a port cannot be opened; the node goes on, and tries again', fields)
+  }
+}

@@ -17,6 +17,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import { manifestIn } from '../build/packages.ts'
 import { ROOT } from '../build/settings.ts'
 import type { Runtime } from '../desk-archive/archive.ts'
@@ -26,18 +27,12 @@ const COMMAND = `#!/bin/sh\nexec /${PROGRAM}/node /${PROGRAM}/dist/program/main.
 /** The time of all files, so that the same build gives the same bytes. */
 const TIME_S = Date.UTC(2026, 0, 1) / 1000
 /** The database's sources, and its binaries for other systems. */
-const NEEDLESS = /\/classic-level\/(?:deps|prebuilds\/(?!linux-x64(?:\/|$)))/
+const NEEDLESS = /\/classic-level\/(?:deps|prebuilds\/(?!linux-x64(?:\/|$)))|[.-]musl\b/
 
-/** The maintainer scripts. A node that runs must restart, because it loads parts of the program late. */
-const SCRIPTS = {
-  postinst: onAction('configure', "systemctl daemon-reload\n  systemctl try-restart 'psephos@*.service'"),
-  prerm: onAction('remove', "systemctl stop 'psephos@*.service'"),
-  postrm: onAction('remove', 'systemctl daemon-reload'),
-}
-
-function onAction(action: string, commands: string): string {
-  return `#!/bin/sh\nif [ "$1" = ${action} ] && [ -d /run/systemd/system ]; then\n  ${commands}\nfi\nexit 0\n`
-}
+/** The folder of the maintainer scripts. */
+const SCRIPTS = join(ROOT, 'scripts/release/debian')
+/** Debian demands an address. The project has none, so this one is in a reserved domain. */
+const MAINTAINER = 'The authors of psephos <maintainers@psephos.invalid>'
 
 /** Whether this machine has the tool, and installs the binaries that the package needs. */
 export function canMakeDebianPackage(): boolean {
@@ -82,13 +77,14 @@ export function writeDebianPackage(tarball: string, { node, licence }: Runtime, 
       const text = readFileSync(join(ROOT, 'ops/systemd', unit), 'utf8')
       put(`usr/lib/systemd/system/${unit}`, text.replaceAll('/usr/local/bin/psephos', '/usr/bin/psephos'))
     }
-    const licences = ['LICENSE', 'dist/licences.txt'].map((file) => readFileSync(join(ROOT, file)))
+    const licences = [Buffer.from(COPYRIGHT), readFileSync(join(ROOT, 'dist/licences.txt'))]
     put('usr/share/doc/psephos/copyright', Buffer.concat([...licences, Buffer.from('\n'), licence]))
+    put('usr/share/doc/psephos/changelog.gz', gzipSync(changelog(), { level: 9 }))
     symlinkSync('../../../lib/psephos/docs', join(root, 'usr/share/doc/psephos/docs'))
     // With these hashes, `dpkg --verify psephos` finds changed files.
     put('DEBIAN/md5sums', run('sh', '-c', 'find usr -type f -print0 | LC_ALL=C sort -z | xargs -0 md5sum'))
     put('DEBIAN/control', controlOf(Number.parseInt(run('du', '-sk', '--apparent-size', 'usr'), 10)))
-    for (const [name, script] of Object.entries(SCRIPTS)) put(`DEBIAN/${name}`, script, 0o755)
+    for (const name of readdirSync(SCRIPTS)) put(`DEBIAN/${name}`, readFileSync(join(SCRIPTS, name)), 0o755)
     // The modes must not depend on the umask of this process.
     run('chmod', '-R', 'u+w,go-w,a+rX', '.')
     const file = `psephos_${manifestIn('.').version}_amd64.deb`
@@ -99,19 +95,34 @@ export function writeDebianPackage(tarball: string, { node, licence }: Runtime, 
   }
 }
 
+const COPYRIGHT = `Copyright 2026 The authors of psephos
+psephos is under the Apache License 2.0: /usr/share/common-licenses/Apache-2.0
+The licences of the bundled packages and of Node.js follow.
+
+`
+
+function changelog(): string {
+  return `psephos (${manifestIn('.').version}) stable; urgency=medium
+
+  * See /usr/share/doc/psephos/docs/guides/upgrading.md.
+
+ -- ${MAINTAINER}  ${new Date(TIME_S * 1000).toUTCString().replace('GMT', '+0000')}
+`
+}
+
 function controlOf(kibibytes: number): string {
   const { version, description } = manifestIn('.')
   return `Package: psephos
 Version: ${version}
 Architecture: amd64
-Maintainer: The authors of psephos
+Maintainer: ${MAINTAINER}
 Installed-Size: ${kibibytes}
 Depends: libc6 (>= 2.28), libgcc-s1, libstdc++6, passwd
 Recommends: tzdata
 Section: net
 Priority: optional
 Description: voting network whose elections anybody can recount
- ${description}.
+${`${description}.`.replace(/(.{1,78})(?: |$)/g, ' $1\n').trimEnd()}
  The package has its own Node.js. Begin with "psephos setup".
 `
 }

@@ -18,6 +18,7 @@ import {
 import type { Card } from '../../../node/home/card.ts'
 import { orFail, usageError } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files.ts'
+import { mismatchOf } from '../../office/founding/dictation.ts'
 import { checkAge } from '../../office/founding/founding.ts'
 import { decodeReply, fingerprintOfCards } from '../../office/founding/reply.ts'
 import { vacancy } from '../../office/founding/vacancy.ts'
@@ -103,8 +104,18 @@ async function checkedCards(
   cards.sort((one, other) => (one.office < other.office ? -1 : 1))
   if (cards.length > 1 && cards.map(({ office }) => office).join() !== 'administrator,registrar')
     throw usageError('admit one clerk or one institution at a time')
-  const text = `Call "${cards[0]!.name}" at a number that you know. Which fingerprint do they read?`
-  await requireDictated({ option: '--check', text }, fingerprintOfCards(cards), check, context)
+  // The desk shows one fingerprint for its reply, and `keys create` prints one for each card.
+  const whole = fingerprintOfCards(cards)
+  const expected = files.length === 1 ? whole : cards.map((card) => fingerprintOfCards([card])).join(' ')
+  const both = files.length === 1 ? '' : " Type the administrator's, and behind it the registrar's."
+  const text = `Call "${cards[0]!.name}" at a number that you know. Which fingerprint do they read?${both}`
+  await requireDictated(
+    { option: '--check', text },
+    expected,
+    check,
+    context,
+    async (typed) => mismatchOf(typed, whole) && mismatchOf(typed, expected),
+  )
   return cards
 }
 

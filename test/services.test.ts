@@ -66,7 +66,7 @@ describe('the systemd unit', () => {
       // At this level, systemd prints the units as it has understood them.
       env.SYSTEMD_LOG_LEVEL = 'debug'
       const [, understood] = analyze(...verify)
-      assert.match(understood, /ReadWritePaths: \/mnt\/100% of \$city$/m)
+      assert.match(understood, /ReadWritePaths: -\/mnt\/100% of \$city$/m)
       assert.match(understood, /RequiresMountsFor: \/mnt\/100% of \$city /)
       assert.match(
         understood,

@@ -3,12 +3,21 @@
  * `psephos` commands share.
  */
 import { Command as Base, InvalidArgumentError, Option } from 'commander'
-import type { Answers, Context } from './context.ts'
+import type { Context } from './context.ts'
 import { FINALITY_TIMEOUT_S, TIMEOUT_S_MAX } from './limits.ts'
 import { listOptions } from './mapping-options.ts'
 
 /** The function that runs a command. It takes the arguments in order, then the options, then the context. */
 type Body = (...given: never[]) => unknown
+
+/** A command with its parsed arguments and options. */
+export interface Invocation {
+  readonly command: Base
+  readonly run: (context: Context) => Promise<void>
+}
+
+/** Gives a command its context, and runs it. */
+export type Invoke = (invocation: Invocation) => Promise<void>
 
 interface Range {
   readonly min: number
@@ -17,15 +26,15 @@ interface Range {
 }
 
 export class Command extends Base {
-  readonly #contextOf: (answers: Answers) => Context
+  readonly #invoke: Invoke
 
-  constructor(name: string | undefined, contextOf: (answers: Answers) => Context) {
+  constructor(name: string | undefined, invoke: Invoke) {
     super(name)
-    this.#contextOf = contextOf
+    this.#invoke = invoke
   }
 
   override createCommand(name?: string): Command {
-    return new Command(name, this.#contextOf)
+    return new Command(name, this.#invoke)
   }
 
   /**
@@ -35,7 +44,9 @@ export class Command extends Base {
   runs(load: () => Promise<Body>): this {
     return this.action(async (...given) => {
       const body = await load()
-      await body(...(given.slice(0, -1) as never[]), this.#contextOf(this.opts()) as never)
+      const values = given.slice(0, -1) as never[]
+      const run = async (context: Context): Promise<void> => void (await body(...values, context as never))
+      await this.#invoke({ command: this, run })
     })
   }
 

@@ -40,12 +40,14 @@ export function failureOf(error: unknown, isDaemon = false): Failure {
   const detail = reasonOf(error)
     .replace(/\s+/g, (blanks) => (/[\r\n]/.test(blanks) ? ' ' : blanks))
     .trim()
+  // Under systemd no person sees the start fail, and the port may be free at the next one.
+  const mayPass = TRANSIENT.has(code) || (code === 'address-in-use' && Boolean(process.env.NOTIFY_SOCKET))
   return {
     code,
     detail: isKnown
       ? detail
       : `${detail}; this is a defect of psephos: repeat the command with --debug, and report what it prints`,
-    exitCode: isDaemon && TRANSIENT.has(code) ? 75 : code === 'usage' ? 2 : 1,
+    exitCode: isDaemon && mayPass ? 75 : code === 'usage' ? 2 : 1,
   }
 }
 

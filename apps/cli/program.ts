@@ -1,8 +1,7 @@
 /** Assembles the command line: all commands and their help. Each folder defines its own commands. */
 import { defineAuditing } from './auditing/commands.ts'
 import { defineChange } from './change/commands.ts'
-import { Command } from './command.ts'
-import type { Answers, Context } from './context.ts'
+import { Command, type Invoke } from './command.ts'
 import { defineCounting } from './counting/commands.ts'
 import { defineCredentials } from './credentials/commands.ts'
 import { defineDemo } from './demo/commands.ts'
@@ -66,17 +65,13 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
 }
 
 /**
- * Creates the command-line program. When a command starts, `contextOf` is called with that command's options.
+ * Creates the command-line program. When a command starts, `invoke` is called with that command's options.
  *
  * If `wanted` is the name of a command, the other commands may be left undefined. This saves time: defining
  * them all can take longer than running a short command.
  */
-export function createProgram(
-  version: string,
-  contextOf: (answers: Answers) => Context,
-  wanted?: string,
-): Command {
-  const program = new Command('psephos', contextOf)
+export function createProgram(version: string, invoke: Invoke, wanted?: string): Command {
+  const program = new Command('psephos', invoke)
     .description('A verifiable voting network: Belenios ballots on a Byzantine fault tolerant ledger.')
     .version(version, '-V, --version', 'print the version')
     .option('--json', 'print exactly one JSON object on stdout, progress on stderr')

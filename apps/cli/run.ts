@@ -5,6 +5,7 @@
 import { type Command, CommanderError } from 'commander'
 import { OfficeError } from '../office/error.ts'
 import { givenIn } from './advice.ts'
+import type { Invocation } from './command.ts'
 import type { Answers, Context, Surroundings } from './context.ts'
 import { crashOf, type ExitCode, failureOf } from './error.ts'
 import { layOutHelp } from './layout/help.ts'
@@ -41,6 +42,28 @@ const OF_NODES: readonly string[] = [
 ]
 
 /**
+ * The commands that root runs as the owner of `--home`, because they write there. `setup`, `backup` and
+ * `restore` need root's rights for a part of their work, and use `operating/owner.ts` themselves.
+ */
+const CHANGING_HOMES: readonly string[] = [
+  ...DAEMONS,
+  'psephos repair',
+  'psephos db',
+  'psephos genesis join',
+  'psephos keys protect',
+  'psephos keys unprotect',
+  'psephos trustee init',
+  'psephos trustee allow',
+  'psephos trustee restore',
+  'psephos trustee month-keys',
+  'psephos trustee forget',
+]
+
+function isAmong(commands: readonly string[], command: string): boolean {
+  return commands.some((one) => `${command} `.startsWith(`${one} `))
+}
+
+/**
  * Runs the command in `args`, which does not include the paths of the executable and the script. Resolves to
  * the exit code and never rejects.
  */
@@ -50,7 +73,7 @@ export async function runCommandLine(args: readonly string[], around: Process): 
   const output = createOutput(args.includes('--json'), stdout, stderr, around.hasColours)
   const program = createProgram(
     around.version,
-    (answers) => createContext(surroundings, output, answers),
+    (invocation) => invoke(invocation, createContext(surroundings, output, invocation.command.opts())),
     args.find((arg) => !arg.startsWith('-')),
   )
   const columns = columnsOf(stdout)
@@ -87,6 +110,12 @@ export async function runCommandLine(args: readonly string[], around: Process): 
   }
 }
 
+async function invoke(invocation: Invocation, context: Context): Promise<void> {
+  const name = fullName(invocation.command)
+  if (!isAmong(CHANGING_HOMES, name)) return invocation.run(context)
+  return (await import('./service.ts')).runInHome(name, invocation, context)
+}
+
 function createContext(surroundings: Surroundings, output: Output, answers: Answers): Context {
   const { terminal } = surroundings
   const { passphraseFile, yes } = answers
@@ -118,7 +147,7 @@ function createContext(surroundings: Surroundings, output: Output, answers: Answ
  * disk, and a validator needs this to record its last signature safely.
  */
 export function requirePlatform(command: string, platform: NodeJS.Platform): void {
-  if (platform === 'win32' && OF_NODES.some((one) => `${command} `.startsWith(`${one} `)))
+  if (platform === 'win32' && isAmong(OF_NODES, command))
     throw new OfficeError(
       'unsupported-platform',
       `${command} does not run on Windows, because nodes need a system that makes files durable: ` +

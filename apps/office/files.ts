@@ -6,6 +6,7 @@ import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
 import { concatAll, type Refusal, type Result, utf8 } from '../../core/base/index.ts'
 import { type Draft, writeAtomically, writeInPlace } from '../../node/file-system.ts'
+import { asCaller } from '../../node/home/owner.ts'
 import { isFailure, OfficeError, ofFile } from './error.ts'
 import { readTextBytes } from './reading/text.ts'
 
@@ -18,7 +19,7 @@ export async function readInput(
   bytesMax: number,
   allocate: (bytes: number) => Uint8Array = (bytes) => new Uint8Array(bytes),
 ): Promise<Uint8Array> {
-  const file = await open(path, 'r').catch((error: unknown) => {
+  const file = await asCaller(path, () => open(path, 'r')).catch((error: unknown) => {
     throw unreadable(path, error)
   })
   try {
@@ -121,7 +122,7 @@ export async function replaceFileBy<T>(
 
 /** Fails if the file exists. Commands run this check before they do anything that cannot be undone. */
 export async function requireFree(path: string): Promise<void> {
-  if (await stat(path).catch(() => undefined)) throw fileExists(path)
+  if (await asCaller(path, () => stat(path)).catch(() => undefined)) throw fileExists(path)
 }
 
 export async function writeNewFile(path: string, content: Uint8Array | string, mode: number): Promise<void> {

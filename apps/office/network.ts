@@ -17,6 +17,7 @@ import type { Transport } from '../../network/index.ts'
 import { withoutWebSockets } from '../../network/multiaddrs.ts'
 import { loadCheckpoint, trustIn } from '../../node/home/checkpoint.ts'
 import { readHome, requireGenesis } from '../../node/home/home.ts'
+import { asCaller } from '../../node/home/owner.ts'
 import { interrupted, OfficeError, usageError } from './error.ts'
 import { readInput } from './files.ts'
 import { GENESIS_BYTES_MAX } from './limits.ts'
@@ -47,11 +48,8 @@ export async function trustOf({ home, genesis, checkpoint }: NetworkOptions): Pr
  * Reads a genesis file with this checkpoint, or else with the `checkpoint.json` beside it if there is one.
  */
 export async function readTrust(path: string, checkpoint?: string): Promise<Trust> {
-  return withCheckpoint(
-    requireGenesis(await readInput(path, GENESIS_BYTES_MAX), path),
-    dirname(path),
-    checkpoint,
-  )
+  const trust = requireGenesis(await readInput(path, GENESIS_BYTES_MAX), path)
+  return asCaller(path, () => withCheckpoint(trust, dirname(path), checkpoint))
 }
 
 async function withCheckpoint(
@@ -62,7 +60,7 @@ async function withCheckpoint(
   const trust = { genesis, networkId }
   return named === undefined
     ? trustIn(directory, trust)
-    : { ...trust, checkpoint: await loadCheckpoint(named, trust) }
+    : { ...trust, checkpoint: await asCaller(named, () => loadCheckpoint(named, trust)) }
 }
 
 type MoreOptions = Partial<

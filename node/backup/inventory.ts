@@ -2,7 +2,7 @@
  * Lists the files of a home that a backup copies: all but a short list. The database is copied separately,
  * and the rest of `data/` not at all.
  */
-import { access, constants, readdir, stat } from 'node:fs/promises'
+import { constants, open, readdir, stat } from 'node:fs/promises'
 import { join, relative, resolve } from 'node:path'
 import { DRAFT_NAME } from '../file-system.ts'
 import { BACKUP_MANIFEST, exists, type HomeOfNoNetwork } from '../home/home.ts'
@@ -46,7 +46,7 @@ export async function inventoryOf(
     const [full, isNeeded] = [join(directory, path), ESSENTIAL.test(path) || named.includes(path)]
     const about = await stat(full).catch(() => undefined)
     // Otherwise the home's owner could make root copy any file into the backup.
-    const mayFollow = isNeeded && (process.getuid?.() !== 0 || about?.uid === owner)
+    const mayFollow = isNeeded && (process.geteuid?.() !== 0 || about?.uid === owner)
     const isUsable =
       isInside(path) && (!isLinked || mayFollow) && (ESSENTIAL.test(path) || (await canRead(full)))
     if (isUsable && about?.isFile()) paths.add(path)
@@ -66,9 +66,10 @@ export async function inventoryOf(
   return { paths: [...paths], skipped: [...skipped].map((path) => resolve(directory, path)) }
 }
 
+/** Opens the file, because `access` would judge by root's rights while root works as the owner. */
 function canRead(path: string): Promise<boolean> {
-  return access(path, constants.R_OK).then(
-    () => true,
+  return open(path, constants.O_RDONLY | constants.O_NONBLOCK).then(
+    (file) => file.close().then(() => true),
     () => false,
   )
 }

@@ -23,6 +23,7 @@ import { NodeError } from '../error.ts'
 import { syncDirectory } from '../file-system.ts'
 import { BACKUP_MANIFEST } from '../home/home.ts'
 import { MAX_NAME_LENGTH } from '../home/limits.ts'
+import { asCaller } from '../home/owner.ts'
 import { BACKUP_SLACK_BYTES, MAX_BACKUP_FILES, MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
 
 /**
@@ -100,7 +101,7 @@ export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, Refusa
 /** Loads the manifest of a backup. Fails with `backup-invalid`. */
 export async function loadManifest(backup: string): Promise<BackupManifest> {
   const path = join(backup, BACKUP_MANIFEST)
-  const file = await open(path, 'r').catch((error: unknown) => {
+  const file = await asCaller(path, () => open(path, 'r')).catch((error: unknown) => {
     throw invalidBackup(`there is no ${path}: a backup is the directory that psephos backup made`, error)
   })
   try {

@@ -309,7 +309,7 @@ function unreadable(path: string, missing: string, cause: unknown): NodeError {
     return new NodeError('home-missing', missing, cause)
   return new NodeError(
     'wrong-user',
-    `only the user of the node may read ${path}: run this command as that user (as root: runuser -u USER -- psephos ...)`,
+    `only the user of the node may read ${path}: run this command as that user, or as root`,
     cause,
   )
 }

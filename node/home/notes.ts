@@ -74,7 +74,7 @@ export async function chosenBackupFolder(home: string): Promise<string | undefin
 export async function saveNote<K extends keyof Notes>(home: string, kind: K, note: Notes[K]): Promise<void> {
   const path = join(home, NOTE_FILES[kind])
   await replaceFile(path, utf8(`${JSON.stringify(note)}\n`), 0o644)
-  if (process.getuid?.() !== 0) return
+  if (process.geteuid?.() !== 0) return
   const { uid, gid } = await stat(home)
   await lchown(path, uid, gid)
 }

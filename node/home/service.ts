@@ -9,6 +9,7 @@ export const SERVICE_HOMES = '/var/lib/psephos'
 /** The directory of this machine's own units, drop-ins and links. */
 export const LOCAL_UNITS = '/etc/systemd/system'
 
+export const isServiceHome = (home: string): boolean => dirname(resolve(home)) === SERVICE_HOMES
 export const unitOf = (home: string): string => `psephos@${basename(resolve(home))}`
 export const choicesPath = (home: string): string => join(home, 'setup.json')
 export const logPath = (home: string): string => join(home, 'node.log')
@@ -23,7 +24,7 @@ export interface ServiceCommands {
 /** Whether systemd starts the node of this home with the machine. */
 export function hasUnit(home: string): boolean {
   const link = join(LOCAL_UNITS, 'multi-user.target.wants', `${unitOf(home)}.service`)
-  return dirname(resolve(home)) === SERVICE_HOMES && existsSync(link)
+  return isServiceHome(home) && existsSync(link)
 }
 
 /** Returns the commands for a home. `files` is the directory with its files, if they are not there yet. */

@@ -10,6 +10,7 @@ import { sha256 } from '../../core/crypto/index.ts'
 import { type BackupManifest, hashIn, loadManifest } from '../backup/manifest.ts'
 import { exists } from '../home/home.ts'
 import { loadNote } from '../home/notes.ts'
+import { asCaller } from '../home/owner.ts'
 import { isLastingRecord, openDecryptions } from '../home/trustee-decryptions.ts'
 import type { HomeFault } from './check-keys.ts'
 
@@ -18,7 +19,7 @@ const SAME_TIME_MS = 2
 
 /** Whether a backup has the same bytes in a file as the home. */
 export async function isAsInBackup(home: string, manifest: BackupManifest, path: string): Promise<boolean> {
-  const bytes = await readFile(join(home, path)).catch(() => undefined)
+  const bytes = await asCaller(home, () => readFile(join(home, path))).catch(() => undefined)
   return bytes !== undefined && toHex(sha256(bytes)) === hashIn(manifest, path)
 }
 

@@ -9,6 +9,7 @@ import { peerNameOf } from '../../network/index.ts'
 import { systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { homeKeyFiles, type KeyFile } from '../home/home.ts'
+import { asCaller } from '../home/owner.ts'
 import { type AskPassphrase, type NodeKeys, openKey } from '../keys/keys.ts'
 import { isKeystore } from '../keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES } from '../keys/limits.ts'
@@ -74,7 +75,7 @@ export async function checkKeys(
   for (const [role, file] of Object.entries(homeKeyFiles(directory)) as [keyof NodeKeys, KeyFile][]) {
     const [path, claim] = [relative(directory, file.path), claims[role]]
     const source = options.replaced?.paths.includes(path) ? join(options.replaced.backup, path) : file.path
-    const key = await lookAtKey({ ...file, path: source }, options.ask)
+    const key = await asCaller(source, () => lookAtKey({ ...file, path: source }, options.ask))
     found.push(key)
     if (key.is === 'missing' && (role === 'network' || claim !== undefined))
       faults.push({ path, kind: role === 'network' ? 'file' : 'missing-key', what: `${source} is missing` })

@@ -2,6 +2,7 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type BackupManifest, hashIn, invalidBackup, loadManifest } from '../backup/manifest.ts'
+import { asCaller } from '../home/owner.ts'
 import { FORGOTTEN_FOLDER } from '../home/trustee-forgotten.ts'
 import type { AskPassphrase } from '../keys/keys.ts'
 import { isAsInBackup } from './against-backup.ts'
@@ -28,7 +29,7 @@ export async function takeFiles(
   for (const path of paths) {
     if (!(await isAsInBackup(backup, manifest, path)))
       throw invalidBackup(`${join(backup, path)} is missing, or was changed after the backup`)
-    files.set(path, await readFile(join(backup, path)))
+    files.set(path, await asCaller(backup, () => readFile(join(backup, path))))
   }
   const keys = paths.filter((path) => path.startsWith('keys/'))
   if (keys.length > 0) {

@@ -127,7 +127,7 @@ describe('a home that setup has made', () => {
         await untilBlock(copy)
         const setup = (...words: readonly string[]): ReturnType<typeof psephos> =>
           psephos(['setup', '--home', home, '--yes', ...words])
-        assert.match((await setup()).stdout, /Keep a live copy.*--live-copy/s)
+        assert.match((await setup()).stdout, /Keep a live copy.*psephos setup copy/s)
         const { peerId } = await readHome(copy)
         const addresses = listen.map(
           (at) => `${at.replace('0.0.0.0', '127.0.0.1').replace('::', '::1')}/p2p/${peerId}`,

@@ -18,7 +18,6 @@ import { readTrust } from '../../office/network.ts'
 import { risksText } from '../../office/risks.ts'
 import { idText, indent } from '../../office/text.ts'
 import type { Context } from '../context.ts'
-import { requireOwner } from '../operating/owner.ts'
 import { chosenProtection, type ProtectionOptions } from '../passphrase.ts'
 import { genesisJson, genesisText } from './genesis-text.ts'
 
@@ -154,7 +153,6 @@ export async function runGenesisJoin(
   context: Context,
 ): Promise<void> {
   const file = await readInput(path, GENESIS_BYTES_MAX)
-  await requireOwner(home)
   const trust = await readTrust(path, checkpoint)
   const { genesis, networkId, card } = await joinNetwork(home, file, newcomer)
   await giveCheckpoint(home, trust)

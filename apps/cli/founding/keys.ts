@@ -13,8 +13,8 @@ import { fingerprintOfCards } from '../../office/founding/reply.ts'
 import { cardFileOf, createOfficeKey } from '../../office/keys.ts'
 import { indent } from '../../office/text.ts'
 import type { Answers, Context } from '../context.ts'
-import { requireOwner } from '../operating/owner.ts'
 import { chosenProtection, newPassphrase, type ProtectionOptions, requireOneStdin } from '../passphrase.ts'
+import { homePassphrase, updatePassphrase } from '../setup/stored-passphrase.ts'
 
 export interface KeysCreateOptions extends ProtectionOptions {
   readonly office: OfficeCard['office']
@@ -28,6 +28,7 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Context
   for (const path of [out, cardFile]) await requireFree(path)
   const protection = await chosenProtection(options, context, out)
   const card = await createOfficeKey(out, { office, name }, protection)
+  const check = fingerprintOfCards([card])
   context.say(
     `The key of the ${office} ${name} is in ${out}. ` +
       `Send their card, ${cardFile}, to the founder who makes the genesis file:`,
@@ -35,9 +36,9 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Context
     { verbatim: JSON.stringify(card, null, 2) },
     '',
     'If the network is already running, send the card to its institutions. They call you for this fingerprint:',
-    `  ${fingerprintOfCards([card])}`,
+    `  ${check}`,
   )
-  context.end({ ok: true, key: out, card, cardFile, encrypted: protection !== undefined })
+  context.end({ ok: true, key: out, card, cardFile, check, encrypted: protection !== undefined })
 }
 
 export interface KeysOptions extends Answers {
@@ -55,7 +56,6 @@ export async function runKeysProtect(
   requireOneStdin(options.passphraseFile, newPassphraseFile)
   // Check the home directory first, so that the user does not type a passphrase only to get an error.
   if (home !== undefined) await readAnyHome(home)
-  if (home !== undefined) await requireOwner(home)
   const protection = await newPassphrase(newPassphraseFile, name, context, '--new-passphrase-file')
   const { changed, unchanged } = await change(options, protection, context)
   context.say(
@@ -64,12 +64,12 @@ export async function runKeysProtect(
       : `Encrypted with the new passphrase:\n${indent(changed.join('\n'))}\n` +
           'Earlier copies of these keys, for example in backups, did not change.',
   )
+  if (home !== undefined) await updatePassphrase(home, protection.passphrase, context)
   context.end({ ok: true, encrypted: true, changed, unchanged })
 }
 
 export async function runKeysUnprotect(options: KeysOptions, context: Context): Promise<void> {
   const name = nameOf(options)
-  if (options.home !== undefined) await requireOwner(options.home)
   const { changed, unchanged } = await change(options, undefined, context)
   context.warn(`anybody who can read the files can now use ${name}; psephos keys protect encrypts them`)
   context.say(
@@ -86,9 +86,8 @@ function change(
   context: Context,
 ): Promise<ProtectedKeys> {
   const { home, key, office } = options
-  const ask = context.passphrase(nameOf(options))
-  if (home !== undefined) return protectHome(home, protection, ask)
-  return protectKey(key ?? '', office ?? 'registrar', protection, ask)
+  if (home !== undefined) return protectHome(home, protection, homePassphrase({ ...options, home }, context))
+  return protectKey(key ?? '', office ?? 'registrar', protection, context.passphrase(nameOf(options)))
 }
 
 /** Returns a label for the keys that the options select. Fails if the options are missing or ambiguous. */

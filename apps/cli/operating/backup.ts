@@ -19,7 +19,7 @@ import { count } from '../../office/text.ts'
 import type { Answers, Context } from '../context.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { heightsTo } from './db.ts'
-import { ownerAdvice } from './owner.ts'
+import { asHomeOwner, handOver, ownerBacksUp } from './owner.ts'
 import { adviceFields, askingOptions, LOCKED_KEYS } from './repair.ts'
 
 interface BackupOptions extends Answers {
@@ -30,10 +30,19 @@ interface BackupOptions extends Answers {
 }
 
 export async function runBackup(options: BackupOptions, context: Context): Promise<void> {
-  const { home, into, keep, passphraseFile: file } = options
+  const { home, into, keep } = options
   if ((options.out === undefined) === (into === undefined))
     throw usageError('give --out DIR or --into FOLDER')
   if (keep !== undefined && into === undefined) throw usageError('--keep is for --into FOLDER')
+  // The nightly backup can only delete the copies that belong to its user.
+  const isOwners = into !== undefined && (await ownerBacksUp(home, into))
+  await (isOwners
+    ? asHomeOwner(options, [], () => makeBackup(options, context))
+    : makeBackup(options, context))
+}
+
+async function makeBackup(options: BackupOptions, context: Context): Promise<void> {
+  const { home, into, keep, passphraseFile: file } = options
   const now = systemClock.now()
   const out = options.out ?? join(into!, datedName(now))
   const backUp = (ask?: AskPassphrase): Promise<Backup> =>
@@ -88,6 +97,7 @@ export async function runRestore(backup: string, options: RestoreOptions, contex
     ...askingOptions(options, context),
     onProgress: bytesTo(context, 'checked'),
   })
+  await handOver(home)
   const { name, height, blockId, madeAt } = manifest
   const noChain = withoutChain ? 'without its chain' : 'before it had a chain'
   const lines = advice === undefined ? [JOINS] : [...advice.lines, '', ...advice.way]
@@ -98,8 +108,6 @@ export async function runRestore(backup: string, options: RestoreOptions, contex
   for (const what of missingKeys) context.warn(`${what}: the card names it, but the backup never had it`)
   for (const warning of await missingFiles(home, settings)) context.warn(warning)
   if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
-  const owner = await ownerAdvice(home)
-  if (owner !== undefined) context.warn(owner)
   context.end({ ok: true, home, name, height, blockId, madeAt, vote, ...(advice && adviceFields(advice)) })
 }
 

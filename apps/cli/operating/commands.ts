@@ -23,6 +23,7 @@ When the daemon is ready, it prints one line (with --json an object with its add
 one JSON line per entry. If the keys are encrypted, the command uses the passphrase that psephos setup stored,
 or --passphrase-file, or asks at the terminal. If the daemon stops by itself with exit code 75, starting it
 again may help (ops/systemd does so). After exit code 1 it would fail in the same way until a person acts.
+If systemd runs this home, root's command starts that service, and ends when it is ready.
 
 Anybody may run a node: with --observe it follows the chain, verifies all of it, and serves it to voters and
 auditors. The first start makes the home DIR from the genesis file, with its own network key, settings, and a
@@ -164,7 +165,7 @@ read back whole. Keys are copied as they are, so the copy is as secret as the ho
 passphrase. It contains neither that passphrase nor what the validator signed last, which would be out of
 date. Only psephos restore turns a copy into a home that is safe to start.
 
-Run the command as the user that runs the daemon. Each backup is a complete new copy. With encrypted keys,
+Run the command as root or as the daemon's user. Each backup is a complete new copy. With encrypted keys,
 --keep needs the passphrase: the one that psephos setup stored, or --passphrase-file. It never deletes a
 backup that has more blocks than the new one.`)
     .examples(

@@ -9,7 +9,6 @@ import { OfficeError } from '../../office/error.ts'
 import { slowProgress } from '../../office/reporter.ts'
 import { pairs } from '../../office/text.ts'
 import type { Context } from '../context.ts'
-import { requireOwner } from './owner.ts'
 
 export interface DbOptions {
   readonly home: string
@@ -17,7 +16,6 @@ export interface DbOptions {
 
 /** Checks the whole home. If it is damaged, lists the faults and fails with an error that names `repair`. */
 export async function runDbCheck({ home }: DbOptions, context: Context): Promise<void> {
-  await requireOwner(home)
   const checked = await checkHome(home, { onHeight: heightsTo(context) }).catch(throwNodeError)
   const { chain } = checked
   await chain.close()
@@ -67,7 +65,6 @@ const KIND_NAMES: Readonly<Record<keyof DatabaseFigures['kinds'], string>> = {
 }
 
 export async function runDbStat(options: DbOptions, context: Context): Promise<void> {
-  await requireOwner(options.home)
   const figures = await databaseFigures(await readHome(options.home))
   const { bytes, kinds, height, elections, ballots, growth } = figures
   const rows: (readonly [string, string])[] = [
@@ -86,7 +83,6 @@ export async function runDbStat(options: DbOptions, context: Context): Promise<v
 }
 
 export async function runDbCompact(options: DbOptions, context: Context): Promise<void> {
-  await requireOwner(options.home)
   const home = await readHome(options.home)
   context.progress('compacting: some seconds a gigabyte')
   const { before, after } = await compactDatabase(home)

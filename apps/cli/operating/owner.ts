@@ -1,40 +1,73 @@
-/**
- * Checks which user owns a node's home directory. If root writes files into another user's directory, that
- * user's node cannot read them and no longer starts.
- */
-import { stat } from 'node:fs/promises'
-import { dirname, resolve } from 'node:path'
-import { shell } from '../../../core/base/index.ts'
+/** Decides as which user root's commands run. A node cannot read files that root writes into its home. */
+import { execFile } from 'node:child_process'
+import { lchown, lstat, mkdir, mkdtemp, readFile, rmdir, stat } from 'node:fs/promises'
+import { dirname, join, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { settingsPath } from '../../../node/home/home.ts'
+import { asOwner, isWithin, type Owner } from '../../../node/home/owner.ts'
+import { isServiceHome, SERVICE_HOMES } from '../../../node/home/service.ts'
 import { OfficeError } from '../../office/error.ts'
+import { passphrasePath } from '../setup/stored-passphrase.ts'
 
-/** Fails with `wrong-user` if the command runs as root and the home directory belongs to another user. */
-export async function requireOwner(home: string): Promise<void> {
-  if ((await ownerOtherThanRoot(home)) === undefined) return
-  throw new OfficeError(
-    'wrong-user',
-    `${home} belongs to another user, whose node could not read files that root writes there; ` +
-      shell`run this command as that user: begin it with runuser -u "$(stat -c %U ${home})" --`,
-  )
+/** The options with which root names its own files. */
+const FILE_OPTIONS = /^(?:out|backup|genesis|checkpoint|invitation|card|\w*[pP]assphraseFile)$/
+const PROGRAM = fileURLToPath(import.meta.url)
+
+/** Returns the owner of a home, if root runs this command and the home is another user's. */
+export async function otherOwner(home: string): Promise<Owner | undefined> {
+  if (process.geteuid?.() !== 0) return undefined
+  // A link's owner comes first, because that user chooses where it leads.
+  const found = await Promise.all([lstat, stat].map((look) => look(resolve(home)).catch(() => undefined)))
+  if (found[0] === undefined && isServiceHome(home)) return otherOwner(SERVICE_HOMES)
+  return found.find((about) => about !== undefined && about.uid !== 0)
 }
 
 /**
- * If root has created a node's home inside another user's directory, returns advice to change the home's
- * owner. Otherwise returns undefined.
+ * Runs `act` as the owner of a home. The stored passphrase of a service, and the files outside the home that
+ * `options` and `files` name, keep root's rights.
  */
-export async function ownerAdvice(home: string): Promise<string | undefined> {
-  const parent = dirname(resolve(home))
-  return (await ownerOtherThanRoot(parent)) === undefined
-    ? undefined
-    : `${home} belongs to root, but ${parent} to another user; ` +
-        shell`if that user runs the node, run chown -R --reference=${parent} ${home}`
+export async function asHomeOwner<T>(
+  options: { readonly home: string },
+  files: readonly string[],
+  act: () => Promise<T>,
+): Promise<T> {
+  const { home } = options
+  const owner = await otherOwner(home)
+  if (owner === undefined) return act()
+  const named = [
+    ...files,
+    ...Object.entries(options).flatMap(([name, value]) => (FILE_OPTIONS.test(name) ? value : [])),
+    ...(isServiceHome(home) ? [passphrasePath(home, 'systemd')] : []),
+  ].filter((path) => !isWithin(path, home) && !isWithin(home, path))
+  return asOwner(owner, named, async () => {
+    await readFile(PROGRAM).catch((error: unknown) => {
+      const text = `the owner of ${home} may not read ${PROGRAM}; install psephos for all users`
+      throw new OfficeError('wrong-user', text, error)
+    })
+    return act()
+  })
 }
 
-async function ownerOtherThanRoot(path: string): Promise<number | undefined> {
-  if (process.getuid?.() !== 0) return undefined
-  // Ignore a missing path here; the code that reads the path reports the error.
-  const owner = await stat(path).then(
-    ({ uid }) => uid,
-    () => 0,
-  )
-  return owner === 0 ? undefined : owner
+/** Whether the home's owner can make root's backup in this folder. A new folder becomes that user's. */
+export async function ownerBacksUp(home: string, folder: string): Promise<boolean> {
+  const owner = await otherOwner(home)
+  if (owner === undefined) return false
+  try {
+    await mkdir(dirname(resolve(folder)), { recursive: true })
+    if (await mkdir(folder, { recursive: true, mode: 0o700 })) await lchown(folder, owner.uid, owner.gid)
+    await asHomeOwner({ home }, [], async () => {
+      await stat(settingsPath(home))
+      await rmdir(await mkdtemp(join(folder, '.trial-')))
+    })
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** Gives a home that root has made to the owner of the directory around it. */
+export async function handOver(home: string): Promise<void> {
+  const owner = await otherOwner(dirname(resolve(home)))
+  if (owner) await promisify(execFile)('chown', ['-hR', `${owner.uid}:${owner.gid}`, resolve(home)])
 }

@@ -15,7 +15,6 @@ import { indent } from '../../office/text.ts'
 import type { Answers, Context } from '../context.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { heightsTo } from './db.ts'
-import { requireOwner } from './owner.ts'
 
 interface Options extends Choices, Answers {
   readonly home: string
@@ -30,7 +29,6 @@ export async function runRepair(options: Options, context: Context): Promise<voi
   const { home, passphraseFile, backup } = options
   requireOneChoice(options)
   const asking = askingOptions(options, context)
-  await requireOwner(home)
   if (options.withoutCopy) return goOnWithoutCopy(home, context)
   const lacksPassphrase = await isPassphraseLacking(home)
   const repair = await withHomePassphrase(options, context, (ask, isKept) => {

@@ -6,6 +6,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { compileLate, endDelayInTime } from '../../../node/compile-late.ts'
 import { startDaemon } from '../../../node/daemon.ts'
 import { type Home, openHome } from '../../../node/home/home.ts'
+import { stayOwner } from '../../../node/home/owner.ts'
 import { inForce } from '../../../node/home/settings.ts'
 import type { AskPassphrase } from '../../../node/keys/keys.ts'
 import { createLogger, type LogLevel, type RootLogger } from '../../../node/log.ts'
@@ -15,7 +16,6 @@ import { collectWithoutHelpers } from '../memory.ts'
 import { presentPassphrase } from '../passphrase.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
-import { requireOwner } from './owner.ts'
 
 export interface DaemonOptions extends Answers {
   readonly home: string
@@ -73,13 +73,13 @@ export async function prepareDaemon(
   context: Context,
   open: (ask: AskPassphrase) => Promise<Home> = (ask) => openHome(options.home, ask),
 ): Promise<PreparedDaemon> {
-  await requireOwner(options.home)
   const input = options.stopWithStdin === true ? context.stdin[Symbol.asyncIterator]() : undefined
   const home = await (input && options.passphraseFile === '-'
     ? open(() =>
         presentPassphrase('-', `the keys in ${options.home}`, { ...context, stdin: firstLine(input) }),
       )
     : withHomePassphrase(options, context, open))
+  stayOwner()
   const { settings } = home
   const logger = createLogger(
     options.logLevel ?? settings.logLevel,

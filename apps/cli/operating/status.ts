@@ -9,7 +9,8 @@ import { isWebAddress, type Transport } from '../../../network/index.ts'
 import { loadHomeFacts } from '../../../node/health/home-facts.ts'
 import { type Task, tasksOf } from '../../../node/health/tasks.ts'
 import { readHome } from '../../../node/home/home.ts'
-import { OfficeError } from '../../office/error.ts'
+import { serviceCommands } from '../../../node/home/service.ts'
+import { isFailure, OfficeError } from '../../office/error.ts'
 import { type NetworkOptions, withClient } from '../../office/network.ts'
 import { risksOf } from '../../office/risks.ts'
 import { networkOf } from '../connect.ts'
@@ -31,6 +32,8 @@ export async function runStatus(options: NetworkOptions, context: Context): Prom
   }).catch(async (error: unknown) => {
     const lines = taskLines(await loadTasks(undefined, options))
     if (lines.length > 0) context.say(...lines)
+    if (options.home !== undefined && isFailure(error, 'no-peer'))
+      context.say(shell`What the others see: psephos status --genesis ${join(options.home, 'genesis.json')}`)
     throw error
   })
   const tasks = await loadTasks(report, options)
@@ -118,7 +121,6 @@ async function firstReport(
   throw new OfficeError(
     'no-peer',
     `the node of ${home} does not answer: ${why}. ` +
-      `The last line of its log says why it stopped; ${shell`psephos start --home ${home}`} starts it. ` +
-      shell`What the others see: psephos status --genesis ${join(home, 'genesis.json')}`,
+      `The last line of its log says why it stopped. To start it: ${serviceCommands(home).start}`,
   )
 }

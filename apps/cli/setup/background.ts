@@ -1,14 +1,12 @@
 /** Runs a node as a background process, on machines without systemd. Nothing restarts such a node. */
 import { spawn } from 'node:child_process'
 import { open, readFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { logPath, pidPath } from '../../../node/home/service.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import { daemonEnvironment } from '../memory.ts'
-
-export const logPath = (home: string): string => join(home, 'node.log')
-export const pidPath = (home: string): string => join(home, 'node.pid')
+import { asHomeOwner, otherOwner } from '../operating/owner.ts'
 
 /** Starts the node, and waits until it is ready. Fails with the node's own error if it cannot start. */
 export async function startInBackground(
@@ -17,8 +15,10 @@ export async function startInBackground(
   [program, ...words]: readonly string[],
 ): Promise<void> {
   const start = [...words, 'start', '--json', '--home', home, '--passphrase-file', passphraseFile]
-  const log = await open(logPath(home), 'a', 0o600)
+  const owner = await otherOwner(home)
+  const log = await asHomeOwner({ home }, [], () => open(logPath(home), 'a', 0o600))
   const node = spawn(program!, start, {
+    ...(owner && { uid: owner.uid, gid: owner.gid }),
     detached: true,
     env: daemonEnvironment(),
     stdio: ['ignore', 'pipe', log.fd],
@@ -28,7 +28,7 @@ export async function startInBackground(
   node.unref()
   await log.close()
   const { ok, error } = JSON.parse(first.value ?? '{}') as { ok?: boolean; error?: { detail: string } }
-  if (ok === true) return replaceFile(pidPath(home), `${node.pid}\n`)
+  if (ok === true) return asHomeOwner({ home }, [], () => replaceFile(pidPath(home), `${node.pid}\n`))
   const reason = error?.detail ?? `see ${logPath(home)}`
   throw new OfficeError('start-failed', `the node did not start: ${reason}. Then run psephos setup again`)
 }

@@ -8,7 +8,9 @@ export function defineSetup(program: Command): void {
     .command('setup')
     .summary('from an empty server to a running node')
     .description('set up a node with keys, service, web pages and certificate, by questions or options')
-    .addArgument(new Argument('[way]', 'how the node gets its network').choices(['found', 'join', 'alone']))
+    .addArgument(
+      new Argument('[way]', 'how the node gets its network').choices(['found', 'join', 'alone', 'copy']),
+    )
     .option('--home <dir>', "the node's home (default: /var/lib/psephos/node with systemd, else ./node)")
     .option('--name <name>', "your institution's name, as everybody will see it")
     .option('--domain <name>', "this server's public name, such as vote.athens.example; may end in :PORT")
@@ -19,7 +21,10 @@ export function defineSetup(program: Command): void {
       '--backup <folder|none>',
       'where the daily backup goes: a folder on another disk or a network drive',
     )
-    .option('--live-copy <multiaddr>', 'the address of a node without a vote that keeps a copy of the chain')
+    .option(
+      '--live-copy <multiaddr>',
+      'add the address that psephos setup copy prints; none removes all peers',
+    )
     .passphrase('for the keys (default: a new random one)')
     .yes('do not ask after the preview')
     .optionsGroup('The network:')
@@ -29,10 +34,10 @@ export function defineSetup(program: Command): void {
       max: HEIGHT_MAX,
     })
     .option('--card <file...>', "found: the other founders' cards")
-    .option('--invitation <file>', 'join: the invitation from an institution of the network')
-    .option('--id <id>', 'found, join: the network id or present id, as another institution reads it to you')
+    .option('--invitation <file>', 'join, copy: the invitation from an institution of the network')
+    .option('--id <id>', 'found, join, copy: the network id or present id, as an institution reads it to you')
     .optionsGroup('The web pages:')
-    .choice('--tls <source>', 'where the certificate comes from', ['acme', 'own', 'proxy', 'none'])
+    .choice('--tls <source>', 'where the certificate comes from', ['acme', 'own', 'proxy', 'sentry', 'none'])
     .option('--agree-terms', "acme: agree to the certificate authority's terms of service")
     .option('--email <address>', 'acme: the contact address of your account at the authority')
     .option('--acme-directory <url>', "acme: the authority's directory (default: Let's Encrypt)")
@@ -81,10 +86,12 @@ export function defineSetup(program: Command): void {
 }
 
 const SETUP_HELP = `
-The three ways:
+The ways:
   found   several institutions begin a network together, and send each other their cards
   join    the network exists, and one of its institutions has sent you an invitation
   alone   voters must trust your institution, and the pages tell them so; others can join later
+  copy    a live copy of the chain, without a vote. With --tls it also serves the pages, as the sentry of a
+          validator that was set up with --tls sentry
 
 Setup shows what it will do, goes as far as it can, and says what comes next. Run it again with only --home to
 go on after a wait or a failure, or with --tls to change the certificate. It never replaces keys.`

@@ -1,7 +1,9 @@
 /** Asks where the daily backup goes, and arranges it. `psephos backup` does the work. */
 import { mkdir, realpath } from 'node:fs/promises'
-import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { reasonOf, shell } from '../../../core/base/index.ts'
+import { isWithin } from '../../../node/home/owner.ts'
+import { usageError } from '../../office/error.ts'
 import type { Context } from '../context.ts'
 import { BACKUP_FOLDER_BYTES_MAX, KEPT_BACKUPS } from '../limits.ts'
 import type { Choices, Service, SetupOptions } from './options.ts'
@@ -22,11 +24,12 @@ export interface BackupPlan {
 /** Returns the folder or `none` that this run chooses. Asks only a person who has not answered before. */
 export async function askBackup(
   home: string,
-  { service, backup: kept }: Choices,
+  { service, way, backup: kept }: Choices,
   { backup: given, yes }: SetupOptions,
   context: Context,
 ): Promise<string | undefined> {
-  if (given === undefined && (kept !== undefined || yes === true || !canAsk(context))) return undefined
+  const isSettled = kept !== undefined || way === 'copy' || yes === true
+  if (given === undefined && (isSettled || !canAsk(context))) return undefined
   const question: Question = {
     option: '--backup',
     text: 'Where shall the daily backup go? Name a folder on another disk or a network drive, or type none.',
@@ -59,10 +62,6 @@ function realPlace(path: string): Promise<string> {
   )
 }
 
-function isWithin(path: string, folder: string): boolean {
-  return join(path, sep).startsWith(join(folder, sep))
-}
-
 function folderOf({ backup }: Choices): string | undefined {
   return backup === NONE ? undefined : backup
 }
@@ -81,13 +80,16 @@ export async function arrangeBackup(plan: BackupPlan, context: Context): Promise
   const folder = folderOf(choices)
   let works = true
   if (choices.service === 'systemd') {
+    // The service's user can change the stored choice, and root writes it into a unit.
+    const fault = folder && (await folderFault(folder, home, 'systemd'))
+    if (fault) throw usageError(`--backup: ${fault}`)
     if (folder !== undefined) works = await startBackups(home, folder, setsBackup, context)
     else if (setsBackup) await stopBackups(home)
   } else if (folder !== undefined && setsBackup)
     await mkdir(folder, { recursive: true, mode: 0o700 }).catch((error: unknown) =>
       context.warn(`create ${folder} for this user, or no backup can be made: ${reasonOf(error)}`),
     )
-  if (!setsBackup && choices.backup !== undefined) return
+  if (!setsBackup && (choices.backup !== undefined || choices.way === 'copy')) return
   const lines = folder === undefined ? offerLines(home) : dailyLines(plan, folder, context.self)
   context.say(
     '',

@@ -12,6 +12,7 @@ import { genesisPeers } from '../../office/network.ts'
 import { idText, indent } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
+import { sentryOf } from './options.ts'
 
 export async function runInvite(
   { home, out }: { readonly home: string; readonly out: string },
@@ -28,7 +29,7 @@ export async function runInvite(
 export async function invitationOf(home: string, members: Genesis): Promise<Uint8Array> {
   return encodeInvitation({
     genesis: await readInput(genesisPath(home), GENESIS_BYTES_MAX),
-    page: (await readSettings(home)).pages?.address,
+    page: (await readSettings(home)).pages?.address ?? (await sentryOf(home)),
     peers: genesisPeers(members).slice(0, INVITATION_PEERS_MAX),
   })
 }

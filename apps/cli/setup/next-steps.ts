@@ -4,14 +4,15 @@ import { maxFaulty } from '../../../consensus/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { type Genesis, NOTICE_BLOCKS, noticeBlocks } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/card.ts'
-import { cardPath, genesisPath } from '../../../node/home/home.ts'
+import { cardPath } from '../../../node/home/home.ts'
+import { logPath, serviceCommands, unitOf } from '../../../node/home/service.ts'
+import { hostOf } from '../../../node/web/settings.ts'
 import { fingerprintOfCards } from '../../office/founding/reply.ts'
 import { hasVacancy } from '../../office/founding/vacancy.ts'
 import { heightText } from '../governance/intent.ts'
-import { logPath, pidPath } from './background.ts'
 import { invitationLines } from './invite.ts'
 import { ALONE, type Plan } from './plan.ts'
-import { unitOf } from './systemd.ts'
+import { publicAddresses } from './settings.ts'
 
 export interface Step {
   readonly waitsFor: 'cards' | 'id' | 'start' | 'admission' | 'seat' | 'clerk' | 'nothing'
@@ -20,6 +21,8 @@ export interface Step {
   readonly network?: string
   /** The path of the invitation. */
   readonly invitation?: string
+  /** The multiaddr of a copy. */
+  readonly address?: string
 }
 
 export const COMPARING: readonly string[] = [
@@ -46,8 +49,7 @@ export function runningLines(plan: Plan): readonly string[] {
   return [
     ...service[choices.service],
     ...(settings.pages?.acme ? ['It gets its certificate by itself, once the authority can reach it.'] : []),
-    'Check its name, ports, certificate and pages:',
-    command('doctor', plan),
+    ...(settings.pages ? ['Check its name, ports, certificate and pages:', command('doctor', plan)] : []),
   ]
 }
 
@@ -76,10 +78,10 @@ export function startStep(plan: Plan): Step {
 }
 
 export function restartStep(plan: Plan): Step {
-  const stop = plan.choices.service === 'background' ? [shell`  kill $(cat ${pidPath(plan.home)})`] : []
+  const { stop } = serviceCommands(plan.home)
   const lines = [
     'Next: the node still has its old settings. Stop it, and go on:',
-    ...stop,
+    ...(stop === undefined ? [] : [`  ${stop}`]),
     command('setup', plan),
   ]
   return { waitsFor: 'start', lines }
@@ -119,6 +121,7 @@ export function invitationStep(plan: Plan, members: Genesis | undefined, path: s
   const needsClerk = members === undefined || hasVacancy(members)
   const lines = [
     ...standingLines(plan, members),
+    ...copyLines(plan, members, path),
     '',
     needsClerk
       ? 'Next: invite your clerk.'
@@ -132,7 +135,7 @@ function standingLines(plan: Plan, members: Genesis | undefined): readonly strin
   if (members === undefined)
     return ['The network answers once enough of its nodes run. To see which do:', command('status', plan)]
   const n = members.validators.length
-  if (n === 1) return [ALONE, ...(plan.settings.peers.length === 0 ? liveCopyLines(plan) : [])]
+  if (n === 1) return [ALONE]
   const seat = `Your node is one of ${n} validators.`
   if (maxFaulty(n) === 0) return [`${seat} It takes four to tolerate one that is dishonest.`]
   if (noticeBlocks(members) >= NOTICE_BLOCKS) return [seat]
@@ -142,14 +145,37 @@ function standingLines(plan: Plan, members: Genesis | undefined): readonly strin
   ]
 }
 
-function liveCopyLines(plan: Plan): readonly string[] {
-  const listen = ['/ip4/0.0.0.0/tcp/7000', '/ip6/::/tcp/7000']
+/** Says how to set up the sentry or the live copy that the node lacks. */
+function copyLines(
+  { choices, settings }: Plan,
+  members: Genesis | undefined,
+  invitation: string,
+): readonly string[] {
+  if (choices.address !== undefined) {
+    if (settings.peers.some((peer) => peer.includes(`/${hostOf(choices.address!)}/`))) return []
+    const words = ['--name', settings.name, '--domain', new URL(choices.address).host]
+    return [
+      '',
+      `Voters need the sentry. Unless it runs, take ${invitation} to its machine, and run there:`,
+      shell`  psephos setup copy --invitation invitation.json ${words} --tls acme`,
+    ]
+  }
+  if (members?.validators.length !== 1 || settings.peers.length > 0) return []
   return [
     '',
     'Only this machine has the chain. If its disk fails, all ballots since the last backup are lost.',
-    `Keep a live copy: take ${genesisPath(plan.home)} to a second machine, and leave this running there:`,
-    shell`  psephos start --observe --home copy --genesis genesis.json --listen ${listen}`,
-    "Then give this node that machine's name, and the peer id that the copy prints:",
-    `${command('setup', plan)} --live-copy /dns/NAME/tcp/7000/p2p/PEER`,
+    `Keep a live copy: take ${invitation} to a second machine, and run there:`,
+    '  psephos setup copy --invitation invitation.json',
   ]
+}
+
+/** Ends the setup of a live copy or a sentry. */
+export function copyStep({ choices, settings }: Plan, peerId: string): Step {
+  const address = `${publicAddresses(settings, choices.address)[0]}/p2p/${peerId}`
+  const lines = [
+    "Next: tell the validator about this copy, unless you have. On the validator's machine, run this. Add",
+    '--home if you chose one there.',
+    shell`  psephos setup --live-copy ${address}`,
+  ]
+  return { waitsFor: 'nothing', lines, address }
 }

@@ -1,16 +1,16 @@
 /** The options of `psephos setup`, and the answers that it keeps in the home for its next run. */
-import { join } from 'node:path'
 import * as z from 'zod'
 import { unicodeJson } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/home.ts'
+import { choicesPath } from '../../../node/home/service.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files.ts'
 import type { Answers } from '../context.ts'
 import { SETUP_BYTES_MAX } from '../limits.ts'
 
-export type Way = 'found' | 'join' | 'alone'
+export type Way = 'found' | 'join' | 'alone' | 'copy'
 export type Service = 'systemd' | 'background' | 'none'
-export type Tls = 'acme' | 'own' | 'proxy' | 'none'
+export type Tls = 'acme' | 'own' | 'proxy' | 'sentry' | 'none'
 
 export interface SetupOptions extends Answers {
   readonly home?: string
@@ -39,17 +39,17 @@ export interface SetupOptions extends Answers {
 
 const CHOICES = z.strictObject({
   service: z.enum(['systemd', 'background', 'none']),
-  way: z.enum(['found', 'join', 'alone']).optional(),
+  way: z.enum(['found', 'join', 'alone', 'copy']).optional(),
   network: z.string().optional(),
   notice: z.int().optional(),
   /** The folder of the daily backup, or `none`. Absent until the operator has chosen. */
   backup: z.string().optional(),
+  /** For a node without pages: the web address of its sentry, or of the copy's own host. */
+  address: z.url().optional(),
 })
 
 /** The answers that are not settings of the node. */
 export type Choices = Readonly<z.infer<typeof CHOICES>>
-
-const choicesPath = (home: string): string => join(home, 'setup.json')
 
 /** Returns undefined for a home that setup has not seen, such as a restored one. */
 export async function loadChoices(home: string): Promise<Choices | undefined> {
@@ -58,6 +58,12 @@ export async function loadChoices(home: string): Promise<Choices | undefined> {
   const parsed = CHOICES.safeParse(unicodeJson(await readInput(path, SETUP_BYTES_MAX)))
   if (parsed.success) return parsed.data
   throw new OfficeError('settings-invalid', `${path} is damaged; delete it, and psephos setup asks again`)
+}
+
+/** Returns the web address of the sentry that serves this validator's pages, if it has one. */
+export async function sentryOf(home: string): Promise<string | undefined> {
+  const choices = await loadChoices(home)
+  return choices?.way === 'copy' ? undefined : choices?.address
 }
 
 export async function saveChoices(home: string, choices: Choices): Promise<void> {

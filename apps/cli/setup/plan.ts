@@ -7,6 +7,7 @@ import { DEFAULT_PARAMETERS, networkIdOf, noticeBlocks, parametersFault } from '
 import { usableAddresses } from '../../../network/multiaddrs.ts'
 import {
   exists,
+  homeKeyFiles,
   isOfNoNetwork,
   type PublicHome,
   readAnyHome,
@@ -14,6 +15,7 @@ import {
   requireGenesis,
   settingsPath,
 } from '../../../node/home/home.ts'
+import { SERVICE_HOMES, unitOf } from '../../../node/home/service.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import { type PagesSettings, readCertificate } from '../../../node/web/index.ts'
 import { challengePlace } from '../../../node/web/settings.ts'
@@ -26,14 +28,13 @@ import { INVITATION_BYTES_MAX } from '../../office/limits.ts'
 import { trustOf } from '../../office/network.ts'
 import { indent, pairs } from '../../office/text.ts'
 import type { Context } from '../context.ts'
-import { requireOwner } from '../operating/owner.ts'
 import { isFree } from '../ports.ts'
 import { askBackup, type BackupPlan, backupText } from './daily-backup.ts'
 import { type Choices, loadChoices, type Service, type SetupOptions, type Way } from './options.ts'
 import { answerTo, choiceOf, type Question, requireDictated } from './questions.ts'
 import { askSettings, nameFault, portOf } from './settings.ts'
 import { passphrasePath } from './stored-passphrase.ts'
-import { hasSystemd, requireSystemd, SERVICE_HOMES, unitOf } from './systemd.ts'
+import { hasSystemd, requireSystemd } from './systemd.ts'
 
 export interface Plan extends BackupPlan {
   readonly settings: NodeSettings
@@ -52,6 +53,7 @@ const WAYS: Readonly<Record<Way, string>> = {
   found: 'found a network with other institutions',
   join: 'join a network, with an invitation',
   alone: 'begin alone; others can join later',
+  copy: 'keep a live copy of the chain, without a vote',
 }
 
 export const ID: Question = {
@@ -80,22 +82,30 @@ export async function askPlan(way: Way | undefined, options: SetupOptions, conte
     throw new OfficeError('home-exists', `${home} has other files; name a new directory with --home`)
   const kept = await loadChoices(home)
   const service = options.service ?? kept?.service ?? usual
-  await (service === 'systemd' ? requireSystemd(home, context.self, []) : requireOwner(home))
+  if (service === 'systemd') await requireSystemd(home, context.self, [])
+  if (way === 'copy' && (await exists(homeKeyFiles(home).validator.path)))
+    throw usageError(`${home} has a validator's key; set up the copy on a second machine`)
   const hasNetwork = found !== undefined && !(await isOfNoNetwork(home))
   const isSameWay = way === undefined || kept?.way === undefined || way === kept.way
   if (hasNetwork) await requireSameNetwork(await readHome(home), isSameWay, options, context)
   const chosen: Choices = hasNetwork
-    ? { ...kept, service }
-    : { service, ...(await askWay(way, kept, options, context)), backup: kept?.backup }
-  const invitation = !hasNetwork && chosen.way === 'join' ? await askInvitation(options, context) : undefined
-  const settings = await askSettings(options, found?.settings, context)
+    ? { ...kept, service, ...(way === 'copy' && { way }) }
+    : {
+        service,
+        ...(await askWay(way, kept, options, context)),
+        backup: kept?.backup,
+        address: kept?.address,
+      }
+  const isInvited = !hasNetwork && (chosen.way === 'join' || chosen.way === 'copy')
+  const invitation = isInvited ? await askInvitation(options, context) : undefined
+  const { settings, address } = await askSettings(options, found?.settings, chosen, context)
   if (found === undefined && !(await isFree(portOf(settings))))
     throw usageError(`port ${portOf(settings)} is not free on this machine; give another one with --port`)
   if (found?.peerId !== undefined && options.liveCopy?.endsWith(found.peerId))
     throw usageError('--live-copy: this is the peer id of this node; give the one that the copy prints')
   const setsCertificate = found?.settings.pages === undefined || options.tls !== undefined
   // An old certificate's fault must not stop setup, which starts the node after a reboot or a restore.
-  await requireCertificate(home, settings.pages!, service, context).catch((error: unknown) => {
+  await requireCertificate(home, settings.pages, service, context).catch((error: unknown) => {
     if (setsCertificate || !(error instanceof OfficeError)) throw error
     context.warn(`the pages may have no usable certificate: ${error.message}`)
   })
@@ -103,7 +113,7 @@ export async function askPlan(way: Way | undefined, options: SetupOptions, conte
   const peers = [...new Set([...settings.peers, ...(invitation ? laterPeers(invitation) : [])])]
   return {
     home,
-    choices: { ...chosen, backup: backup ?? chosen.backup },
+    choices: { ...chosen, backup: backup ?? chosen.backup, address },
     settings: { ...settings, peers },
     before: found?.settings,
     invitation,
@@ -114,10 +124,11 @@ export async function askPlan(way: Way | undefined, options: SetupOptions, conte
 
 async function requireCertificate(
   home: string,
-  pages: PagesSettings,
+  pages: PagesSettings | undefined,
   service: Service,
   { self }: Context,
 ): Promise<void> {
+  if (pages === undefined) return
   const { certificate, key, acme } = pages
   orFail(await readCertificate(home, pages))
   const files = [certificate, key, acme?.trust].flatMap((file) => (file ? [resolve(home, file)] : []))
@@ -136,11 +147,12 @@ async function askWay(
   const unused: Readonly<Record<Way, readonly (keyof SetupOptions)[]>> = {
     found: ['invitation'],
     join: ['card', 'network', 'notice'],
+    copy: ['card', 'network', 'notice'],
     alone: ['invitation', 'card', 'id'],
   }
   const wrong = unused[way].find((name) => options[name] !== undefined)
   if (wrong !== undefined) throw usageError(`--${wrong} does not belong to ${shell`psephos setup ${way}`}`)
-  if (way === 'join') return { way }
+  if (way === 'join' || way === 'copy') return { way }
   const notice = options.notice ?? kept?.notice
   const fault = notice && parametersFault({ ...DEFAULT_PARAMETERS, noticeBlocks: notice })
   if (fault) throw usageError(`--notice: ${fault}`)
@@ -197,7 +209,6 @@ async function requireSameNetwork(
 
 export function previewOf({ home, choices, settings, before, invitation }: Plan): readonly string[] {
   const { way, service } = choices
-  const pages = settings.pages!
   const invited = invitation && requireGenesis(invitation.genesis).genesis
   const network = invited?.network ?? choices.network
   const services: Readonly<Record<Service, string>> = {
@@ -205,7 +216,7 @@ export function previewOf({ home, choices, settings, before, invitation }: Plan)
     background: 'a background process; it does not start with the machine, or after a crash',
     none: 'none; you start the node yourself',
   }
-  const challenges = challengePlace(pages)
+  const oldPeers = before?.peers.filter((peer) => !settings.peers.includes(peer)) ?? []
   const newPeers = settings.peers.filter((peer) => !before?.peers.includes(peer))
   const rows: (readonly [string, string])[] = [
     ['institution', settings.name],
@@ -215,21 +226,32 @@ export function previewOf({ home, choices, settings, before, invitation }: Plan)
     ['service', services[service]],
     ['backup', backupText(choices)],
     ...newPeers.map((peer) => ['connects to', peer] as const),
-    ['pages', `${pages.address ?? 'local'}, served on ${pages.listen}`],
-    ['certificate', certificateText(pages)],
-    [
-      'firewall',
-      `open TCP port ${portOf(settings)}${challenges ? ', port 80' : ''} and the port of the pages`,
-    ],
+    ...oldPeers.map((peer) => ['gives up', peer] as const),
+    ...publicRows(choices, settings),
   ]
   const warnings = before
     ? ['If settings change, node.yaml is written anew, without comments of your own.']
     : [
-        "The institution's name is final: changing it later takes new keys.",
+        ...(way === 'copy' ? [] : ["The institution's name is final: changing it later takes new keys."]),
         ...(way === 'alone' ? [ALONE, ...earlyKeyLines(1)] : []),
         ...(invited && !invitation.trust.checkpoint ? earlyKeyLines(invited.validators.length) : []),
       ]
   return ['', 'Setup will make this node:', '', indent(pairs(rows)), '', ...warnings]
+}
+
+function publicRows({ way, address }: Choices, settings: NodeSettings): (readonly [string, string])[] {
+  const { pages } = settings
+  const open = `open TCP port ${portOf(settings)}`
+  if (pages === undefined)
+    return [
+      ['pages', way === 'copy' ? 'none' : `${address}, served by the sentry`],
+      ['firewall', way === 'copy' ? open : 'open no port'],
+    ]
+  return [
+    ['pages', `${pages.address ?? 'local'}, served on ${pages.listen}`],
+    ['certificate', certificateText(pages)],
+    ['firewall', `${open}${challengePlace(pages) ? ', port 80' : ''} and the port of the pages`],
+  ]
 }
 
 function certificateText({ acme, certificate, address, listen }: PagesSettings): string {

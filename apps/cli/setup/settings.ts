@@ -9,7 +9,7 @@ import { type AcmeSettings, hostOf, LETS_ENCRYPT, type PagesSettings } from '../
 import { OfficeError, usageError } from '../../office/error.ts'
 import type { Context } from '../context.ts'
 import { everywhere } from '../ports.ts'
-import type { SetupOptions, Tls } from './options.ts'
+import type { Choices, SetupOptions, Tls } from './options.ts'
 import { answerTo, choiceOf, type Question } from './questions.ts'
 
 const DEFAULT_PORT = 7000
@@ -18,6 +18,7 @@ const SOURCES: Readonly<Record<Tls, string>> = {
   acme: "the node gets and renews it by itself, from Let's Encrypt; needs the ports 80 and 443",
   own: 'you have a certificate and its key as files',
   proxy: 'a web server in front of the node has it',
+  sentry: 'a second machine has the public name and serves the pages; this one only dials out',
   none: 'no certificate, for a rehearsal on 127.0.0.1',
 }
 
@@ -48,37 +49,64 @@ export function nameFault(name: string): string | undefined {
   return isPartyName(name) ? undefined : `a name has 1 to ${MAX_NAME_LENGTH} visible characters`
 }
 
-/** Returns the settings of a new home, or those of an existing home with the changes in the options. */
+/** A node's pages, if it has any, and the web address with its public name. */
+interface Site {
+  readonly pages: PagesSettings | undefined
+  readonly address: string | undefined
+}
+
+/**
+ * Returns the settings of a new home, or those of an existing home with the changes in the options. `address`
+ * is the value for {@link Choices}.
+ */
 export async function askSettings(
   options: SetupOptions,
   before: NodeSettings | undefined,
+  choices: Choices,
   context: Context,
-): Promise<NodeSettings> {
-  const { httpListen, port = DEFAULT_PORT, pagesListen, telephone, liveCopy } = options
-  if (before !== undefined) requireSameCard(options, before)
-  const name = before?.name ?? (await answerTo(NAME, options.name, context))
-  const keepsPages = before?.pages !== undefined && options.tls === undefined
-  if (keepsPages) refuseOtherSources(options, undefined)
-  const pages = keepsPages ? before.pages! : await askPages(options, before?.pages, context)
+): Promise<{ readonly settings: NodeSettings; readonly address: string | undefined }> {
+  const { httpListen, pagesListen, telephone, liveCopy } = options
+  const isCopy = choices.way === 'copy'
+  const known = { pages: before?.pages, address: before?.pages?.address ?? choices.address }
+  if (before !== undefined) requireSameCard(options, before, known.address)
+  const name = before?.name ?? (await answerTo(NAME, options.name ?? (isCopy ? 'copy' : undefined), context))
+  const { pages, address } = await askSite(options, known, isCopy, context)
+  if (pages === undefined && (pagesListen ?? telephone) !== undefined)
+    throw usageError('this node serves no pages; give --pages-listen and --telephone where they are served')
+  const port = before === undefined ? (options.port ?? DEFAULT_PORT) : portOf(before)
+  const hasSentry = !isCopy && pages === undefined
+  const hadSentry = !isCopy && choices.address !== undefined
+  const { pages: _, ...kept } = before ?? { name, peers: [], logLevel: 'info' as const, pages }
   const { settings, faults } = checkSettings(
     settingsFile({
-      ...(before ?? { name, listen: listenAddresses(pages.address!, port), peers: [], logLevel: 'info' }),
+      ...kept,
+      listen:
+        before && hasSentry === hadSentry
+          ? before.listen
+          : listenAddresses(hasSentry || isLocal(address!), port),
       ...(httpListen !== undefined && { httpListen }),
-      ...(liveCopy !== undefined && { peers: [...new Set([...(before?.peers ?? []), liveCopy])] }),
-      pages: {
-        ...pages,
-        ...(pagesListen !== undefined && { listen: pagesListen }),
-        ...(telephone !== undefined && { office: { name, ...pages.office, telephone } }),
-      },
+      ...(liveCopy !== undefined && {
+        peers: liveCopy === 'none' ? [] : [...new Set([...kept.peers, liveCopy])],
+      }),
+      ...(pages && {
+        pages: {
+          ...pages,
+          ...(pagesListen !== undefined && { listen: pagesListen }),
+          ...(telephone !== undefined && { office: { name, ...pages.office, telephone } }),
+        },
+      }),
     }),
   )
-  if (settings !== undefined) return settings
+  if (settings !== undefined) return { settings, address: pages === undefined ? address : undefined }
   throw usageError(faults.map(({ setting, reason }) => `${setting}: ${reason}`).join('; '))
 }
 
 /** Refuses options that contradict the card, because other institutions may have the card already. */
-function requireSameCard({ name, port, domain, tls }: SetupOptions, before: NodeSettings): void {
-  const address = before.pages?.address
+function requireSameCard(
+  { name, port, domain, tls }: SetupOptions,
+  before: NodeSettings,
+  address?: string,
+): void {
   const url = address === undefined ? undefined : new URL(address)
   const typed = `${url?.protocol}//${domain}`
   const changed = [
@@ -104,16 +132,29 @@ function refuseOtherSources(options: SetupOptions, tls: Tls | undefined): void {
   }
 }
 
+async function askSite(options: SetupOptions, known: Site, isCopy: boolean, context: Context): Promise<Site> {
+  if (options.tls === undefined && (known.pages ?? known.address) !== undefined) {
+    refuseOtherSources(options, undefined)
+    return known
+  }
+  const domain = known.address === undefined ? await answerTo(DOMAIN, options.domain, context) : undefined
+  const source = { option: '--tls', text: 'Where does the certificate for the web pages come from?' }
+  const tls = options.tls ?? (isCopy ? undefined : await choiceOf(source, SOURCES, context))
+  if (isCopy && tls === 'sentry')
+    throw usageError('--tls sentry is for the validator; give the sentry acme, own or proxy')
+  refuseOtherSources(options, tls)
+  const address = known.address ?? new URL(`${tls === 'none' ? 'http' : 'https'}://${domain}`).href
+  if (tls === undefined || tls === 'sentry') return { address, pages: undefined }
+  return { address, pages: await askPages(tls, address, options, known.pages, context) }
+}
+
 async function askPages(
+  tls: Exclude<Tls, 'sentry'>,
+  address: string,
   options: SetupOptions,
   before: PagesSettings | undefined,
   context: Context,
 ): Promise<PagesSettings> {
-  const domain = before?.address === undefined ? await answerTo(DOMAIN, options.domain, context) : undefined
-  const source = { option: '--tls', text: 'Where does the certificate for the web pages come from?' }
-  const tls = options.tls ?? (await choiceOf(source, SOURCES, context))
-  refuseOtherSources(options, tls)
-  const address = before?.address ?? new URL(`${tls === 'none' ? 'http' : 'https'}://${domain}`).href
   const webPort = webPortOf(address)
   const listen = isLocal(address) ? `127.0.0.1:${webPort}` : everywhere(webPort).http
   const pages = { ...before, listen, address, acme: undefined, certificate: undefined, key: undefined }
@@ -158,13 +199,15 @@ async function askAcme(
   }
 }
 
-function listenAddresses(address: string, port: number): readonly string[] {
-  return isLocal(address) ? [`/ip4/127.0.0.1/tcp/${port}`] : everywhere(port).peers
+function listenAddresses(isPrivate: boolean, port: number): readonly string[] {
+  return isPrivate ? [`/ip4/127.0.0.1/tcp/${port}`] : everywhere(port).peers
 }
 
 /** Returns the multiaddrs for the card of a new home: that of the node, then that of its web pages. */
-export function publicAddresses(settings: NodeSettings): readonly string[] {
-  const address = settings.pages!.address!
+export function publicAddresses(
+  settings: NodeSettings,
+  address: string = settings.pages!.address!,
+): readonly string[] {
   const name = hostOf(address)
   const host = isIP(name) === 0 ? `/dns/${name}` : `/ip${isIP(name)}/${name}`
   const scheme = new URL(address).protocol.slice(0, -1)

@@ -3,20 +3,23 @@
  * can run again after a wait or a failure.
  */
 import { join } from 'node:path'
-import { setTimeout as wait } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
 import { asResult, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { present, toHex } from '../../../core/base/index.ts'
+import { PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
+import { createDirectory } from '../../../node/file-system.ts'
 import type { Card, ValidatorCard } from '../../../node/home/card.ts'
-import { cardPath, isOfNoNetwork, readHome, settingsPath } from '../../../node/home/home.ts'
+import { cardPath, createHome, isOfNoNetwork, readHome, settingsPath } from '../../../node/home/home.ts'
 import { settingsFile } from '../../../node/home/settings.ts'
+import type { Protection } from '../../../node/keys/keystore.ts'
+import { systemRandom } from '../../../node/random.ts'
 import { giveCheckpoint } from '../../office/checkpoint.ts'
-import { interrupted, OfficeError, orFail, usageError } from '../../office/error.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import { createFounderHome, joinNetwork, loadOwnCard } from '../../office/founding/founder-home.ts'
 import { foundNetwork } from '../../office/founding/founding.ts'
 import { fingerprintOfCards } from '../../office/founding/reply.ts'
-import { LOOK_INTERVAL_MS } from '../../office/limits.ts'
 import { trustOf, withClient } from '../../office/network.ts'
 import { lookUntil } from '../../office/transact.ts'
 import { networkOf, withNetwork } from '../connect.ts'
@@ -24,6 +27,9 @@ import type { Context } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { genesisText } from '../founding/genesis-text.ts'
 import { LONE_NOTICE_BLOCKS, SETUP_WAIT_MS } from '../limits.ts'
+import { asHomeOwner } from '../operating/owner.ts'
+import { taskLines } from '../operating/report-text.ts'
+import { loadTasks, withNode } from '../operating/status.ts'
 import { newPassphrase } from '../passphrase.ts'
 import { lastPid, startInBackground } from './background.ts'
 import { arrangeBackup } from './daily-backup.ts'
@@ -34,38 +40,32 @@ import { askPlan, earlyKeyLines, ID, type Plan, previewOf } from './plan.ts'
 import { canAsk, requireAgreement, requireDictated } from './questions.ts'
 import { publicAddresses } from './settings.ts'
 import { passphrasePath, storePassphrase } from './stored-passphrase.ts'
-import {
-  AS_SERVICE,
-  asServiceUser,
-  createServiceUser,
-  requireActive,
-  requireRunnable,
-  startService,
-} from './systemd.ts'
+import { AS_SERVICE, createServiceUser, requireActive, requireRunnable, startService } from './systemd.ts'
 
 export async function runSetup(way: Way | undefined, options: SetupOptions, context: Context): Promise<void> {
   const plan = await askPlan(way, options, context)
   const { home, choices, before } = plan
   const kept = await loadChoices(home)
-  const hasNewChoices = JSON.stringify(choices) !== JSON.stringify(kept)
+  const hasNewChoices = !isDeepStrictEqual(present(choices), kept)
   if (hasNewChoices || hasNewSettings(plan)) await requireAgreement(previewOf(plan), context)
   await writeHome(plan, options, context)
   // A later run takes a stored choice of backup as arranged, so a run that fails must not store a new one.
   await asOwner(plan, () => saveChoices(home, { ...choices, backup: kept?.backup }))
-  if (before === undefined) context.say('', next.MONTH_KEYS)
+  const card = choices.way === 'copy' ? undefined : await loadOwnCard(home)
+  if (card && before === undefined) context.say('', next.MONTH_KEYS)
   if (choices.service === 'systemd') await tryAsService(plan, context)
-  const card = await loadOwnCard(home)
-  const waiting = (await isOfNoNetwork(home)) ? await enterNetwork(plan, card, options, context) : undefined
+  const waiting =
+    card && (await isOfNoNetwork(home)) ? await enterNetwork(plan, card, options, context) : undefined
   const { lines, ...step } = waiting ?? (await runNode(plan, card, context))
   if (plan.setsBackup) await asOwner(plan, () => saveChoices(home, choices))
   await arrangeBackup(plan, context)
+  if (waiting === undefined && step.waitsFor !== 'start') await reportState(plan, context)
   context.say('', ...lines)
   context.end({
     ok: true,
     home,
     passphraseFile: passphrasePath(home, choices.service),
-    cardFile: cardPath(home),
-    check: fingerprintOfCards([card]),
+    ...(card && { cardFile: cardPath(home), check: fingerprintOfCards([card]) }),
     pid: choices.service === 'background' ? await lastPid(home) : undefined,
     ...step,
     next: lines.join('\n'),
@@ -76,21 +76,35 @@ function hasNewSettings({ before, settings }: Plan): boolean {
   return before === undefined || settingsFile(before) !== settingsFile(settings)
 }
 
-function asOwner<T>({ choices }: Plan, act: () => Promise<T>): Promise<T> {
-  return choices.service === 'systemd' ? asServiceUser(act) : act()
+function asOwner<T>({ home }: Plan, act: () => Promise<T>): Promise<T> {
+  return asHomeOwner({ home }, [], act)
 }
 
 async function writeHome(plan: Plan, options: SetupOptions, context: Context): Promise<void> {
   const { home, choices, settings, before } = plan
   if (choices.service === 'systemd') await createServiceUser(home)
-  await storePassphrase(home, choices.service, options.passphraseFile, context)
+  const store = (): Promise<void> => storePassphrase(home, choices.service, options.passphraseFile, context)
+  await (choices.service === 'systemd' ? store() : asHomeOwner({ ...options, home }, [], store))
   if (before === undefined) {
     context.progress('making the keys')
     const protection = await newPassphrase(passphrasePath(home, choices.service), home, context)
-    const founder = { settings, addresses: publicAddresses(settings), now: Date.now() }
-    await asOwner(plan, () => createFounderHome(home, founder, protection))
+    const founder = { settings, addresses: publicAddresses(settings, choices.address), now: Date.now() }
+    if (choices.way === 'copy') await asOwner(plan, () => createCopyHome(plan, protection))
+    else await asOwner(plan, () => createFounderHome(home, founder, protection))
   } else if (hasNewSettings(plan))
     await asOwner(plan, () => replaceFile(settingsPath(home), settingsFile(settings)))
+}
+
+function createCopyHome(
+  { home, settings, invitation, choices }: Plan,
+  protection: Protection,
+): Promise<void> {
+  const keys = { network: systemRandom(PRIVATE_KEY_BYTES) }
+  return createDirectory(home, 'home-exists', async (draft) => {
+    await createHome(draft, { genesisFile: invitation!.genesis, settings, keys }, protection)
+    await giveCheckpoint(draft, invitation!.trust)
+    await saveChoices(draft, { ...choices, backup: undefined })
+  })
 }
 
 /** Fails if the service's user could not run the node, and then puts the earlier settings back. */
@@ -143,18 +157,20 @@ async function enterNetwork(
 }
 
 /** Starts the node unless it runs, and finds out what the network waits for. */
-async function runNode(plan: Plan, card: ValidatorCard, context: Context): Promise<next.Step> {
+async function runNode(plan: Plan, card: ValidatorCard | undefined, context: Context): Promise<next.Step> {
   const { home, choices } = plan
-  const { genesis, networkId } = await readHome(home)
+  const { genesis, networkId, peerId } = await readHome(home)
   const network = toHex(networkId)
-  if (choices.service === 'systemd') await runService(plan, context)
-  else if (await isRunning(home, context)) {
+  if (choices.service === 'systemd') {
+    context.progress('starting the service')
+    await startService(home, context.self, hasNewSettings(plan))
+  } else if (await isRunning(home, context)) {
     if (hasNewSettings(plan)) return { ...next.restartStep(plan), network }
   } else if (choices.service === 'background') {
     context.progress('starting the node')
     await startInBackground(home, passphrasePath(home, choices.service), context.self)
   } else return { ...next.startStep(plan), network }
-  context.say('', ...next.runningLines(plan))
+  if (card === undefined) return { ...next.copyStep(plan, peerId!), network }
   const read = await askNetwork(home, context)
   const offices = read && certifiedGenesis(genesis, read)
   const members = offices?.next ?? genesis
@@ -169,18 +185,15 @@ async function runNode(plan: Plan, card: ValidatorCard, context: Context): Promi
   }
 }
 
-async function runService(plan: Plan, context: Context): Promise<void> {
-  const { home } = plan
-  context.progress('starting the service')
-  await startService(home, context.self, hasNewSettings(plan))
-  const until = performance.now() + SETUP_WAIT_MS
-  for (let isUp = false; !isUp; ) {
-    if (performance.now() > until)
-      throw new OfficeError('start-failed', 'the node does not answer yet; run psephos setup again later')
-    isUp = await isRunning(home, context)
-    await wait(LOOK_INTERVAL_MS, undefined, { signal: context.signal() }).catch(interrupted)
-    await requireActive(home)
-  }
+/** Fails if the node has stopped since its start. Otherwise says that it runs, and what is urgent. */
+async function reportState(plan: Plan, context: Context): Promise<void> {
+  const { home, choices } = plan
+  const report = await withNode({ home }, context, (ask) => ask()).catch(() => undefined)
+  if (choices.service === 'systemd') await requireActive(home)
+  else if (report === undefined && !(await isRunning(home, context)))
+    throw new OfficeError('start-failed', 'the node has stopped; the last line of its log says why')
+  const urgent = (await loadTasks(report, { home })).filter(({ urgency }) => urgency === 'now')
+  context.say('', ...next.runningLines(plan), ...taskLines(urgent))
 }
 
 /** Whether the node of this home, and not just any program, answers on its port. */

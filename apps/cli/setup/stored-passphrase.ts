@@ -4,10 +4,12 @@ import { access, constants, readFile } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { NodeError } from '../../../node/error.ts'
 import { exists, homeKeyFiles } from '../../../node/home/home.ts'
+import { asCaller } from '../../../node/home/owner.ts'
+import { isServiceHome } from '../../../node/home/service.ts'
 import { type AskPassphrase, loadKey } from '../../../node/keys/keys.ts'
 import { isKeystore } from '../../../node/keys/keystore.ts'
 import { OfficeError } from '../../office/error.ts'
-import { makePrivateDirectory, writeNewFile } from '../../office/files.ts'
+import { makePrivateDirectory, replaceFile, writeNewFile } from '../../office/files.ts'
 import type { Answers, Context } from '../context.ts'
 import { newPassphrase, presentPassphrase } from '../passphrase.ts'
 import { loadChoices, type Service } from './options.ts'
@@ -44,6 +46,30 @@ export async function withHomePassphrase<T>(
   }
 }
 
+/** Returns the passphrase as {@link withHomePassphrase} finds it, for work that must not run twice. */
+export function homePassphrase(
+  options: Answers & { readonly home: string },
+  context: Context,
+): AskPassphrase {
+  const { path, purpose } = homeKeyFiles(options.home).network
+  return () =>
+    withHomePassphrase(options, context, async (ask, isKept) => {
+      const passphrase = await ask()
+      if (isKept && options.passphraseFile === undefined) await loadKey(path, purpose, async () => passphrase)
+      return passphrase
+    })
+}
+
+/** Replaces the stored passphrase, if there is one, so that the node still starts. */
+export async function updatePassphrase(home: string, passphrase: string, context: Context): Promise<void> {
+  const path = await readablePath(home)
+  if (path === undefined) return
+  await asCaller(path, () => replaceFile(path, `${passphrase}\n`, 0o600)).then(
+    () => context.say(`${path} has the new passphrase. Keep a copy of it.`),
+    () => context.warn(`${path} cannot be changed; write the new passphrase there, or the node cannot start`),
+  )
+}
+
 export const OLD_PASSPHRASE = 'psephos setup needs the old passphrase of the keys, which is in no backup.'
 
 /** Whether setup runs this home, but has not stored its passphrase here. `source` has the home's files. */
@@ -64,7 +90,8 @@ export async function isPassphraseLacking(home: string, source: string = home): 
 async function readablePath(home: string): Promise<string | undefined> {
   try {
     const choices = await loadChoices(home)
-    if (choices === undefined) return undefined
+    // Another user's home with the same name must not get the service's passphrase.
+    if (choices === undefined || (choices.service === 'systemd' && !isServiceHome(home))) return undefined
     const path = passphrasePath(home, choices.service)
     await access(path, constants.R_OK)
     return path

@@ -1,18 +1,19 @@
 /** Runs a node and its daily backup with the units in `ops/systemd`, as the user `psephos`. */
 import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { mkdir, readFile, realpath, stat } from 'node:fs/promises'
+import { lstat, mkdir, readFile, realpath, rm } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import * as z from 'zod'
 import { jsonOf, reasonOf, shell } from '../../../core/base/index.ts'
+import { isServiceHome, LOCAL_UNITS, SERVICE_HOMES, unitOf } from '../../../node/home/service.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import type { Context } from '../context.ts'
+import { handOver } from '../operating/owner.ts'
 
-/** The directory of the homes that the unit can run. */
-export const SERVICE_HOMES = '/var/lib/psephos'
-const UNITS = '/etc/systemd/system'
+/** The program of the Debian package, which has its own units, and the command that runs it. */
+const PACKAGED = { main: '/usr/lib/psephos/dist/program/main.js', command: '/usr/bin/psephos' }
 const USER = 'psephos'
 /** The words before a command that run it as the service's user. */
 export const AS_SERVICE: readonly string[] = ['runuser', '-u', USER, '--']
@@ -25,10 +26,6 @@ const FAULTS = z.object({ faults: z.array(z.object({ setting: z.string().optiona
 /** Whether systemd has started this machine (see sd_booted). */
 export function hasSystemd(): boolean {
   return existsSync('/run/systemd/system')
-}
-
-export function unitOf(home: string): string {
-  return `psephos@${basename(home)}`
 }
 
 function backupUnitOf(home: string): string {
@@ -59,7 +56,7 @@ export async function requireSystemd(
   if (process.getuid?.() !== 0)
     throw usageError('only root can install a service; use sudo, or give --service background')
   requireVersion(await run('systemctl', '--version'))
-  if (dirname(home) !== SERVICE_HOMES || !/^\w[\w-]*$/.test(basename(home)))
+  if (!isServiceHome(home) || !/^\w[\w-]*$/.test(basename(home)))
     throw usageError(`the service needs a home like ${SERVICE_HOMES}/node; leave out --home`)
   const paths = await Promise.all([...self, ...files].map((path) => realpath(path).catch(() => path)))
   const hidden = paths.find(isHidden)
@@ -74,19 +71,7 @@ export async function createServiceUser(home: string): Promise<void> {
   )
   await run('install', '-d', '-o', USER, '-g', USER, '-m', '700', SERVICE_HOMES)
   // A home that root has restored belongs to root.
-  if (existsSync(home) && (await stat(home)).uid === 0) await run('chown', '-hR', `${USER}:${USER}`, home)
-}
-
-/** Runs `act` with the rights of the service's user, so that the node can read the files that it writes. */
-export async function asServiceUser<T>(act: () => Promise<T>): Promise<T> {
-  process.setegid!(USER)
-  process.seteuid!(USER)
-  try {
-    return await act()
-  } finally {
-    process.seteuid!(0)
-    process.setegid!(0)
-  }
+  if (existsSync(home) && (await lstat(home)).uid === 0) await handOver(home)
 }
 
 /**
@@ -116,12 +101,14 @@ export async function requireRunnable(
   )
 }
 
-/** Copies a unit of `ops/systemd` into `units`, and returns its text. */
-async function copyUnit(units: string, name: string): Promise<string> {
+const isPackaged = (self: readonly string[]): boolean => self.at(-1) === PACKAGED.main
+
+/** Returns the text of a unit in `ops/systemd`. Copies it into `units`, unless the package has installed it. */
+async function provideUnit(units: string, name: string, self: readonly string[]): Promise<string> {
   // The first place is that in the package, the second that in the source.
   const places = ['../..', '../../..'].map((up) => new URL(`${up}/ops/systemd/${name}`, import.meta.url))
   const unit = await readFile(places.find(existsSync) ?? places[0]!, 'utf8')
-  await replaceFile(join(units, name), unit)
+  if (!isPackaged(self)) await replaceFile(join(units, name), unit)
   return unit
 }
 
@@ -137,7 +124,8 @@ function startLines(
   change = (words: string): string => words,
 ): string {
   const words = change(/^ExecStart=\S+ (.*)$/m.exec(unit)![1]!)
-  return `ExecStart=\nExecStart=${self.map(commandWord).join(' ')} ${words}\n`
+  const program = isPackaged(self) ? PACKAGED.command : self.map(commandWord).join(' ')
+  return `ExecStart=\nExecStart=${program} ${words}\n`
 }
 
 function dropInPath(units: string, unit: string): string {
@@ -149,9 +137,10 @@ async function writeDropIn(units: string, unit: string, text: string): Promise<v
   await replaceFile(dropInPath(units, unit), text)
 }
 
-/** Writes the unit into `units`, and a drop-in with the path of this program. */
+/** Writes the unit into `units`, and a drop-in with the path of this program. The package needs neither. */
 export async function writeUnit(units: string, home: string, self: readonly string[]): Promise<void> {
-  const unit = await copyUnit(units, 'psephos@.service')
+  if (isPackaged(self)) return rm(dropInPath(units, unitOf(home)), { force: true })
+  const unit = await provideUnit(units, 'psephos@.service', self)
   await writeDropIn(units, unitOf(home), `[Service]\n${startLines(unit, self)}`)
 }
 
@@ -162,11 +151,12 @@ export async function writeBackupUnits(
   folder: string,
   self: readonly string[],
 ): Promise<void> {
-  await copyUnit(units, 'psephos-backup@.timer')
-  const unit = await copyUnit(units, 'psephos-backup@.service')
+  await provideUnit(units, 'psephos-backup@.timer', self)
+  const unit = await provideUnit(units, 'psephos-backup@.service', self)
   const start = startLines(unit, self, (words) => words.replace(/(?<=--into )\S+/, () => commandWord(folder)))
-  const path = `"${folder.replaceAll('%', '%%')}"`
-  const text = `[Unit]\nRequiresMountsFor=${path}\n\n[Service]\n${start}ReadWritePaths=\nReadWritePaths=${path}\n`
+  const path = folder.replaceAll('%', '%%')
+  const writable = `ReadWritePaths=\nReadWritePaths="-${path}"\n`
+  const text = `[Unit]\nRequiresMountsFor="${path}"\n\n[Service]\n${start}${writable}`
   await writeDropIn(units, backupUnitOf(home), text)
 }
 
@@ -180,7 +170,7 @@ export async function startBackups(
   folder: string,
   isChosen: boolean,
   context: Pick<Context, 'self' | 'progress' | 'warn'>,
-  units: string = UNITS,
+  units: string = LOCAL_UNITS,
 ): Promise<boolean> {
   const unit = backupUnitOf(home)
   const isNew = isChosen || !existsSync(dropInPath(units, unit))
@@ -204,25 +194,35 @@ export async function startBackups(
 }
 
 /** Switches the daily backup off, if setup has installed it. The backups stay. */
-export async function stopBackups(home: string, units: string = UNITS): Promise<void> {
+export async function stopBackups(home: string, units: string = LOCAL_UNITS): Promise<void> {
   const unit = backupUnitOf(home)
   if (existsSync(dropInPath(units, unit))) await run('systemctl', 'disable', '--now', `${unit}.timer`)
 }
 
 /** Installs the service and starts it, now and at each boot. */
 export async function startService(home: string, self: readonly string[], restarts: boolean): Promise<void> {
-  await writeUnit(UNITS, home, self)
+  await writeUnit(LOCAL_UNITS, home, self)
   await run('systemctl', 'daemon-reload')
   await run('systemctl', 'enable', unitOf(home))
-  await run('systemctl', restarts ? 'restart' : 'start', unitOf(home))
+  await startUnit(home, restarts)
+}
+
+/** Starts the service unless it runs, and waits until the node has told systemd that it is ready. */
+export async function startUnit(home: string, restarts: boolean): Promise<void> {
+  await run('systemctl', restarts ? 'restart' : 'start', unitOf(home)).catch(() => hasStopped(home))
 }
 
 /** Fails if the service has stopped. */
 export async function requireActive(home: string): Promise<void> {
-  await run('systemctl', 'is-active', unitOf(home)).catch(() => {
-    const advice = shell`correct that, and run psephos setup again. The cause: journalctl -u ${unitOf(home)}`
-    throw new OfficeError('start-failed', `the node has stopped; ${advice}`)
-  })
+  await run('systemctl', 'is-active', unitOf(home)).catch(() => hasStopped(home))
+}
+
+function hasStopped(home: string): never {
+  const log = shell`journalctl --no-pager -n 20 -u ${unitOf(home)}`
+  throw new OfficeError(
+    'start-failed',
+    `the node has stopped; correct the cause, and run this command again. The cause: ${log}`,
+  )
 }
 
 /** Runs a program, and returns its output. */

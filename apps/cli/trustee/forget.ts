@@ -3,6 +3,7 @@ import { shell, toHex } from '../../../core/base/index.ts'
 import { applies, OLDEST_VERSION } from '../../../core/ledger/index.ts'
 import { systemClock } from '../../../node/clock.ts'
 import { dataPaths, exists, type Home, openHome } from '../../../node/home/home.ts'
+import { serviceCommands } from '../../../node/home/service.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { type ForgettingRecord, forgettingPath, loadRecord } from '../../../node/home/trustee-forgotten.ts'
 import { type MonthKey, monthIn, monthText } from '../../../node/keys/trustee-months.ts'
@@ -16,8 +17,8 @@ import { type ForgetPlan, planForgetting } from '../../office/trustee/forget-pla
 import { requireSeed } from '../../office/trustee/trustee-home.ts'
 import { withNetwork } from '../connect.ts'
 import type { Answers, Context } from '../context.ts'
-import { requireOwner } from '../operating/owner.ts'
 import { newPassphrase, requireOneStdin } from '../passphrase.ts'
+import { homePassphrase } from '../setup/stored-passphrase.ts'
 import { latestLines, planLines, recordLines } from './forget-text.ts'
 
 interface HomeOptions extends Answers {
@@ -31,7 +32,7 @@ export async function runMonthKeys(
   context: Context,
 ): Promise<void> {
   const { home: directory, out } = options
-  await withStoppedHome(directory, await passphraseOf(options, context), async (stopped) => {
+  await withStoppedHome(directory, passphraseOf(options, context), async (stopped) => {
     const { home, database } = stopped
     const isNew = home.keys.trusteeMonths === undefined
     const allows = (version: number = OLDEST_VERSION): boolean => applies('monthKeys', version)
@@ -49,7 +50,8 @@ export async function runMonthKeys(
       `The trustee ${card.name} has month keys. It uses them in each key ceremony that begins from now on.`,
       `${out} is its backup for all future elections. Keep it and its passphrase in different places.`,
       'Backups without month keys do not serve these elections, so make a new one with psephos backup, too.',
-      'Start the node or trustee again. After an election, this shows what the trustee can forget:',
+      `Start the node or trustee again: ${serviceCommands(directory).start}`,
+      'After an election, this shows what the trustee can forget:',
       shell`  psephos trustee forget --home ${directory}`,
     )
     const [network, firstMonth] = [toHex(home.networkId), monthText(months.month)]
@@ -71,7 +73,7 @@ export async function runForget(options: ForgetOptions, context: Context): Promi
   if (before === undefined) throw usageError('--before takes a month such as 2031-03')
   if (out === undefined)
     throw usageError('give --out FILE for a new backup, because the old backups must be destroyed')
-  await withStoppedHome(directory, await passphraseOf(options, context), async (stopped) => {
+  await withStoppedHome(directory, passphraseOf(options, context), async (stopped) => {
     const { home, database } = stopped
     const first = requireMonths(home).month
     if (before <= first)
@@ -94,7 +96,7 @@ export async function runForget(options: ForgetOptions, context: Context): Promi
 }
 
 async function preview(options: ForgetOptions, context: Context): Promise<void> {
-  const home = await openHome(options.home, await passphraseOf(options, context))
+  const home = await openHome(options.home, passphraseOf(options, context))
   const path = dataPaths(home.directory).database
   const database = (await exists(path)) ? await openLevelDatabase(path).catch(unlessInUse) : undefined
   const plan = await planOf(home, database, options, context).finally(() => database?.close())
@@ -146,10 +148,9 @@ function requireMonths(home: Home): MonthKey {
   )
 }
 
-async function passphraseOf(options: HomeOptions, context: Context): Promise<() => Promise<string>> {
+function passphraseOf(options: HomeOptions, context: Context): () => Promise<string> {
   requireOneStdin(options.passphraseFile, options.backupPassphraseFile)
-  await requireOwner(options.home)
-  return context.passphrase(`the keys in ${options.home}`)
+  return homePassphrase(options, context)
 }
 
 async function placeOf(out: string, options: HomeOptions, context: Context): Promise<BackupPlace> {

@@ -12,7 +12,6 @@ import { knownPeers, trustOf } from '../../office/network.ts'
 import { oneLine } from '../../office/text.ts'
 import { startTrustee } from '../../office/trustee/alone.ts'
 import type { Context } from '../context.ts'
-import { requireOwner } from '../operating/owner.ts'
 import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
 
 /**
@@ -45,7 +44,6 @@ export async function runAllow(
   { home }: { readonly home: string },
   context: Context,
 ): Promise<void> {
-  await requireOwner(home)
   await readAnyHome(home)
   const decryptions = openDecryptions(home)
   const all = await decryptions.waiting()

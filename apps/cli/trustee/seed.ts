@@ -28,6 +28,7 @@ import {
   presentPassphrase,
   requireOneStdin,
 } from '../passphrase.ts'
+import { homePassphrase } from '../setup/stored-passphrase.ts'
 
 const FILE_OPTION = '--backup-passphrase-file'
 
@@ -79,7 +80,7 @@ export interface BackupOptions extends Answers {
 export async function runBackup(options: BackupOptions, context: Context): Promise<void> {
   const { passphraseFile, backupPassphraseFile, out } = options
   requireOneStdin(passphraseFile, backupPassphraseFile)
-  const home = await openHome(options.home, context.passphrase(`the keys in ${options.home}`))
+  const home = await openHome(options.home, homePassphrase(options, context))
   const protection = await newPassphrase(backupPassphraseFile, 'the backup', context, FILE_OPTION)
   const { file, card } = await backupTrustee(home, protection)
   await writeNewFile(out, file, 0o600)
@@ -173,7 +174,7 @@ async function protectionAt(
   if (place.kind === 'new' || !place.isEncrypted) return chosenProtection(options, context, directory)
   if (options.unencrypted === true)
     throw usageError(`the keys in ${directory} are encrypted, so the seed must be too: drop --unencrypted`)
-  const passphrase = await context.passphrase(`the keys in ${directory}`)()
+  const passphrase = await homePassphrase(options, context)()
   await requirePassphraseOf(directory, passphrase)
   return { passphrase, ...(context.scryptN === undefined ? {} : { scryptN: context.scryptN }) }
 }

@@ -16,6 +16,7 @@ import { NodeError } from '../../../node/error.ts'
 import { replaceFile, syncDirectory } from '../../../node/file-system.ts'
 import type { TrusteeCard } from '../../../node/home/card.ts'
 import { dataPaths, type Home, homeKeyFiles, once, openHome, readHome } from '../../../node/home/home.ts'
+import { asCaller } from '../../../node/home/owner.ts'
 import { beginRecord, type ForgettingRecord, settleRecords } from '../../../node/home/trustee-forgotten.ts'
 import { sweepKeyDrafts, withKeyLock } from '../../../node/keys/key-lock.ts'
 import { type AskPassphrase, keyFile, readKeyFile } from '../../../node/keys/keys.ts'
@@ -105,7 +106,7 @@ export async function beginMonthKeys(
     await store(months)
   }
   const backedUp = { ...months, isBackedUp: true }
-  const card = await saveBackup(home, backedUp, place)
+  const card = await asCaller(place.out, () => saveBackup(home, backedUp, place))
   if (!months.isBackedUp) await store(backedUp)
   return { card, months: backedUp }
 }
@@ -121,7 +122,7 @@ export async function forget(
   const key = keys.trusteeMonths && keyOfMonth(keys.trusteeMonths, plan.before)
   assert(key !== undefined && plan.obstacles.length === 0, 'the plan is for this key, and is allowed')
   const months = { month: plan.before, key, isBackedUp: true }
-  const { name, publicKey } = await saveBackup(home, months, place)
+  const { name, publicKey } = await asCaller(place.out, () => saveBackup(home, months, place))
   const before = monthText(plan.before)
   const named = (wanted: Fate): ForgettingRecord['forgotten'] =>
     plan.elections

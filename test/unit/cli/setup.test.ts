@@ -129,6 +129,27 @@ describe('psephos setup', () => {
       assert.equal(toHex((await readHome(c)).networkId), network)
     }))
 
+  it('keeps a validator behind its sentry, and gives a copy no key to sign with', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [home, copy, file] = [join(directory, 'node'), join(directory, 'copy'), join(directory, 'file')]
+      await setup(home, `alone --network Votes ${await answers('a')} --tls sentry`)
+      const { genesis, networkId } = await readHome(home)
+      await writeFile(file, await invitationOf(home, genesis))
+      assert.equal(JSON.parse(await readFile(file, 'utf8')).page, 'https://a.example/')
+      await setup(copy, `copy --invitation ${file} --id ${toHex(networkId)} ${await answers('a')}`)
+      assert.deepEqual(await readdir(join(copy, 'keys')), ['network.key'])
+      const address = `/dns/a.example/tcp/7000/p2p/${(await readHome(copy)).peerId}`
+      await setup(home, `--live-copy ${address} --yes`)
+      const settings = await readSettings(home)
+      const local = `/ip4/127.0.0.1/tcp/${portOf(settings)}`
+      assert.deepEqual([settings.pages, settings.listen, settings.peers], [undefined, [local], [address]])
+      await refuses(home, 'copy', /has a validator's key/)
+      await refuses(home, '--telephone 5550100', /serves no pages/)
+      await setup(home, '--live-copy none --tls proxy --yes')
+      const { listen, peers } = await readSettings(home)
+      assert.deepEqual([listen, peers], [everywhere(portOf(settings)).peers, []])
+    }))
+
   it('offers a backup instead of asking for one if all is agreed in advance', () =>
     inTemporaryDirectory(async (directory) => {
       const words = `setup alone --network Votes ${await answers('a')} --service none --home ${directory}/node`

@@ -1,6 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { chownSync } from 'node:fs'
+import { chownSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { readInput } from '../../../../apps/office/files.ts'
+import { asOwner } from '../../../../node/home/owner.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { skipWithout } from '../../../support/programs/needs.ts'
 import { runCommand } from '../command-line.ts'
@@ -18,33 +20,25 @@ describe('a home of another user', () => {
       await use(join(directory, 'town', 'node-1'), directory)
     })
 
-  it('gets no files of root, which its node could not read', () =>
-    withHome(async (home, directory) => {
-      chownSync(home, NOBODY, NOBODY)
-      for (const command of [
-        ['start'],
-        ['repair'],
-        ['db', 'check'],
-        ['db', 'stat'],
-        ['db', 'compact'],
-        ['keys', 'unprotect'],
-        ['genesis', 'join', join(directory, 'town', 'genesis.json')],
-        ['trustee', 'run'],
-      ]) {
-        const { exitCode, stderr } = await runCommand([...command, '--home', home])
-        assert.equal(exitCode, 1, command.join(' '))
-        assert.match(stderr, /^error: wrong-user: .*runuser -u "\$\(stat -c %U \S+\)" --/, command.join(' '))
-      }
-    }))
-
-  it('can be backed up by root, who is told whose a restored home should be', () =>
+  it('can be backed up by root, and a restored home belongs to the owner of its directory', () =>
     withHome(async (home, directory) => {
       chownSync(home, NOBODY, NOBODY)
       const copy = join(directory, 'copy')
       assert.equal((await runCommand(['backup', '--home', home, '--out', copy])).exitCode, 0)
       chownSync(directory, NOBODY, NOBODY)
-      const { stderr } = await runCommand(['restore', copy, '--home', join(directory, 'again')])
-      assert.match(stderr, /^warning: .*chown -R --reference=/)
+      await runCommand(['restore', copy, '--home', join(directory, 'again')])
+      assert.equal(statSync(join(directory, 'again/keys/validator.key')).uid, NOBODY)
+    }))
+
+  it("leaves root's rights only to the files that root has named", () =>
+    withHome(async (home, directory) => {
+      const [named, other] = [join(home, 'node.yaml'), join(directory, 'town/genesis.json')]
+      await asOwner({ uid: NOBODY, gid: NOBODY }, [named], async () => {
+        assert.ok(!process.getgroups!().includes(0))
+        await readInput(named, 100_000)
+        await assert.rejects(readInput(other, 100_000), /may not read/)
+      })
+      await readInput(other, 100_000)
     }))
 
   it('is not said to be missing where it only may not be read', () =>

@@ -1,0 +1,65 @@
+/**
+ * Lets root work as the owner of a home. The node can then read the new files, and links that the owner has
+ * put into the home do not lead to root's files.
+ *
+ * The user is a state of the whole process. So a command must do nothing else during {@link asCaller}.
+ */
+import { join, resolve, sep } from 'node:path'
+
+export interface Owner {
+  readonly uid: number
+  readonly gid: number
+}
+
+/** Set while root works as an owner. `named` are the paths that keep root's rights. */
+let acting: (Owner & { readonly named: readonly string[] }) | undefined
+
+/** Whether a path is this folder, or lies in it. Does not follow links. */
+export function isWithin(path: string, folder: string): boolean {
+  return join(resolve(path), sep).startsWith(join(resolve(folder), sep))
+}
+
+/** Runs `act` with the owner's user and groups. Only root may call it. */
+export async function asOwner<T>(owner: Owner, named: readonly string[], act: () => Promise<T>): Promise<T> {
+  const [groups, gid] = [process.getgroups!(), process.getegid!()]
+  try {
+    ;(process as unknown as { initgroups(uid: number, gid: number): void }).initgroups(owner.uid, owner.gid)
+  } catch {
+    // The owner of a container's volume may be no user of this machine.
+    process.setgroups!([owner.gid])
+  }
+  process.setegid!(owner.gid)
+  process.seteuid!(owner.uid)
+  acting = { uid: owner.uid, gid: owner.gid, named }
+  try {
+    return await act()
+  } finally {
+    acting = undefined
+    if (process.getuid!() === 0) {
+      process.seteuid!(0)
+      process.setegid!(gid)
+      process.setgroups!(groups)
+    }
+  }
+}
+
+/** Runs `act`, which uses `path`. If root has named that path, `act` has root's rights. */
+export async function asCaller<T>(path: string, act: () => Promise<T>): Promise<T> {
+  const owner = acting
+  if (!owner?.named.some((named) => isWithin(path, named)) || process.geteuid!() === 0) return act()
+  process.seteuid!(0)
+  try {
+    return await act()
+  } finally {
+    process.seteuid!(owner.uid)
+  }
+}
+
+/** Gives up root's rights for good, if root works as an owner. */
+export function stayOwner(): void {
+  if (acting === undefined) return
+  process.seteuid!(0)
+  process.setgid!(acting.gid)
+  process.setuid!(acting.uid)
+  acting = undefined
+}

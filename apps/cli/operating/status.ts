@@ -10,7 +10,7 @@ import { loadHomeFacts } from '../../../node/health/home-facts.ts'
 import { type Task, tasksOf } from '../../../node/health/tasks.ts'
 import { readHome } from '../../../node/home/home.ts'
 import { serviceCommands } from '../../../node/home/service.ts'
-import { isFailure, OfficeError } from '../../office/error.ts'
+import { OfficeError } from '../../office/error.ts'
 import { type NetworkOptions, withClient } from '../../office/network.ts'
 import { risksOf } from '../../office/risks.ts'
 import { networkOf } from '../connect.ts'
@@ -32,8 +32,6 @@ export async function runStatus(options: NetworkOptions, context: Context): Prom
   }).catch(async (error: unknown) => {
     const lines = taskLines(await loadTasks(undefined, options))
     if (lines.length > 0) context.say(...lines)
-    if (options.home !== undefined && isFailure(error, 'no-peer'))
-      context.say(shell`What the others see: psephos status --genesis ${join(options.home, 'genesis.json')}`)
     throw error
   })
   const tasks = await loadTasks(report, options)
@@ -121,6 +119,7 @@ async function firstReport(
   throw new OfficeError(
     'no-peer',
     `the node of ${home} does not answer: ${why}. ` +
-      `The last line of its log says why it stopped. To start it: ${serviceCommands(home).start}`,
+      shell`What the others see: psephos status --genesis ${join(home, 'genesis.json')}; ` +
+      `the last line of the log says why it stopped. To start it: ${serviceCommands(home).start}`,
   )
 }

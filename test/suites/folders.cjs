@@ -18,7 +18,7 @@ const QUICK = [
   'unit/node',
 ]
 /** These folders have commands of their own. `npm run test:long` runs all remaining folders. */
-const SEPARATE = ['browser', 'release/by-hand']
+const SEPARATE = ['browser', 'release/by-hand', 'systemd']
 /** Tests with real processes mostly wait. The others compute. */
 const WAITING = ['e2e', 'journeys', 'release']
 /** These files take longest, so they begin first. */

@@ -44,9 +44,11 @@ export class Terminal {
   /** The first row below the last answered question. */
   #unansweredRow = 0
 
-  constructor(options: SpawnOptionsWithoutStdio) {
+  /** `enter` is a command that runs a program on another machine. That machine ends the shell's programs. */
+  constructor(options: SpawnOptionsWithoutStdio, enter: readonly string[] = []) {
     const env = { ...options.env, TERM: 'xterm-256color', SHELL: '/bin/sh' }
-    this.#script = spawn('script', ['--quiet', '--command', SHELL, '/dev/null'], { ...options, env })
+    const [program, ...words] = [...enter, 'script', '--quiet', '--command', SHELL, '/dev/null']
+    this.#script = spawn(program, words, { ...options, env })
     process.on('exit', this.#kill)
     this.#closed = once(this.#script, 'close').then(() => {
       this.#state = 'closed'
@@ -60,7 +62,9 @@ export class Terminal {
       // While the user types, the shell may draw its prompt again.
       if (state === 'ended' && this.#state === 'typed' && !this.text.includes('bash: ')) return true
       if (state === 'runs' && this.#state === 'typed') this.#screen.clear()
-      if (state === 'ended') [this.#exitCode, this.#shellPid] = [Number(exitCode), Number(pid)]
+      if (state === 'ended') this.#exitCode = Number(exitCode)
+      // Another machine's process ids mean other processes here.
+      if (state === 'ended' && enter.length === 0) this.#shellPid = Number(pid)
       this.#state = state
       return true
     })

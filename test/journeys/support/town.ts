@@ -37,20 +37,38 @@ export async function aTown(
   return town
 }
 
+/** The address of the pages, and a function that returns the text of a good answer. */
+interface Site {
+  readonly page: string
+  readonly get: (url: string) => Promise<string | undefined>
+}
+
+function localSite({ computer }: Person, home: string): Site {
+  return {
+    page: `http://${parse(computer.read(`${home}/node.yaml`)).pages.listen}/`,
+    get: (url) => fetch(url).then((answer) => (answer.ok ? answer.text() : undefined)),
+  }
+}
+
 export class Town {
   /** The address of the voters' page. */
   readonly page: string
   readonly #person: Person
   readonly #home: string
+  readonly #get: Site['get']
 
-  constructor(person: Person, home: string) {
-    this.page = `http://${parse(person.computer.read(`${home}/node.yaml`)).pages.listen}/`
+  constructor(person: Person, home: string, site: Site = localSite(person, home)) {
+    this.page = site.page
+    this.#get = site.get
     this.#person = person
     this.#home = home
   }
 
   hasBlock(): Promise<void> {
-    return until('the network has a block', async () => (await fetch(`${this.page}api/elections.json`)).ok)
+    return until(
+      'the network has a block',
+      async () => (await this.#get(`${this.page}api/elections.json`)) !== undefined,
+    )
   }
 
   /** Publishes {@link DRAFT} with other fields. */
@@ -92,7 +110,7 @@ export class Town {
   }
 
   async #read(election: string): Promise<Record<'status' | 'opensAt' | 'closesAt', string>> {
-    const answer = await fetch(`${this.page}api/elections/${this.#person.fill(election)}.json`)
-    return JSON.parse(await answer.text())
+    const answer = await this.#get(`${this.page}api/elections/${this.#person.fill(election)}.json`)
+    return JSON.parse(answer ?? '{}')
   }
 }

@@ -104,6 +104,12 @@ export function wholeRelease(name: ReleaseName): string {
   return program
 }
 
+/** Builds all of a release in a new directory that no other test uses, and returns that. */
+export function buildWhole(name: ReleaseName, directory: string): string {
+  build({ ...RECIPES[name], script: ['scripts/build.ts'] }, directory)
+  return directory
+}
+
 function hasCommit(commit: string): boolean {
   try {
     execFileSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: ROOT, stdio: 'ignore' })

@@ -5,8 +5,9 @@ import { shell } from '../../core/base/index.ts'
 import { closingOf, elections, type State, statusOf } from '../../core/ledger/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { hashIn, loadManifest } from '../backup/manifest.ts'
-import { BACKUP_MANIFEST, exists, homeKeyFiles } from '../home/home.ts'
+import { BACKUP_MANIFEST, exists } from '../home/home.ts'
 import { chosenBackupFolder, loadNote } from '../home/notes.ts'
+import { serviceCommands } from '../home/service.ts'
 import type { LiveElection, Story } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
 import { copiesAmong } from './live-copies.ts'
@@ -41,7 +42,6 @@ export async function storyOf(checked: CheckedHome, options: StoryOptions): Prom
   const { good, keyless } = (await loadNote(directory, 'backup')) ?? {}
   const noted = (keyless?.height ?? 0) > (good?.height ?? 0) ? keyless : good
   const folder = good === undefined ? await chosenBackupFolder(directory) : dirname(good.place)
-  const passphrase = options.lacksPassphrase ? ['--passphrase-file', 'FILE'] : []
   const ceremonies = await readdir(join(directory, 'trustee', 'ceremonies')).catch(() => [])
   const isNotedThere = noted !== undefined && (await exists(join(noted.place, BACKUP_MANIFEST)))
   const story: Story = {
@@ -51,7 +51,9 @@ export async function storyOf(checked: CheckedHome, options: StoryOptions): Prom
     hasRun: (noted?.height ?? 0) > 0 || ceremonies.length > 0,
     backup: options.backup ?? (isNotedThere ? noted : undefined),
     home,
-    start: shell`psephos ${await starterOf(checked)} --home ${home} ${passphrase}`,
+    start: options.lacksPassphrase
+      ? shell`psephos setup --home ${home} --passphrase-file FILE`
+      : serviceCommands(home, directory).start,
     backupFolder: folder ?? 'FOLDER',
     fileBackup: good && (await hasMissingKeys(good.place, checked)) ? good.place : 'BACKUP',
     time: chain.height > 0 ? chain.state?.head.time : undefined,
@@ -83,12 +85,6 @@ async function hasMissingKeys(backup: string, { findings: { faults } }: CheckedH
     manifest !== undefined &&
     faults.every(({ kind, path }) => kind !== 'missing-key' || hashIn(manifest, path))
   )
-}
-
-async function starterOf({ directory, files }: CheckedHome): Promise<readonly string[]> {
-  if (await exists(join(directory, 'setup.json'))) return ['setup']
-  const isTrustee = !files.hasValidatorKey && (await exists(homeKeyFiles(directory).trusteeSeed.path))
-  return isTrustee ? ['trustee', 'run'] : ['start']
 }
 
 function liveElections(state: State, now: number): readonly LiveElection[] {

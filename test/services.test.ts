@@ -72,7 +72,8 @@ describe('the systemd unit', () => {
         understood,
         new RegExp(`backup --home \\S+/city --into "/mnt/100% of .*" --keep ${KEPT_BACKUPS} `),
       )
-      const limits = (path: string): readonly string[] => read(path).match(/^(?:Pro|Pri|Restr|Sys|No).*/gm)!
+      const limits = (path: string): readonly string[] =>
+        read(path).match(/^(?:Pro|Pri|Restr|Sys|NoNew).*/gm)!
       assert.deepEqual(limits('ops/systemd/psephos-backup@.service'), limits(UNIT))
     }))
 

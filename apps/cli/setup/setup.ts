@@ -185,14 +185,18 @@ async function runNode(plan: Plan, card: ValidatorCard | undefined, context: Con
   }
 }
 
-/** Fails if the node has stopped since its start. Otherwise says that it runs, and what is urgent. */
+/** Fails if the node has stopped, or lacks a port. Otherwise says that it runs, and what is urgent. */
 async function reportState(plan: Plan, context: Context): Promise<void> {
   const { home, choices } = plan
   const report = await withNode({ home }, context, (ask) => ask()).catch(() => undefined)
   if (choices.service === 'systemd') await requireActive(home)
   else if (report === undefined && !(await isRunning(home, context)))
     throw new OfficeError('start-failed', 'the node has stopped; the last line of its log says why')
-  const urgent = (await loadTasks(report, { home })).filter(({ urgency }) => urgency === 'now')
+  const tasks = await loadTasks(report, { home })
+  const port = tasks.find(({ code }) => code === 'port')
+  if (port !== undefined)
+    throw new OfficeError('start-failed', `the node runs, but is not ready. ${port.text}`)
+  const urgent = tasks.filter(({ urgency }) => urgency === 'now')
   context.say('', ...next.runningLines(plan), ...taskLines(urgent))
 }
 

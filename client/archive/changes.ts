@@ -6,14 +6,13 @@
  */
 import { fromHex, toHex } from '../../core/base/index.ts'
 import type { RollEntry } from '../../core/election/index.ts'
-import type { Provisions } from '../../core/election/rules/index.ts'
 import {
   agreedTotals,
+  applies,
   CLOSING_NOTICE_MS,
   closingOf,
   type ElectionRecord,
   eligibleOf,
-  hasResult,
   isSameAct,
   isVoterChange,
   isWholeAct,
@@ -75,7 +74,7 @@ export async function verifyChanges(
 ): Promise<void> {
   for (const [i, made] of madeChanges(record).entries()) {
     const name = `change ${i + 1} (${made.request.change.kind})`
-    if (!isProvidedFor(made, provisionsOf(record))) throw wrongUrn(`the draft does not allow ${name}`)
+    if (!isProvidedFor(made, record)) throw wrongUrn(`the draft does not allow ${name}`)
   }
   const used = new Set<number>()
   let successions = 0
@@ -97,7 +96,10 @@ export async function verifyChanges(
   const isGivenUp = record.ending?.cause?.code === 'countGivenUp'
   if (isGivenUp ? cancel === undefined : record.course?.cancelledAt !== cancel?.time)
     throw wrongUrn('the record and the signed changes disagree on whether the election is cancelled')
-  if (hasResult(record) && tooFewBallots(record) !== undefined)
+  const isCounted = record.result !== undefined
+  if (isCounted && provisionsOf(record).reconcile && !(record.ending?.release && record.ending.totals))
+    throw wrongUrn('the ballots were counted without the paper totals and the release that the draft demands')
+  if (isCounted && tooFewBallots(record) !== undefined)
     throw wrongUrn('fewer ballots were decrypted than the draft allows')
   if (provisionsOf(record).paper === false && agreedTotals(record) !== undefined)
     throw wrongUrn('the record has paper totals, but the draft allows no paper ballots')
@@ -133,8 +135,8 @@ async function verifyAgreement(
     throw wrongUrn(`too few registrars have signed ${name}`)
 }
 
-function isProvidedFor({ request: { change }, time }: MadeChange, provisions: Provisions): boolean {
-  const { closing, opensByHand, spares, withdrawals } = provisions
+function isProvidedFor({ request: { change }, time }: MadeChange, record: ElectionRecord): boolean {
+  const { closing, opensByHand, spares, withdrawals } = provisionsOf(record)
   switch (change.kind) {
     case 'cancel':
       return true
@@ -146,6 +148,8 @@ function isProvidedFor({ request: { change }, time }: MadeChange, provisions: Pr
       return closing !== undefined && change.to >= closing.earliest && change.to <= closing.latest
     case 'withdraw':
       return withdrawals === true
+    case 'remove':
+      return spares !== undefined || applies('reconciliation', record)
     default:
       return spares !== undefined
   }

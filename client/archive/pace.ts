@@ -3,7 +3,7 @@
  * the certified election record, because the archive itself cannot be trusted until all of it has arrived.
  */
 import { arrivingParts, choiceCount } from '../../core/election/index.ts'
-import type { ElectionRecord } from '../../core/ledger/index.ts'
+import { type ElectionRecord, leftOutCount } from '../../core/ledger/index.ts'
 import { ARCHIVE_PART_BYTES, RECOUNT_PATIENCE_MS } from '../limits.ts'
 
 interface Pace {
@@ -16,7 +16,7 @@ interface Pace {
 
 /** Returns the maximum size in bytes of one file and of the whole archive, based on the certified record. */
 export function archiveBounds(record: ElectionRecord): { readonly file: number; readonly whole: number } {
-  const { draft, roll, board, ballots, paper, mixing } = record
+  const { draft, roll, board, ballots, mixing } = record
   const { setup, voter, choice, event } = ARCHIVE_PART_BYTES
   const voters = roll?.voters ?? 0
   // Allow for two extra choices per question: one for the question's own proofs, and one for the ciphertext
@@ -24,7 +24,7 @@ export function archiveBounds(record: ElectionRecord): { readonly file: number; 
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question) + 2, 0)
   const mixed = mixing === undefined ? 0 : Math.min(voters, ballots) * draft.questions.length * choice
   const events = (board?.height ?? 0) + 1
-  const otherEvents = Math.max(0, events - ballots + (paper?.leftOut ?? 0))
+  const otherEvents = Math.max(0, events - ballots + leftOutCount(record))
   return {
     file: setup + Math.max(voters * voter, mixed),
     whole: 2 * setup + voters * voter + events * (event + choices * choice) + otherEvents * mixed,

@@ -2,6 +2,7 @@
  * Verifies that every ballot cast in a closed election either is in the archive or belongs to a struck-off
  * voter or a revoked credential, and that the archive has none of theirs. Also verifies that no spare voted
  * before it was given out, and that no credential voted twice if the draft forbids it. The check uses:
+ * - The draft's minimum of ballots. Below it, all ballots may stay sealed outside the archive.
  * - The registrars' signed changes of plans. These are verified in `changes.ts`.
  * - The certified record, which has the total number of ballots and the Merkle root over all of them.
  * - The ballots that were left out of the archive, as fetched from a peer.
@@ -9,12 +10,13 @@
  * - The tickets that trustees have opened. These are verified in `records/opened.ts`.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
-import { type ByteSource, ballotId, sourceOf, tracker } from '../../core/election/index.ts'
+import { type ByteSource, ballotId, type RollEntry, sourceOf, tracker } from '../../core/election/index.ts'
 import {
   ballotsRootOf,
   decodeTransaction,
   type ElectionRecord,
   hasFinalTally,
+  leftOutCount,
   madeChanges,
   provisionsOf,
 } from '../../core/ledger/index.ts'
@@ -39,6 +41,8 @@ export interface Urn {
   readonly leftOut: number
   /** The part of `leftOut` that was cast with revoked credentials. Missing if 0. */
   readonly revoked?: number
+  /** Number of voters whose ballots stayed sealed. These ballots are not part of `leftOut`. Missing if 0. */
+  readonly sealed?: number
   /** Number of struck-off voters. */
   readonly struck: number
 }
@@ -63,7 +67,7 @@ export async function readUrn(
   await verifyChanges(reader, record, records.acts)
   const spares = await sparesOf(reader, record, records.acts, source)
   const isFinal = hasFinalTally(record)
-  const hasLeftOut = (record.paper?.leftOut ?? 0) > 0
+  const hasLeftOut = leftOutCount(record) > 0
   // A cancellation or failure has interrupted the sorting, so the archive is incomplete. None of its ballots
   // counts.
   if (hasLeftOut && !isFinal) return undefined
@@ -71,18 +75,66 @@ export async function readUrn(
   const revoked = new Set(isFinal ? revokedCredentials(record) : [])
   const archived = archivedIds(source, record.ballots, struck, revoked)
   const leftOut: LeftOut = hasLeftOut ? await readLeftOut(reader, record, archived) : new Map()
-  for (const { id, credential } of leftOut.values())
-    if (!struck.has(credential) && !revoked.has(credential))
-      throw wrongUrn(
-        `ballot ${tracker(id)} was left out, although too few registrars have struck off its voter`,
-      )
+  const others = [...leftOut.values()].filter(
+    ({ credential }) => !struck.has(credential) && !revoked.has(credential),
+  )
+  const sealed = sealedVoters(record, others)
+  if (isFinal) verifyWeights(record, source, struck, sealed)
   verifyAdmission(record, spares, placedBallots(source, leftOut))
   const ofRevoked = [...leftOut.values()].filter(({ credential }) => revoked.has(credential)).length
   const stated = record.changes?.leftOut ?? 0
   if (ofRevoked !== stated)
     throw wrongUrn(`${ofRevoked} ballots of revoked codes were left out, but the record counts ${stated}`)
-  const urn = { ballots: record.ballots, leftOut: leftOut.size, struck: struck.size }
-  return hasLeftOut ? { ...urn, ...(ofRevoked > 0 && { revoked: ofRevoked }) } : undefined
+  if (!hasLeftOut) return undefined
+  const urn = { ballots: record.ballots, leftOut: leftOut.size - others.length, struck: struck.size }
+  return {
+    ...urn,
+    ...(ofRevoked > 0 && { revoked: ofRevoked }),
+    ...(sealed.size > 0 && { sealed: sealed.size }),
+  }
+}
+
+/** Returns the credentials of the ballots that were left out without a strike, if they had to stay sealed. */
+function sealedVoters(record: ElectionRecord, ballots: readonly ArchivedBallot[]): ReadonlySet<string> {
+  const voters = new Set(ballots.map(({ credential }) => credential))
+  const stated = record.reconciliation?.sealed?.ballots
+  if (stated === undefined) {
+    const [first] = ballots
+    if (first === undefined) return voters
+    throw wrongUrn(
+      `ballot ${tracker(first.id)} was left out, although too few registrars have struck off its voter`,
+    )
+  }
+  if (voters.size !== stated)
+    throw wrongUrn(`${voters.size} ballots stayed sealed, but the record counts ${stated}`)
+  if (stated < (provisionsOf(record).leastBallots ?? 0)) return voters
+  throw wrongUrn(`${stated} ballots stayed sealed, although they are enough for a count`)
+}
+
+/** Verifies the weights of the struck-off and the sealed credentials, on which a verdict can depend. */
+function verifyWeights(
+  { reconciliation, roll, tickets }: ElectionRecord,
+  archive: ByteSource,
+  struck: ReadonlySet<string>,
+  sealed: ReadonlySet<string>,
+): void {
+  if (reconciliation === undefined) return
+  const entries = roll?.isWeighted && struck.size + sealed.size > 0 ? rollIn(archive) : undefined
+  const weightOf = (voters: ReadonlySet<string>): bigint =>
+    entries?.reduce((sum, one) => (voters.has(toHex(one.credential)) ? sum + one.weight : sum), 0n) ??
+    BigInt(voters.size)
+  if (weightOf(sealed) !== (reconciliation.sealed?.weight ?? 0n))
+    throw wrongUrn('the sealed ballots have another weight than the record states')
+  // Tickets without a credential are not on the roll, so their weight rests on the validators' word.
+  const offRoll = reconciliation.struckWeight - weightOf(struck)
+  if (tickets?.absent ? offRoll < BigInt(tickets.absent) : offRoll !== 0n)
+    throw wrongUrn('the struck-off voters have another weight than the record states')
+}
+
+function rollIn(archive: ByteSource): readonly RollEntry[] {
+  const found = archivedRoll(archive)
+  if (found.ok) return found.value
+  throw wrongUrn(found.error.detail)
 }
 
 async function sparesOf(
@@ -93,9 +145,7 @@ async function sparesOf(
 ): Promise<Spares> {
   const { spares, maker } = provisionsOf(record)
   if ((spares ?? maker ?? record.course?.eligible) === undefined) return new Map()
-  const roll = archivedRoll(archive)
-  if (!roll.ok) throw wrongUrn(roll.error.detail)
-  return verifySpares(reader, record, acts, roll.value)
+  return verifySpares(reader, record, acts, rollIn(archive))
 }
 
 function revokedCredentials(record: ElectionRecord): readonly string[] {
@@ -194,7 +244,7 @@ type LeftOut = ReadonlyMap<number, ArchivedBallot>
  * be verified as a whole. If that peer lies, the next one is asked.
  */
 async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uint8Array): Promise<LeftOut> {
-  const { draft, paper, ballots } = record
+  const { draft, ballots } = record
   const { uuid } = draft
   const stop = new AbortController()
   const pageAt = (from: number): ShortQuestion => ({
@@ -206,7 +256,7 @@ async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uin
   })
   const check: Question<LeftOut>['check'] = async (first, peer) => {
     const all = new Map<number, ArchivedBallot>()
-    for (let from = 0; all.size < (paper?.leftOut ?? 0); ) {
+    for (let from = 0; all.size < leftOutCount(record); ) {
       const chunks = from === 0 ? first : await reader.peers.collect(peer, pageAt(from))
       const page = checkPage(chunks, { uuid, from, ballots })
       if (!page.ok) return page

@@ -6,6 +6,7 @@ import {
   hasFinalTally,
   isUnderWay,
   isVoid,
+  leftOutCount,
   madeChanges,
   provisionsOf,
   resultOf,
@@ -19,23 +20,23 @@ function isStopped(record: ElectionRecord): boolean {
   return isVoid(record) && !hasFinalTally(record)
 }
 
-/** Counts the ballots in an election's archive. Those of struck-off voters leave it after the closing. */
+/** Counts the ballots in an election's archive. Struck-off and sealed ones leave it when the count begins. */
 export function ballotsOnBoard(record: ElectionRecord): number {
-  const { ballots, paper, board } = record
+  const { ballots, board } = record
   // If the sorting was interrupted, the board has only its setup and some of the ballots.
   if (isStopped(record)) return board?.height ?? 0
-  return ballots - (paper?.leftOut ?? 0)
+  return ballots - leftOutCount(record)
 }
 
 /** Whether `client.urn` has anything to verify that an audit of the archive does not cover. */
 export function needsUrn(record: ElectionRecord): boolean {
-  const { paper, course, ending } = record
+  const { course, ending, unstrikes } = record
   if (statusOf(record) === 'sorting') return false
   const hasProvisions = Object.keys(provisionsOf(record)).length > 0
   const hasAgreements =
     madeChanges(record).length + successionsOf(record).length > 0 ||
-    (ending?.release ?? ending?.totals ?? ending?.declaration) !== undefined
-  return (paper?.leftOut ?? 0) > 0 || hasProvisions || course !== undefined || hasAgreements
+    (unstrikes ?? ending?.release ?? ending?.totals ?? ending?.declaration) !== undefined
+  return leftOutCount(record) > 0 || hasProvisions || course !== undefined || hasAgreements
 }
 
 /**

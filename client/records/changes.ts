@@ -16,12 +16,13 @@ export function requestText(act: LedgerAct, reason: string, draft: ElectionDraft
 }
 
 function detailsOf(act: LedgerAct, { questions }: ElectionDraft): string {
+  if (act.kind === 'unstrike') return ` (voters: ${act.voters.length + act.tickets.length})`
   if (act.kind !== 'declare') return ''
   const lots = act.lots.map(({ question, order }) => {
     const names = answerNames(questions[question]!)
     return `, with a lot in question ${question + 1}: ${order.map((answer) => `“${names[answer]}”`).join(' before ')}`
   })
-  return lots.join('')
+  return (act.acceptsDifference ? ', accepting its uncertain ballots' : '') + lots.join('')
 }
 
 export function reasonText(reason: string): string {

@@ -1,14 +1,8 @@
-/**
- * Collects the figures that registrars compare with their own lists before they release a count.
- *
- * Remaining risks (docs/security/risks.md):
- * - Only the numbers of paper ballots and strikes are compared, not their weights. In a poll, only the sums
- *   over all electorates are compared.
- */
+/** Collects the figures that registrars compare with their own lists before they release a count. */
 import {
   type Awaited,
   agreedTotals,
-  awaitsCount,
+  countDeadlineOf,
   type ElectionRecord,
   eligibleOf,
   lacksTotals,
@@ -26,6 +20,8 @@ export interface Reconciliation {
   readonly counting: number
   /** The draft's minimum of `counting`, if it has one. */
   readonly leastBallots?: number
+  /** The ballots that would count, but are never decrypted because they are fewer than that minimum. */
+  readonly sealed?: number
   /** The voters who are struck off, including `waitingTickets`. */
   readonly struckOff: number
   /**
@@ -42,7 +38,7 @@ export interface Reconciliation {
   readonly lacksPaperTotals: boolean
   /** Why the count has not begun. Set while the election is `closed`. */
   readonly awaits?: Awaited
-  /** The time at which the wait ends at the latest. Set while the election is `closed` or `on-hold`. */
+  /** The time at which the wait ends at the latest. Missing if only the release can end it. */
   readonly deadline?: number
   readonly isReleased: boolean
   readonly releasedAt?: number
@@ -55,12 +51,13 @@ export function reconciliationOf(record: ElectionRecord): Reconciliation {
   const { leastBallots } = provisionsOf(record)
   const [roll, totals] = [eligibleOf(record), agreedTotals(record)]
   const waitingTickets = tickets?.waiting ?? 0
-  const deadline = awaitsCount(record) ? record.course?.heldUntil : undefined
+  const deadline = countDeadlineOf(record)
   return {
     ...(roll && { eligible: roll.voters }),
     cast: record.ballots,
     counting: record.voted,
     ...(leastBallots !== undefined && { leastBallots }),
+    ...(record.reconciliation?.sealed && { sealed: record.reconciliation.sealed.ballots }),
     struckOff: votersOnPaper(record) + waitingTickets,
     waitingTickets,
     halfSigned: undecidedStrikes(record),

@@ -3,7 +3,7 @@
  * versions have one for each. {@link signatureIn} gives them one form, so that no other file tells them
  * apart.
  */
-import { fromHex, toHex } from '../../core/base/index.ts'
+import { fromHex, present, toHex } from '../../core/base/index.ts'
 import {
   agreedTotals,
   type ElectionRecord,
@@ -66,11 +66,14 @@ export function signatureIn(transaction: SignatureTransaction, uuid: string): Si
 /** Returns the fields of an act as plain data. Paper totals keep only their number of ballots. */
 export function actFields(act: LedgerAct): Pick<ActRequest, 'kind'> {
   const fields = act.kind === 'totals' ? { kind: act.kind, ballots: act.totals.ballots } : act
-  const plain = Object.entries(fields).map(([key, value]) => [
-    key,
-    value instanceof Uint8Array ? toHex(value) : value,
-  ])
-  return Object.fromEntries(plain)
+  const plain = (value: unknown): unknown => {
+    if (value instanceof Uint8Array) return toHex(value)
+    return Array.isArray(value) ? value.map(plain) : value
+  }
+  return {
+    ...Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, plain(value)])),
+    kind: act.kind,
+  }
 }
 
 /** Returns the seat that the author of an act has or had among the registrars; -1 if there is none. */
@@ -104,7 +107,7 @@ export interface Agreement {
   readonly places: readonly number[]
 }
 
-/** Lists the changes of plans, successions, release, paper totals and declaration that a record states. */
+/** Lists the acts that a record states as made, apart from strikes and the roll. */
 export function agreementsIn(record: ElectionRecord, acts: readonly Act[]): readonly Agreement[] {
   const requests = new Map<string, readonly number[]>()
   for (const [place, { request, by }] of acts.entries()) {
@@ -114,7 +117,7 @@ export function agreementsIn(record: ElectionRecord, acts: readonly Act[]): read
   }
   const byKind = (kind: string): readonly (readonly number[])[] =>
     [...requests.values()].filter(([first]) => acts[first!]!.request!.kind === kind)
-  return statedIn(record).map((stated) => {
+  return [...statedIn(record), ...unstrikesIn(record, acts)].map((stated) => {
     const { act, terms, signers, time } = stated
     const wanted = Object.entries({ ...(act.kind === 'release' ? act : actFields(act)), ...terms })
     const alike = byKind(act.kind).filter(([first]) =>
@@ -151,10 +154,32 @@ function statedIn(record: ElectionRecord): readonly Omit<Agreement, 'places'>[] 
   }
   if (declaration) {
     const { lots, reason, ...agreed } = declaration
-    const act = { kind: 'declare', figures: resultFigures(record), lots } as const
+    const accepting = present({ acceptsDifference: record.reconciliation?.isAccepted })
+    const act = { kind: 'declare', figures: resultFigures(record), lots, ...accepting } as const
     stated.push({ name: 'the declaration', act, terms: { reason }, ...agreed })
   }
   return stated
+}
+
+/** Lists the acts that took strikes back. The record has only their ids, so the rest comes from `acts`. */
+function unstrikesIn(
+  { unstrikes }: ElectionRecord,
+  acts: readonly Act[],
+): readonly Omit<Agreement, 'places'>[] {
+  const keysIn = (list: unknown = []) => (list as readonly string[]).map((key) => fromHex(key)!)
+  return (unstrikes ?? []).map(({ signers, time, ...made }, i) => {
+    const id = toHex(made.id)
+    const asked = acts.find(({ request }) => request?.kind === 'unstrike' && request.id === id)?.request
+    const [voters, tickets] = [keysIn(asked?.voters), keysIn(asked?.tickets)]
+    const act = { kind: 'unstrike', voters, tickets, step: Number(asked?.step ?? 0) } as const
+    return {
+      name: `reversal ${i + 1} of strikes`,
+      act,
+      terms: { id, reason: asked?.reason ?? '' },
+      signers,
+      time,
+    }
+  })
 }
 
 /** Whether an agreement is one of the record's list of changes. */

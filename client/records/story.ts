@@ -16,9 +16,11 @@ import {
   hasCountBegun,
   hasFinalTally,
   isRoster,
+  isVoided,
   lacksReturnKey,
   openingOf,
   placeOfOwner,
+  provisionsOf,
   statusOf,
   successionsOf,
 } from '../../core/ledger/index.ts'
@@ -166,7 +168,19 @@ function countEvents(
     count === closing
       ? [before(acts, closing, 'closed', ended + counting)]
       : [held, before(acts, count, 'countBegun', begun)]
-  return [...own, ...passedOver(read, acts, count ?? 0)]
+  return [...own, ...sealing(record, acts, count), ...passedOver(read, acts, count ?? 0)]
+}
+
+/** Returns the event of sealed ballots. If the count had to open tickets first, it follows the last of them. */
+function sealing(record: ElectionRecord, acts: readonly Act[], count: number | undefined): readonly Placed[] {
+  const { sealed } = record.reconciliation ?? {}
+  if (sealed === undefined) return []
+  const text = `${ACT_TEXTS.sealed}: ${sealed.ballots} of the ${provisionsOf(record).leastBallots} that are needed`
+  const atCount = before(acts, count, 'sealed', text)
+  const opened = acts.findLastIndex(({ kind }) => kind === 'ticketDecryption')
+  if (opened < atCount.order) return [atCount]
+  const { act, order } = after(acts, opened, 'sealed', text)
+  return [{ act: { ...act, bound: 'earliest' }, order }]
 }
 
 /** Returns the event that ends a failed count. Some causes leave no trace of their block. */
@@ -224,7 +238,8 @@ function agreedText(
       return ['succeeded', `${name} took the seat of a former ${act.office}, as signed by ${names}`]
     }
     default: {
-      const effect = hadBallot ? 'took a ballot out of the count' : 'took effect'
+      const usual = hadBallot ? 'took a ballot out of the count' : 'took effect'
+      const effect = act.kind === 'cancel' && isVoided(record) ? 'voided the result' : usual
       return ['changed', `A change signed by ${names} ${effect}: ${requestText(act, reason, record.draft)}`]
     }
   }

@@ -18,26 +18,34 @@ type History = Pick<ElectionRecords, 'acts' | 'genesis'>
 
 /** Returns the current credentials, in hexadecimal, of the struck-off voters. Skips removed voters. */
 export function namedByEnough(record: ElectionRecord, history: History): Set<string> {
-  const voterOf = (hex: string): string | undefined => {
-    if (record.changes === undefined) return hex
-    const current = currentCredential(record, fromHex(hex)!)
-    return current && toHex(current)
-  }
   return madeStrikes(record, history, ({ kind, struck, retracted }) =>
-    (kind === 'rollStrike' ? struck : retracted)?.flatMap((hex) => voterOf(hex) ?? []),
+    (kind === 'rollStrike' ? struck : retracted)?.flatMap((hex) => voterOf(record, hex) ?? []),
   )
 }
 
-/** Returns the voters whose strike was made. `votersOf` gives the voters of a list or of its retraction. */
+function voterOf(record: ElectionRecord, hex: string): string | undefined {
+  if (record.changes === undefined) return hex
+  const current = currentCredential(record, fromHex(hex)!)
+  return current && toHex(current)
+}
+
+/** Returns the voters whose strike stands. `votersOf` gives the voters of a list or of its retraction. */
 export function madeStrikes(
   record: ElectionRecord,
   { acts, genesis }: History,
   votersOf: (act: Act) => readonly string[] | undefined,
 ): Set<string> {
-  const successions = agreementsIn(record, acts).filter(({ act }) => act.kind === 'succeed')
+  const agreements = agreementsIn(record, acts)
+  const agreedAt = new Map(agreements.map(({ places, act }) => [places.at(-1), act]))
+  const successions = agreements.filter(({ act }) => act.kind === 'succeed')
   const made = new Set<string>()
   const waiting = new Map<string, WaitingStrike | undefined>()
   for (const [place, act] of acts.entries()) {
+    const agreed = agreedAt.get(place)
+    if (agreed?.kind === 'unstrike') {
+      for (const key of agreed.voters) made.delete(voterOf(record, toHex(key)) ?? '')
+      for (const key of agreed.tickets) made.delete(toHex(key))
+    }
     const voters = votersOf(act)
     const seat = voters === undefined ? -1 : seatOfAuthor(record, act)
     if (voters === undefined || seat < 0) continue

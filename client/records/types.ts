@@ -34,8 +34,8 @@ export type ActKind =
   | 'strikeRetraction'
   /** A succession, a release, paper totals or a declaration have enough signatures. */
   | ('succeeded' | 'released' | 'totalsAgreed' | 'declared')
-  /** A count begins after it has waited, or fails. */
-  | ('countBegun' | 'failed')
+  /** A count begins after it has waited, leaves too few ballots sealed, or fails. */
+  | ('countBegun' | 'sealed' | 'failed')
 
 /** The author of an act. */
 export interface Actor {
@@ -112,7 +112,7 @@ export interface ActRequest {
   /** From protocol version 5 on: its id in hexadecimal, and the number of elections that it names. */
   readonly id?: string
   readonly elections?: number
-  readonly [field: string]: string | number | readonly Lot[] | undefined
+  readonly [field: string]: string | number | true | readonly Lot[] | readonly string[] | undefined
 }
 
 /** Identifies a roll and, if the act published one part of the roll, that part. */

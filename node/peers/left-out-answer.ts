@@ -1,8 +1,8 @@
 /**
  * Serves the ballots that were left out of a closed election's bulletin board. A ballot is left out if its
- * voter was struck off the roll.
+ * voter was struck off the roll, or if it stayed sealed.
  */
-import { electionRecord, leftOutBallots } from '../../core/ledger/index.ts'
+import { electionRecord, leftOutBallots, leftOutCount } from '../../core/ledger/index.ts'
 import { decodeLeftOutRequest, encodePlacedBallot, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
@@ -19,7 +19,7 @@ export interface LeftOutSource {
 const BALLOTS_AT_ONCE = 2048
 
 /**
- * Yields the ballots of struck-off voters, starting at the requested position. Each ballot comes with its
+ * Yields the left-out ballots, starting at the requested position. Each ballot comes with its
  * position among the election's ballots. A long search pauses now and then, so that other work can run.
  */
 export async function* leftOutAnswer(
@@ -31,7 +31,7 @@ export async function* leftOutAnswer(
   const { uuid, from } = accepted(decodeLeftOutRequest(request))
   const state = chain.state()
   const record = electionRecord(state, uuid)
-  if (record === undefined || (record.paper?.leftOut ?? 0) === 0) return
+  if (record === undefined || leftOutCount(record) === 0) return
   for (let start = from; start < record.ballots; start += ballotsAtOnce) {
     for (const { position, id } of leftOutBallots(state, uuid, start, start + ballotsAtOnce)) {
       if (signal.aborted) return

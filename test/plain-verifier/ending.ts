@@ -1,8 +1,8 @@
-/** The release and the declaration of an election of protocol version 5 ("Closed elections"). */
+/** The release and the declaration of an election of protocol version 5 or later ("Closed elections"). */
 import { bigEndian, demand, demandSame, type Hex, hashHex, hexOf } from './basics.ts'
 import { provisionsOf } from './provisions.ts'
 import { type Declaration, type ElectionRecord, LOTS } from './record.ts'
-import { bodyOf, type Requested } from './requests.ts'
+import { ACCEPT, bodyOf, type Requested } from './requests.ts'
 import { bytes, container } from './ssz.ts'
 
 const DEFAULT_RELEASE_MS = 86_400_000
@@ -29,6 +29,10 @@ export function checkEnding(
   demand(record.voted === 0 || record.voted >= leastBallots, 'the count has fewer ballots than its minimum')
   demand(paper !== false || (struck === 0 && !totalsAct), 'an election without paper has paper ballots')
   demand(ending.release.length === 0 || release, 'too few registrars signed the release')
+  demand(
+    !stated.reconcile || (release && totalsAct),
+    'the count began without a release after the paper totals',
+  )
   if (release === undefined) {
     const deadline = (record.course?.[0]?.closesAt[0] ?? record.draft.closesAt) + releaseMs
     const isInTime = !needsRelease || (ending.count[0]?.begunAt ?? 0) >= deadline
@@ -59,8 +63,8 @@ function checkDeclaration(
     'the declaration names other figures',
   )
   demandSame(
-    [declaration.lots, declaration.reason],
-    [lots, signed.reason],
+    [declaration.lots, declaration.reason, record.reconciliation?.[0]?.isAccepted ?? false],
+    [lots, signed.reason, signed.act.startsWith(ACCEPT)],
     'the record has another declaration than the registrars signed',
   )
   return declaration

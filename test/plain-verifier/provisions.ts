@@ -10,6 +10,7 @@ interface Provisions {
   readonly releaseMs?: number
   readonly leastBallots?: number
   readonly maker?: true
+  readonly reconcile?: true
 }
 
 export function provisionsOf({ annex }: ElectionRecord): Provisions {

@@ -94,6 +94,12 @@ export interface ElectionRecord {
     declaration: List<Declaration>
   }>
   readonly requests?: List<{ successions: List<Succession> }>
+  readonly reconciliation?: List<{
+    struckWeight: number
+    isAccepted: boolean
+    sealed: List<{ ballots: number; weight: number }>
+  }>
+  readonly unstrikes?: List<List<Agreed>>
 }
 
 export interface Ceremony {
@@ -325,6 +331,14 @@ const requests = container({
   successions: list(container({ office: u8, leaving: b32, joining: b32, name: text(192), ...agreed }), 64),
 })
 
+const reconciliation = container({
+  struckWeight: u64,
+  hasNoDeadline: boolean,
+  isAccepted: boolean,
+  sealed: optional(container({ ballots: u32, weight: u64 })),
+})
+const unstrikes = list(container({ id: b32, ...agreed }), 1024)
+
 const withAnnex = { ...recordFields, annex: optional(annex) }
 const withCourse = { ...withAnnex, course: optional(course) }
 const withChanges = { ...withCourse, changes: optional(changes) }
@@ -332,6 +346,7 @@ const withReview = { ...withChanges, review: optional(review) }
 const withReturnKey = { ...withReview, returnKey: optional(RETURN_KEY) }
 const withEnding = { ...withReturnKey, ending: optional(ending) }
 const withRequests = { ...withEnding, requests: optional(requests) }
+const withReconciliation = { ...withRequests, reconciliation: optional(reconciliation) }
 /** A record ends after its last field that is not empty. */
 const FORMS = [
   recordFields,
@@ -342,6 +357,8 @@ const FORMS = [
   withReturnKey,
   withEnding,
   withRequests,
+  withReconciliation,
+  { ...withReconciliation, unstrikes: optional(unstrikes) },
 ]
 const formOf = (record: ElectionRecord) =>
   FORMS.findLast((form) => Object.keys(form).every((key) => key in record))!

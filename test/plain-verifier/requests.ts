@@ -7,6 +7,7 @@
 import { hexToBytes } from '@noble/hashes/utils.js'
 import { ROLL_RETRACTION, SUCCESSION } from './acts.ts'
 import { demand, type Hex } from './basics.ts'
+import { provisionsOf } from './provisions.ts'
 import {
   type Agreed,
   type ChangeRequest,
@@ -20,12 +21,19 @@ import { type Act, REGISTRAR } from './transactions.ts'
 import { credentialsIn, type Decided } from './voters.ts'
 
 /** The first byte of each act. The changes of plans have the lower ones. */
-const [CLOSE, MOVE] = ['03', '04']
+const [CANCEL, CLOSE, MOVE] = ['01', '03', '04']
 const [ROLL, STRIKE, TOTALS, RELEASE, DECLARE, SUCCEED] = ['20', '21', '23', '24', '25', '26']
+const UNSTRIKE = '27'
+export const ACCEPT = '40'
 
 const HOUR_MS = 3_600_000
 const LAPSE_MS = 96 * HOUR_MS
 const STRIKE_BODY = container({ voters: list(bytes(32), 128), step: uint(4) })
+const UNSTRIKE_BODY = container({
+  voters: list(bytes(32), 128),
+  tickets: list(bytes(32), 128),
+  step: uint(4),
+})
 const SUCCESSION_BODY = container({ office: uint(1), leaving: bytes(32), joining: bytes(32) })
 
 /** Decodes the body of an act. */
@@ -37,7 +45,7 @@ export interface Made {
   readonly reason: string
   /** The transaction with the last signature. */
   readonly last: Act
-  /** The number of strikes and changes of plans before it. */
+  /** The number of acts before it that void a release. */
   readonly revision: number
 }
 
@@ -46,6 +54,7 @@ export interface Requested extends Decided {
   readonly acts: readonly Act[]
   readonly revision: number
   readonly struck: number
+  readonly isVoided: boolean
   readonly totalsAct: Hex | undefined
   /** The release that the record names. Later strikes or changes have dropped any other. */
   readonly release: Made | undefined
@@ -60,6 +69,9 @@ class Progress implements Requested {
   release: Made | undefined
   declaration: Made | undefined
   successions = 0
+  unstrikes = 0
+  revision = 0
+  isVoided = false
   readonly #record: ElectionRecord
   readonly #holders: Hex[]
   readonly #strikeSteps: number[]
@@ -72,7 +84,6 @@ class Progress implements Requested {
   /** The waiting and the made strikes, by first credential. */
   readonly #strikes = new Map<Hex, { readonly seats: Set<number>; readonly lapsesAt: number }>()
   readonly #struck = new Set<Hex>()
-  #lists = 0
 
   constructor(record: ElectionRecord) {
     this.#record = record
@@ -82,10 +93,6 @@ class Progress implements Requested {
 
   get struck(): number {
     return this.#struck.size
-  }
-
-  get revision(): number {
-    return this.changes.length + this.#lists
   }
 
   get totals(): PaperTotals | undefined {
@@ -119,7 +126,7 @@ class Progress implements Requested {
     const { voters, step } = bodyOf(STRIKE_BODY, act)
     demand(step === this.#strikeSteps[seat], 'a strike is signed for another step')
     if (isRetraction) this.#strikeSteps[seat]!++
-    else this.#lists++
+    const { struck } = this
     for (const voter of voters.map((one) => this.#first.get(one) ?? one)) {
       if (this.#removed.has(voter)) continue
       const before = this.#strikes.get(voter)
@@ -130,6 +137,17 @@ class Progress implements Requested {
       else strike.seats.add(seat)
       if (strike.seats.size >= this.#record.draft.registrarThreshold) this.#struck.add(voter)
     }
+    if (this.#record.reconciliation ? this.struck > struck : !isRetraction) this.revision++
+  }
+
+  #unstrike(act: Hex): void {
+    for (const voter of bodyOf(UNSTRIKE_BODY, act).voters.map((one) => this.#first.get(one) ?? one)) {
+      demand(this.#struck.delete(voter), 'a strike was taken back that was not made')
+      this.#strikes.delete(voter)
+    }
+    for (const seat of this.#strikeSteps.keys()) this.#strikeSteps[seat]!++
+    this.unstrikes++
+    this.revision++
   }
 
   #sign(signed: Act, act: Hex, isSeated: boolean): void {
@@ -169,11 +187,15 @@ class Progress implements Requested {
     } else if (kind === TOTALS) {
       if (!isCertain) return false
       this.totalsAct = act
+      if (provisionsOf(this.#record).reconcile && last.time < ending![0]!.count[0]!.begunAt) this.revision++
       for (const other of this.#waiting.values()) if (other.act.startsWith(TOTALS)) other.seats.clear()
+    } else if (kind === UNSTRIKE) {
+      if (!isCertain) return false
+      this.#unstrike(act)
     } else if (kind === RELEASE) {
       if (!isListed(ending?.[0]?.release[0])) return false
       this.release = made
-    } else if (kind === DECLARE) {
+    } else if (kind === DECLARE || kind === ACCEPT) {
       if (!isCertain && !isListed(ending?.[0]?.declaration[0])) return false
       demand(
         isListed(ending?.[0]?.declaration[0]),
@@ -192,6 +214,8 @@ class Progress implements Requested {
 
   #change(request: ChangeRequest): void {
     this.changes.push(request)
+    if (request.change === CANCEL) this.isVoided = true
+    else this.revision++
     const { revoked, spare } = credentialsIn(request.change)
     if (revoked === undefined) return
     const first = this.#first.get(revoked) ?? revoked
@@ -215,5 +239,7 @@ export function followRequests(record: ElectionRecord, acts: readonly Act[]): Re
   for (const act of acts) progress.add(act)
   const listed = record.requests?.[0]?.successions.length ?? 0
   demand(progress.successions === listed, 'the registrars did not sign a succession')
+  const unstrikes = record.unstrikes?.[0]?.length ?? 0
+  demand(progress.unstrikes === unstrikes, 'the registrars took back other strikes than the record lists')
   return progress
 }

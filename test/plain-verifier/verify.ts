@@ -4,7 +4,7 @@
  * It was written from docs/specification/protocol.md and the text of the Belenios specification 3.1, without
  * the product's source, and imports only `@noble/*`. It shows that the page is enough for another
  * implementation. Change it only after the page, and from the page. It is slow, and has no limits on the size
- * of its input. Its lines about the record's annex, changes of plans, return codes and protocol version 5 are
+ * of its input. Its lines about the record's annex, changes of plans, return codes and versions 5 and 6 are
  * less independent: their authors knew the product's source.
  *
  * It refuses elections that were drafted before protocol version 4, and those with tickets. It does not
@@ -15,7 +15,8 @@
  *   record needs one of its transactions;
  * - that the administrator, registrars and trustees hold their offices in the network. So it counts a waiting
  *   signature of a removed key until its seat has a successor, and may then refuse a true record;
- * - the other elections of a request that names several, and that a lot belongs to a tie;
+ * - the other elections of a request that names several, that a lot belongs to a tie, and that a voided result
+ *   has uncertain ballots;
  * - the encrypted shares and complaints of the ceremony, and that its transactions have the certified
  *   messages;
  * - the proofs of ballots that were left out, the record's counters, and its roots of ids, strikes and
@@ -28,7 +29,7 @@
 import { checkDraftAndRoll, checkTotals, checkTrusteesActs } from './acts.ts'
 import { openArchive } from './archive.ts'
 import { type Ballot, checkBallot } from './ballots.ts'
-import { ascends, demand, type Hex, hash, ZEROS } from './basics.ts'
+import { ascends, demand, demandSame, type Hex, hash, ZEROS } from './basics.ts'
 import { certifiedTransactions, followChain, provedElection } from './chain.ts'
 import { checkEnding } from './ending.ts'
 import { type Counted, checkOutcome, type Inputs, type Result } from './outcome.ts'
@@ -62,6 +63,9 @@ export interface Verdict {
   readonly paper: PaperTotals | undefined
   /** Undefined while the result is provisional, and before protocol version 5. */
   readonly declaration: Declaration | undefined
+  /** The number of voters whose ballots stayed sealed, if there are any. */
+  readonly sealed?: number
+  readonly isVoided?: true
 }
 
 const TALLIED = 4
@@ -69,12 +73,12 @@ const STRUCK_OFF = 'ff'.repeat(32)
 const LEFT_OUT = container({ position: uint(8), transaction: byteList(2 ** 18) })
 
 /**
- * Checks that the board has every certified ballot except those of struck-off voters. Returns those that
+ * Checks that the board has every certified ballot except struck-off and sealed ones. Returns those that
  * count, and the ids of all in their order.
  */
 function checkBoard(
   inputs: Inputs,
-  { struck, validFrom }: Voters,
+  { struck, struckWeight, validFrom }: Voters,
   chunks: readonly Uint8Array[],
 ): { counted: Counted[]; ids: Hex[] } {
   const { election, record, archive } = inputs
@@ -84,7 +88,7 @@ function checkBoard(
     return { id, credential: ballot.credential, ciphertexts: checkBallot(election, id, ballot) }
   })
   const counting = new Map<Hex, Hex>()
-  const { oneBallot } = provisionsOf(record)
+  const { oneBallot, leastBallots = 0 } = provisionsOf(record)
   for (const { id, credential } of board) {
     demand(weights.has(credential), "a ballot's credential is not on the roll")
     demand(!struck.has(credential), 'the board has a ballot of a voter who is struck off')
@@ -94,9 +98,12 @@ function checkBoard(
   const ids = board.map(({ id }) => id)
   const leftOut = chunks.map(LEFT_OUT.decode)
   demand(ascends(leftOut.map(({ position }) => position)), 'the ballots that were left out do not ascend')
+  const sealed = record.reconciliation?.[0]?.sealed[0]
   for (const { position, transaction } of leftOut) {
     const json = ballotJson(transaction)
-    demand(struck.has(JSON.parse(json).credential), 'a ballot was left out, but its voter is not struck off')
+    const { credential } = JSON.parse(json)
+    demand(sealed || struck.has(credential), 'a ballot was left out, but its voter is not struck off')
+    if (!struck.has(credential)) counting.set(credential, hash(json))
     ids.splice(position, 0, hash(json))
   }
   demand(new Set(ids).size === ids.length, 'a ballot is on the board twice')
@@ -110,6 +117,17 @@ function checkBoard(
     struck.has(credential) ? STRUCK_OFF : (counting.get(credential) ?? ZEROS),
   )
   demand(list(bytes(32), 2 ** 20).root(places) === record.countingRoot, 'the record counts other ballots')
+  if (sealed) {
+    const weight = [...counting.keys()].reduce((sum, one) => sum + weights.get(one)!, 0)
+    demandSame(
+      sealed,
+      { ballots: counting.size, weight },
+      'other ballots stayed sealed than the record states',
+    )
+    demand(board.length === 0 && counting.size < leastBallots, 'enough ballots for a count stayed sealed')
+  }
+  const stated = record.reconciliation?.[0]?.struckWeight ?? struckWeight
+  demand(stated === struckWeight, 'the struck-off voters have another weight')
   const counted = board
     .filter(({ id, credential }) => counting.get(credential) === id)
     .map(({ credential, ciphertexts }) => ({ weight: weights.get(credential)!, ciphertexts }))
@@ -125,7 +143,7 @@ export function verify(evidence: Evidence): Verdict {
   const { record, ceremony } = provedElection(chain, evidence.election)
   demand(record.draft.uuid === evidence.uuid, 'the record is of another election')
   demand(record.safeguards[0]?.draftedAt, 'the election is older than protocol version 4')
-  demand(record.phase === TALLIED, 'the election has no result')
+  demand(record.result.length > 0, 'the election has no result')
   const archive = openArchive(evidence.archive, record.board[0])
 
   const signed = signedActs(networkId, record, certifiedTransactions(chain, evidence.blocks))
@@ -142,5 +160,15 @@ export function verify(evidence: Evidence): Verdict {
   const result = checkOutcome(inputs, counted)
   checkTrusteesActs(record, election, acts)
   const declaration = checkEnding(record, requested, archive.headAfter(ids))
-  return { networkId, result, paper: decided.totals, declaration }
+  const { isVoided } = requested
+  demand(isVoided === (record.phase !== TALLIED), 'the record and the registrars disagree on a voiding')
+  const sealed = record.reconciliation?.[0]?.sealed[0]?.ballots
+  return {
+    networkId,
+    result,
+    paper: decided.totals,
+    declaration,
+    ...(sealed && { sealed }),
+    ...(isVoided && { isVoided }),
+  }
 }

@@ -13,6 +13,8 @@ import type { Act } from './transactions.ts'
 export interface Voters {
   /** The credentials that are struck off or revoked. */
   readonly struck: ReadonlySet<Hex>
+  /** The weight of the voters who are struck off. */
+  readonly struckWeight: number
   /** For each spare, the number of ballots before it was given out; infinite if it never was. */
   readonly validFrom: ReadonlyMap<Hex, number>
 }
@@ -99,6 +101,7 @@ export function votersAfter(
   const { voters, totalWeight } = record.course?.[0]?.eligible[0] ?? record.roll[0]!
   const weight = [...valid.keys()].reduce((sum, one) => sum + weights.get(one)!, 0)
   demandSame([voters, totalWeight], [valid.size, weight], 'the record has other eligible voters')
-  for (const [credential, all] of valid) if (decided.isOnPaper(all)) struck.add(credential)
-  return { struck, validFrom }
+  const onPaper = [...valid].flatMap(([credential, all]) => (decided.isOnPaper(all) ? [credential] : []))
+  const struckWeight = onPaper.reduce((sum, one) => sum + weights.get(one)!, 0)
+  return { struck: new Set([...struck, ...onPaper]), struckWeight, validFrom }
 }

@@ -11,6 +11,7 @@ import {
   isSeriesId,
   isUnderWay,
   isVoid,
+  isVoided,
   madeChanges,
   provisionsOf,
   statusOf,
@@ -23,7 +24,7 @@ import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { localTime } from '../../office/local-time.ts'
 import { warn } from '../../office/message.ts'
 import { type WholePoll, type WholeSeries, wholePoll, wholeSeries } from '../../office/records/series.ts'
-import { oneLine } from '../../office/text.ts'
+import { count, oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { type DeclarationOptions, runVerifyDeclaration } from './declaration.ts'
@@ -101,7 +102,7 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: Context)
   const hasPaper = hasPaperBallots(recordFigures(record))
   const isEarly = problem === undefined && isUnderWay(record) && (record.paper?.withdrawn ?? 0) > 0
   const counted = isEarly ? record.voted : audit.report.counted
-  context.say(auditText(audit, isVoid(record) ? 'void' : counted))
+  context.say(auditText(audit, isVoid(record) && !isVoided(record) ? 'void' : counted))
   const hasRevoked = madeChanges(record).some(({ hadBallot }) => hadBallot)
   const whose = hasRevoked ? 'revoked codes and of any struck-off voters' : 'struck-off voters'
   if (hasPaper && audit.report.result !== undefined)
@@ -137,7 +138,7 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: Context)
   return { json, problem }
 }
 
-function urnText({ ballots, leftOut, revoked = 0, struck }: Urn): string {
+function urnText({ ballots, leftOut, revoked = 0, sealed, struck }: Urn): string {
   const onPaper =
     `${leftOut - revoked} of them are not in the record, ` +
     'because their voters voted on paper. The command has checked each of these ballots: enough ' +
@@ -146,6 +147,9 @@ function urnText({ ballots, leftOut, revoked = 0, struck }: Urn): string {
     `${ballots} electronic ballots were cast, including any that were replaced.`,
     ...(leftOut > revoked ? [onPaper] : []),
     ...(revoked > 0 ? [`The record leaves out ${revoked} whose code enough registrars have revoked.`] : []),
+    ...(sealed
+      ? [`The ballots of ${count(sealed, 'voter')} stayed sealed, because the draft demands more.`]
+      : []),
   ].join(' ')
 }
 
@@ -154,6 +158,7 @@ function checkedLines(record: ElectionRecord): readonly string[] {
   const { spares, oneBallot } = provisionsOf(record)
   const signed = [
     ...(madeChanges(record).length > 0 ? ['Enough registrars have signed each change.'] : []),
+    ...(record.unstrikes ? ['Enough registrars have signed for each strike that was taken back.'] : []),
     ...(record.ending?.declaration ? ['Enough registrars have signed the declaration.'] : []),
   ]
   if (isVoid(record)) return signed

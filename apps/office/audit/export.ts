@@ -10,7 +10,7 @@ import {
 } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
-import { type ElectionRecord, isRoster, statusOf } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isRoster, leftOutCount, statusOf } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { fetchPublished, savePublished } from '../appearance/published.ts'
 import { statusText } from '../changes/course.ts'
@@ -174,13 +174,14 @@ async function fetchBoard(
   })
 }
 
-function whoseLeftOut({ paper, changes }: ElectionRecord): string {
+function whoseLeftOut({ paper, changes, reconciliation }: ElectionRecord): string {
+  if (reconciliation?.sealed) return 'too few voters for a secret count'
   if (!changes?.leftOut) return 'voters who voted on paper'
   return changes.leftOut === paper?.leftOut ? 'revoked codes' : 'revoked codes and voters who voted on paper'
 }
 
 function checkExtends(path: string, draft: string, record: ElectionRecord): void {
-  const leftOut = record.paper?.leftOut ?? 0
+  const leftOut = leftOutCount(record)
   const compared = withFile(path, (earlier) => withFile(draft, (later) => compareArchives(earlier, later)))
   if (!compared.ok)
     throw new OfficeError(

@@ -34,10 +34,14 @@ import {
   type ElectionRecord,
   type ElectionStatus,
   eligibleOf,
+  fatalShortage,
   isDraft,
+  isVoided,
+  lacksTotals,
   madeChanges,
   missingPieces,
   openingOf,
+  provisionsOf,
   registrarsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
@@ -76,8 +80,12 @@ export function ballotsText(record: ElectionRecord): string {
   const { ballots, voted, roll, draft } = record
   if (exchangeIn(draft.questions) !== undefined)
     return `${voted} of ${count(roll?.voters ?? 0, 'ticket')} were exchanged, with ${count(ballots, 'ballot')}.`
+  if (isVoided(record)) return `Electronic ballots: ${ballots} cast, ${voted} in the voided result.`
   if (['cancelled', 'failed'].includes(statusOf(record)))
     return `Electronic ballots: ${ballots} cast, none counting.`
+  const { sealed } = record.reconciliation ?? {}
+  if (sealed)
+    return `Electronic ballots: ${ballots} cast, none counting, ${sealed.ballots} sealed because they are too few.`
   if (ballots === voted) return `Electronic ballots: ${ballots}.`
   if (madeChanges(record).some(({ hadBallot }) => hadBallot))
     return `Electronic ballots: ${ballots} cast, ${voted} counting, ${ballots - voted} replaced or cast with a revoked code.`
@@ -276,6 +284,9 @@ export function whyNoResult(read: CertifiedElection): string {
   const { draft, reason, course = {} } = read.record
   const cancelled = cancellationOf(read.record)
   const copy = course.successor === undefined ? '' : ` (its corrected copy is ${course.successor})`
+  const ended = isVoided(read.record)
+    ? 'was counted, but its result is voided'
+    : 'was cancelled and is not counted'
   const when = course.awaitsOpening ? 'by hand' : `on ${localTime(draft.opensAt)}`
   const waiting = waitingText(read)
   const opening = `opens ${when}${waiting === undefined ? '' : `; ${waiting}`}`
@@ -290,7 +301,7 @@ export function whyNoResult(read: CertifiedElection): string {
         ? `is closed and ${waiting}`
         : `is closed, and the ballots of voters who voted on paper are being removed from its board`,
     decrypting: `is closed and ${waiting}`,
-    cancelled: `was cancelled and is not counted${copy}: ${oneLine(cancelled?.request.reason ?? '')}`,
+    cancelled: `${ended}${copy}: ${oneLine(cancelled?.request.reason ?? '')}`,
     abandoned: `was abandoned: ${reason ?? 'no reason is given'}`,
     failed: `has failed and has no result${copy}: ${oneLine(reason ?? '')}`,
     tallied: 'has no result',
@@ -305,6 +316,8 @@ function waitText(record: ElectionRecord): string {
   const lines = awaitedLines(reconciliationOf(record), ENGLISH_CHANGES)
   const command = shell`psephos election release ${record.draft.uuid} --key REGISTRAR.key --home DIR`
   if (release !== undefined && awaits !== 'voting' && awaits !== 'others') return 'Its count is released.'
-  const canRelease = release === undefined && awaits !== 'ballots' && awaits !== 'others'
-  return [...lines, ...(canRelease ? [`Registrars release it with: ${command}`] : [])].join(' ')
+  const canRelease = release === undefined && fatalShortage(record) === undefined && awaits !== 'others'
+  const needsTotals = provisionsOf(record).reconcile && lacksTotals(record)
+  const first = needsTotals ? 'state the paper totals (psephos election paper), and then ' : ''
+  return [...lines, ...(canRelease ? [`Registrars ${first}release it with: ${command}`] : [])].join(' ')
 }

@@ -122,10 +122,13 @@ function reasonToWait(
   return company.cancelledAt > Math.max(0, closingOf(record) - releaseMsOf(record)) ? 'copy' : undefined
 }
 
-/** Whether the registrars have released the count. Closing a motion by hand releases it. */
+/** Whether the registrars have released the count. Closing a motion by hand does, unless it needs totals. */
 function isReleased(record: ElectionRecord): boolean {
   const isClosedByHand = record.changes?.made.at(-1)?.request.change.kind === 'close'
-  return record.ending?.release !== undefined || (isClosedByHand && isMotion(record))
+  return (
+    record.ending?.release !== undefined ||
+    (isClosedByHand && isMotion(record) && !provisionsOf(record).reconcile)
+  )
 }
 
 /**

@@ -276,9 +276,7 @@ function loadBoard(
     voted: withPlaces(NO_PLACES, placesIn(last)),
     further: withFurther(NO_FURTHER_BALLOTS, again),
     strikes,
-    withdrawn: listFrom(ROLL_DEPTH, marked.size === 0 ? 0 : voters, (voter) =>
-      marked.has(voter) ? lastOf(voter) : undefined,
-    ),
+    withdrawn: listFrom(ROLL_DEPTH, voters, (voter) => (marked.has(voter) ? lastOf(voter) : undefined)),
   }
 }
 

@@ -1,6 +1,7 @@
 /** Updates the parts of an election that several kinds of transaction change. */
 import { present } from '../../base/index.ts'
 import { withReason } from '../record/ending-ssz.ts'
+import { isVoided } from '../record/status.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type {
   Changes,
@@ -76,6 +77,8 @@ export function withStruckWeight(election: ElectionState, weight: bigint): Elect
 
 /** Notes an act that bears on which ballots count or how. An earlier release no longer holds. */
 export function revised(election: ElectionState): ElectionState {
+  // A voided result keeps the release that began its count.
+  if (isVoided(election.record)) return election
   return withEnding(election, { revision: (election.record.ending?.revision ?? 0) + 1, release: undefined })
 }
 

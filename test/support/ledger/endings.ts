@@ -15,8 +15,9 @@ import {
   seriesId,
   statusOf,
   type Transaction,
+  unstrikeAct,
 } from '../../../core/ledger/index.ts'
-import { aVote } from './changes.ts'
+import { aVote, credentialOf } from './changes.ts'
 import { aDraftWith } from './companions.ts'
 import {
   aDecryption,
@@ -41,6 +42,31 @@ export const RELEASE: Asked = (record) => ({ kind: 'release', figures: releaseFi
 
 export function declaring(...lots: readonly Lot[]): (record: ElectionRecord) => Act {
   return (record) => ({ kind: 'declare', figures: resultFigures(record), lots })
+}
+
+export const ACCEPT: Asked = (record) => ({
+  kind: 'declare',
+  figures: resultFigures(record),
+  lots: [],
+  acceptsDifference: true,
+})
+
+/** Returns the act that takes back the strikes of these test voters. */
+export function unstriking(...voters: readonly number[]): Asked {
+  return (record) => unstrikeAct(record, voters.map(credentialOf))
+}
+
+/** Returns the totals of paper ballots that all say no to the question of `aDraft`. */
+export function noOnPaper(ballots: number, weight: bigint = BigInt(ballots)): Act {
+  const details = { weight, invalid: [0n], numbers: [[]] }
+  return { kind: 'totals', totals: { ballots, counts: [[0n, weight]], details } }
+}
+
+/** Adds the blocks that release these elections, begin their counts and decrypt them. */
+export function releaseAndCount(chain: TestChain, ...uuids: readonly string[]): void {
+  agreeOn(chain, uuids, RELEASE)
+  extend(chain, [])
+  for (const uuid of uuids) decryptBy(chain, uuid)
 }
 
 /** Returns the act that gives one named party's seat to another. */

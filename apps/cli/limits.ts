@@ -173,3 +173,7 @@ export const ADMISSION_S = 3600
 export const ADMISSION_S_MAX: number = 7 * 86_400
 /** Minimum number of blocks in which the motion of an admission can become final. */
 export const ADMISSION_BLOCKS_MIN = 12
+/** How many blocks the motion of a lone validator gets to reach the chain, even while blocks come quickly. */
+export const LONE_MOTION_BLOCKS = 60
+/** How long validators get at least to approve an upgrade, unless theirs is a test network. */
+export const UPGRADE_APPROVAL_MS = 86_400_000

@@ -114,7 +114,7 @@ function defineUpgrade(propose: Command): void {
     .network()
     .description('change to another version of the protocol')
     .requiredNumber('--protocol <version>', 'the new version: one above the present', { min: 2, max: 65_535 })
-    .requiredNumber('--at <height>', 'the first height with the new version', { min: 1, max: HEIGHT_MAX })
+    .number(...HEIGHT)
     .timeout()
     .explain(UPGRADE_HELP)
     .runs(async () => (await import('./propose.ts')).runProposeUpgrade)
@@ -162,7 +162,10 @@ How to upgrade the protocol: psephos governance propose upgrade --help`
 const PROPOSE_HELP = `
 Without --at, the others have 24 times the network's notice to approve: a day if the notice is an hour. The
 answer says from which height on the change would hold, and up to which height it can be approved. Only one
-validator's seat can change at a time. New addresses need no approval, and hold at once.`
+validator's seat can change at a time. New addresses need no approval, and hold at once.
+
+A change of offices can be at most about eight days ahead. From protocol version 6 on, it overtakes the
+decisions for later heights, and drops those that no longer fit. The command names them first.`
 
 const ADDRESS_HELP = `
 How a node moves to another domain or port, from protocol version 5 on:
@@ -182,11 +185,10 @@ How four institutions upgrade the protocol of their network without stopping it:
   1. Each installs the new release and restarts its node, one institution after
      the other. Nothing changes yet, because the new release also speaks the old
      protocol. psephos status shows the newest version that a node knows.
-  2. One of them proposes the version and a height. The network makes one block
-     a second when it is quiet, and up to ten when it is busy, so a day has at
-     least 86,400. The height must leave all the others time to approve, and an
-     hour (3,600 blocks) after that.
-       $ psephos governance propose upgrade --protocol 5 --at 1300000 --home ./node
+  2. One of them proposes the version. The command chooses a height that leaves
+     the others about a day to approve, and says when that height will come. A
+     lone validator waits only a minute longer than the network's notice.
+       $ psephos governance propose upgrade --protocol 6 --home ./node
   3. The others look at the proposal and approve it. It is decided once three of
      the four have approved.
        $ psephos governance list --home ./node
@@ -197,8 +199,7 @@ How four institutions upgrade the protocol of their network without stopping it:
 A node without the new release warns in its log and in psephos status. It stops before that height with the
 error upgrade-needed. Install the release and start the node again; its home needs no change. The network
 goes on as long as three of the four nodes do. With fewer, it waits for the third; it never splits. To move
-the height, propose the same version with another height, and have it approved.
+the height, propose the same version with --at, and have it approved.
 
-Version 5 gives new elections an end: they are closed, counted and declared. Elections that were drafted
-before keep their rules, but keys that the validators have removed can no longer sign for them. Their seats
-can get successors. docs/guides/upgrading.md says what each version brings.`
+Elections keep the rules under which they were drafted. docs/guides/upgrading.md says what each version
+brings.`

@@ -16,7 +16,9 @@ import {
   unreachable,
 } from '../../../core/base/index.ts'
 import {
+  type Amended,
   type Amendment,
+  applies,
   type Conviction,
   changesValidators,
   isMovable,
@@ -26,12 +28,15 @@ import {
   newestOf,
   type OfficeChange,
   type OpenMotion,
+  overtakenBy,
   type Party,
   RELEASE,
   SETTLED_AHEAD,
 } from '../../../core/ledger/index.ts'
+import { localTime } from '../../office/local-time.ts'
 import { nameOf } from '../../office/names.ts'
 import type { Connection } from '../../office/network.ts'
+import { versionIn } from '../../office/risks.ts'
 import { indent } from '../../office/text.ts'
 import { addressLines } from './addresses.ts'
 import { heightText, isSameChange } from './intent.ts'
@@ -40,12 +45,14 @@ export interface GovernanceState {
   readonly read: CertifiedGovernance
   readonly genesis: CertifiedGenesis
   readonly convictions: readonly Conviction[]
+  readonly network: Amended
 }
 
 export async function readGovernanceState({ client, trust }: Connection): Promise<GovernanceState> {
   const { convictions } = await client.validators()
   const read = await client.governance()
-  return { read, genesis: certifiedGenesis(trust.genesis, read), convictions }
+  const network = { genesis: trust.genesis, inside: { amendments: read.amendments } }
+  return { read, genesis: certifiedGenesis(trust.genesis, read), convictions, network }
 }
 
 export function governanceJson(state: GovernanceState): object {
@@ -231,8 +238,14 @@ export function outcomeText(
   if (upgrade === undefined) return governanceText(state, home)
   return (
     `Decided: protocol version ${upgrade.version}, from height ${upgrade.from} on. ` +
-    'Every node needs a release that knows it by then.'
+    `Every node needs a release that knows it by then.\n${switchText(upgrade.from, state)}`
   )
+}
+
+/** Says when an upgrade takes effect. It counts from now, because the last block can be as old as a rest. */
+function switchText(from: number, { genesis }: GovernanceState): string {
+  const time = Date.now() + (from - genesis.height) * genesis.next.parameters.heartbeatMs
+  return `That is about ${localTime(time)}, or earlier if the network is busy.`
 }
 
 function waitingText(motion: OpenMotion, state: GovernanceState): string {
@@ -241,6 +254,7 @@ function waitingText(motion: OpenMotion, state: GovernanceState): string {
   const validatorsHave = missing === 1 ? 'One more validator has' : `${missing} more validators have`
   return [
     `Proposed: ${measure}, ${heightText(motion.measure)}, ${inTime(from, state)}.`,
+    ...(motion.measure.kind === 'upgrade' ? [switchText(from, state)] : []),
     `${validatorsHave} to approve it, up to height ${until}, ${inTime(until, state)}:`,
   ].join('\n')
 }
@@ -303,8 +317,16 @@ export function proposalLines({ measure }: OpenMotion, state: GovernanceState): 
   return [
     `${measureText(measure, state)}, ${heightText(measure)}`,
     ...keys,
-    ...addressLines(measure).map((line) => `  ${line}`),
+    ...[...addressLines(measure), ...overtakenLines(measure, state)].map((line) => `  ${line}`),
   ]
+}
+
+/** Names the decisions that a measure would drop. */
+export function overtakenLines(measure: Measure, state: GovernanceState): readonly string[] {
+  const dropped = applies('overtaking', versionIn(state.read)) ? overtakenBy(state.network, measure) : []
+  return dropped.map(
+    (one) => `This drops the decision: ${measureText(one.measure, state)}, ${heightText(one.measure)}.`,
+  )
 }
 
 function motionText(motion: OpenMotion, state: GovernanceState, home: string): string {

@@ -7,6 +7,7 @@ import type { CertifiedGovernance } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import {
+  applies,
   type Measure,
   type OpenMotion,
   signTransaction,
@@ -17,6 +18,7 @@ import { OfficeError, usageError } from '../../office/error.ts'
 import { LOOK_INTERVAL_MS } from '../../office/limits.ts'
 import type { Connection, NetworkOptions } from '../../office/network.ts'
 import type { SigningKey } from '../../office/offices.ts'
+import { versionIn } from '../../office/risks.ts'
 import { lookUntil, send } from '../../office/transact.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
@@ -33,6 +35,7 @@ import {
   readGovernanceState,
   type SentMotion,
 } from './decisions.ts'
+import { confirmEffects } from './effects.ts'
 import { defaultHeight } from './intent.ts'
 import { confirmUpgrade } from './releases.ts'
 import { requireMeant } from './short-id.ts'
@@ -87,6 +90,7 @@ export async function runGovernanceApprove(
     requireUsableAddresses(found.measure, state.genesis.at(Number.POSITIVE_INFINITY))
     if (id.length < SAFE_ID_DIGITS) await requireMeant(id, found, connection.client, state, context)
     else for (const line of addressLines(found.measure)) context.progress(line)
+    await confirmEffects(connection, found.measure, state, context)
     await confirmDelay(found.measure, state, context)
     await sendApproval(connection, validator, { ...found, decisions }, options, context)
   })
@@ -107,17 +111,22 @@ export async function sendApproval(
 
 /**
  * Warns if a measure takes effect later than the default height. At a terminal, also asks the operator
- * whether to continue. A late measure is risky, because its height cannot be changed once the measure is
- * decided. Protocol upgrades skip this check.
+ * whether to continue. A late measure is risky, because before protocol version 6 no other decision can
+ * overtake it. Protocol upgrades skip this check.
  */
-async function confirmDelay(measure: Measure, { genesis }: GovernanceState, context: Context): Promise<void> {
+async function confirmDelay(
+  measure: Measure,
+  { read, genesis }: GovernanceState,
+  context: Context,
+): Promise<void> {
   const { from } = measure
   if (measure.kind === 'upgrade' || from <= defaultHeight(genesis.height, genesis.next)) return
   const delay = durationText((from - genesis.height) * genesis.next.parameters.heartbeatMs)
   context.warn(`this motion applies only from height ${from} on, in about ${delay} on a quiet network`)
-  const what =
-    'It cannot be moved, and the party that it concerns cannot be removed before then. ' +
-    "If it changes a validator's seat, no other seat can change until then."
+  const what = applies('overtaking', versionIn(read))
+    ? 'Nothing changes until then, and the network does not rest.'
+    : 'It cannot be moved, and the party that it concerns cannot be removed before then. ' +
+      "If it changes a validator's seat, no other seat can change until then."
   if (await context.confirms([what])) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Propose the same with an earlier height')
 }

@@ -8,6 +8,7 @@
 import type { CertifiedGovernance } from '../../../client/index.ts'
 import {
   durationText,
+  equalBytes,
   fromHex,
   listText,
   ok,
@@ -18,6 +19,7 @@ import {
   toHex,
 } from '../../../core/base/index.ts'
 import {
+  type Amendment,
   APPROVAL_NOTICES,
   changesValidators,
   encodeMeasure,
@@ -38,6 +40,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/card.ts'
 import { isVacancy } from '../../office/founding/vacancy.ts'
+import { LONE_MOTION_BLOCKS, TESTNET_NOTICE_BLOCKS, UPGRADE_APPROVAL_MS } from '../limits.ts'
 
 /** A measure without the height at which it takes effect. */
 export type Intent =
@@ -171,6 +174,32 @@ export function defaultHeight(height: number, next: Genesis): number {
   return height + 1 + (1 + APPROVAL_NOTICES) * noticeBlocks(next)
 }
 
+/**
+ * Returns the height at which an upgrade takes effect by default. The network does not rest until then, so
+ * each block takes at most a heartbeat.
+ */
+export function upgradeHeight(height: number, next: Genesis): number {
+  const notice = noticeBlocks(next)
+  if (next.validators.length === 1) return height + 1 + LONE_MOTION_BLOCKS + notice
+  // A network that one institution founded may still have its short notice.
+  const day =
+    notice > TESTNET_NOTICE_BLOCKS ? Math.ceil(UPGRADE_APPROVAL_MS / next.parameters.heartbeatMs) : 0
+  return Math.max(defaultHeight(height, next), height + 1 + day + notice)
+}
+
+/** Returns the last height at which a key that the intent removes takes office; 0 if none was admitted. */
+function admissionHeight(intent: Intent, amendments: readonly Amendment[]): number {
+  const isUndone = ({ office, joining }: OfficeChange): boolean =>
+    intent.kind === 'offices' &&
+    intent.changes.some(
+      (own) => own.office === office && own.leaving && joining && equalBytes(own.leaving, joining.publicKey),
+    )
+  return (
+    amendments.findLast(({ measure }) => measure.kind === 'offices' && measure.changes.some(isUndone))
+      ?.measure.from ?? 0
+  )
+}
+
 /** Whether two measures differ at most in when they take effect. */
 export function isSameChange(one: Intent | Measure, other: Intent | Measure): boolean {
   const undated = (measure: Intent | Measure): Measure =>
@@ -188,30 +217,37 @@ export function heightText(measure: Measure): string {
 /**
  * Adds the height at which a measure takes effect: `at`, or by default a height that leaves the other
  * validators time to approve. `again` is the advice if the measure must wait for another change of validators.
+ * With `overtakes`, it need not wait for one of a later height.
  */
 export function scheduled(
   intent: Intent,
   at: number | undefined,
-  { height, amendments }: Pick<CertifiedGovernance, 'height' | 'amendments'>,
+  {
+    height,
+    amendments,
+    overtakes,
+  }: Pick<CertifiedGovernance, 'height' | 'amendments'> & { readonly overtakes?: boolean },
   next: Genesis,
   again = 'propose this again then',
 ): Result<Measure, IntentRefusal> {
   const notice = noticeBlocks(next)
   const first = height + 1 + notice
-  const from = at ?? defaultHeight(height, next)
-  if (from < first) {
-    const advice = intent.kind === 'upgrade' ? '' : '; leave out --at to give them time'
+  const wanted = at ?? (intent.kind === 'upgrade' ? upgradeHeight : defaultHeight)(height, next)
+  if (wanted < first)
     return refuse(
       'measure-invalid',
-      `height ${from} is too early; ` +
-        `the first possible is ${first}, and only if all others approve at once${advice}`,
+      `height ${wanted} is too early; the first possible is ${first}, ` +
+        'and only if all others approve at once; leave out --at to give them time',
     )
-  }
+  // A removal before the key's admission would have no effect. At the same height, the key never takes
+  // office.
+  const from = Math.max(wanted, admissionHeight(intent, amendments))
   const measure = { ...intent, from }
   if (encodeMeasure(measure).length > MAX_MEASURE_BYTES)
     return refuse('measure-invalid', 'the card has too many addresses; make one with one or two addresses')
   const other = amendments.find((one) => changesValidators(one.measure) && one.measure.from > height + 1)
   if (other === undefined || measure.kind === 'upgrade' || !changesValidators(measure)) return ok(measure)
+  if (overtakes && from < other.measure.from) return ok(measure)
   const time = durationText((other.measure.from - height) * next.parameters.heartbeatMs)
   return refuse(
     'measure-invalid',

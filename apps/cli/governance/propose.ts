@@ -5,13 +5,13 @@
 import type { CertifiedGovernance } from '../../../client/index.ts'
 import { ok, type Result, shell, toHex } from '../../../core/base/index.ts'
 import {
+  applies,
   atStep,
   type Genesis,
   type Measure,
   motionStep,
   newestOf,
   type Office,
-  type OpenMotion,
   PARAMETER_NAMES,
   RELEASE,
   signTransaction,
@@ -21,11 +21,15 @@ import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { checkAge } from '../../office/founding/founding.ts'
 import type { Connection } from '../../office/network.ts'
 import type { SigningKey } from '../../office/offices.ts'
+import { versionIn } from '../../office/risks.ts'
 import type { Context } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { requireUsableAddresses } from './addresses.ts'
+import type { GovernanceState } from './decisions.ts'
+import { confirmEffects } from './effects.ts'
 import { type DecideOptions, decide, withValidator } from './governance.ts'
 import {
+  defaultHeight,
   heightText,
   type Intent,
   type IntentRefusal,
@@ -35,6 +39,8 @@ import {
   parameterOf,
   scheduled,
 } from './intent.ts'
+
+type IntentOf = (decided: Genesis) => Result<Intent, IntentRefusal>
 
 export interface ProposeOptions extends DecideOptions {
   /**
@@ -52,7 +58,7 @@ export async function runProposeUpgrade(
     if (version > known)
       context.warn(
         `this release knows the protocol up to version ${known}: ` +
-          `install one that knows version ${version} before height ${options.at}`,
+          `install one that knows version ${version} before it takes effect`,
       )
     return ok({ kind: 'upgrade', version })
   }
@@ -89,18 +95,35 @@ export async function runProposeParameter(
   await propose((decided) => parameterOf(name, value, decided), options, context)
 }
 
-async function propose(
-  intentOf: (decided: Genesis) => Result<Intent, IntentRefusal>,
-  options: ProposeOptions,
-  context: Context,
-): Promise<void> {
-  await withValidator(options, context, async (connection, validator, { read, genesis }) => {
-    const intent = orFail(intentOf(genesis.at(Number.POSITIVE_INFINITY)))
-    const measure = orFail(scheduled(intent, options.at, read, genesis.next))
+async function propose(intentOf: IntentOf, options: ProposeOptions, context: Context): Promise<void> {
+  await withValidator(options, context, async (connection, validator, state) => {
+    const { read, genesis } = state
+    const measure = measureOf(intentOf, options.at, state)
     requireUsableAddresses(measure, genesis.at(Number.POSITIVE_INFINITY))
-    if (options.at === undefined) requireNew(measure, read.governance.motions)
+    if (options.at === undefined) requireNew(measure, read.governance)
+    await confirmEffects(connection, measure, state, context, options.at === undefined)
     await sendMotion(connection, validator, read, measure, options, context)
   })
+}
+
+/** Builds and schedules a measure. If it overtakes decided ones, its names mean the holders before those. */
+function measureOf(intentOf: IntentOf, at: number | undefined, { read, genesis }: GovernanceState): Measure {
+  const overtakes = applies('overtaking', versionIn(read))
+  const from = at ?? defaultHeight(read.height, genesis.next)
+  const afterAll = intentOf(genesis.at(Number.POSITIVE_INFINITY))
+  const isOffices = !afterAll.ok || afterAll.value.kind === 'offices'
+  const inTime = overtakes && isOffices ? intentOf(genesis.at(from)) : afterAll
+  const intent = inTime.ok ? inTime : afterAll
+  const sooner = overtakes
+    ? 'to overtake it, give an earlier height with --at'
+    : 'protocol version 6 can overtake it'
+  if (!intent.ok && intent.error.code === 'unknown-party' && intentOf(genesis.next).ok)
+    throw new OfficeError(
+      'unknown-party',
+      `this party's departure is decided already (psephos governance list); ${sooner}`,
+    )
+  const again = overtakes ? `${sooner}, or propose this again then` : undefined
+  return orFail(scheduled(orFail(intent), at, { ...read, overtakes }, genesis.next, again))
 }
 
 /** Proposes a measure, and reports the outcome. */
@@ -124,7 +147,12 @@ export async function sendMotion(
  * Refuses a proposal that differs from an open motion only in its height, because the two motions would split
  * the approvals. This check is skipped if the user gives `--at`.
  */
-function requireNew(measure: Measure, motions: readonly OpenMotion[]): void {
+function requireNew(measure: Measure, { motions, upgrade }: CertifiedGovernance['governance']): void {
+  if (measure.kind === 'upgrade' && upgrade?.version === measure.version)
+    throw new OfficeError(
+      'motion-exists',
+      `this is already decided, from height ${upgrade.from} on; to move it, give --at`,
+    )
   // Ignore open motions that take effect later than this proposal. Otherwise a party could propose its own
   // removal for next year, and this error would tell the other validators to approve that motion.
   const same = motions.find(({ measure: open }) => open.from <= measure.from && isSameChange(open, measure))

@@ -106,6 +106,14 @@ const justNow = (): string => new Date(Date.now() - 1000).toISOString()
 
 const KNOWN: ReadonlySet<RejectionCode> = new Set(['motion-exists', 'already-approved', 'stale-motion'])
 
+function approveAll(chain: TestChain): void {
+  const { id } = governance(chain.state).motions[0]!
+  extend(
+    chain,
+    ['validator 2', 'validator 3'].map((name) => anApproval(chain, name, id)),
+  )
+}
+
 const PROPOSE = ['propose', 'upgrade', '--protocol', '2', '--at', '500'] as const
 
 describe('psephos governance', () => {
@@ -135,10 +143,10 @@ describe('psephos governance', () => {
         nothing.stdout,
         /^Protocol version 1 holds at height 1\.\n\nNothing waits for approvals\.\n$/,
       )
-      const unknown = await run('validator 1', 'propose', 'upgrade', '--protocol', '6', '--at', '500')
+      const unknown = await run('validator 1', 'propose', 'upgrade', '--protocol', '99')
       assert.match(
         unknown.stderr,
-        /this release knows the protocol up to version 5: install one that knows version 6.*measure-invalid/s,
+        /this release knows the protocol up to version \d: install one that knows version 99.*measure-invalid/s,
       )
       const proposed = await run('validator 1', ...PROPOSE)
       assert.equal(proposed.exitCode, 0, proposed.stderr)
@@ -146,7 +154,7 @@ describe('psephos governance', () => {
       const id = toHex(governance(chain.state).motions[0]!.id)
       assert.match(
         proposed.stdout,
-        /^Proposed: protocol version 2, from height 500 on, in 498 blocks, 8 min at most\.\n2 more validators have to approve it, up to height 490, /,
+        /^Proposed: protocol version 2, from height 500 on, in 498 blocks, 8 min at most\.\nThat is about .*\n2 more validators have to approve it, up to height 490, /,
       )
       assert.ok(proposed.stdout.includes(`psephos governance approve ${id} --home DIR`))
 
@@ -157,7 +165,7 @@ describe('psephos governance', () => {
         ok: true,
         height: 3,
         protocol: 1,
-        knownTo: 5,
+        knownTo: NEWEST_VERSION,
         coming: [],
         convicted: [],
         needed: 3,
@@ -273,7 +281,7 @@ describe('psephos governance', () => {
       const early = await run('validator 1', 'propose', 'join', another)
       assert.match(
         early.stderr,
-        /^error: measure-invalid: only one validator .* from height 252 on, in .* at most; propose this again then\n$/,
+        /^error: measure-invalid: only one validator .* from height 252 on, in .* at most; .*--at, or propose this again then\n$/,
       )
     }))
 
@@ -318,6 +326,49 @@ describe('psephos governance', () => {
       const gone = await run('validator 3', 'propose', 'leave', 'registrar 2')
       assert.match(gone.stderr, /^error: unknown-validator: .* is not the home of a validator/)
     }))
+
+  it('chooses the height of an upgrade, says when it comes, and does not move a decided one', () =>
+    inTown(async ({ chain, run }) => {
+      const propose = () => run('validator 1', 'propose', 'upgrade', '--protocol', '6')
+      assert.match((await propose()).stdout, /from height 252 on, .*\nThat is about \w+day.* \d\d:\d\d /)
+      approveAll(chain)
+      assert.match((await propose()).stderr, /already decided, from height 252 on/)
+    }, 5))
+
+  it('removes a stolen key before its planned retirement, and names the dropped decision', () =>
+    inTown(async ({ chain, run }) => {
+      const leave = (at: string) => run('validator 1', 'propose', 'leave', 'registrar 3', '--at', at)
+      assert.match((await leave('2592000')).stderr, /too far away/)
+      await leave('9000')
+      approveAll(chain)
+      assert.match((await leave('9001')).stderr, /decided already .*an earlier height/)
+      const dropped = /This drops the decision: registrar 3 leaves as registrar, from height 9000 on/
+      assert.match((await leave('20')).stderr, dropped)
+      assert.match((await run(undefined, 'list')).stdout, dropped)
+      approveAll(chain)
+      assert.equal(genesisAt(chain.state, 20).registrars.length, 2)
+    }))
+
+  for (const version of [5, 6])
+    it(`keeps an admitted registrar from taking office, in version ${version}`, () =>
+      inTown(async ({ chain, run }) => {
+        const changes = [aChange('registrar', { joining: 'registrar 4' })]
+        extend(chain, [aMotionFor(chain, 'validator 1', { kind: 'offices', changes, from: 9000 })])
+        approveAll(chain)
+        await run('validator 1', 'propose', 'leave', 'registrar 4', '--at', '20')
+        approveAll(chain)
+        assert.equal(genesisAt(chain.state, 9000).registrars.length, 3)
+      }, version))
+
+  it("plans no departure of an election's last registrar in version 5, but removes a stolen key", () =>
+    inTown(async ({ chain, run }) => {
+      anOpenElection(chain, { draft: { registrars: [keyOf('registrar 1')], registrarThreshold: 1 } })
+      const leave = (...more: readonly string[]) =>
+        run('validator 1', 'propose', 'leave', 'registrar 1', ...more)
+      assert.match((await leave()).stderr, /measure-invalid: too few registrars would remain/)
+      const { stderr, stdout } = await leave('--at', '30')
+      assert.match(stderr + stdout, /can hand over its seat.*Proposed: /s)
+    }, 5))
 
   it('changes a parameter, from a height of the proposer’s choice', () =>
     inTown(async ({ run }) => {

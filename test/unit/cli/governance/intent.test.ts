@@ -134,6 +134,19 @@ describe('a proposal', () => {
     )
   })
 
+  it('of an upgrade leaves the others a day even with a short notice, and a lone validator a minute', () => {
+    const heights = [
+      [4, 3600],
+      [4, 60],
+      [4, 10],
+      [1, 60],
+    ].map(([validators = 0, noticeBlocks = 0]) => {
+      const genesis = aGenesis({ validators, noticeBlocks })
+      return unwrap(scheduled({ kind: 'upgrade', version: 6 }, undefined, read, genesis)).from
+    })
+    assert.deepEqual(heights, [90_101, 86_561, 351, 221])
+  })
+
   it('is never for a height beyond what can be decided, whatever the notice', () => {
     assert.ok((APPROVAL_NOTICES + 1) * MAX_NOTICE_BLOCKS < MAX_AHEAD_BLOCKS)
   })

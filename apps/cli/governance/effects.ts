@@ -1,0 +1,78 @@
+/** Checks what a change of offices does to other decisions and to elections, before a validator signs it. */
+
+import { exchangeIn } from '../../../core/election/internal.ts'
+import {
+  applies,
+  checkNear,
+  type ElectionRecord,
+  hasEnded,
+  type Measure,
+  statusOf,
+  vacantSeatsAt,
+} from '../../../core/ledger/index.ts'
+import { electionName } from '../../office/changes/requests.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import type { Connection } from '../../office/network.ts'
+import { versionIn } from '../../office/risks.ts'
+import type { Context } from '../context.ts'
+import { type GovernanceState, overtakenLines } from './decisions.ts'
+
+type Offices = Extract<Measure, { kind: 'offices' }>
+
+/**
+ * Refuses a distant change. Names the decisions that a change drops and the elections that it blocks, and at
+ * a terminal asks whether to go on. If it `isPlanned` and admits no successor, it may block no election.
+ */
+export async function confirmEffects(
+  connection: Connection,
+  measure: Measure,
+  state: GovernanceState,
+  context: Context,
+  isPlanned = false,
+): Promise<void> {
+  if (measure.kind !== 'offices') return
+  orFail(checkNear(state.network, measure, state.read.height + 1))
+  const lines = [...overtakenLines(measure, state)]
+  const blocked = (await blockedBy(connection, measure, state)).map(electionName).join(', ')
+  if (blocked !== '') {
+    const fault = `too few registrars would remain to seat a successor in ${blocked}`
+    if (isPlanned && measure.changes.every(({ joining }) => joining === undefined))
+      throw new OfficeError(
+        'measure-invalid',
+        `${fault}. Wait for the declaration, or upgrade to protocol version 6 first. ` +
+          'If the key must go all the same, give --at',
+      )
+    lines.push(
+      `From height ${measure.from} on, ${fault}. Until then, the leaving registrar can hand over its seat ` +
+        '(psephos change successor). Afterwards only protocol version 6 helps.',
+    )
+  }
+  if (lines.length > 0 && !(await context.confirms(lines)))
+    throw new OfficeError('not-confirmed', 'nothing was signed')
+}
+
+/**
+ * Returns the unfinished elections that could no longer seat a successor. Only protocol version 5 has any.
+ */
+async function blockedBy(
+  { client }: Connection,
+  measure: Offices,
+  { read, network }: GovernanceState,
+): Promise<readonly ElectionRecord[]> {
+  const version = versionIn(read)
+  const removes = measure.changes.some(({ office, leaving }) => office === 'registrar' && leaving)
+  if (!removes || !applies('successors', version) || applies('vacantSeats', version)) return []
+  const amendments = [...read.amendments, { measure, decided: read.height, isAccepted: true }]
+  const blocked: ElectionRecord[] = []
+  for (const summary of (await client.elections()).elections) {
+    if (hasEnded(summary) && !(summary.ending && statusOf(summary) === 'tallied')) continue
+    const { record } = await client.election(summary.uuid)
+    const { registrars, registrarThreshold, questions } = record.draft
+    if (hasEnded(record) && exchangeIn(questions) !== undefined) continue
+    const needed = Math.max(1, Math.min(registrarThreshold, registrars.length - 1))
+    const areEnough = (decided: typeof network): boolean =>
+      registrars.length - vacantSeatsAt(decided, record, Infinity).length >= needed
+    if (areEnough(network) && !areEnough({ ...network, inside: { amendments } })) blocked.push(record)
+  }
+  return blocked
+}

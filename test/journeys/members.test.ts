@@ -30,7 +30,7 @@ describe('an institution', () => {
     await city.runs(`psephos governance approve ${id} --home university`, PASSPHRASE, AGREE, CONFIRM)
     await city.sees('Decided:')
     await city.runs('psephos governance propose leave Notary --at 50000 --home DIR')
-    await city.runs('psephos governance propose upgrade --protocol 6 --at 90000 --home DIR', CONFIRM)
+    await city.runs('psephos governance propose upgrade --protocol 7 --home DIR', CONFIRM)
     await city.runs(`sed -i s,tcp/${port},tcp/${port + 2}, city/node.yaml`)
     await city.runs(`${city.looksUp('validators', 'propose address')} /ip4/127.0.0.1/tcp/${port + 2}`, AGREE)
     await city.sees(`tcp/${port + 2}`)

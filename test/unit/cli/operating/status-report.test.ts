@@ -15,7 +15,7 @@ describe('the report of a node', () => {
     const { consensus, ...between } = report
     assert.notEqual(consensus, undefined)
     assert.match(reportText(between), /\. It signs nothing at this moment\.\n/)
-    assert.match(text, /protocol +version 5; this node knows up to version 5\n/)
+    assert.match(text, /protocol +version 6; this node knows up to version 6\n/)
     const closed = { uuid: 'xVDErXArD7asnG', name: 'The bridge', awaits: 'standstill', until: 0 } as const
     const statuses = { ...report.statuses!, closed: 1, declared: 2 }
     const waiting = reportText(

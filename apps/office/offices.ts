@@ -20,6 +20,8 @@ export type SigningOffice = 'administrator' | 'registrar'
 /** What the office needs to sign a plan, and to wait until it is final. */
 export interface Session extends Connection {
   readonly key: SigningKey
+  /** The path of the key, beside which a registrar's notes are kept. */
+  readonly keyFile?: string
   readonly genesis: CertifiedGenesis
   readonly timeoutS: number
   readonly reporter: Reporter
@@ -50,7 +52,7 @@ export async function openSession(
       `the key in ${path} belongs to no ${office} of this network: the validators have removed "${name}". ` +
         'Its seats can get a successor (psephos change successor --help)',
     )
-  return { ...connection, ...waiting, genesis, key: { publicKey, privateKey } }
+  return { ...connection, ...waiting, genesis, key: { publicKey, privateKey }, keyFile: path }
 }
 
 /** Loads an unencrypted private key and finds the party that it belongs to. */

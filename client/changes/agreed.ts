@@ -28,7 +28,7 @@ export function signingKeys(record: ElectionRecord, act: Agreed): readonly Uint8
   return act.signers.map((seat) => holders[seat]!)
 }
 
-/** Returns the changes of plans, successions, release, paper totals and declaration, the oldest first. */
+/** Returns all acts that registrars have made, apart from the roll and the strikes, the oldest first. */
 export function agreedActs(
   record: ElectionRecord,
   genesis: Pick<CertifiedGenesis, 'nameOf'>,
@@ -51,7 +51,8 @@ export function agreedActs(
     act === undefined ? [] : [signed(act, dated(act, t.kinds[kind as 'release' | 'totals' | 'declare']))],
   )
   const changes = madeChanges(record).map((made) => signed(made, madeText(made, record.draft, words)))
-  return [...changes, ...successions, ...ends].sort((one, other) => one.time - other.time)
+  const unstrikes = (record.unstrikes ?? []).map((one) => signed(one, dated(one, t.kinds.unstrike)))
+  return [...changes, ...successions, ...unstrikes, ...ends].sort((one, other) => one.time - other.time)
 }
 
 /** Returns the heading of an election's {@link agreedActs}. */

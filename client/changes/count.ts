@@ -1,8 +1,8 @@
 /**
  * Writes why the count of a closed election waits, and the figures that registrars check before it begins.
  */
-import { awaitsCount, type ElectionRecord, type WithStatus } from '../../core/ledger/index.ts'
-import type { Reconciliation } from '../records/reconciliation.ts'
+import { awaitsCount, type ElectionRecord } from '../../core/ledger/index.ts'
+import { type Reconciliation, reconciliationOf } from '../records/reconciliation.ts'
 import { type ChangeWords, changeTime } from './words.ts'
 
 /** A figure of the reconciliation, ready to be drawn. */
@@ -55,7 +55,7 @@ export function reconciliationView(figures: Reconciliation, words: ChangeWords):
 }
 
 function doubtsOf(
-  { struckOff, halfSigned, cutOffStrikes, paperBallots = struckOff }: Reconciliation,
+  { struckOff, halfSigned, cutOffStrikes, paperBallots = struckOff, toBeSealed }: Reconciliation,
   { changes: { reconciliation: t }, format }: ChangeWords,
 ): readonly string[] {
   const doubts: string[] = []
@@ -63,34 +63,31 @@ function doubtsOf(
   else if (halfSigned > 0) doubts.push(t.unfinished({ voters: format.number(halfSigned) }))
   if (paperBallots !== struckOff)
     doubts.push(t.differs({ ballots: format.number(paperBallots), voters: format.number(struckOff) }))
+  if (toBeSealed !== undefined) doubts.push(t.staysSealed({ ballots: format.number(toBeSealed) }))
   return doubts
 }
 
 /** Says why the count of a closed election waits, and what happens at its deadline. */
 export function awaitedLines(
-  { awaits, deadline }: Pick<Reconciliation, 'awaits' | 'deadline'>,
+  { awaits, deadline, toBeSealed }: Pick<Reconciliation, 'awaits' | 'deadline' | 'toBeSealed'>,
   words: ChangeWords,
 ): readonly string[] {
-  if (awaits === undefined || deadline === undefined) return []
+  if (awaits === undefined) return []
   const t = words.changes
+  const fails = awaits === 'ballots' && toBeSealed === undefined
+  const why = awaits === 'ballots' && !fails ? t.course.seals : t.awaited[awaits]
   // The others may have later deadlines, and the counts begin together.
-  if (awaits === 'others') return [t.awaited.others]
-  const end = awaits === 'ballots' ? t.course.failsAt : t.course.deadline
-  return [t.awaited[awaits], end({ time: changeTime(deadline, words) })]
+  if (awaits === 'others' || deadline === undefined) return [why]
+  return [why, (fails ? t.course.failsAt : t.course.deadline)({ time: changeTime(deadline, words) })]
 }
 
-/**
- * Says that the voting has ended and why the count waits, in any protocol version. Takes a record or summary.
- */
-export function waitLines(
-  election: Pick<ElectionRecord, 'course' | 'ending'> & WithStatus,
-  words: ChangeWords,
-): readonly string[] {
+/** Says that the voting has ended and why the count waits, in any protocol version. */
+export function waitLines(election: ElectionRecord, words: ChangeWords): readonly string[] {
   const { heldUntil: deadline, reopenUntil = 0 } = election.course ?? {}
   if (deadline === undefined || !awaitsCount(election)) return []
   const t = words.changes.course
   const awaits = election.ending?.awaits
-  if (awaits !== undefined) return [t.closed, ...awaitedLines({ awaits, deadline }, words)]
+  if (awaits !== undefined) return [t.closed, ...awaitedLines(reconciliationOf(election), words)]
   const sentence = reopenUntil >= deadline ? t.heldByStandstill : t.heldByOthers
   return [sentence({ time: changeTime(deadline, words) })]
 }

@@ -9,10 +9,10 @@ import {
   type ElectionDraft,
   type ElectionRecord,
   isVoid,
+  isVoided,
   type MadeChange,
   madeChanges,
   type Withdrawal,
-  type WithStatus,
 } from '../../core/ledger/index.ts'
 import { waitLines } from './count.ts'
 import { type ChangeWords, changeTime } from './words.ts'
@@ -70,11 +70,12 @@ export function withdrawalLines(record: Changed, words: ChangeWords): readonly s
 /**
  * Says whether an election is cancelled, has failed, has another closing, or waits for its opening or count.
  */
-export function courseLines(record: Changed & WithStatus, words: ChangeWords): readonly string[] {
+export function courseLines(record: ElectionRecord, words: ChangeWords): readonly string[] {
   const t = words.changes
   const cancellation = cancellationOf(record)
   if (cancellation !== undefined) {
-    const sentence = cancellation.signers.length === 0 ? t.course.withdrawn : t.course.cancelled
+    const ofRegistrars = isVoided(record) ? t.course.voided : t.course.cancelled
+    const sentence = cancellation.signers.length === 0 ? t.course.withdrawn : ofRegistrars
     return [sentence({ time: changeTime(cancellation.time, words) }), reasonLine(cancellation, words)]
   }
   if (isVoid(record)) return failureLines(record, words)

@@ -30,11 +30,11 @@ export function provisionLines(election: WithCompanion, words: ChangeWords): rea
 
 function countLines(election: WithCompanion, { changes, format }: ChangeWords): readonly string[] {
   const t = changes.provisions
-  const { paper, release, releaseMs, countMs, leastBallots } = provisionsOf(election)
+  const { paper, release, reconcile, releaseMs, countMs, leastBallots } = provisionsOf(election)
   const wait = { duration: format.duration(releaseMsOf(election)) }
   return [
     ...(paper === undefined ? [] : [paper ? t.paper : t.noPaper]),
-    ...(release ? [t.release(wait)] : []),
+    ...(release ? [reconcile ? t.reconcile : t.release(wait)] : []),
     ...(!release && releaseMs !== undefined ? [t.longestWait(wait)] : []),
     ...(leastBallots === undefined ? [] : [t.leastBallots({ count: format.number(leastBallots) })]),
     ...(countMs === undefined ? [] : [t.longestCount({ duration: format.duration(countMs) })]),

@@ -7,6 +7,8 @@ import {
   eligibleOf,
   lacksTotals,
   provisionsOf,
+  sealsFewBallots,
+  tooFewBallots,
   undecidedStrikes,
   votersOnPaper,
 } from '../../core/ledger/index.ts'
@@ -20,6 +22,8 @@ export interface Reconciliation {
   readonly counting: number
   /** The draft's minimum of `counting`, if it has one. */
   readonly leastBallots?: number
+  /** The ballots of a closed election that are fewer than the minimum, and that its count would seal. */
+  readonly toBeSealed?: number
   /** The ballots that would count, but are never decrypted because they are fewer than that minimum. */
   readonly sealed?: number
   /** The voters who are struck off, including `waitingTickets`. */
@@ -52,12 +56,14 @@ export function reconciliationOf(record: ElectionRecord): Reconciliation {
   const [roll, totals] = [eligibleOf(record), agreedTotals(record)]
   const waitingTickets = tickets?.waiting ?? 0
   const deadline = countDeadlineOf(record)
+  const wouldSeal = awaitsCount(record) && tooFewBallots(record) !== undefined && sealsFewBallots(record)
   return {
     ...(roll && { eligible: roll.voters }),
     cast: record.ballots,
     counting: record.voted,
     ...(leastBallots !== undefined && { leastBallots }),
     ...(record.reconciliation?.sealed && { sealed: record.reconciliation.sealed.ballots }),
+    ...(wouldSeal && { toBeSealed: record.voted }),
     struckOff: votersOnPaper(record) + waitingTickets,
     waitingTickets,
     halfSigned: undecidedStrikes(record),

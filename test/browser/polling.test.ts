@@ -95,7 +95,7 @@ describe('two registrars while people vote', () => {
         await first.getByRole('button', { name: 'Tick off 1 voter' }).press('Enter')
         await sees(first, '2 voters are ticked off')
         await first.getByRole('link', { name: 'Review 2 voters' }).press('Enter')
-        await sees(first, 'This takes effect with the last signature, and is then final.')
+        await sees(first, 'Check these names against')
         await first.getByLabel('Passphrase of your key').fill(PASSPHRASE)
         await strike(first)
         await sees(first, /2 paper voters can still be counted twice.*Ask registrar-2 to sign/s)
@@ -111,7 +111,7 @@ describe('two registrars while people vote', () => {
         await second.getByRole('button', { name: 'Import' }).press('Enter')
         await sees(second, 'voters that the desk has not checked?')
         await second.getByRole('button', { name: 'Yes, I rely on the other registrar' }).press('Enter')
-        await sees(second, 'You cannot undo this step.')
+        await sees(second, 'Check these names against')
         await strike(second)
 
         const { paper, voted } = (await town.client.election(uuid)).record

@@ -35,6 +35,7 @@ describe('a corrected election', () => {
     await clerk.runs(
       `psephos roll publish UUID copy/roll.json ${lists} --key registrar-1.key --home DIR`,
       CONFIRM,
+      ['Do these ballots still count?', 'yes'],
       CONFIRM,
     )
     await town.opens()

@@ -23,12 +23,20 @@ import {
   NEWEST_VERSION,
   type PlanChange,
   seriesId,
+  unstrikeAct,
 } from '../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { atADesk } from '../support/desk/desk.ts'
 import { paperTotals, replaceRegistrar } from '../support/desk/ending.ts'
 import { visibleHtml } from '../support/desk/page-rules.ts'
-import { aRequest, aSignature, placesOf, published, replacing } from '../support/ledger/changes.ts'
+import {
+  aRequest,
+  aSignature,
+  credentialOf,
+  placesOf,
+  published,
+  replacing,
+} from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import {
   type Asked,
@@ -105,9 +113,11 @@ function* play(
   const limits = { replace: 3, extend: 8, withdraw: 1 }
   const asked = new Map<string, { readonly by: number; readonly request: ChangeRequest }>()
   const strikers = new Set<number>()
+  const undoers = new Set<number>()
   const times = (count: number, owed: Owed): Owed[] => Array(count).fill(owed)
   const book = (): readonly Owed[] => [
     ...times(asked.size, 'change'),
+    ...times(undoers.size, 'change'),
     ...times(strikers.size % 2, 'strike'),
     ...times(made.replace, 'letter'),
     ...times(Math.min(made.extend, 1) + made.withdraw, 'message'),
@@ -117,8 +127,14 @@ function* play(
       if (strikers.has(by)) continue
       strikers.add(by)
       extend(chain, [aStrike(chain, uuid, `registrar ${by}`, [3])])
+    } else if (act === 'unstrike' && strikers.size === 2) {
+      if (undoers.has(by)) continue
+      extend(chain, [
+        askedBy(chain, `registrar ${by}`, uuid, unstrikeAct(recordOf(chain, uuid), [credentialOf(3)])),
+      ])
+      if (undoers.add(by).size === 2) for (const signers of [strikers, undoers]) signers.clear()
     } else if (act === 'unstrike') {
-      if (strikers.size === 2 || !strikers.delete(by)) continue
+      if (!strikers.delete(by)) continue
       extend(chain, [aStrike(chain, uuid, `registrar ${by}`, [3], true)])
     } else if (act === 'retract') {
       const own = [...asked].find(([, one]) => one.by === by)
@@ -168,13 +184,15 @@ function* ending(
   hasPaper: boolean,
 ): Generator<[string, readonly Owed[]]> {
   const totals: readonly Owed[] = hasPaper ? ['totals'] : []
+  // Commands can release this count before its totals, but the desk asks for the totals first.
+  const next = hasPaper ? 'totals' : 'release'
   const sign = (by: number, act: Asked, isRetraction = false): unknown =>
     extend(chain, [askedBy(chain, `registrar ${by}`, uuid, act, isRetraction)])
   for (const isRetraction of [false, true, false]) {
-    yield [uuid, [...untilCount, ...totals, 'release']]
+    yield [uuid, [...untilCount, next]]
     sign(1, RELEASE, isRetraction)
   }
-  yield [uuid, [...untilCount, ...totals, 'release']]
+  yield [uuid, [...untilCount, next]]
   sign(2, RELEASE)
   extend(chain, [])
   yield [uuid, totals]

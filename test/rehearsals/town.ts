@@ -122,6 +122,8 @@ async function hold(scene: Scene): Promise<void> {
   for (const desk of [clerk, registrar]) {
     await toTasks(desk, NAME)
     await countPaper(desk, scene.paper, { Blank: 0, Yes: yes, No: scene.paper - yes })
+  }
+  for (const desk of [clerk, registrar]) {
     await toTasks(desk, NAME)
     await signTask(desk, 'Release the count')
   }

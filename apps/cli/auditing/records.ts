@@ -78,7 +78,7 @@ export async function runExport(
       return {
         ...(of === 'poll' && { electorate }),
         ...about,
-        ...courseFields(record.course),
+        ...courseFields(record),
         ...(proofs && { proofs }),
         ...(hints[i] && { hints: hints[i] }),
         ...(companion && { companion }),

@@ -129,7 +129,7 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: Context)
     ok: problem === undefined,
     phase,
     status: statusOf(record),
-    ...courseFields(record.course),
+    ...courseFields(record),
     height,
     time: isoTime(time),
     ...(urn && { urn }),

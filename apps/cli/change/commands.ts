@@ -26,7 +26,7 @@ export function defineChange(program: Command): void {
 
   asking(
     'cancel',
-    'cancel an election, so that its ballots are never counted, or give up a count after a day',
+    'cancel an election before its count, give up a count after a day, or void an uncertain result',
   )
     .examples('psephos change cancel UUID --reason "A name is misspelt" --key registrar.key --home DIR')
     .runs(async () => (await import('./ask.ts')).runCancel)

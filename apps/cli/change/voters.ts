@@ -8,7 +8,7 @@ import type { NetworkOptions } from '../../office/network.ts'
 import { type PapersRegisters, withPapersRegisters } from '../../office/series/people.ts'
 import { notePerson } from '../../office/spares/added.ts'
 import { type Decision, missedPapers, planVoterChange, unseenProblems } from '../../office/spares/plan.ts'
-import { entryText } from '../../office/spares/words.ts'
+import { entryText, mayHidePaperBallot } from '../../office/spares/words.ts'
 import { oneLine } from '../../office/text.ts'
 import { labelOf } from '../../office/voters/compare.ts'
 import { Directory, type Person, personKey } from '../../office/voters/directory.ts'
@@ -67,6 +67,7 @@ const changing =
       }
       const plan = await planVoterChange(client, voters, decision, key)
       const notes = plan.summary.map((line) => textOf(line))
+      if (mayHidePaperBallot(plan)) notes.push(textOf((t) => t.ending.paperFirst))
       if (plan.hasReturnCodes) notes.push(textOf((t) => t.returnCodes.handOut))
       const reported = await confirmAndSign(session, plan, [...notes, ...doubts], context)
       const entries = (await withRegistersOf(client, id, options, loadVoterRegister)).changes
@@ -138,7 +139,8 @@ function voterIn({ people }: VoterRegister, name: string): Person {
   )
 }
 
-function requireNameless(reason: string | undefined, { name }: Person): void {
+/** Fails if a public reason has all parts of a voter's name. */
+export function requireNameless(reason: string | undefined, { name }: Person): void {
   const words = (text = ''): readonly string[] =>
     text
       .split(/[^\p{L}\p{M}\p{N}]+/u)

@@ -125,11 +125,13 @@ A closed election takes no ballots, but registrars can still strike off voters, 
 it. Its count waits if the draft says "paper" or "release", if a request or strike lacks signatures, or if the
 network stood still. Otherwise it begins at the closing, and this command is not needed.
 
-The command shows the ballots that count, the voters who are struck off, and the paper ballots. Compare them with
-your own lists. The count begins when as many registrars as must sign the roll have given the command, or else at
-the deadline. If a voter is struck off or anything changes in between, all must sign again.
+The command shows the ballots that count, the voters who are struck off, and the paper ballots. Compare them
+with your own lists. The count begins when as many registrars as must sign the roll have given the command, or
+else at the deadline. With "reconcile" there is no deadline, and the paper totals come first. If a voter is
+struck off or anything changes in between, all must sign again.
 
-A count with fewer ballots than the draft's leastBallots cannot be released. It needs protocol version 5.`
+With paper ballots or in a poll, fewer electronic ballots than the draft's leastBallots stay sealed. In other
+elections, and before protocol version 6, such a count cannot be released. It needs protocol version 5.`
 
 const DECLARE_HELP = `
 A result is provisional until as many registrars as must sign the roll have declared it. Afterwards nothing can
@@ -256,6 +258,8 @@ These optional fields say how the election ends. They need protocol version 5; a
   paper                    true: voters can also vote on paper, so the result needs paper totals, and the count \
 waits for a release. false: registrars can neither strike off voters nor add paper totals
   release                  true: the count waits for \`psephos election release\` (default: as paper)
+  reconcile                true, with paper: the release needs agreed paper totals, and no deadline begins \
+the count. Recommended. Needs protocol version 6
   releaseWithin            such as 3d: how long the count waits at most, while the network runs (default: 1d)
   countWithin              how long the count may take before it fails (default: 30d)
   leastBallots             the trustees never decrypt fewer ballots, to keep them secret (default: no minimum)

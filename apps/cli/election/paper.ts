@@ -7,6 +7,8 @@ import {
   registrarsOf,
   seatOf,
 } from '../../../core/ledger/index.ts'
+import { readFamily } from '../../office/changes/scope.ts'
+import { reopeningProblems } from '../../office/ending/release.ts'
 import { readBytesAs } from '../../office/files.ts'
 import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limits.ts'
 import { nameOf } from '../../office/names.ts'
@@ -19,7 +21,7 @@ import { fateOf } from '../../office/records/paper-standing.ts'
 import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
 import { timeAfter } from '../../office/requests/send.ts'
 import { oneLine } from '../../office/text.ts'
-import { requireApproval } from '../confirm.ts'
+import { requireApproval, warnOfProblems } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
@@ -39,6 +41,8 @@ export async function runPaper(
     const plan = planTotals(record, key.publicKey, totals, timeAfter(time))
     if (sheetOf(record).hasDetails && totals.details === undefined) context.warn(WITHOUT_RANKINGS)
     if (!plan.isStated) {
+      const { all } = await readFamily(client, uuid)
+      warnOfProblems(context, { problems: reopeningProblems(all, timeAfter(time)) })
       const lines = [...account, ...planLines(session, record, plan)]
       const declined = 'no count was stated; correct the totals, then state them again'
       record = await signTotals(await requireApproval(context, plan, lines, declined), session)

@@ -90,7 +90,7 @@ export async function runList(options: NetworkOptions, context: Context): Promis
     const status = statusOf(election)
     const exchangeFor = exchanges.get(uuid)
     const voters = (course?.eligible ?? roll)?.voters ?? 0
-    const common = { uuid, name, phase, status, voters, ballots, voted, ...courseFields(course) }
+    const common = { uuid, name, phase, status, voters, ballots, voted, ...courseFields(election) }
     return exchangeFor === undefined ? common : { ...common, exchangeFor }
   })
   context.end({ ok: true, height, elections: views, polls, ...(omitted > 0 && { omitted }) })

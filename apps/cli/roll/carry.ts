@@ -1,6 +1,7 @@
 /** Implements `psephos roll carry`. */
 import { electionName } from '../../office/changes/requests.ts'
-import { paperVotersOf } from '../../office/spares/carried-strikes.ts'
+import { noteCarried } from '../../office/ending/carried-notes.ts'
+import { type CarriedStrikes, paperVotersOf } from '../../office/spares/carried-strikes.ts'
 import { oneLine } from '../../office/text.ts'
 import { checkRegisters, planStrikes, requireAllStruck, signStrikes } from '../../office/voters/strike.ts'
 import { requireAgreement } from '../change/signing.ts'
@@ -17,7 +18,8 @@ export function runCarry(uuid: string, options: Options, context: Context): Prom
   return withOffice('registrar', options, context, async (session) => {
     const { client, key } = session
     const read = await client.election(uuid)
-    const { original, voters, absent } = await paperVotersOf(client, read.record, options)
+    const carried = await paperVotersOf(client, read.record, options)
+    const { original, voters, absent } = carried
     const advice = 'so no voter was struck off. Give that one'
     const doubts = [
       ...(await checkRegisters(
@@ -35,26 +37,38 @@ export function runCarry(uuid: string, options: Options, context: Context): Prom
         advice,
       )),
     ]
-    for (const name of absent)
-      context.warn(
-        `"${oneLine(name)}" voted on paper, but is not on the roll of the copy. ` +
-          'If the copy has this voter under another name, use psephos roll strike.',
-      )
+    warnOfAbsent(carried, context)
     const common = { ok: true, election: uuid, voters: voters.length, absent } as const
     if (voters.length === 0) {
       context.say(`No voter of the copy was struck off in ${original.record.draft.uuid}.`)
       return context.end({ ...common, done: false })
     }
     const plan = await planStrikes(session, [{ read }], voters, context)
-    const who = voters.length === 1 ? 'This voter' : `These ${voters.length} voters`
     const lines = [
-      `${who} voted on paper in ${electionName(original.record)}, and will be struck off its copy:`,
-      ...voters.map(({ name }) => `  ${oneLine(name)}`),
+      ...carriedLines(carried),
       ...new Set(doubts),
-      'Sign only if their paper ballots stay valid. They can then not vote again. This cannot be undone.',
+      'Sign only if their paper ballots stay valid. They can then not vote again.',
     ]
-    const struck = await signStrikes(await requireAgreement(plan, lines, context), session)
+    const approved = await requireAgreement(plan, lines, context)
+    await noteCarried(session, uuid, voters)
+    const struck = await signStrikes(approved, session)
     requireAllStruck(struck)
     context.end({ ...common, done: true, ...reportElection(struck[0]!, context) })
   })
+}
+
+export function carriedLines({ original, voters }: CarriedStrikes): readonly string[] {
+  const who = voters.length === 1 ? 'This voter' : `These ${voters.length} voters`
+  return [
+    `${who} voted on paper in ${electionName(original.record)}, and will be struck off its copy:`,
+    ...voters.map(({ name }) => `  ${oneLine(name)}`),
+  ]
+}
+
+export function warnOfAbsent({ absent }: CarriedStrikes, context: Context): void {
+  for (const name of absent)
+    context.warn(
+      `"${oneLine(name)}" voted on paper, but is not on the roll of the copy. ` +
+        'If the copy has this voter under another name, use psephos roll strike.',
+    )
 }

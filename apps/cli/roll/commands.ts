@@ -112,9 +112,7 @@ The other registrars must then sign again.`)
     )
     .runs(async () => (await import('./roll.ts')).runSign)
   defineReturnKey(roll)
-  roll
-    .command('strike')
-    .networkWithKey("a registrar's private key")
+  findingVoters(roll.command('strike'))
     .description('strike off voters who voted on paper, so that their electronic ballots do not count')
     .argument('<uuid>')
     .argument(
@@ -122,20 +120,16 @@ The other registrars must then sign again.`)
       'who voted on paper: ' +
         "a name or id of the list of voters, a credential, or the code of a voter's telephone, per line",
     )
-    .option('--register <file...>', 'who has which credential: register.csv, or the entries of voters')
-    .option('--voters <file>', 'the list of all voters, if the register has only those who enrolled')
-    .option('--voters-mapping <file>', 'the saved mapping of that list; the other options describe <file>')
-    .option('--despite-register', 'use a register that is not the one with which you signed the roll')
-    .option('--station <name>', 'the polling station that took the codes, as the voters typed it')
     .option('--retract', 'take your signature back for those of these voters who are not struck off yet')
     .listOfPeople()
     .yes()
     .timeout()
     .explain(`
-Voters can be struck off from the time when the election is ready until its count begins. This cannot be undone. A
+Voters can be struck off from the time when the election is ready until its count begins. A
 voter is struck off when as many registrars as must sign the roll have given this command, each with a list
 that they have checked. If your list grows, give the longer file again: the command only adds the new voters.
 From protocol version 5 on, a strike that lacks signatures lapses after four days, and can be retracted.
+From version 6 on, the registrars can take back a strike that is made (\`psephos roll unstrike\`).
 
 Give the register with which you signed the roll, never a newer file from another registrar: the register
 decides whose ballot is taken out. If you signed with --register, the command refuses any other.
@@ -167,6 +161,7 @@ voter's credential, and whether a ballot was cast with it.`)
         '--key ./town/registrar-1.key --home ./town/node-1',
     )
     .runs(async () => (await import('./strike.ts')).runStrike)
+  defineUnstrike(roll)
   defineCarry(roll)
   roll
     .command('voted')
@@ -204,11 +199,48 @@ function signing(command: Command): Command {
     .option(...OLD_REGISTER)
     .option(...OTHER_REGISTERS)
     .choice(...MISSING)
+    .choice(
+      '--earlier-paper <what>',
+      "for a corrected copy: whether its original's paper ballots still count",
+      ['count', 'void'],
+    )
     .yes('sign without asking')
     .listOfPeople()
     .option(...DESPITE_EXCHANGE)
     .option(...WITHOUT_ABANDONED)
     .timeout()
+}
+
+/** Adds the options of the commands that find the voters of a list in a register. */
+function findingVoters(command: Command): Command {
+  return command
+    .networkWithKey("a registrar's private key")
+    .option('--register <file...>', 'who has which credential: register.csv, or the entries of voters')
+    .option('--voters <file>', 'the list of all voters, if the register has only those who enrolled')
+    .option('--voters-mapping <file>', 'the saved mapping of that list; the other options describe <file>')
+    .option('--despite-register', 'use a register that is not the one with which you signed the roll')
+    .option('--station <name>', 'the polling station that took the codes, as the voters typed it')
+}
+
+function defineUnstrike(roll: Command): void {
+  findingVoters(roll.command('unstrike'))
+    .description("take back a wrong strike, so that the voter's electronic ballot counts again")
+    .argument('<uuid>')
+    .argument('<file>', 'who was struck off by mistake, in the form that `roll strike` reads')
+    .option('--reason <text>', 'the public reason, without names; leave it out to join a request that waits')
+    .listOfPeople()
+    .yes()
+    .timeout()
+    .explain(`
+As many registrars as must sign the roll give this command with the same voters, before the count begins. Then
+correct the station's list, because \`roll strike\` with the old one would strike these voters off again.
+
+It needs an election of protocol version 6. A ticket that the trustees have begun to open stays struck off.`)
+    .examples(
+      'psephos roll unstrike UUID wrong.csv --reason "Wrong line ticked" --register ./letters/register.csv ' +
+        '--key ./town/registrar-1.key --home ./town/node-1',
+    )
+    .runs(async () => (await import('./strike.ts')).runUnstrike)
 }
 
 function defineCarry(roll: Command): void {

@@ -29,6 +29,7 @@ import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { reportPapers } from '../series/registrar.ts'
 import { confirmAllotment, type ListOption, listInUse } from '../voters.ts'
+import { type EarlierPaperOptions, settleEarlierPaper } from './earlier-paper.ts'
 import { returnKeyAdvice } from './return-key.ts'
 
 export async function runCheck(
@@ -123,7 +124,7 @@ export const runPublish: typeof runSign = (id, file, options, context) =>
 export async function runSign(
   id: string,
   file: string,
-  options: RollOptions & OfficeOptions,
+  options: RollOptions & OfficeOptions & EarlierPaperOptions,
   context: Context,
 ): Promise<void> {
   keepHeapSmall()
@@ -133,7 +134,9 @@ export async function runSign(
   await withOffice('registrar', options, context, async (session) => {
     const own = { registrar: session.key.publicKey, signer: { key: options.key, signingKey: session.key } }
     const plan = await showRolls(session.client, id, file, { ...options, ...own, content }, context)
+    const settle = await settleEarlierPaper(session, plan.rolls[0]!, file, options, context)
     const rolls = await signRolls(await confirmRolls(plan, context), session)
+    await settle?.()
     if (isSeriesId(id)) reportPapers(id, { ...plan, rolls }, context)
     else report(rolls[0]!, options.voters, context)
   })

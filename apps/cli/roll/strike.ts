@@ -1,4 +1,4 @@
-/** Implements `psephos roll strike`. */
+/** Implements `psephos roll strike` and `unstrike`. */
 
 import { votesText } from '../../../client/format/index.ts'
 import { type CertifiedElection, readSeries } from '../../../client/index.ts'
@@ -11,6 +11,7 @@ import {
   provisionsOf,
   undecidedStrikes,
 } from '../../../core/ledger/index.ts'
+import { consequenceLines } from '../../office/changes/text.ts'
 import { OfficeError } from '../../office/error.ts'
 import { warn } from '../../office/message.ts'
 import type { Session } from '../../office/offices.ts'
@@ -36,10 +37,12 @@ import {
   type Struck,
   signStrikes,
 } from '../../office/voters/strike.ts'
+import { planUnstrike } from '../../office/voters/unstrike.ts'
 import { withoutUnusedRegisters } from '../../office/voters/unused-registers.ts'
 import { type BallotBox, credentialIn, loadVoterRegister } from '../../office/voters/voter-register.ts'
 import type { VoterFileOptions } from '../../office/voters/voters-in.ts'
-import { requireAgreement } from '../change/signing.ts'
+import { confirmAndSign, requireAgreement } from '../change/signing.ts'
+import { requireNameless } from '../change/voters.ts'
 import { confirmPlan } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
@@ -112,7 +115,7 @@ export async function runStrike(
         ...(await codesText(session, plan)),
         ...ticketsText(plan.content.flatMap(({ tickets }) => tickets).length),
         ...new Set([...doubts, ...plan.records.flatMap(rankingsText)]),
-        'After that, no electronic ballot from them counts. This cannot be undone.',
+        `After that, no electronic ballot from them counts. ${undoingText(plan)}`,
       ]
       const approved = await confirmPlan(context, plan, lines, 'agrees')
       if (approved === undefined) {
@@ -123,6 +126,36 @@ export async function runStrike(
       requireAllStruck(struck)
       const counts = isSeriesId(id) ? reportPapers(struck, context) : reportElection(struck[0]!, context)
       context.end({ ok: true, done: true, election: id, voters: voters.length, ...counts })
+    }),
+  )
+}
+
+function undoingText({ records, content }: StrikePlan): string {
+  const hasTickets = content.some(({ tickets }) => tickets.length > 0)
+  return records.every((one) => applies('reconciliation', one)) && !hasTickets
+    ? 'The registrars can undo this only together, and only before the count.'
+    : 'This cannot be undone.'
+}
+
+export async function runUnstrike(
+  id: string,
+  file: string,
+  options: StrikeOptions & { readonly reason?: string },
+  context: Context,
+): Promise<void> {
+  const findVoters = await confirmPaperList(id, file, options, context)
+  await withOffice('registrar', options, context, (session) =>
+    withElectorate(session, id, options, async ({ boxes, registers, added, doubts }) => {
+      const voters = await findVoters(registers, { ...options, added })
+      for (const voter of voters) requireNameless(options.reason, voter)
+      const plan = await planUnstrike(session, boxes, voters, session.key, options)
+      const notes = [
+        'These voters will no longer be struck off:',
+        ...namesText(voters),
+        ...new Set(doubts),
+        ...consequenceLines(plan.requests, ''),
+      ]
+      context.end({ ...(await confirmAndSign(session, plan, notes, context)), voters: voters.length })
     }),
   )
 }
@@ -145,7 +178,7 @@ async function retract(
   if (lists === 0)
     throw new OfficeError(
       'nothing-to-retract',
-      'no strike of these voters waits with your signature; a voter who is struck off stays so',
+      'no strike of these voters waits with your signature; for one that is made, see psephos roll unstrike',
     )
   const undecided = struck.reduce((sum, { record }) => sum + undecidedStrikes(record), 0)
   context.say(`\nYour signatures no longer count. Strikes that still lack signatures: ${undecided}.`)

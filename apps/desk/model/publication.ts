@@ -5,7 +5,9 @@
 
 import { asResult } from '../../../client/index.ts'
 import { present, toHex, utf8 } from '../../../core/base/index.ts'
+import { applies } from '../../../core/ledger/index.ts'
 import { type PublicationPlan, planPublication } from '../../office/drafts/plan.ts'
+import { isYes } from '../../office/drafts/provisions.ts'
 import { keepTranslations, signPublication } from '../../office/drafts/publish.ts'
 import { writtenVotes } from '../../office/drafts/shares.ts'
 import { isFailure } from '../../office/error.ts'
@@ -19,7 +21,7 @@ import type { Desk } from './desk.ts'
 import { lacksEligible, leastBallotsOf } from './draft.ts'
 import { keepGroups } from './groups.ts'
 import type { DeskElection } from './situation.ts'
-import { planContext, takesEndings } from './surroundings.ts'
+import { planContext, surroundingsOf, takesEndings } from './surroundings.ts'
 import { hasList, viewList } from './voters/list.ts'
 
 /**
@@ -59,7 +61,8 @@ export async function planDraft(
     }
   }
   const context = { ...(await planContext(desk, draft, folder.path)), listed, listedScale }
-  if (!journal.isPublishing && (await takesEndings(desk))) draft = withEnding(draft)
+  if (!journal.isPublishing && (await takesEndings(desk)))
+    draft = withEnding(draft, applies('reconciliation', (await surroundingsOf(desk)).version))
   const file = draft.paperHeads
     ? papersFile(draft)
     : { ...draft, ...(draft.electorates && { uuid: undefined }) }
@@ -69,15 +72,21 @@ export async function planDraft(
 }
 
 /** Adds the desk's terms for the count, unless the draft has its own. */
-function withEnding(draft: DraftContent): DraftContent {
+function withEnding(draft: DraftContent, canReconcile: boolean): DraftContent {
   const paper = paperAnswer(draft)
+  // A correction keeps the terms of its original. A new election drops the deadline of its template.
+  const hasOwnTerms =
+    draft.corrects === undefined
+      ? !isYes(draft.release ?? true)
+      : !isYes(draft.reconcile) && (draft.release ?? draft.releaseWithin) !== undefined
+  const terms = paper && canReconcile && !hasOwnTerms && { reconcile: true, releaseWithin: undefined }
   const usual = {
     paper,
     releaseWithin: paper ? RELEASE_WITHIN : undefined,
     leastBallots: leastBallotsOf(draft),
   }
   // Ids depend on the order of the fields, which must be the same when the stored draft is read again.
-  return draftContent.parse({ ...present(usual), ...draft })
+  return draftContent.parse(present({ ...present(usual), ...draft, ...terms }))
 }
 
 /** Publishes the plan of `draft`, and waits until it is final. */

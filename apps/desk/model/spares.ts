@@ -33,7 +33,7 @@ import type { Desk } from './desk.ts'
 import { ownRecord, type Published, recordsOf } from './members.ts'
 
 /** Returns the path of the register of a record's accepted roll, if this desk has it. */
-function registerFor({ folder }: Published, record: ElectionRecord): Promise<string | undefined> {
+export function registerFor({ folder }: Published, record: ElectionRecord): Promise<string | undefined> {
   const { uuid } = record.draft
   const member = membershipOf(record)
   const [home, part] = member?.series.kind === 'papers' ? [member.id, uuid] : [uuid, '']

@@ -45,6 +45,7 @@ import { paperPage } from './polling/paper.ts'
 import { paperCodesPage } from './polling/paper-codes.ts'
 import { retractStrikePage } from './polling/retract.ts'
 import { strikePage } from './polling/strike.ts'
+import { unstrikePage } from './polling/unstrike.ts'
 import { votingPage } from './polling/voting.ts'
 import { entrancePage } from './practice/entrance.ts'
 import { pollResultPage } from './results/poll-result.ts'
@@ -124,6 +125,7 @@ export const PAGES: readonly Page[] = [
   paperCodesPage,
   strikePage,
   retractStrikePage,
+  unstrikePage,
   paperFilePage,
   attendancePage,
   attendanceFilePage,

@@ -3,6 +3,7 @@ import { courseLines, standstillLines, withdrawalLines } from '../../../client/c
 import { isoTime, present } from '../../../core/base/index.ts'
 import {
   companionOf,
+  countDeadlineOf,
   type ElectionRecord,
   madeChanges,
   openingOf,
@@ -37,8 +38,9 @@ export function changedLines(record: ElectionRecord, time: number): readonly str
 }
 
 /** Returns the JSON fields that qualify an election's status. */
-export function courseFields(course: ElectionRecord['course'] = {}): object {
-  const { cancelledAt, heldUntil, successor, awaitsOpening } = course
+export function courseFields(election: Pick<ElectionRecord, 'course' | 'reconciliation'>): object {
+  const { cancelledAt, successor, awaitsOpening } = election.course ?? {}
+  const heldUntil = countDeadlineOf(election)
   return present({
     cancelledAt: cancelledAt && isoTime(cancelledAt),
     heldUntil: heldUntil && isoTime(heldUntil),
@@ -54,6 +56,6 @@ export function changedFields(record: ElectionRecord): object {
   const draftedClosesAt = course?.closesAt && isoTime(draft.closesAt)
   return {
     ...present({ provisions, corrects, draftedClosesAt, eligible: course?.eligible }),
-    ...courseFields(course),
+    ...courseFields(record),
   }
 }

@@ -8,6 +8,7 @@ import {
   awaitsCount,
   type ElectionRecord,
   faultOfChange,
+  hasResult,
   isBeforeClosing,
   isMotion,
   isPlanChange,
@@ -21,9 +22,11 @@ import {
   pollIdIn,
   provisionsOf,
   requestId,
+  resultFigures,
   statusOf,
   type WholeAct,
 } from '../../../core/ledger/index.ts'
+import { requireVoidable } from '../ending/voiding.ts'
 import { OfficeError, usageError } from '../error.ts'
 import type { Session } from '../offices.ts'
 import type { Approved, Plan } from '../plan.ts'
@@ -86,6 +89,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
       requestId({ parts: [{ uuid: record.draft.uuid, act: change }], reason, expiresAt: 0 }),
       // After the closing, the same request reopens the voting or starts the count.
       isPlanChange(change) && awaitsCount(record),
+      ...(change.kind === 'cancel' && hasResult(record) ? [resultFigures(record)] : []),
     ]),
     problems: act === 'change' && hasCallers ? [earlierEnd] : [],
     requests,
@@ -109,6 +113,7 @@ export function planChange(
   reason: string | undefined,
   signer: Signer,
 ): ChangePlan {
+  if (intent.kind === 'cancel') requireVoidable(records, records)
   const wishes = wishesOf(records, intent)
   const wanted = wishes.filter((wish) => fulfilmentOf(wish) === undefined)
   if (wanted.length === 0)
@@ -198,6 +203,11 @@ export function planCosigning(records: Records, id: string, signer: Signer): Cha
         '--key REGISTRAR.key --home DIR',
     )
   const own = signable(found, signer)
+  if (change.kind === 'cancel')
+    requireVoidable(
+      own.map(({ record }) => record),
+      records,
+    )
   // Before protocol version 5, the first signer may have asked in only some electorates of a poll.
   for (const record of change.kind === 'withdraw' ? records : []) {
     const isOfPoll = pollIdIn(record.draft.uuid) !== undefined && !isVoid(record)

@@ -5,11 +5,11 @@ import {
   administratorOf,
   applies,
   type ElectionRecord,
-  isPlanChange,
   isSameAct,
   isSpent,
   MAX_CHANGE_REASON_BYTES,
   madeChanges,
+  needsReason,
   type PlanChange,
   requestId,
   seatOf,
@@ -61,7 +61,7 @@ export function planRequests<A extends WholeAct>(
     for (const wish of group) requirePossible(wish, now)
     const joined = waitingFor(group, stated, signer, now)
     if (joined !== undefined) return joined
-    if (stated === undefined && isPlanChange(change))
+    if (stated === undefined && needsReason(change))
       throw usageError(`${electionName(record)}: no request for this change waits; give a --reason`)
     const lifetime = change.kind === 'open' || change.kind === 'close' ? PROMPT_REQUEST_MS : REQUEST_MS
     // The expiry is rounded, so that registrars who ask at the same moment make the same request.

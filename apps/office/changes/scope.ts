@@ -13,6 +13,7 @@ import {
   companionOf,
   type ElectionRecord,
   faultOfChange,
+  hasResult,
   isBeforeCount,
   isRoster,
   isSeriesId,
@@ -104,7 +105,7 @@ export async function electoratesWith(
 }
 
 export function isChangeable(record: ElectionRecord, now: number): boolean {
-  return faultOfChange(record, { kind: 'cancel' }, now) === undefined
+  return !hasResult(record) && faultOfChange(record, { kind: 'cancel' }, now) === undefined
 }
 
 /** Returns the elections that must change together. Only a ballot paper has its own text and candidates. */

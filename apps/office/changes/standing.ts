@@ -19,6 +19,7 @@ import {
   madeChanges,
   missingSignatures,
   type PlanChange,
+  provisionsOf,
   registrarsOf,
   releaseMsOf,
   successionsOf,
@@ -105,12 +106,14 @@ export function isSameAsked(one: AnyRequested['request'], other: AnyRequested['r
   return reason === other.reason && expiresAt === other.expiresAt && isSameAct(change, other.change)
 }
 
-/** Returns who has made a change by this request, or any other act by any request. */
-export function agreementOn({ record, request }: AnyRequested): Agreed | undefined {
+/** Returns who has made a change or `unstrike` by this request, or any other act by any request. */
+export function agreementOn({ record, request, whole }: AnyRequested): Agreed | undefined {
   const { change: act } = request
   const { ending } = record
   if (isPlanChange(act)) return madeChanges(record).find((one) => isSameAsked(one.request, request))
   switch (act.kind) {
+    case 'unstrike':
+      return whole && record.unstrikes?.find(({ id }) => equalBytes(id, whole.id))
     case 'release':
       return ending?.release
     case 'declare': {
@@ -146,12 +149,18 @@ export function outcomeOf<A extends WholeAct>(
   return { ...common, state: isOpen ? 'waiting' : 'lapsed', signers, missing: pending.missing }
 }
 
+/** Returns the time at which a count begins without a release; undefined if it never does. */
+export function countDeadline(record: ElectionRecord, isHeld: boolean): number | undefined {
+  if (provisionsOf(record).reconcile) return undefined
+  return record.course?.heldUntil ?? closingOf(record) + (isHeld ? releaseMsOf(record) : 0)
+}
+
 /** Returns the time from which a waiting request can no longer be signed. */
 export function lapsesAt({ record, request: { expiresAt, change } }: AnyRequested): number {
   if (['totals', 'declare', 'succeed'].includes(change.kind) || !isBeforeCount(record)) return expiresAt
   // From protocol version 5 on, a count waits for a request that lacks signatures.
   const holdsCount = applies('endings', record) && change.kind !== 'open' && change.kind !== 'close'
-  const end = record.course?.heldUntil ?? closingOf(record) + (holdsCount ? releaseMsOf(record) : 0)
+  const end = countDeadline(record, holdsCount) ?? (holdsCount ? Infinity : closingOf(record))
   return Math.min(expiresAt, end, change.kind === 'move' ? change.to : Infinity)
 }
 

@@ -2,7 +2,14 @@
 import { changeText } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
-import { awaitsCount, isPlanChange, pollIdIn, seriesIdIn, type WholeAct } from '../../../core/ledger/index.ts'
+import {
+  awaitsCount,
+  hasResult,
+  isPlanChange,
+  pollIdIn,
+  seriesIdIn,
+  type WholeAct,
+} from '../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../english.ts'
 import type { RequestStatus } from '../library/api.ts'
 import { localTime } from '../local-time.ts'
@@ -33,6 +40,8 @@ export function requestLines({ record, request }: AnyRequested, genesis: Names):
 
 function detailLines(act: WholeAct, { draft }: AnyRequested['record'], genesis: Names): readonly string[] {
   switch (act.kind) {
+    case 'unstrike':
+      return [`Voters: ${act.voters.length + act.tickets.length}`]
     case 'totals':
       return [`Paper ballots: ${act.totals.ballots}`]
     case 'declare':
@@ -65,7 +74,13 @@ function consequencesOf(signing: AnyRequested): readonly string[] {
   const { change } = signing.request
   const isOnHold = awaitsCount(record)
   switch (change.kind) {
+    case 'unstrike':
+      return ['Their last electronic ballots count again. Sign only if they cast no paper ballot.']
     case 'cancel':
+      if (hasResult(record))
+        return [
+          'This voids the result for ever, but its figures stay public. To vote anew: psephos election copy',
+        ]
       return [
         'A cancellation cannot be undone, and no ballot is counted. To vote anew: psephos election copy',
         ...(record.voted > 0 ? [`This voids ${count(record.voted, 'ballot')} in ${record.draft.uuid}.`] : []),
@@ -146,6 +161,8 @@ function changeJson(change: WholeAct): RequestStatus['change'] {
   if (change.kind === 'move') return { ...change, from: isoTime(change.from), to: isoTime(change.to) }
   if (change.kind === 'totals')
     return { kind: change.kind, ballots: change.totals.ballots, result: toIntegers(change.totals.counts) }
+  if (change.kind === 'unstrike')
+    return { kind: change.kind, voters: change.voters.map(toHex), tickets: change.tickets.map(toHex) }
   const fields = Object.entries(change)
   const plain = fields.map(([key, one]) => [key, one instanceof Uint8Array ? toHex(one) : one])
   return { kind: change.kind, ...Object.fromEntries(plain) }

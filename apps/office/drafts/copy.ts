@@ -131,7 +131,9 @@ export function contentFields(record: ElectionRecord): Fields {
     votingOnPaper: spares === undefined && paper === undefined ? returnCodes : undefined,
     paper,
     release: release ?? (paper ? false : undefined),
-    releaseWithin: releaseMs && writtenDuration(releaseMs),
+    ...(provisionsOf(record).reconcile
+      ? { reconcile: true }
+      : { releaseWithin: releaseMs && writtenDuration(releaseMs) }),
     countWithin: countMs && writtenDuration(countMs),
     leastBallots,
     maker: provisionsOf(record).maker,

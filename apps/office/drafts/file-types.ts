@@ -146,6 +146,8 @@ interface Ending {
   readonly paperPlace?: string
   /** The count waits until the registrars release it. Default: as `paper`. */
   readonly release?: Flag
+  /** The release needs agreed paper totals, and no deadline begins the count. Needs `paper: true`. */
+  readonly reconcile?: Flag
   /** How long the count waits at most while the network runs: up to `90d`. Default: `1d`. */
   readonly releaseWithin?: string
   /** How long the count may take before it fails: up to `90d`. Default: `30d`. */

@@ -35,6 +35,7 @@ const NAMES = [
   'votingOnPaper',
   'paper',
   'release',
+  'reconcile',
   'releaseWithin',
   'countWithin',
   'leastBallots',
@@ -80,12 +81,17 @@ export function makerNameOf({ maker }: WrittenProvisions): string | undefined {
   return isYes(maker) || isNo(maker ?? false) ? undefined : String(maker)
 }
 
-/** Reads the provisions of protocol version 5. An election with paper waits for a release, unless it says no. */
+/** Reads how the election ends. An election with paper waits for a release, unless it says no. */
 function endingIn(file: WrittenProvisions, draft: DraftField): Provisions {
   const paper = file.paper === undefined ? undefined : isSet(file, 'paper')
   if (paper === false && paperPlaceOf({ ...file, paper: undefined }) !== undefined)
     draft.at('paper').note('paper-contradicts')
   const needsRelease = file.release === undefined ? paper : isSet(file, 'release')
+  const reconcile = isSet(file, 'reconcile')
+  if (reconcile && !(paper && needsRelease))
+    fault('"reconcile"', 'needs "paper: true", and does not work with "release: false"')
+  if (reconcile && file.releaseWithin !== undefined)
+    fault('"reconcile"', 'sets no deadline; leave out "releaseWithin" or "reconcile"')
   const waitOf = (name: 'releaseWithin' | 'countWithin'): number | undefined => {
     if (file[name] === undefined) return undefined
     const ms = durationIn(file[name]) ?? 0
@@ -103,6 +109,7 @@ function endingIn(file: WrittenProvisions, draft: DraftField): Provisions {
       file.leastBallots === undefined
         ? undefined
         : draft.at('leastBallots').read(least, 'least-ballots-invalid'),
+    reconcile: reconcile || undefined,
   })
 }
 
@@ -116,6 +123,8 @@ export function provisionsFor(
   file: WrittenProvisions,
   draft: DraftField,
 ): Provisions {
+  if (provisions.reconcile && !applies('reconciliation', version))
+    fault('"reconcile"', `needs protocol version 6, but the network has version ${version}; leave it out`)
   if (applies('endings', version)) return provisions
   const { paper: _, release, releaseMs, countMs, leastBallots, maker, ...older } = provisions
   const stated = {

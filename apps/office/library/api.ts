@@ -90,6 +90,8 @@ export interface RequestPlan
     readonly counting: number
     /** The number of voters who are struck off, because they voted on paper. */
     readonly struckOff: number
+    /** The number of paper ballots, once the registrars agree on it. */
+    readonly paperBallots?: number
   }[]
   /** For a declaration, the verdicts that it makes final. A poll has one. Otherwise empty. */
   readonly decisions: readonly ElectionDecision[]
@@ -178,7 +180,7 @@ export interface Registrar {
   ): Promise<Plan<{ readonly isAccepted: boolean }>>
   /**
    * Plans a change of plans, like `psephos change`. A new request needs a reason. If all voting has ended,
-   * `close` plans a release.
+   * `close` plans a release. After the count, `cancel` voids a result that depends on uncertain ballots.
    */
   planChange(id: string, change: Change, options?: { readonly reason?: string }): Promise<RequestPlan>
   /** Plans to let the count of a closed election begin, like `psephos election release`. */

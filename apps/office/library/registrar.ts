@@ -2,6 +2,7 @@
 import * as z from 'zod'
 import { reconciliationOf } from '../../../client/index.ts'
 import { decisionJson } from '../../../client/verdict/index.ts'
+import { present } from '../../../core/base/index.ts'
 import { isMade, requireInTime, settledOutcomes, signChange } from '../changes/plan.ts'
 import { electionsOf } from '../changes/scope.ts'
 import { outcomeOf, waitingActs } from '../changes/standing.ts'
@@ -82,8 +83,10 @@ function offerRequest(
       text: linesOf(plan, id, session).join('\n'),
       requests: plan.requests.map((one) => outcomeJson(outcomeOf(one), session.genesis)),
       reconciliations: plan.requests.flatMap(({ record, request }) => {
-        const { counting, struckOff } = reconciliationOf(record)
-        return request.change.kind === 'release' ? [{ election: record.draft.uuid, counting, struckOff }] : []
+        const { counting, struckOff, paperBallots } = reconciliationOf(record)
+        return request.change.kind === 'release'
+          ? [{ election: record.draft.uuid, counting, struckOff, ...present({ paperBallots }) }]
+          : []
       }),
       decisions: (plan.contests ?? []).map(({ decision }) => decisionJson(decision)),
     }),

@@ -181,7 +181,7 @@ export function pollResultJson(poll: CertifiedPoll): object {
         election: draft.uuid,
         phase,
         status: statusOf(record),
-        ...courseFields(record.course),
+        ...courseFields(record),
         ballots,
         voted,
         ...counted,

@@ -7,19 +7,23 @@ import { withdrawnName } from '../../../client/changes/index.ts'
 import type { Client } from '../../../client/index.ts'
 import { lastArgument, shell } from '../../../core/base/index.ts'
 import {
+  awaitsCount,
+  canBeVoided,
   companionOf,
   type ElectionRecord,
   isBeforeClosing,
   isRoster,
   isSeriesId,
   statusOf,
+  type WholeAct,
 } from '../../../core/ledger/index.ts'
 import { type AnyPlan, type ChangePlan, planChange, planRetraction, requestsCalled } from '../changes/plan.ts'
 import type { Candidate, Family } from '../changes/scope.ts'
 import { candidatesOf, electionsOf, type Intent, readFamily } from '../changes/scope.ts'
+import { countUncarried } from '../ending/carried-notes.ts'
 import { type DeclarationPlan, planDeclaration } from '../ending/declaration.ts'
 import { lotsFrom, requireDeclaredLot } from '../ending/named-lots.ts'
-import { planRelease, type ReleasePlan, readOriginals } from '../ending/release.ts'
+import { planRelease, type ReleaseOptions, type ReleasePlan, readOriginals } from '../ending/release.ts'
 import { usageError } from '../error.ts'
 import { machineTimeZone } from '../local-time.ts'
 import type { Session } from '../offices.ts'
@@ -51,21 +55,35 @@ export async function planNamedChange(
   reason: string | undefined,
 ): Promise<ChangePlan | NamedRelease> {
   const { client, key } = session
-  // A poll's verdict needs the same candidates in all its electorates.
-  const all = change.kind === 'withdraw' ? (await withPoll(client, id)).all : await electionsOf(client, id)
+  const named = await electionsOf(client, id)
+  const all = isOfWholePoll(change.kind, named) ? (await withPoll(client, id)).all : named
   if (change.kind === 'close' && isOnlyCountLeft(all)) return planNamedRelease(session, id, reason)
   return planChange(all, intentOf(all, id, change), reason, key)
 }
 
 /** Plans the release of the counts that wait. */
 export async function planNamedRelease(
-  { client, key }: Session,
+  session: Session,
   id: string,
   reason: string | undefined,
 ): Promise<NamedRelease> {
-  const records = await electionsOf(client, id)
-  const originals = await readOriginals(client, records)
-  return { ...planRelease(records, key, { reason, originals }), records }
+  const records = await electionsOf(session.client, id)
+  return {
+    ...planRelease(records, session.key, { reason, ...(await aboutCopies(session, records)) }),
+    records,
+  }
+}
+
+async function aboutCopies(session: Session, records: readonly ElectionRecord[]): Promise<ReleaseOptions> {
+  return {
+    originals: await readOriginals(session.client, records),
+    uncarried: await countUncarried(session, records.filter(awaitsCount)),
+  }
+}
+
+/** A poll has one verdict, so its electorates need the same candidates and lots, and are voided together. */
+function isOfWholePoll(kind: WholeAct['kind'], named: readonly ElectionRecord[]): boolean {
+  return kind === 'withdraw' || kind === 'declare' || (kind === 'cancel' && named.some(canBeVoided))
 }
 
 export interface NamedDeclaration {
@@ -104,8 +122,7 @@ export async function planNamedSignature(
   request: string,
 ): Promise<CosigningPlan> {
   const family = await placesOf(session, id, request)
-  const originals = await readOriginals(session.client, family.all)
-  return planSignature(family, request, session.key, { originals })
+  return planSignature(family, request, session.key, await aboutCopies(session, family.all))
 }
 
 /** Plans to take back a signature under a request. */
@@ -128,8 +145,7 @@ async function placesOf({ client }: Session, id: string, named: string): Promise
   const { kind } = request.change
   if (whole === undefined && kind !== 'withdraw') return { all, isPoll: false }
   const family = await readFamily(client, id)
-  // A poll's verdict needs the same candidates and lots in all its electorates.
-  if (family.isPoll && (kind === 'withdraw' || kind === 'declare')) return family
+  if (family.isPoll && isOfWholePoll(kind, all)) return family
   if (whole === undefined) return { all, isPoll: false }
   return { all: [...new Set(requestsCalled(named, family.all).map(({ record }) => record))], isPoll: false }
 }

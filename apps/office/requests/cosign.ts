@@ -5,7 +5,8 @@ import type { Signer } from '../changes/requests.ts'
 import type { Family } from '../changes/scope.ts'
 import { isChange } from '../changes/standing.ts'
 import { type Contest, contestsOf, declarationProblems } from '../ending/declaration.ts'
-import { type ReleaseOptions, releaseProblems } from '../ending/release.ts'
+import { type ReleaseOptions, releaseDoubts } from '../ending/release.ts'
+import { usageError } from '../error.ts'
 import { doubtsAbout } from '../records/paper-standing.ts'
 
 export interface CosigningPlan extends AnyPlan {
@@ -18,15 +19,21 @@ export function planSignature(
   { all, isPoll }: Family,
   id: string,
   signer: Signer,
-  { originals = [], now = Date.now() }: Omit<ReleaseOptions, 'reason'> = {},
+  options: Omit<ReleaseOptions, 'reason'> = {},
 ): CosigningPlan {
+  const { now = Date.now() } = options
   const found = requestsCalled(id, all, now)
   if (found.some(isChange)) return planCosigning(all, id, signer)
   const parts = signable(found, signer)
   const plan = changePlan(parts)
   const records = parts.map(({ record }) => record)
   const act = parts[0]!.request.change
-  if (act.kind === 'release') return { ...plan, problems: releaseProblems(records, originals, now) }
+  if (act.kind === 'unstrike')
+    throw usageError(
+      'this request is about voters, who must be found in your own register. ' +
+        'Sign it with psephos roll unstrike',
+    )
+  if (act.kind === 'release') return { ...plan, ...releaseDoubts(records, options) }
   if (act.kind === 'totals') return { ...plan, problems: doubtsAbout(records[0]!, act.totals) }
   if (act.kind !== 'declare') return plan
   const lots = parts.map(({ record, request: { change } }) => [

@@ -30,7 +30,6 @@ import {
   printerOf,
   provisionsOf,
   releaseFigures,
-  releaseMsOf,
   resultFigures,
   revocationOf,
   takesStrikes,
@@ -40,6 +39,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import {
   type AnyStatus,
+  countDeadline,
   idOf,
   isChange,
   lapsesAt,
@@ -55,6 +55,7 @@ export type RequestKind =
   | 'roll'
   | 'return-key'
   | 'strikes'
+  | 'unstrike'
   | 'totals'
   | 'change'
   | 'motion'
@@ -125,14 +126,15 @@ export function requestDeadline(
 ): number | undefined {
   const times = records.map((record) => {
     if (typeof act !== 'string') return lapsesAt({ record, request: act })
-    if (act === 'strikes')
-      return (
-        record.course?.heldUntil ??
-        closingOf(record) + (provisionsOf(record).release ? releaseMsOf(record) : 0)
-      )
+    if (act === 'strikes') return countDeadline(record, provisionsOf(record).release === true)
     return record.course?.awaitsOpening ? closingOf(record) : openingOf(record)
   })
-  return times.length === 0 ? undefined : Math.min(...times)
+  return earliest(times)
+}
+
+function earliest(times: readonly (number | undefined)[]): number | undefined {
+  const known = times.filter((time) => time !== undefined)
+  return known.length === 0 ? undefined : Math.min(...known)
 }
 
 /** Whether a request lacks a signature that this registrar can give. */
@@ -174,11 +176,7 @@ function returnKey(record: ElectionRecord): SignatureRequest | undefined {
 function strikes(record: ElectionRecord, now: number): SignatureRequest | undefined {
   if (!takesStrikes(record) || undecidedStrikes(record) === 0) return undefined
   const lapse = record.requests?.strikes.find((one) => now < one.lapsesAt)?.lapsesAt
-  const signatures = signaturesOf(
-    record,
-    [],
-    Math.min(requestDeadline('strikes', [record])!, lapse ?? Infinity),
-  )
+  const signatures = signaturesOf(record, [], earliest([requestDeadline('strikes', [record]), lapse]))
   return { kind: 'strikes', id: `strikes-${record.draft.uuid}`, record, ...signatures, missing: 1 }
 }
 
@@ -239,7 +237,7 @@ function endingActs(
   return [
     ...asked,
     ...due.map((kind) => {
-      const deadline = kind === 'release' ? record.course?.heldUntil : undefined
+      const deadline = kind === 'release' ? countDeadline(record, true) : undefined
       return { kind, id: `${kind}-${record.draft.uuid}`, record, ...signaturesOf(record, [], deadline) }
     }),
   ]

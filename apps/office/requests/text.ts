@@ -13,6 +13,7 @@ const ACTS = {
   motion: 'The roll of the motion',
   'return-key': 'The key of the return codes',
   strikes: 'Striking off paper voters',
+  unstrike: 'Taking back a strike (psephos roll unstrike)',
   totals: 'The count of the paper ballots',
   change: 'A change',
   release: 'The release of the count (psephos election release)',

@@ -5,15 +5,20 @@ import { type ElectionRecord, firstCredential, isCopy } from '../../../core/ledg
 import { readOriginals } from '../ending/release.ts'
 import { OfficeError } from '../error.ts'
 import { labelOf } from '../voters/compare.ts'
+import type { Person } from '../voters/directory.ts'
 import type { PaperVoter } from '../voters/paper-voters.ts'
 import { loadVoterRegister, type VoterRegister } from '../voters/voter-register.ts'
 import { singleRegister } from './added.ts'
 import { type OldFiles, ownRegister } from './copy.ts'
 
+export interface CarriedVoter extends PaperVoter {
+  readonly person: Person
+}
+
 export interface CarriedStrikes {
   readonly original: CertifiedElection
   /** The struck-off voters, with their credentials in the copy. */
-  readonly voters: readonly PaperVoter[]
+  readonly voters: readonly CarriedVoter[]
   /** The names of struck-off voters who are missing from the copy. */
   readonly absent: readonly string[]
 }
@@ -44,7 +49,7 @@ export async function paperVotersOf(
   const { record, owners } = (await originalRegister(client, copy, files)).elections[0]!
   const { uuid } = record.draft
   const present = await loadVoterRegister(singleRegister(copy, files.register))
-  const [voters, absent]: [PaperVoter[], string[]] = [[], []]
+  const [voters, absent]: [CarriedVoter[], string[]] = [[], []]
   const firsts = [...(await client.struckOff(uuid))].map((one) =>
     toHex(firstCredential(record, fromHex(one)!)),
   )
@@ -58,7 +63,7 @@ export async function paperVotersOf(
     const found = present.find(person)
     const credential = found && present.currentCode(found)
     if (credential === undefined) absent.push(labelOf(person))
-    else voters.push({ name: labelOf(person), credential })
+    else voters.push({ name: labelOf(person), credential, person })
   }
   return { original: await client.election(uuid), voters, absent }
 }

@@ -4,10 +4,14 @@
  */
 import { dirname, join } from 'node:path'
 import { type Client, readSeries } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import {
+  awaitsCount,
+  closingOf,
   currentCredential,
   draftedAt,
   type ElectionRecord,
+  isCopy,
   issueOf,
   type MadeChange,
   madeChanges,
@@ -20,7 +24,7 @@ import { oneLine } from '../text.ts'
 import { type Person, personKey } from '../voters/directory.ts'
 import { registersIn } from '../voters/forget.ts'
 import { readRegisterFile } from '../voters/register.ts'
-import { loadVoterRegister, numberOn, type VoterRegister } from '../voters/voter-register.ts'
+import { isUnusedOn, loadVoterRegister, numberOn, type VoterRegister } from '../voters/voter-register.ts'
 import { singleRegister } from './added.ts'
 
 /** Says where a registrar has the registers of the other ballot papers. */
@@ -106,4 +110,40 @@ function lacking({ draft }: ElectionRecord): OfficeError {
     `codes were revoked on the ballot paper "${oneLine(draft.name)}" after the cancellation, and the copy must ` +
       `not make them valid again. Give the register of ${draft.uuid} with --other-registers`,
   )
+}
+
+/** A ballot that counts in a corrected paper, although another paper has revoked its code. */
+export interface MissedRevocation {
+  readonly record: ElectionRecord
+  readonly change: Removal
+  readonly person: Person
+  readonly reason: string
+}
+
+/** Finds the revocations that came too late for the codes of a closed copy, and were not repeated there. */
+export async function missedRevocations(
+  client: Pick<Client, 'voter'>,
+  register: VoterRegister,
+): Promise<readonly MissedRevocation[]> {
+  const missed = new Map<string, MissedRevocation>()
+  const all = register.elections.flatMap((codes) =>
+    madeChanges(codes.record).map((made) => ({ codes, made })),
+  )
+  for (const copy of register.elections.filter(({ record }) => isCopy(record) && awaitsCount(record)))
+    for (const { codes, made } of all) {
+      const { record } = copy
+      const { change, reason } = made.request
+      if (codes === copy || !('credential' in change) || made.time >= closingOf(record)) continue
+      const person = register.personIn(codes, change)
+      const credential = person && register.currentCode(person, copy)
+      // New letters have replaced a lost code, too.
+      const isMissed =
+        change.kind === 'remove' ||
+        (!copy.hasOwnLetters && isUnusedOn(copy, numberOn(codes, change.spare) ?? 0))
+      if (person === undefined || credential === undefined || !isMissed) continue
+      const { tracker, isStruckOff } = await client.voter(record.draft.uuid, credential)
+      if (tracker !== undefined && !isStruckOff)
+        missed.set(toHex(credential), { record, change: { kind: 'remove', credential }, person, reason })
+    }
+  return [...missed.values()]
 }

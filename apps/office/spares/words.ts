@@ -1,4 +1,7 @@
 /** Tells a registrar how a voter's change stands, and which letter to hand out. */
+
+import { provisionsOf } from '../../../core/ledger/index.ts'
+import type { AnyPlan } from '../changes/plan.ts'
 import type { Message } from '../message.ts'
 import { labelOf } from '../voters/compare.ts'
 import type { VoterChangeRow } from '../voters/voter-register.ts'
@@ -11,4 +14,11 @@ export function entryText({ kind, person, spare, state }: VoterChangeRow): Messa
       return t.handOut({ number: spare, name, isProxy: kind === 'proxy' })
     return `${t.acts[kind]({ name })} ${t[state]}`
   }
+}
+
+/** Whether a plan removes a voter who may have voted on paper. A removed voter cannot be struck off. */
+export function mayHidePaperBallot({ requests }: AnyPlan): boolean {
+  return requests.some(
+    ({ record, request }) => request.change.kind === 'remove' && provisionsOf(record).paper,
+  )
 }

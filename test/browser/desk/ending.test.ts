@@ -43,7 +43,7 @@ describe('the end of an election by clicks', () => {
     requireBuild()
   })
 
-  it('has a late strike, paper totals, a release, a tie, its lot and a declaration', () =>
+  it('has a late and a wrong strike, paper totals, a release, a tie, its lot and a declaration', () =>
     withScene({ validators: 1, out: process.env.PSEPHOS_PICTURES, checksAccess: true }, async (scene) => {
       const { town, skipTo } = scene
       const { uuid, codes } = await prepare(scene)
@@ -58,12 +58,13 @@ describe('the end of an election by clicks', () => {
         )
       await skipToClosing(town, uuid, skipTo)
       await recordOnce(scene, uuid, awaitsCount)
-      await sitting(scene, { signatures: 8, files: 1 }, async () => {
+      await sitting(scene, { signatures: 10, files: 1 }, async () => {
         await strikeLate(scene)
         for (const clerk of [scene.pat, scene.sam]) {
           await findDue(clerk, 'Count the paper ballots')
           await countPaper(clerk, 1, { [VOSS]: 0, [HADDAD]: 1, [TANAKA]: 0 })
         }
+        await takeBack(scene)
         await bothSign(scene, 'Release the count')
         const { result } = await recordOnce(scene, uuid, hasResult)
         assert.deepEqual(result?.map(String), ['0,2,1,0'], 'the electronic ballot of Ada does not count')
@@ -101,19 +102,35 @@ async function prepare({ town, pat, sam }: Scene): Promise<{ uuid: string; codes
   return { uuid, codes: await printLetters(pat) }
 }
 
-/** The polling station's list arrives after the closing. */
+/** The polling station's list arrives after the closing, and has Ben by mistake. */
 async function strikeLate({ pat, sam }: Scene): Promise<void> {
-  await findDue(pat, 'Release the count')
+  await findDue(pat, 'Count the paper ballots')
   await pat.click('Strike off voters who vote on paper')
-  await pat.type('Name of the voter', VOTERS[0]!)
-  for (const name of ['Find', VOTERS[0]!]) await pat.click(name)
-  await findDue(pat, '1 paper voter can still be counted twice')
+  for (const [i, voter] of VOTERS.slice(0, 2).entries()) {
+    await pat.type('Name of the voter', voter)
+    for (const name of ['Find', voter]) await pat.click(name)
+    await pat.sees(`Review ${i + 1} voter`)
+  }
+  await findDue(pat, '2 paper voters can still be counted twice')
   await pat.sees('First finish striking off')
   await pat.click('Next: Strike off voters')
-  await strikeTicked(pat, 1)
+  await strikeTicked(pat, 2)
   const file = await saveHandover(pat)
   await doTask(sam, 'Next: Strike off voters')
-  await strikeFromFile(sam, file, 1)
+  await strikeFromFile(sam, file, 2)
+}
+
+async function takeBack({ pat, sam }: Scene): Promise<void> {
+  await doTask(pat, 'Release the count')
+  await pat.sees('paper ballots: 1; voters struck off: 2')
+  await pat.click('Take back an agreed strike')
+  await pat.type('Name of the voter', VOTERS[1]!)
+  for (const name of ['Find', VOTERS[1]!]) await pat.click(name)
+  await pat.sign('Sign this change')
+  await doTask(sam, 'Decide on a requested change')
+  await sam.sees(VOTERS[1]!)
+  await sam.sign('Sign this change')
+  await sam.sees('Next: Release the count')
 }
 
 async function declareWithLot({ pat, sam }: Scene): Promise<void> {

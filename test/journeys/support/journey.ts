@@ -12,8 +12,8 @@ export const JOURNEYS: Readonly<Record<string, readonly string[]>> = {
     election declare, verify, export, audit, records`),
   voter: list(`credentials enrol, credentials collect, credentials check, receipt verify, receipt check,
     challenge check, compare, light sync, light watch, count, print`),
-  tie: list(`roll check, roll sign, roll strike, change closing, change list, change retract, change withdraw,
-    change sign, election paper, election release, roll voted`),
+  paper: list(`roll check, roll sign, roll strike, roll unstrike, change closing, change list, change retract,
+    change withdraw, change sign, election paper, election release, roll voted`),
   corrections:
     list(`election withdraw, change replace, change proxy, change add, change remove, change cancel,
     election copy, credentials copy, roll carry`),

@@ -9,9 +9,11 @@ import type {
 } from '../../../core/ledger/index.ts'
 import { aVote, credentialOf, frozenPoll } from '../ledger/changes.ts'
 import { aDraftWith } from '../ledger/companions.ts'
+import { agreeOn } from '../ledger/endings.ts'
 import { aChange, aMotionFor, anApproval } from '../ledger/governance-builders.ts'
 import { extend, keyOf, type TestChain } from '../ledger/ledger-builders.ts'
-import type { Browser } from './desk.ts'
+import type { Browser, Reply } from './desk.ts'
+import { dayIn, formFields } from './desk-drafts.ts'
 import { visibleHtml } from './page-rules.ts'
 
 /** The answers "Yes" and "No" compete for one seat, so equal votes are a tie. */
@@ -90,4 +92,22 @@ export async function duePages(browser: Browser, uuid: string): Promise<readonly
   const page = visibleHtml((await browser.open(`election?election=${uuid}`)).text)
   const due = /id="due".*?<\/ul>/s.exec(page)?.[0] ?? ''
   return [...due.matchAll(/href="([\w-]+)\?/g)].map(([, path]) => path!)
+}
+
+/** Publishes the copy that an election's page offers, and returns its uuid. */
+export async function publishCopy(browser: Browser, { text }: Reply): Promise<string> {
+  const copy = await browser.send('copy', formFields(text))
+  const times = { 'opens-date': dayIn(3), 'closes-date': dayIn(5) }
+  await browser.send('draft', { ...formFields(copy.text), ...times, does: 'save' })
+  const id = formFields(copy.text).election!
+  await browser.send('draft', {
+    ...formFields((await browser.open(`draft?election=${id}&step=letters`)).text),
+    does: 'save',
+  })
+  await browser.sign(await browser.open(`publish?election=${id}`))
+  return id
+}
+
+export function agreeOnTotals(chain: TestChain, uuid: string, yes: number, no: number): void {
+  agreeOn(chain, uuid, { kind: 'totals', totals: paperTotals(yes, no) })
 }

@@ -163,7 +163,7 @@ describe('psephos roll strike', () => {
   it('asks first, since nobody can take it back', () =>
     inTown(async ({ run, file, chain }) => {
       const asked = await run(['roll', 'strike', VOTERS_UUID, file('paper.csv', `${ADA}\n`)], 1)
-      assert.match(asked.stdout, /1 voters.*This cannot be undone\.\n\nNobody was struck off/s)
+      assert.match(asked.stdout, /1 voters.*only before the count\.\n\nNobody was struck off/s)
       assert.equal(recordOf(chain, VOTERS_UUID).paper, undefined)
       assert.equal(aPerson('yes').questions.length, 0)
     }))

@@ -20,12 +20,14 @@ import {
   PASSPHRASE as passphrase,
   type Reply,
 } from '../../support/desk/desk.ts'
-import { aDraftAtTheDesk, dayIn, formFields } from '../../support/desk/desk-drafts.ts'
+import { aDraftAtTheDesk, formFields } from '../../support/desk/desk-drafts.ts'
 import {
   aClosedVote,
+  agreeOnTotals,
   duePages,
   paperLine,
   paperTotals,
+  publishCopy,
   replaceOfficer,
   replaceRegistrar,
   soon,
@@ -96,20 +98,6 @@ async function afterDays(days: number, chain: TestChain, use: () => Promise<void
   }
 }
 
-/** Publishes the copy that an election's page offers, and returns its uuid. */
-async function publishCopy(browser: Browser, { text }: Reply): Promise<string> {
-  const copy = await browser.send('copy', formFields(text))
-  const times = { 'opens-date': dayIn(3), 'closes-date': dayIn(5) }
-  await browser.send('draft', { ...formFields(copy.text), ...times, does: 'save' })
-  const id = formFields(copy.text).election!
-  await browser.send('draft', {
-    ...formFields((await browser.open(`draft?election=${id}&step=letters`)).text),
-    does: 'save',
-  })
-  await browser.sign(await browser.open(`publish?election=${id}`))
-  return id
-}
-
 describe('the question about paper in a draft', () => {
   it('has no answer at first, and the published election follows the answer', () =>
     atADesk(async ({ browser, chain }) => {
@@ -119,23 +107,24 @@ describe('the question about paper in a draft', () => {
       assert.doesNotMatch(asking.text, /name="paper" value="\w+" checked/)
       await browser.send('draft', { ...formFields(asking.text), paper: 'yes', does: 'save' })
       const review = await browser.open(`publish?election=${election}`)
-      assert.match(
-        review.text,
-        /Votes on paper<\/dt><dd>Yes.*Minimum of ballots<\/dt><dd>3.*within<\/dt><dd>3 days/s,
-      )
+      assert.match(review.text, /Votes on paper<\/dt><dd>Yes.*Minimum of ballots<\/dt><dd>3/s)
       await browser.sign(review)
-      assert.deepEqual(provisionsOf(recordOf(chain, election)), { ...PAPER, releaseMs: 3 * DAY_MS })
+      assert.deepEqual(provisionsOf(recordOf(chain, election)), { ...PAPER, reconcile: true })
     }))
 
-  it('adds no terms that an older network would refuse', () =>
-    atADesk(
-      async ({ browser, chain }) => {
-        const election = await aDraftAtTheDesk(browser, { paper: 'yes' })
-        await browser.sign(await browser.open(`publish?election=${election}`))
-        assert.deepEqual(provisionsOf(recordOf(chain, election)), {})
-      },
-      { protocolVersion: 4 },
-    ))
+  for (const [protocolVersion, terms] of [
+    [4, {}],
+    [5, { ...PAPER, releaseMs: 3 * DAY_MS }],
+  ] as const)
+    it(`adds no terms that a network of version ${protocolVersion} would refuse`, () =>
+      atADesk(
+        async ({ browser, chain }) => {
+          const election = await aDraftAtTheDesk(browser, { paper: 'yes' })
+          await browser.sign(await browser.open(`publish?election=${election}`))
+          assert.deepEqual(provisionsOf(recordOf(chain, election)), terms)
+        },
+        { protocolVersion },
+      ))
 
   it('leaves no way to strikes or totals after a "no"', () =>
     atADesk(async ({ browser, chain }) => {
@@ -154,10 +143,14 @@ describe('the release of a count', () => {
     atADesk(async (scene) => {
       const { browser, chain } = scene
       const election = aClosedVote(chain, PAPER, [3, 1])
-      assert.deepEqual(await duePages(browser, election), ['totals', 'release'])
+      agreeOnTotals(chain, election, 0, 0)
+      assert.deepEqual(await duePages(browser, election), ['release'])
       const stale = await browser.open(`release?election=${election}`)
       assert.match(stale.text, /ballots that count<\/dt><dd>4.*Deadline/s)
-      const fresh = await assertStaleSignsNothing(scene, stale, () => strikeOff(chain, election, 0))
+      const fresh = await assertStaleSignsNothing(scene, stale, () => {
+        strikeOff(chain, election, 0)
+        agreeOnTotals(chain, election, 1, 0)
+      })
       assert.match(fresh.text, /Nothing was signed.*ballots that count<\/dt><dd>3/s)
       assert.match((await browser.sign(fresh)).text, /You have signed.*Take back my signature/s)
       assert.equal(standingOf(chain, election), 'closed: release')
@@ -168,22 +161,24 @@ describe('the release of a count', () => {
   it('can be retracted', () =>
     atADesk(async ({ browser, chain }) => {
       const election = aClosedVote(chain, PAPER, [3, 1])
+      agreeOnTotals(chain, election, 0, 0)
       const { text } = await browser.sign(await browser.open(`release?election=${election}`))
       const retraction = /href="(request[^"]*does=retract)"/.exec(text)![1]!.replaceAll('&amp;', '&')
       await browser.sign(await browser.open(retraction))
       assert.deepEqual(recordOf(chain, election).requests!.waiting, [])
     }))
 
-  it('is blocked by an unsent tick, and warns of a strike that lacks signatures', () =>
+  it('is blocked by an unsent tick, and asks about a strike that lacks signatures', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       const election = aClosedVote(chain, PAPER, [3, 1])
+      agreeOnTotals(chain, election, 0, 0)
       const stale = await browser.open(`release?election=${election}`)
       const blocked = await assertStaleSignsNothing(scene, stale, () =>
         takeOver(browser, election, paperLine(0)),
       )
       assert.match(blocked.text, /First finish striking off/)
-      assert.deepEqual(await duePages(browser, election), ['paper', 'totals'])
+      assert.deepEqual(await duePages(browser, election), ['paper'])
       await strike(browser, election, { trust: 'yes' })
       assert.deepEqual(problemCodes(await browser.open(`release?election=${election}`)), [
         'strikes-unfinished',
@@ -316,34 +311,37 @@ describe('a strike that lacks signatures', () => {
     }))
 })
 
-describe('an election with too few ballots', () => {
+describe('an election of protocol version 5 with too few ballots', () => {
   it('offers a reopening before any totals, and a copy once it has failed', () =>
-    atADesk(async ({ browser: first, chain, restart }) => {
-      const terms = soon(chain)
-      const closing = {
-        earliest: terms.closesAt!,
-        latest: terms.closesAt! + DAY_MS,
-        reopenMs: 0,
-        leastVoters: 3,
-      }
-      const draft = aDraftWith({ provisions: { ...PAPER, closing, releaseMs: 5000 } }, terms)
-      const [election = ''] = voted(chain, [draft], 1, 1)
-      extend(chain, [], draft.closesAt)
-      assert.deepEqual(await duePages(first, election), ['changes'])
-      const { text } = await first.open(`changes?election=${election}`)
-      assert.match(text, /too few ballots.*act=reopen.*act=cancel/s)
-      assert.equal(signingForm((await first.open(`release?election=${election}`)).text), undefined)
+    atADesk(
+      async ({ browser: first, chain, restart }) => {
+        const terms = soon(chain)
+        const closing = {
+          earliest: terms.closesAt!,
+          latest: terms.closesAt! + DAY_MS,
+          reopenMs: 0,
+          leastVoters: 3,
+        }
+        const draft = aDraftWith({ provisions: { ...PAPER, closing, releaseMs: 5000 } }, terms)
+        const [election = ''] = voted(chain, [draft], 1, 1)
+        extend(chain, [], draft.closesAt)
+        assert.deepEqual(await duePages(first, election), ['changes'])
+        const { text } = await first.open(`changes?election=${election}`)
+        assert.match(text, /too few ballots.*act=reopen.*act=cancel/s)
+        assert.equal(signingForm((await first.open(`release?election=${election}`)).text), undefined)
 
-      runUntil(chain, draft.closesAt + 6000)
-      const browser = await restart()
-      const failed = await browser.open(`election?election=${election}`)
-      assert.match(failed.text, /too few ballots were cast.*Hold the election again/s)
-      await publishCopy(browser, failed)
-      assert.deepEqual(
-        elections(chain.state).flatMap((one) => companionOf(one).corrects ?? []),
-        [election],
-      )
-    }))
+        runUntil(chain, draft.closesAt + 6000)
+        const browser = await restart()
+        const failed = await browser.open(`election?election=${election}`)
+        assert.match(failed.text, /too few ballots were cast.*Hold the election again/s)
+        await publishCopy(browser, failed)
+        assert.deepEqual(
+          elections(chain.state).flatMap((one) => companionOf(one).corrects ?? []),
+          [election],
+        )
+      },
+      { protocolVersion: 5 },
+    ))
 })
 
 describe('a motion that has closed with too few ballots', () => {

@@ -7,6 +7,7 @@ import {
   closingOf,
   type ElectionRecord,
   faultOfChange,
+  hasResult,
   isRoster,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
@@ -20,6 +21,7 @@ import {
   scopeOf,
 } from '../../../office/changes/scope.ts'
 import type { AnyRequested } from '../../../office/changes/standing.ts'
+import { voidableAmong } from '../../../office/ending/voiding.ts'
 import type { Desk } from '../desk.ts'
 import { recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
@@ -36,6 +38,7 @@ export const ACTS = {
   close: 'close',
   draft: 'cancel',
   cancel: 'cancel',
+  void: 'cancel',
 } as const
 export type Act = keyof typeof ACTS
 
@@ -46,6 +49,7 @@ export async function scopeAt({ network }: Desk, election: DeskElection): Promis
 /** Returns the act that a registrar's request amounts to; undefined if another page asks for it. */
 export function actOf({ record, request: { change } }: AnyRequested): Act | undefined {
   const isOnHold = awaitsCount(record)
+  if (change.kind === 'cancel' && hasResult(record)) return 'void'
   if (change.kind === 'close') return isOnHold ? 'count' : 'close'
   if (change.kind === 'move' && isOnHold) return 'reopen'
   if (change.kind === 'move') return change.to < change.from ? 'shorten' : 'move'
@@ -59,12 +63,17 @@ export function subjectsOf(act: Act, scope: Scope, situation: Situation): readon
   // A meeting's end cannot move, and its motions are closed and corrected on the meeting's page.
   if (scope.own.some(isRoster) && (kind === 'move' || kind === 'close' || act === 'correct')) return []
   if (act === 'correct') return scope.isPoll ? [] : subjectsOf(endingOf(scope, situation), scope, situation)
+  const isSeated = (one: ElectionRecord) => registrar && registrarIndex(one, { publicKey: registrar }) >= 0
+  if (act === 'void') {
+    const voidable = voidableAmong(affectedBy(kind, scope))
+    return voidable.some(isSeated) ? voidable : []
+  }
   const live = affectedBy(kind, scope).filter((record) => isChangeable(record, now))
   if (act === 'draft')
     return live.every((one) => !one.roll && administrator && equalBytes(administratorOf(one), administrator))
       ? live
       : []
-  const signable = live.filter((one) => registrar && registrarIndex(one, { publicKey: registrar }) >= 0)
+  const signable = live.filter(isSeated)
   const allows = (record: ElectionRecord): boolean => {
     if (kind === 'cancel') return true
     if (kind === 'withdraw') return standingCandidates([record], false, now).length > 0

@@ -5,7 +5,7 @@ import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, provisionsOf, takesStrikes } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import type { Session } from '../../../office/offices.ts'
-import type { Approved } from '../../../office/plan.ts'
+import { type Approved, approve, hashOfPlan } from '../../../office/plan.ts'
 import { takesPaperCodes } from '../../../office/voters/paper-codes.ts'
 import type { PaperVoter } from '../../../office/voters/paper-voters.ts'
 import {
@@ -17,17 +17,19 @@ import {
   type Struck,
   signStrikes,
 } from '../../../office/voters/strike.ts'
-import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
+import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type Members, originalsOf, recordsOf } from '../members.ts'
-import type { DeskElection } from '../situation.ts'
+import { type DeskElection, loadElection } from '../situation.ts'
+import { votersHomeOf } from '../spares.ts'
 import { boxesOf } from './boxes.ts'
+import { uncarriedTicks } from './carried.ts'
 import { uncheckedAmong } from './checked.ts'
-import { answered, copiesAmong, uncopiedVoters, undecidedIn } from './copies.ts'
+import { answered, copiesAmong, namedIn, uncopiedVoters, undecidedIn } from './copies.ts'
 import { unfinishedIn } from './late.ts'
 import { paperPeopleOf } from './people.ts'
 import { unlapsedIn } from './status.ts'
-import { struckOff, ticked, unsigned, waitingIn } from './ticks.ts'
+import { struckOff, ticked, tickOf, unsigned, waitingIn } from './ticks.ts'
 
 export interface TicksPlan extends StrikePlan {
   readonly ticks: readonly KnownVoter[]
@@ -83,7 +85,7 @@ export async function planTicks(
   return { ...plan, problems, ticks, unchecked, needsTrust }
 }
 
-function paperVoterOf(tick: KnownVoter, isUnconfirmed = false): PaperVoter {
+export function paperVoterOf(tick: KnownVoter, isUnconfirmed = false): PaperVoter {
   return {
     name: tick.name,
     label: tick.about,
@@ -95,7 +97,7 @@ function paperVoterOf(tick: KnownVoter, isUnconfirmed = false): PaperVoter {
 }
 
 /** Plans to take back this registrar's signature under one voter's strike. */
-export async function planUnstriking(
+export async function planTickRetraction(
   desk: Desk,
   election: DeskElection,
   voter: KnownVoter,
@@ -106,7 +108,7 @@ export async function planUnstriking(
 }
 
 /** Signs the retraction, and forgets the voter's tick. Fails if the strike was made first. */
-export async function signUnstriking(
+export async function signTickRetraction(
   election: DeskElection,
   voter: KnownVoter,
   plan: Approved<StrikePlan>,
@@ -171,12 +173,64 @@ export async function carryOver(
     people.set(labelOf(one), people.has(labelOf(one)) ? undefined : one)
   const found = earlier.flatMap((one) => people.get(labelOf(one)) ?? [])
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
+  const agreed: KnownVoter[] = []
+  for (const one of stillCount ? copies.filter(({ draft }) => draft.uuid in uncopied.named) : [])
+    agreed.push(...((await uncarriedTicks(desk, election, one)) ?? []))
   await paperFileOf(election.folder).change((before) => {
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
-    const file = stillCount ? { ...decided, carried: { ...before.carried, ...uncopied.named } } : decided
-    if (election.papers) return answered(file, lineages, stillCount)
+    const file = withCarried(decided, uncopied.named, stillCount)
+    if (election.papers) return ticked(answered(file, lineages, stillCount), agreed)
     if (!stillCount) return file
     const names = new Set([...file.unclear, ...uncopied.unclear, ...unclear])
-    return { ...ticked(file, found), unclear: [...names] }
+    return { ...ticked(file, [...found, ...agreed]), unclear: [...names] }
   })
+}
+
+/** Notes whether earlier paper ballots count in some copies. `named` has the number of their voters. */
+function withCarried(
+  file: PaperFile,
+  named: Readonly<Record<string, number>>,
+  stillCount: boolean,
+): PaperFile {
+  const others = Object.entries(file.carried ?? {}).filter(([uuid]) => !(uuid in named))
+  return { ...file, carried: { ...Object.fromEntries(others), ...(stillCount && named) } }
+}
+
+/**
+ * Records the answer that came with the signature under a copy's roll, and signs the strikes that the
+ * registrars had agreed on in the original. If the copy takes no strikes yet, they become a task later.
+ */
+export async function settleEarlierPaper(
+  desk: Desk,
+  uuid: string,
+  stillCount: boolean,
+  session: Session,
+): Promise<void> {
+  desk.network!.forgetAll()
+  const { record: copy } = await session.client.election(uuid)
+  const originals = await originalsOf(desk.network!, copy)
+  const home = (await loadElection(desk, await votersHomeOf(desk, copy)))!
+  const paper = paperFileOf(home.folder)
+  await paper.change((before) => {
+    const others = (before.copies ?? []).filter((one) => one !== uuid)
+    const file = withCarried(
+      { ...before, copies: stillCount ? others : [...others, uuid] },
+      { [uuid]: namedIn(originals[0]!) },
+      stillCount,
+    )
+    return home.papers && !stillCount ? answered(file, [[copy, ...originals]], false) : file
+  })
+  if (!stillCount || !takesStrikes(copy)) return
+  await carryOver(desk, home, true, uuid)
+  const agreed = new Set((await uncarriedTicks(desk, home, copy))?.map(tickOf))
+  const ticks = waitingIn(await paper.read()).filter((tick) => agreed.has(tickOf(tick)))
+  if (ticks.length === 0) return
+  const boxes = await boxesOf(home)
+  const strikes = await planStrikes(
+    session,
+    boxes,
+    ticks.map((tick) => paperVoterOf(tick)),
+  )
+  const plan = { ...strikes, ticks, unchecked: new Set<KnownVoter>(), needsTrust: false }
+  await signTicks(home, approve(plan, hashOfPlan(plan)), session)
 }

@@ -1,6 +1,13 @@
 /** The deadlines of tasks. Those of signatures come from the model of requests. */
 
-import { closingOf, type ElectionRecord, isVoid, openingOf } from '../../../../core/ledger/index.ts'
+import {
+  closingOf,
+  countDeadlineOf,
+  type ElectionRecord,
+  isVoid,
+  openingOf,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
 import { requestDeadline } from '../../../office/requests/requests.ts'
 import { recordsOf } from '../members.ts'
 import { reopeningUntil } from './during.ts'
@@ -60,7 +67,7 @@ export function deadlineOf(
     case 'hold':
       return next('plain', ...records.map(reopeningUntil))
     case 'too-few':
-      return next('plain', ...records.map(({ course }) => course?.heldUntil))
+      return next('plain', ...records.map((one) => countDeadlineOf(one) ?? provisionsOf(one).closing?.latest))
     case 'attendance':
       return next('day', Date.parse(files.attendance ?? ''))
     default:

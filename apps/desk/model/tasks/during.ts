@@ -12,11 +12,12 @@ import {
   statusOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
+import { reopenableAmong } from '../../../office/ending/release.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits, isReturnKeyDue } from './digits.ts'
 import { hasTooFewBallots } from './ending.ts'
-import { blocked, done, isRegistrar, type Rule, requestsIn, todo, waiting } from './task.ts'
+import { blocked, done, familyIn, isRegistrar, type Rule, requestsIn, todo, waiting } from './task.ts'
 
 const voting: Rule = (situation) => {
   const { slowest } = situation
@@ -33,7 +34,8 @@ const voting: Rule = (situation) => {
 const hold: Rule = (situation) => {
   const closed = recordsOf(situation).filter(awaitsCount)
   if (!isRegistrar(situation)) return undefined
-  if (closed.some(hasTooFewBallots)) return todo('too-few')
+  if (closed.some(hasTooFewBallots) || reopenableAmong(familyIn(situation).all, situation.now).length > 0)
+    return todo('too-few')
   return closed.some((one) => situation.now < reopeningUntil(one)) ? todo('hold') : undefined
 }
 

@@ -1,6 +1,7 @@
 /** The tasks with which registrars end an election of protocol version 5, and fill a vacant seat. */
 import {
   applies,
+  awaitsCount,
   type ElectionRecord,
   hasCountBegun,
   hasEnded,
@@ -11,6 +12,7 @@ import {
   isVoid,
   lacksTotals,
   provisionsOf,
+  sealsFewBallots,
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import type { VacantSeat } from '../../../office/ending/succession.ts'
@@ -41,17 +43,28 @@ export function lacksDeclaration(situation: Situation): boolean {
 }
 
 /** Whether the count cannot begin, because a result of so few ballots would reveal votes. */
-export function hasTooFewBallots({ ending }: ElectionRecord): boolean {
-  return ending?.awaits === 'ballots'
+export function hasTooFewBallots(record: ElectionRecord): boolean {
+  return record.ending?.awaits === 'ballots' && !sealsFewBallots(record)
+}
+
+/** Whether a closed election lacks its paper totals. The desk then releases no count of its family. */
+export function awaitsTotals(record: ElectionRecord): boolean {
+  const canBeStated = record.ending?.awaits !== 'voting' && !hasTooFewBallots(record)
+  return statusOf(record) === 'closed' && lacksTotals(record) && canBeStated
 }
 
 /** The task exists from the start if the draft asks for a release, and otherwise only while the count waits. */
 export const release: Rule = (situation) => {
   const requests = requestsIn(situation, 'release')
-  if (requests.length > 0)
-    return isOwnTurn(situation.files.paper)
-      ? blocked('release', 'not-struck')
+  const isUnreleased = recordsOf(situation).some((one) => awaitsCount(one) && !one.ending?.release)
+  const lacksPaper = isUnreleased && familyIn(situation).all.some(awaitsTotals)
+  if (requests.length > 0 || lacksPaper) {
+    if (isOwnTurn(situation.files.paper)) return blocked('release', 'not-struck')
+    // The request has the deadline of an election that does not wait for its totals.
+    return lacksPaper
+      ? { ...blocked('release', 'no-totals'), request: requests[0] }
       : signing('release', requests, situation)
+  }
   const live = recordsOf(situation).filter((one) => !isVoid(one))
   if (!live.some((one) => provisionsOf(one).release || one.ending?.release)) return undefined
   if (live.every(({ ending }) => ending?.release)) return done('release')

@@ -25,7 +25,8 @@ export function groupOf({ id }: SignatureRequest, { files }: Situation): string 
 function taskOf(request: SignatureRequest, situation: Situation): TaskStatus | undefined {
   const { kind, id, record, missing, follows } = request
   const { files, upcoming = [], now } = situation
-  if (missing > 0) return kind === 'change' ? signing('requests', [request], situation) : undefined
+  if (missing > 0)
+    return kind === 'change' || kind === 'unstrike' ? signing('requests', [request], situation) : undefined
   if (follows === undefined || (!isRegistrar(situation) && !files.hasDraft)) return undefined
   if (files.spareLetters?.get(id)?.state === 'void') return undefined
   // While registrars sign a corrected copy, voters need no message. The accepted copy brings its own.

@@ -65,7 +65,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const records = Object.hasOwn(ACTS, act) ? subjectsOf(act, scope, situation) : []
   if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
   const frame = { title: t.acts[act], back }
-  if (act === 'correct' && scope.own.length > 1) {
+  if ((act === 'correct' || act === 'void') && scope.own.length > 1) {
     const papers = records.map(({ draft }) =>
       link(linkTo('change', { election: draft.uuid, act }), userText(draft.name)),
     )

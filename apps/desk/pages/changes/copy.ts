@@ -6,6 +6,7 @@ import {
   administratorOf,
   applies,
   type ElectionRecord,
+  isVoided,
   membershipOf,
   provisionsOf,
   statusOf,
@@ -103,7 +104,9 @@ export async function copyHtml(
     mayCopy &&
       electionForm('copy', uuid, [
         begun ? hidden('copy', begun) : newId('copy'),
-        actions(button(statusOf(record) === 'failed' ? request.texts.ending.again : t.copy)),
+        actions(
+          button(statusOf(record) === 'failed' || isVoided(record) ? request.texts.ending.again : t.copy),
+        ),
       ]),
     !situation.files.hasDraft && draftLinks(request.texts, uuid, record),
     situation.files.hasDraft && [

@@ -4,7 +4,9 @@ import { type ChangeWords, courseLines, madeText, standstillLines } from '../../
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { type ElectionRecord, isVoid, madeChanges } from '../../../../core/ledger/index.ts'
 import { registrarNames } from '../../../office/changes/standing.ts'
+import { reopeningProblems } from '../../../office/ending/release.ts'
 import { type Html, userText } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
 import { lineHtml } from '../../../office/report/custody.ts'
 import { requestsOf } from '../../../office/requests/requests.ts'
 import { takesVoterChanges } from '../../../office/spares/plan.ts'
@@ -52,6 +54,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
     title: t.title,
     body: [
       await courseHtml(request, scope.own.find(hasTooFewBallots) ?? record),
+      reopeningProblems(scope.all, now).map(({ message }) => paragraph(textOf(message, texts.tag))),
       requests.length > 0 && [heading(t.requests), requests],
       offers.length > 0 && [heading(t.offers), list(offers, 'tasks')],
       isVoid(record)

@@ -2,7 +2,7 @@
 
 import { type ChangeWords, changeText } from '../../../../client/changes/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
-import { isPlanChange, isVoterChange, registrarsOf } from '../../../../core/ledger/index.ts'
+import { isPlanChange, isSameAct, isVoterChange, registrarsOf } from '../../../../core/ledger/index.ts'
 import { type AnyPlan, planCosigning, planRetraction } from '../../../office/changes/plan.ts'
 import { registrarIndex } from '../../../office/changes/requests.ts'
 import type { Family } from '../../../office/changes/scope.ts'
@@ -18,7 +18,8 @@ import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/report/custody.ts'
 import { familyAt } from '../../model/ending.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import { missedIn } from '../../model/paper/carried.ts'
+import { type DeskElection, loadElection } from '../../model/situation.ts'
 import { votersHomeOf } from '../../model/spares.ts'
 import type { Situation } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -107,15 +108,25 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   if (signings.length === 0) return { ...common, body: paragraph(t.gone) }
   const { record, request: asked } = signings[0]!
   const { change } = asked
+  const home = await votersHomeOf(request, record)
+  if (does === 'sign' && change.kind === 'remove') {
+    // The page for spare codes would remove the voter from all ballot papers.
+    const missed = await missedIn(request, (await loadElection(request, home))!)
+    if (missed.some((one) => isSameAct(one.change, change)))
+      return { goTo: linkTo('release', { election: home }) }
+  }
   if (does === 'sign' && !isPlanChange(change))
     return {
-      goTo: linkTo(PAGE_OF_ACT[change.kind], {
-        election: change.kind === 'totals' ? record.draft.uuid : uuid,
-      }),
+      goTo:
+        change.kind === 'unstrike'
+          ? linkTo('unstrike', { election: home, request: id })
+          : linkTo(PAGE_OF_ACT[change.kind], {
+              election: change.kind === 'totals' ? record.draft.uuid : uuid,
+            }),
     }
   // Only the page for spare codes can show which person a request is about.
   if (does === 'sign' && isVoterChange(change))
-    return { goTo: linkTo('spares', { election: await votersHomeOf(request, record), request: id }) }
+    return { goTo: linkTo('spares', { election: home, request: id }) }
   // Only the meeting's page checks that a motion's codes are still valid.
   const meeting = does === 'sign' && change.kind === 'open' && toMeeting(record)
   if (meeting) return meeting

@@ -165,7 +165,8 @@ export function provisionsFrom(form: Form, draft: DraftContent, voters?: number)
     votingOnPaper: undefined,
     paperPlace: paper ? form.text('paperPlace') || undefined : undefined,
     // These terms of a copied election came with its paper ballots.
-    ...(paper === false && paperAnswer(draft) && { release: undefined, releaseWithin: undefined }),
+    ...(paper === false &&
+      paperAnswer(draft) && { release: undefined, reconcile: undefined, releaseWithin: undefined }),
     printer: form.text('printer') || draft.printer,
   }
 }

@@ -65,6 +65,7 @@ export async function subjectOf(
   const { record, asked, kind } = request
   const { number, name } = files.spareLetters?.get(request.id) ?? {}
   if (id === 'spare-letter') return number && name ? t.giveSpare({ number, name }) : undefined
+  if (kind === 'unstrike') return html`${texts.plans.requests}: ${texts.unstrike.agreed}`
   if (asked === undefined)
     return record.draft.uuid !== uuid && (kind === 'motion' || request.follows)
       ? html`${t.tasks[id]}: ${userText(record.draft.name)}`

@@ -68,7 +68,7 @@ export function termsHtml(
   const { draft } = election
   const closesAt = closingOf(election)
   const { closing, spares, withdrawals, oneBallot, returnCodes } = provisionsOf(election)
-  const { paper, release, leastBallots, maker } = provisionsOf(election)
+  const { paper, release, reconcile, leastBallots, maker } = provisionsOf(election)
   const { earliest = draft.closesAt, latest = draft.closesAt, reopenMs = 0 } = closing ?? {}
   const options = [
     withdrawals && provisions.options.withdrawals,
@@ -87,7 +87,7 @@ export function termsHtml(
       spares !== undefined && [t.spares, spares],
       paper !== undefined && !isRoster(election) && [t.paper, texts.draft.yesNo[paper ? 0 : 1]],
       leastBallots !== undefined && !isRoster(election) && [t.leastBallots, leastBallots],
-      release === true && [t.release, duration(releaseMsOf(election))],
+      release === true && !reconcile && [t.release, duration(releaseMsOf(election))],
       [t.registrars, userText(`${draft.registrarThreshold}/${draft.registrars.length}`)],
     ]),
     options.some(Boolean) && list(options),

@@ -1,32 +1,58 @@
 /** The page on which registrars compare ballots and voters, and release the count. */
 
-import { reconciliationView, waitLines } from '../../../../client/changes/index.ts'
+import { type ReconciliationRow, reconciliationView, waitLines } from '../../../../client/changes/index.ts'
 import { reconciliationOf } from '../../../../client/index.ts'
 import {
   awaitsCount,
+  countDeadlineOf,
   type ElectionRecord,
   hasCountBegun,
+  isSameAct,
   isVoid,
   seatOf,
 } from '../../../../core/ledger/index.ts'
+import { type AnyPlan, changePlan } from '../../../office/changes/plan.ts'
+import { planRequests } from '../../../office/changes/requests.ts'
 import { idOf } from '../../../office/changes/standing.ts'
-import { planRelease, readOriginals } from '../../../office/ending/release.ts'
-import { userText } from '../../../office/html.ts'
-import { lineHtml } from '../../../office/report/custody.ts'
+import { differenceIn, planRelease, readOriginals } from '../../../office/ending/release.ts'
+import { html, userText } from '../../../office/html.ts'
+import { textOf } from '../../../office/message.ts'
+import { hashOfPlan } from '../../../office/plan.ts'
 import { planSignature } from '../../../office/requests/cosign.ts'
 import { requestsOf } from '../../../office/requests/requests.ts'
+import type { MissedRevocation } from '../../../office/spares/later-changes.ts'
+import { labelOf } from '../../../office/voters/compare.ts'
+import { takesUnstrikes } from '../../../office/voters/unstrike.ts'
 import { familyAt } from '../../model/ending.ts'
+import { missedIn, uncarriedIn } from '../../model/paper/carried.ts'
 import { lapsedIn } from '../../model/paper/late.ts'
 import { isOwnTurn } from '../../model/paper/status.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/situation.ts'
 import { votersHomeOf } from '../../model/spares.ts'
+import { awaitsTotals } from '../../model/tasks/ending.ts'
 import { findTask } from '../../model/tasks/index.ts'
+import type { KnownVoter } from '../../store/paper.ts'
 import { changeWords } from '../changes/parts.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { type Content, details, facts, link, linkButton, paragraph, reminder } from '../frame/components.ts'
-import { signingPage } from '../frame/signing.ts'
+import {
+  actions,
+  type Content,
+  details,
+  facts,
+  heading,
+  lead,
+  link,
+  linkButton,
+  list,
+  paragraph,
+  subheading,
+  table,
+} from '../frame/components.ts'
+import { button, electionForm, hidden } from '../frame/fields.ts'
+import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { nameHtml } from '../polling/look-up.ts'
 import { lapsedHtml } from '../polling/retract.ts'
 import { askedFor, signedHtml, signingAt } from './parts.ts'
 
@@ -39,73 +65,186 @@ export const releasePage: Page = electionPage({
 
 async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
   const { texts, network, now } = request
-  const { uuid, slowest, situation } = election
+  const { slowest, situation } = election
   const title = texts.elections.tasks.release
   if (slowest === undefined) return { title, body: paragraph(whyNoRecord(request, election)) }
   const family = await familyAt(request, election)
   const { registrar: publicKey } = situation
-  const due = requestsOf(family.all, now).filter(({ kind }) => kind === 'release')
-  if (publicKey === undefined || !due.some(({ record }) => seatOf(record, publicKey) >= 0))
+  const uncounted = family.all.filter(awaitsTotals)
+  const due = requestsOf(family.all, now).flatMap(({ kind, record }) => (kind === 'release' ? [record] : []))
+  if (publicKey === undefined || ![...due, ...uncounted].some((record) => seatOf(record, publicKey) >= 0))
     return { title, body: await standingHtml(request, election, family.all) }
   const asked = askedFor('release', family.all, election)
   const [open] = asked.open
   if (!open && asked.signed.length > 0) return { title, body: await signedHtml(request, election, asked) }
   const closed = family.all.filter(awaitsCount)
-  const obstacle = await strikesHtml(request, closed)
-  if (obstacle) return { title, body: obstacle }
-  const options = { now, originals: await readOriginals((await network!.connection()).client, closed) }
+  const uncarried = new Map<string, readonly KnownVoter[]>()
+  for (const id of new Set(await Promise.all(closed.map((one) => votersHomeOf(request, one))))) {
+    const home = await loadElection(request, id)
+    if (home === undefined) continue
+    const obstacle = await strikesHtml(request, home)
+    if (obstacle) return { title, body: obstacle }
+    const missed = await missedIn(request, home)
+    if (missed.length > 0) return revoking(request, election, missed, form)
+    for (const [copy, voters] of await uncarriedIn(request, home)) uncarried.set(copy, voters)
+  }
+  if (uncounted.length > 0) return { title, body: totalsHtml(request, uncounted) }
+  const options = {
+    now,
+    originals: await readOriginals((await network!.connection()).client, closed),
+    uncarried: new Map([...uncarried].map(([copy, voters]) => [copy, voters.length])),
+  }
   const plan = open
     ? planSignature(family, idOf(open[0]!), { publicKey }, options)
     : planRelease(closed, { publicKey }, options)
+  // The desk asks about a difference whatever the draft provides.
+  const problems = [
+    ...plan.problems.filter(({ code }) => code !== 'paper-differs'),
+    ...plan.requests.flatMap(({ record }) => differenceIn(record)),
+  ]
+  return signing(request, election, { ...plan, problems }, [...uncarried.values()].flat(), form)
+}
+
+/** Shows the figures for signing. If they are in doubt, first asks whether the clerk can put them right. */
+async function signing(
+  request: PageRequest,
+  election: DeskElection,
+  plan: AnyPlan,
+  uncarried: readonly KnownVoter[],
+  form?: Form,
+): Promise<PageResponse> {
+  const { texts } = request
+  const t = texts.ending
+  const title = texts.elections.tasks.release
   const records = plan.requests.map(({ record }) => record)
-  const hasPaper = situation.files.allowsPaper !== false
+  const figures = await figuresHtml(request, records)
+  const hasPaper = election.situation.files.allowsPaper !== false
+  const despite = hashOfPlan(plan)
+  const doubtful = records.filter(({ draft }) =>
+    plan.problems.some(({ code, field }) => code !== 'request-waits' && field?.[0] === draft.uuid),
+  )
+  if (doubtful.length > 0 && form?.text('despite') !== despite) {
+    const body = [
+      figures,
+      plan.problems.map(({ code, message }) => paragraph(textOf(message, texts.tag), { 'data-code': code })),
+      uncarried.length > 0 && list(uncarried.map((voter) => nameHtml(texts, voter, false))),
+      heading(t.canMend),
+      doubtful.map((one) => [
+        records.length > 1 && subheading(userText(one.draft.name)),
+        mendsHtml(request, one),
+      ]),
+      paragraph(t.despiteStory),
+      electionForm('release', election.uuid, [
+        hidden('despite', despite),
+        actions(button(t.despite, undefined, 'secondary')),
+      ]),
+    ]
+    return { title, body, errors: form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {} }
+  }
+  const page = {
+    ...signingAt('release', election, plan, { despite }),
+    title,
+    summary: [
+      figures,
+      hasPaper && doubtful.length === 0 && paragraph(t.compare),
+      records.some(countDeadlineOf) && paragraph(t.release),
+    ],
+    more: hasPaper && mendsHtml(request, election.slowest!.record),
+    button: title,
+  }
+  return signingPage(request, page, form)
+}
+
+/** Links to the pages that correct an election's strikes and totals. */
+function mendsHtml({ texts }: PageRequest, record: ElectionRecord): Content {
+  const to = (page: string, text: string) => link(linkTo(page, { election: record.draft.uuid }), text)
+  return list([
+    to('paper', texts.elections.tasks.paper),
+    takesUnstrikes(record) && to('unstrike', texts.unstrike.agreed),
+    record.ending?.totals !== undefined && to('totals', texts.elections.tasks.totals),
+  ])
+}
+
+/** Leads to the strikes that this registrar must still sign; undefined if there are none. */
+async function strikesHtml(request: PageRequest, home: DeskElection): Promise<Content> {
+  const { texts } = request
+  const toPaper = linkButton(linkTo('paper', { election: home.uuid }), texts.elections.tasks.paper)
+  if (isOwnTurn(home.situation.files.paper))
+    return [paragraph(texts.elections.obstacles['not-struck']), paragraph(toPaper)]
+  return (await lapsedIn(request, home)).length > 0 ? lapsedHtml(texts, home.uuid) : undefined
+}
+
+function totalsHtml({ texts: { elections: t } }: PageRequest, records: readonly ElectionRecord[]): Content {
+  const links = records.map(({ draft }) =>
+    link(linkTo('totals', { election: draft.uuid }), html`${t.tasks.totals}: ${userText(draft.name)}`),
+  )
+  return [paragraph(t.obstacles['no-totals']), list(links)]
+}
+
+/** Repeats a revocation in a corrected ballot paper. After the closing, only a removal can do that. */
+async function revoking(
+  request: PageRequest,
+  election: DeskElection,
+  missed: readonly MissedRevocation[],
+  form?: Form,
+): Promise<PageResponse> {
+  const { texts, now } = request
+  const title = texts.elections.tasks.release
+  const asked = askedFor('remove', [...new Set(missed.map(({ record }) => record))], election)
+  const next = missed.find(
+    ({ change }) => !asked.signed.flat().some((one) => isSameAct(one.request.change, change)),
+  )
+  if (next === undefined) return { title, body: await signedHtml(request, election, asked) }
+  const plan = changePlan(
+    planRequests([next], next.reason, { publicKey: election.situation.registrar! }, now),
+  )
+  const summary = [
+    lead(userText(labelOf(next.person))),
+    paragraph(texts.ending.revoked),
+    facts([
+      [texts.plans.appliesTo, userText(next.record.draft.name)],
+      [texts.plans.reason, userText(next.reason)],
+    ]),
+  ]
   return signingPage(
     request,
-    {
-      ...signingAt('release', election, plan),
-      title,
-      summary: [
-        await figuresHtml(request, records, plan.problems.length === 0),
-        paragraph(texts.ending.release({ hasPaper })),
-      ],
-      more: hasPaper && paragraph(link(linkTo('paper', { election: uuid }), texts.elections.tasks.paper)),
-      button: title,
-    },
+    { ...signingAt('release', election, plan), title, summary, button: texts.plans.sign },
     form,
   )
 }
 
-/** Leads to the strikes that this registrar must still sign; undefined if there are none. */
-async function strikesHtml(request: PageRequest, records: readonly ElectionRecord[]): Promise<Content> {
-  const { texts } = request
-  for (const id of new Set(await Promise.all(records.map((one) => votersHomeOf(request, one))))) {
-    const home = await loadElection(request, id)
-    if (home === undefined) continue
-    const toPaper = linkButton(linkTo('paper', { election: id }), texts.elections.tasks.paper)
-    if (isOwnTurn(home.situation.files.paper))
-      return [paragraph(texts.elections.obstacles['not-struck']), paragraph(toPaper)]
-    if ((await lapsedIn(request, home)).length > 0) return lapsedHtml(texts, id)
-  }
-  return undefined
-}
+/** The figures that stand side by side if a release has several elections. */
+const COLUMNS: readonly ReconciliationRow['name'][] = ['counting', 'struckOff', 'paperBallots']
 
-/** Draws the reconciliation. Those of more than two elections are folded, but not their doubts. */
-async function figuresHtml(
-  { texts }: PageRequest,
-  records: readonly ElectionRecord[],
-  showsDoubts = true,
-): Promise<Content> {
+/** Draws the reconciliation, with a row for each of several elections, and says which ballots stay sealed. */
+async function figuresHtml({ texts }: PageRequest, records: readonly ElectionRecord[]): Promise<Content> {
   const words = await changeWords(texts, records[0]!)
-  const views = records.map((record) => reconciliationView(reconciliationOf(record), words))
-  const doubts = views.flatMap(({ doubts }, i) =>
-    doubts.map((doubt) => (records.length > 1 ? `${words.name(records[i]!.draft.name)}: ${doubt}` : doubt)),
-  )
-  const tables = views.map(({ rows }) => facts(rows.map(({ label, value }) => [label, value])))
+  const t = words.changes.reconciliation
+  const figures = records.map(reconciliationOf)
+  const views = figures.map((one) => reconciliationView(one, words).rows)
+  const lists = views.map((rows) => facts(rows.map(({ label, value }) => [label, value])))
+  const names = records.map(({ draft }) => userText(draft.name))
+  const sealed = figures.map(({ toBeSealed }, i) => {
+    const text = toBeSealed !== undefined && t.staysSealed({ ballots: words.format.number(toBeSealed) })
+    return text !== false && paragraph(records.length > 1 ? html`${names[i]}: ${text}` : text)
+  })
+  if (records.length === 1) return [lists, sealed]
+  const columns = COLUMNS.filter((column) => views.flat().some(({ name }) => name === column))
+  const rows = views.map((own, i) => [
+    names[i],
+    ...columns.map((column) => own.find(({ name }) => name === column)?.value),
+  ])
   return [
-    records.length === 1
-      ? tables
-      : tables.map((table, i) => details(userText(records[i]!.draft.name), table, records.length === 2)),
-    doubts.length > 0 && (showsDoubts ? reminder : paragraph)(lineHtml(doubts.join(' '))),
+    table({
+      caption: t.heading,
+      columns: [texts.plans.appliesTo, ...columns.map((one) => t.rows[one])],
+      rows,
+    }),
+    sealed,
+    details(
+      texts.ending.figures,
+      lists.map((one, i) => [lead(names[i]), one]),
+    ),
   ]
 }
 

@@ -8,12 +8,15 @@ import {
   hasCountBegun,
   isDraft,
   isVoid,
+  provisionsOf,
   registrarsOf,
+  takesStrikes,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
+import { takesUnstrikes } from '../../../office/voters/unstrike.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { copiesAmong, dated, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'
@@ -137,15 +140,15 @@ async function screenOf(
     { rank: 'know', when: asOf !== undefined, content: paragraph(asOf) },
   ]
   if (step === 'uncopied') {
-    const buttons = actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary'))
     const each = await Promise.all(recordsOf(election).map((one) => paperStatus(request, uuid, [one])))
     const copy = recordsOf(election).find((_, i) => each[i]!.step === step) ?? record
     const { ticks: voters } = await uncopiedVoters(request, uuid, [copy])
     const names = voters.length > 0 && list(voters.map((voter) => nameHtml(texts, voter, false)))
+    const isCarried = file.carried?.[copy.draft.uuid] !== undefined
     const form = electionForm('paper', uuid, [
       hidden('copy', copy.draft.uuid),
-      paragraph(t.uncopied),
-      buttons,
+      paragraph(isCarried ? texts.ending.carries({ isCarried }) : t.uncopied),
+      actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary')),
     ])
     return { ...common, notices, body: [election.papers && heading(userText(copy.draft.name)), form, names] }
   }
@@ -167,6 +170,8 @@ async function screenOf(
     })
   if (canRetract(election) && status.sent > 0 && step !== undefined && step !== 'lapsed')
     links.push(link(linkTo('retract-strike', { election: uuid }), texts.unstrike.title))
+  if (recordsOf(election).some(takesUnstrikes))
+    links.push(link(linkTo('unstrike', { election: uuid }), texts.unstrike.agreed))
   const dismissal = [
     hidden('counters', countersOf(recordsOf(election))),
     button(t.dismiss, 'dismiss', 'secondary'),
@@ -208,24 +213,32 @@ function riskNotice(
     record.draft.registrarThreshold > 1 &&
     !recordsOf(situation).some((one) => !isVoid(one) && undecidedStrikes(one) > 0)
   const turn = step === 'awaits-others' ? 'others' : step === 'awaits-me' ? 'file' : isFirst ? 'both' : 'own'
-  const content = deadline !== undefined && [
+  const names = format.names(others.map(situation.nameOf))
+  const content = [
     paragraph(html`<strong>${texts.paper.atRisk({ count: atRisk })}</strong>`),
     paragraph(
-      texts.paper.turn({
-        turn: turn === 'file' && sent > 0 ? 'swap' : turn,
-        names: format.names(others.map(situation.nameOf)),
-        time: format.time(deadline),
-      }),
+      deadline === undefined
+        ? texts.paper.turnUntimed({ isFirst, names })
+        : texts.paper.turn({
+            turn: turn === 'file' && sent > 0 ? 'swap' : turn,
+            names,
+            time: format.time(deadline),
+          }),
     ),
   ]
-  return { rank: 'act', when: step !== undefined && deadline !== undefined, deadline, content }
+  return {
+    rank: 'act',
+    when: step !== undefined && recordsOf(situation).some(takesStrikes),
+    deadline,
+    content,
+  }
 }
 
 async function tickHtml(
   request: PageRequest,
   election: DeskElection,
   file: PaperFile,
-  { deadline = 0 }: PaperStatus,
+  { deadline = Infinity }: PaperStatus,
   { found, errors = {} }: SearchResult,
 ): Promise<Content> {
   const { texts, now } = request
@@ -250,7 +263,7 @@ async function tickHtml(
     sourcesHtml(request, uuid, file),
     people && bringHtml(request, uuid, errors),
     offersCodes && paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title)),
-    remark(t.margin({ minutes: MARGIN_MINUTES })),
+    !provisionsOf(situation.slowest!.record).reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
   ]
 }
 

@@ -5,7 +5,7 @@ import type { Html } from '../../../office/html.ts'
 import type { StrikePlan } from '../../../office/voters/strike.ts'
 import { recordsOf } from '../../model/members.ts'
 import { unfinishedIn } from '../../model/paper/late.ts'
-import { planUnstriking, signUnstriking } from '../../model/paper/strike.ts'
+import { planTickRetraction, signTickRetraction } from '../../model/paper/strike.ts'
 import { tickOf } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -36,6 +36,7 @@ export function lapsedHtml({ unstrike: t }: Texts, election: string): Html {
   return stack([
     paragraph(t.lapsed),
     paragraph(linkButton(linkTo('strike', { election, again: 'yes' }), t.again)),
+    paragraph(t.byOthers),
     paragraph(link(linkTo(PATH, { election }), t.title)),
   ])
 }
@@ -60,13 +61,13 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   }
   const signing: Signing<StrikePlan> = {
     ...frame,
-    plan: await planUnstriking(request, election, voter),
+    plan: await planTickRetraction(request, election, voter),
     summary: [lead(nameHtml(texts, voter, false)), paragraph(t.effect)],
     canBeUndone: true,
     button: texts.plans.retract,
     path: PATH,
     fields: { election: uuid, voter: tickOf(voter) },
-    sign: (approved, session) => signUnstriking(election, voter, approved, session),
+    sign: (approved, session) => signTickRetraction(election, voter, approved, session),
     next,
   }
   return signingPage(request, signing, form)

@@ -1,7 +1,12 @@
 /** The page that signs the strikes of all ticked-off voters, and with `again=yes` the unfinished ones. */
 
 import { isNumbers } from '../../../../core/election/index.ts'
-import { type ElectionRecord, registrarsOf, undecidedStrikes } from '../../../../core/ledger/index.ts'
+import {
+  applies,
+  type ElectionRecord,
+  registrarsOf,
+  undecidedStrikes,
+} from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
@@ -46,7 +51,7 @@ async function signing(request: PageRequest, election: DeskElection, form?: Form
   // The network does not say who has named whom, so only the first signer knows who must follow.
   const isFirst = records.every((one) => undecidedStrikes(one) === 0) && !ticks.some(({ source }) => source)
   const [registrars, count] = [registrarsOf(records[0]!), records[0]!.draft.registrarThreshold]
-  const deadline = requestDeadline('strikes', records)!
+  const deadline = requestDeadline('strikes', records)
   const format = formatOf(texts)
   const signers = userText(format.names(registrars.map(election.situation.nameOf)))
   const page: Signing<TicksPlan> = {
@@ -59,11 +64,12 @@ async function signing(request: PageRequest, election: DeskElection, form?: Form
       !isFirst &&
         facts([
           [t.signers({ count }), signers],
-          [texts.signing.deadline, format.time(deadline)],
+          deadline !== undefined && [texts.signing.deadline, format.time(deadline)],
         ]),
     ],
     more: unclear.length > 0 && paragraph(t.unclearLeft({ count: unclear.length })),
     signatures: isFirst ? signaturesOf(records[0]!, [], deadline) : undefined,
+    canBeUndone: records.every((one) => applies('reconciliation', one)) && !ticks.some((one) => one.isTicket),
     button: t.strike({ count: ticks.length }),
     path: 'strike',
     fields: { ...fields, ...(trust === 'yes' && { trust }) },

@@ -5,6 +5,7 @@
 
 import { awaitsCount, type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { reopeningProblems } from '../../../office/ending/release.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { planTotals, signTotals, type TotalsPlan } from '../../../office/records/paper-count.ts'
@@ -14,6 +15,7 @@ import { rankedOf, type Step, totalsOf } from '../../model/paper/typed.ts'
 import { pilesIn } from '../../model/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { findTask } from '../../model/tasks/index.ts'
+import { familyIn } from '../../model/tasks/task.ts'
 import type { Typed } from '../../store/totals.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { Form } from '../forms.ts'
@@ -74,7 +76,7 @@ export function signing(
   const fields = { election: election.uuid }
   const page: Signing<TotalsPlan> = {
     title: texts.elections.tasks.totals,
-    plan,
+    plan: { ...plan, warnings: reopeningProblems(familyIn(election.situation).all, request.now) },
     summary: [
       paragraph(typed.files === undefined ? t.same : t.sameWithFile),
       totalsHtml(texts, sheet, totals),

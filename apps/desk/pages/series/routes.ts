@@ -18,6 +18,7 @@ const OF_ALL: readonly string[] = [
   'paper',
   'strike',
   'retract-strike',
+  'unstrike',
   'release',
   'spares',
   'calls',

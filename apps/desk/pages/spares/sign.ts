@@ -4,6 +4,7 @@ import { Impossible } from '../../../office/impossible.ts'
 import { textOf } from '../../../office/message.ts'
 import { notePerson } from '../../../office/spares/added.ts'
 import { type Decision, planVoterChange } from '../../../office/spares/plan.ts'
+import { mayHidePaperBallot } from '../../../office/spares/words.ts'
 import { cleanName, faultOfName } from '../../../office/voters/names.ts'
 import { scaleOf } from '../../../office/voters/scale.ts'
 import { loadVoterRegister, type VoterRegister } from '../../../office/voters/voter-register.ts'
@@ -73,7 +74,10 @@ export async function takeDecision(
       path: 'spares',
       fields: Object.fromEntries(names.map((name) => [name, form.text(name)])),
       about: plan.summary.map((line) => lead(textOf(line, texts.tag))),
-      note: paragraph(plan.hasReturnCodes ? texts.spares.inPerson : texts.spares.check),
+      note: [
+        paragraph(plan.hasReturnCodes ? texts.spares.inPerson : texts.spares.check),
+        mayHidePaperBallot(plan) && paragraph(textOf((t) => t.ending.paperFirst, texts.tag)),
+      ],
       more:
         plan.hasReturnCodes &&
         details(texts.digits.calls.counter, paragraph(textOf((t) => t.returnCodes.handOut, texts.tag))),

@@ -180,7 +180,7 @@ async function submit(
   election: DeskElection,
   form: Form,
 ): Promise<PageResponse | undefined> {
-  if (form.names.includes(PLAN_FIELD)) return show(request, election, form)
+  if (form.names.includes(PLAN_FIELD) || form.names.includes('carry')) return show(request, election, form)
   if ((await comparingOf(election)) === undefined || election.journal.voters === undefined) return undefined
   const opened = await unlocked(request, 'registrar', form)
   if ('errors' in opened) return fileScreen(request, election, opened.errors)

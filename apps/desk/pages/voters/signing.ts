@@ -10,8 +10,9 @@ import type { DeskElection } from '../../model/situation.ts'
 import { electionSummary } from '../elections/summary.ts'
 import type { Form } from '../forms.ts'
 import { type Content, linkButton, paragraph } from '../frame/components.ts'
-import { type Signing, signingPage } from '../frame/signing.ts'
+import type { Signing } from '../frame/signing.ts'
 import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
+import { withEarlierPaper } from './earlier-paper.ts'
 
 type RollSigning<P extends Plan> = Omit<Signing<P>, 'fields' | 'next'> &
   Partial<Pick<Signing<P>, 'fields' | 'next'>> & {
@@ -57,7 +58,7 @@ export async function rollSigningPage<P extends Plan>(
     ),
     fields: { election: uuid, ...signing.fields },
   }
-  return signingPage(request, { ...signing, ...whole, next }, form)
+  return withEarlierPaper(request, election, { ...signing, ...whole, next }, form)
 }
 
 /** Returns the problems, by their codes, for which a page has a text. */

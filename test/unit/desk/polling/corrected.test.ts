@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { answered, namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
-import { isoTime } from '../../../../core/base/index.ts'
+import { isoTime, unwrap } from '../../../../core/base/index.ts'
+import { createBallot, credentialSecret } from '../../../../core/election/index.ts'
 import {
   draftedAt,
   type ElectionRecord,
@@ -21,25 +22,35 @@ import {
 import { type Browser, PASSPHRASE as passphrase, type SceneOptions } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
-import { LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
+import { codesIn, LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
 import { agreeOn, RELEASE } from '../../../support/ledger/endings.ts'
 import {
   aChain,
   anOpenElection,
   aPreparation,
+  aRequestSignature,
   aRoll,
+  beleniosOf,
+  cast,
   closeElection,
   extend,
   keyOf,
   privateKeyOf,
   recordOf,
+  seededRandom,
 } from '../../../support/ledger/ledger-builders.ts'
 
 /** Makes the codes at the desk, and lets the second registrar sign them. */
-async function makeCodes(scene: PapersScene, election: string, list: string): Promise<void> {
+async function makeCodes(
+  scene: PapersScene,
+  election: string,
+  list: string,
+  meanwhile?: () => Promise<void>,
+): Promise<void> {
   const browser = await scene.restart()
   await bringList(browser, election, list)
   await browser.send('codes', { election, passphrase })
+  await meanwhile?.()
   const made = (name: string): string => join(scene.folder, 'elections', election, 'credentials', name)
   const files =
     election === scene.id ? [made('registers.zip')] : [made('roll.json'), '--register', made('register.csv')]
@@ -122,6 +133,7 @@ async function correctPaper(
   place = 0,
   list = WARD_LIST,
   earlier?: string,
+  beforeAcceptance?: () => Promise<void>,
 ): Promise<string> {
   const { uuid, name, questions } = scene.records()[place]!.draft
   const corrects = earlier ?? uuid
@@ -133,7 +145,7 @@ async function correctPaper(
   )
   const drafted = await scene.as('administrator 1', 'election', 'draft', file, '--json')
   const copy: string = JSON.parse(succeeded(drafted)).election
-  await makeCodes(scene, copy, list)
+  await makeCodes(scene, copy, list, beforeAcceptance)
   return copy
 }
 
@@ -624,4 +636,35 @@ describe('an act that is partly made', () => {
       },
       { protocolVersion: 4 },
     ))
+})
+
+describe('a code that was replaced after the codes of a corrected ballot paper were made', () => {
+  it('must be revoked there before the release, if it has voted', () =>
+    withOpenPapers(async (scene) => {
+      const { id, chain, folder } = scene
+      const copy = await correctPaper(scene, 0, WARD_LIST, undefined, () =>
+        change(scene, 'replace', id, 'Cy', ...registerOf(scene, id)),
+      )
+      makeKey(scene, copy)
+      extend(chain, [], recordOf(chain, copy).draft.opensAt)
+      const secret = credentialSecret(
+        copy,
+        codesIn(join(folder, 'elections', id, 'credentials/credentials.csv'))[3]!,
+      )
+      extend(chain, [
+        cast(unwrap(createBallot(beleniosOf(chain, copy), secret, [[1, 0]], seededRandom('thief')))),
+      ])
+      // A standstill over the closing lets the count wait.
+      extend(chain, [], recordOf(chain, copy).draft.closesAt)
+      const browser = await scene.restart()
+      const preview = await browser.open(`release?election=${id}`)
+      assert.match(preview.text, /Cy.*revoked on another ballot paper/s)
+      assert.match((await browser.sign(preview)).text, /You have signed/)
+      const { act, reason, expiresAt } = recordOf(chain, copy).requests!.waiting[0]!
+      extend(chain, [
+        aRequestSignature(chain, 'registrar 2', { parts: [{ uuid: copy, act }], reason, expiresAt }),
+      ])
+      assert.equal(recordOf(chain, copy).voted, 0)
+      assert.match(await see(scene, 'release', id), /Electronic ballots that count/)
+    }))
 })

@@ -45,6 +45,14 @@ describe('the fields that say how an election ends', () => {
     assert.deepEqual(provisionsIn({ paper: false, release: true }), { paper: false, release: true })
   })
 
+  it('reconcile only with paper, a release and no deadline, from protocol version 6 on', () => {
+    const fields = { paper: true, reconcile: true }
+    assert.deepEqual(provisionsIn(fields, 6), { ...fields, release: true })
+    for (const other of [{ paper: false }, { release: false }, { releaseWithin: '3d' }])
+      assert.match(JSON.stringify(readIn(6, { ...fields, ...other })), /"ok":false.*reconcile/)
+    assert.match(JSON.stringify(readIn(5, fields)), /needs protocol version 6/)
+  })
+
   it('take values at their limits, and name the field of each one past them', () => {
     assert.deepEqual(provisionsIn({ releaseWithin: '1s', countWithin: '90d', leastBallots: 2 }), {
       releaseMs: 1000,

@@ -1,0 +1,86 @@
+/** Settles the paper voters of a corrected copy's original, when a registrar signs the copy's roll. */
+import { dirname } from 'node:path'
+import { shell } from '../../../core/base/index.ts'
+import { type ElectionRecord, takesStrikes } from '../../../core/ledger/index.ts'
+import { noteCarried } from '../../office/ending/carried-notes.ts'
+import { earlierPaperVoters, readOriginals } from '../../office/ending/release.ts'
+import { usageError } from '../../office/error.ts'
+import type { Session } from '../../office/offices.ts'
+import { approve, hashOfPlan } from '../../office/plan.ts'
+import { paperVotersOf } from '../../office/spares/carried-strikes.ts'
+import { count } from '../../office/text.ts'
+import { registerIn } from '../../office/voters/credentials-file.ts'
+import type { CheckedRoll, RollInput } from '../../office/voters/roll-signing.ts'
+import { planStrikes, requireAllStruck, signStrikes } from '../../office/voters/strike.ts'
+import type { Context } from '../context.ts'
+import { carriedLines, warnOfAbsent } from './carry.ts'
+import { reportElection } from './strike.ts'
+
+export interface EarlierPaperOptions extends Pick<RollInput, 'register' | 'oldRegister'> {
+  readonly earlierPaper?: string
+}
+
+/** Gets the registrar's decision, and shows the voters. Returns the step that follows the signature. */
+export async function settleEarlierPaper(
+  session: Session,
+  { record: copy, isExchanged }: CheckedRoll,
+  file: string,
+  options: EarlierPaperOptions,
+  context: Context,
+): Promise<(() => Promise<void>) | undefined> {
+  const { client } = session
+  const { uuid } = copy.draft
+  const voters = earlierPaperVoters(copy, await readOriginals(client, [copy]))
+  if (voters === 0) return undefined
+  const fact = `${count(voters, 'voter')} voted on paper before the correction`
+  // No register links the credentials of an exchange to people.
+  const answer = options.earlierPaper ?? (isExchanged ? undefined : await askAbout(fact, context))
+  if (answer === 'void') return () => noteCarried(session, uuid, [])
+  if (answer === undefined) {
+    const command = isExchanged ? 'psephos roll strike' : 'psephos roll carry'
+    context.warn(`${fact}. If these ballots still count, strike their voters off again: ${command}`)
+    return undefined
+  }
+  const { oldRegister } = options
+  if (oldRegister === undefined)
+    throw usageError('nothing was signed. To find these voters, add --old-register FILE and --voters FILE')
+  const register = options.register?.[0] ?? (await registerIn(dirname(file)))
+  const carried = await paperVotersOf(client, copy, { register, oldRegister })
+  warnOfAbsent(carried, context)
+  if (carried.voters.length === 0) {
+    context.warn(`${oldRegister} has none of them; give an earlier register to psephos roll carry`)
+    return undefined
+  }
+  for (const line of carriedLines(carried)) context.progress(line)
+  return async () => {
+    await noteCarried(session, uuid, carried.voters)
+    const read = await client.election(uuid)
+    if (!takesStrikes(read.record)) return adviseCarry(copy, register, oldRegister, context)
+    const plan = await planStrikes(session, [{ read }], carried.voters, context)
+    // The registrar has approved these names with the roll.
+    const struck = await signStrikes(approve(plan, hashOfPlan(plan)), session)
+    requireAllStruck(struck)
+    reportElection(struck[0]!, context)
+  }
+}
+
+async function askAbout(fact: string, { ask }: Context): Promise<string | undefined> {
+  if (ask === undefined) return undefined
+  for (;;) {
+    const answer = (await ask(`${fact}. Do these ballots still count? Type yes or no: `)).trim().toLowerCase()
+    if (answer === 'yes' || answer === 'no') return answer === 'yes' ? 'count' : 'void'
+  }
+}
+
+function adviseCarry(
+  { draft }: ElectionRecord,
+  register: string,
+  oldRegister: string,
+  context: Context,
+): void {
+  const files = ['--register', register, '--old-register', oldRegister]
+  context.say(
+    'The copy takes strikes once it has its roll and its key. Then sign those of the earlier paper voters:',
+    shell`  psephos roll carry ${draft.uuid} ${files} ${context.given.key} ${context.given.network}`,
+  )
+}

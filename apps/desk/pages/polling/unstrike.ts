@@ -1,0 +1,154 @@
+/** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
+import { type AnyPlan, changePlan } from '../../../office/changes/plan.ts'
+import { type AnyStatus, idOf } from '../../../office/changes/standing.ts'
+import { listed } from '../../../office/html.ts'
+import { Impossible } from '../../../office/impossible.ts'
+import { textOf } from '../../../office/message.ts'
+import { planUnstrike, takesUnstrikes } from '../../../office/voters/unstrike.ts'
+import { recordsOf } from '../../model/members.ts'
+import { boxesOf } from '../../model/paper/boxes.ts'
+import { uncheckedAmong } from '../../model/paper/checked.ts'
+import { paperPeopleOf } from '../../model/paper/people.ts'
+import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
+import { paperVoterOf } from '../../model/paper/strike.ts'
+import { tickOf } from '../../model/paper/ticks.ts'
+import { knownVoters, signUnstrike, votersOfRequest } from '../../model/paper/unstrike.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
+import type { KnownVoter } from '../../store/paper.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { askedFor, signingAt } from '../ending/parts.ts'
+import type { Form } from '../forms.ts'
+import { type Content, facts, list, paragraph } from '../frame/components.ts'
+import { electionForm } from '../frame/fields.ts'
+import { type Signing, signingPage } from '../frame/signing.ts'
+import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { FOUND_MAX, nameHtml, searchForm, voterButton } from './look-up.ts'
+
+const PATH = 'unstrike'
+
+export const unstrikePage: Page = electionPage({
+  path: PATH,
+  show: answer,
+  submit: answer,
+  readsAnew: true,
+  waitsFor: ['election'],
+})
+
+async function answer(request: PageRequest, election: DeskElection, form?: Form): Promise<PageResponse> {
+  const { texts, query, now } = request
+  const { uuid, situation } = election
+  const t = texts.unstrike
+  if (!isRegistrar(situation) || !recordsOf(election).some(takesUnstrikes))
+    return { title: t.agreed, body: paragraph(texts.plans.nothing) }
+  const id = form?.text('request') ?? query.request
+  if (id) return cosigning(request, election, id, form)
+  const search = (errors: FieldErrors, found?: Content): PageResponse => ({
+    title: t.agreed,
+    errors,
+    body: [paragraph(t.who), searchForm(texts, PATH, uuid, errors), found],
+  })
+  if (form === undefined) return search({})
+  const known = await knownVoters(election)
+  const voter = known.find((one) => tickOf(one) === form.text('voter'))
+  if (voter === undefined) {
+    const name = form.text('name')
+    if (name === '' || looksLikeCode(name)) return search({ name: texts.voting[name ? 'isCode' : 'noName'] })
+    const found = findPeople(known, name)
+    if (found.length === 0) return search({ name: texts.voting.nobody })
+    const rows = found.slice(0, FOUND_MAX).map((one) => voterButton({ ...one, credential: tickOf(one) }))
+    return search({}, [
+      found.length > FOUND_MAX &&
+        paragraph(texts.voting.foundMany({ count: found.length, shown: FOUND_MAX })),
+      electionForm(PATH, uuid, list(rows, 'rows')),
+    ])
+  }
+  const fields = { voter: tickOf(voter) }
+  const waiting = await requestsAbout(election, [voter])
+  if (waiting.length > 0)
+    return signing(request, election, { plan: changePlan(waiting), voters: [voter], fields }, form)
+  try {
+    // The voter has cast no paper ballot, so the strikes of corrected ballot papers go, too.
+    const { copies: _, ...chosen } = paperVoterOf(voter)
+    // The reason is fixed, because free text could reveal a name for ever.
+    const plan = await planUnstrike(
+      await request.network!.connection(),
+      await boxesOf(election),
+      [chosen],
+      { publicKey: situation.registrar! },
+      { reason: t.reason, now },
+    )
+    return await signing(request, election, { plan, voters: [voter], fields }, form)
+  } catch (error) {
+    if (error instanceof Impossible) return search({ name: textOf(error.words, texts.tag) })
+    throw error
+  }
+}
+
+function openRequests(election: DeskElection): readonly AnyStatus[] {
+  return askedFor('unstrike', recordsOf(election), election).open.flat()
+}
+
+/** Returns for each ballot paper a request that awaits this clerk, and names no other voters than these. */
+async function requestsAbout(
+  election: DeskElection,
+  voters: readonly KnownVoter[],
+): Promise<readonly AnyStatus[]> {
+  const ticks = new Set(voters.map(tickOf))
+  const found = new Map<string, AnyStatus>()
+  for (const one of openRequests(election))
+    if ((await votersOfRequest(election, one))?.every((voter) => ticks.has(tickOf(voter))))
+      found.set(one.record.draft.uuid, one)
+  return [...found.values()]
+}
+
+async function cosigning(
+  request: PageRequest,
+  election: DeskElection,
+  id: string,
+  form?: Form,
+): Promise<PageResponse> {
+  const { texts } = request
+  const asked = openRequests(election).find((one) => idOf(one) === id)
+  const voters = asked && (await votersOfRequest(election, asked))
+  if (asked === undefined || voters === undefined)
+    return { title: texts.unstrike.agreed, body: paragraph(asked ? texts.noRegister : texts.plans.gone) }
+  const others = (await requestsAbout(election, voters)).filter(({ record }) => record !== asked.record)
+  return signing(
+    request,
+    election,
+    { plan: changePlan([asked, ...others]), voters, fields: { request: id } },
+    form,
+  )
+}
+
+async function signing(
+  request: PageRequest,
+  election: DeskElection,
+  { plan, voters, fields }: Pick<Signing<AnyPlan>, 'plan' | 'fields'> & { voters: readonly KnownVoter[] },
+  form?: Form,
+): Promise<PageResponse> {
+  const { texts } = request
+  const t = texts.unstrike
+  const unchecked = uncheckedAmong(voters, await paperPeopleOf(election))
+  const page: Signing<AnyPlan> = {
+    ...signingAt(PATH, election, plan, fields),
+    title: t.agreed,
+    summary: [
+      list(voters.map((voter) => nameHtml(texts, voter, unchecked.includes(voter)))),
+      paragraph(t.restores),
+      facts([
+        [texts.plans.reason, listed([...new Set(plan.requests.map((one) => one.request.reason))])],
+        election.papers !== undefined && [
+          texts.plans.appliesTo,
+          listed(plan.requests.map(({ record }) => record.draft.name)),
+        ],
+      ]),
+    ],
+    canBeUndone: true,
+    button: texts.plans.sign,
+    sign: (approved, session) => signUnstrike(election, voters, approved, session),
+    next: linkTo('election', { election: election.uuid }),
+  }
+  return signingPage(request, page, form)
+}

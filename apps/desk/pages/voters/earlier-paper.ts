@@ -1,0 +1,47 @@
+/** Asks whether the paper ballots of a copy's original still count, before a registrar signs the roll. */
+import { earlierPaperVoters } from '../../../office/ending/release.ts'
+import type { Plan } from '../../../office/plan.ts'
+import { originalsOf, ownRecord } from '../../model/members.ts'
+import { settleEarlierPaper } from '../../model/paper/strike.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import type { Form } from '../forms.ts'
+import { actions, paragraph } from '../frame/components.ts'
+import { button, hiddenFields, postForm } from '../frame/fields.ts'
+import { type Signing, signingPage } from '../frame/signing.ts'
+import type { PageRequest, PageResponse } from '../page.ts'
+
+/** Shows the question if it is open, and otherwise the signing page, whose act then includes the answer. */
+export async function withEarlierPaper<P extends Plan>(
+  request: PageRequest,
+  election: DeskElection,
+  signing: Signing<P>,
+  form?: Form,
+): Promise<PageResponse> {
+  const { texts, network } = request
+  const copy = ownRecord(election)
+  const isOwnRoll = copy !== undefined && !election.situation.exchanges?.length
+  const count = isOwnRoll ? earlierPaperVoters(copy, await originalsOf(network!, copy)) : 0
+  if (count === 0) return signingPage(request, signing, form)
+  const carry = form?.text('carry')
+  if (carry !== 'yes' && carry !== 'no') {
+    const answer = (value: string, text: string) =>
+      button(text, undefined, 'secondary', { name: 'carry', value })
+    const body = postForm(signing.path, [
+      hiddenFields(signing.fields),
+      paragraph(texts.ending.carryQuestion({ count })),
+      actions(answer('yes', texts.paper.carry), answer('no', texts.paper.noCarry)),
+    ])
+    return { title: signing.title, body }
+  }
+  const isCarried = carry === 'yes'
+  const page: Signing<P> = {
+    ...signing,
+    summary: [paragraph(texts.ending.carries({ isCarried })), signing.summary],
+    fields: { ...signing.fields, carry },
+    sign: async (plan, session) => {
+      await signing.sign(plan, session)
+      await settleEarlierPaper(request, election.uuid, isCarried, session)
+    },
+  }
+  return signingPage(request, page, form)
+}

@@ -2,6 +2,7 @@
 import {
   type Awaited,
   agreedTotals,
+  awaitsCount,
   countDeadlineOf,
   type ElectionRecord,
   eligibleOf,
